@@ -17,8 +17,10 @@ pub fn repository() -> PathBuf {
 /// When it has not been built; the text says how.
 pub fn built(name: &str) -> Result<PathBuf> {
     let program = std::env::current_exe().context("finding the running program")?;
-    let candidates = program.ancestors().skip(1).take(2).map(|folder| folder.join(name));
-    match candidates.into_iter().find(|path| path.is_file()) {
+    // With Cargo's `build.build-dir`, test executables are stored apart from the workspace's binaries.
+    let default_folder = repository().join("target/debug");
+    let folders = program.ancestors().skip(1).take(2).chain([default_folder.as_path()]);
+    match folders.map(|folder| folder.join(name)).find(|path| path.is_file()) {
         Some(path) => Ok(path),
         None => bail!("{name} is not built; run `cargo build -p provider -p emulator` (every make verb does)"),
     }
