@@ -15,6 +15,7 @@ use aws_types::region::Region;
 use super::causes::causes;
 use super::http::{never_connected, unanswered};
 use super::lack::{Lack, Places};
+use super::transient::failure;
 use crate::advice::CHECK_NETWORK;
 use crate::config::{Configuration, Credentials, NOT_SENDABLE, sendable};
 
@@ -95,8 +96,8 @@ impl Sources {
     async fn provide(&self) -> Result<aws_credential_types::Credentials, CredentialsError> {
         let found = match tokio::time::timeout(PATIENCE, self.inner.provide_credentials()).await {
             Ok(Ok(found)) => found,
-            Ok(Err(error)) => return Err(CredentialsError::not_loaded(self.places.lack(Some(&error)).await)),
-            Err(_) => return Err(CredentialsError::not_loaded(self.places.lack(None).await)),
+            Ok(Err(error)) => return Err(failure(self.places.lack(Some(&error)).await, super::is_transient(&error))),
+            Err(_) => return Err(failure(self.places.lack(None).await, true)),
         };
         let texts = [Some(found.access_key_id()), Some(found.secret_access_key()), found.session_token()];
         let all_sendable = texts.into_iter().flatten().all(sendable);

@@ -22,6 +22,7 @@ use crate::config::{ConfigError, Configuration};
 use account::Caller;
 pub use account::IdentityError;
 pub use lack::Lack;
+pub(crate) use transient::is_transient;
 
 mod account;
 pub(crate) mod causes;
@@ -30,6 +31,7 @@ pub mod credentials;
 pub mod http;
 mod lack;
 mod roles;
+mod transient;
 mod user_agent;
 
 /// How long the whole chain of credential sources may take; programs and browsers of SSO need some of it.

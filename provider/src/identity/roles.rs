@@ -11,6 +11,7 @@ use uuid::Uuid;
 use super::account::{TRY_AGAIN, USE_ANOTHER_REGION};
 use super::codes::Kind;
 use super::lack::Lack;
+use super::transient::{failure, is_transient_call};
 use crate::advice::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 use crate::config::{AssumeRole, NOT_SENDABLE, WebIdentity, WebToken, sendable};
 
@@ -146,18 +147,18 @@ fn credentials(
     ))
 }
 
-fn refusal<E, R>(role: &str, way: Way, error: SdkError<E, R>) -> CredentialsError
+fn refusal<E>(role: &str, way: Way, error: SdkError<E>) -> CredentialsError
 where
     E: ProvideErrorMetadata + std::error::Error + Send + Sync + 'static,
-    R: std::fmt::Debug + Send + Sync + 'static,
 {
     match error.as_service_error() {
         Some(service) => {
             let (code, message) = (service.code().unwrap_or("Unknown"), service.message().unwrap_or("no reason given"));
-            CredentialsError::provider_error(Lack {
+            let lack = Lack {
                 what: format!("the role {role} cannot be assumed: STS answered {code}: {message}"),
                 next: next_step(code, way).to_owned(),
-            })
+            };
+            failure(lack, is_transient_call(&error))
         }
         None => CredentialsError::provider_error(error),
     }

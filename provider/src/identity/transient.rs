@@ -1,0 +1,49 @@
+//! Separates credential failures that a retry may fix from rejections.
+
+use std::error::Error;
+
+use aws_credential_types::provider::error::CredentialsError;
+use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
+use aws_smithy_runtime_api::client::result::{ConnectorError, SdkError};
+use aws_smithy_types::error::metadata::ProvideErrorMetadata;
+
+use super::Lack;
+use super::causes::causes;
+use super::codes::Kind;
+use super::http::AnswerError;
+
+/// Marks the failure of a credential source as transient.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+struct Transient(#[source] Lack);
+
+/// Whether `error` was caused by a credential source that is unreachable, throttled or responding with 5xx.
+pub(crate) fn is_transient(error: &(dyn Error + 'static)) -> bool {
+    causes(error).any(|cause| cause.is::<Transient>() || (cause.is::<CredentialsError>() && is_outage(cause)))
+}
+
+/// Wraps the explanation of a failed credential source so that [`is_transient`] returns `transient`.
+pub(super) fn failure(lack: Lack, transient: bool) -> CredentialsError {
+    if transient { CredentialsError::provider_error(Transient(lack)) } else { CredentialsError::provider_error(lack) }
+}
+
+/// Whether a request failed in the network or at a gateway.
+pub(super) fn is_outage(error: &(dyn Error + 'static)) -> bool {
+    causes(error).any(|cause| {
+        cause.downcast_ref::<ConnectorError>().is_some_and(|error| error.is_io() || error.is_timeout())
+            || matches!(cause.downcast_ref(), Some(AnswerError::Html { status }) if is_transient_status(*status))
+    })
+}
+
+/// Whether a failed SDK call may succeed later.
+pub(super) fn is_transient_call<E: ProvideErrorMetadata + Error + 'static>(error: &SdkError<E, HttpResponse>) -> bool {
+    matches!(error, SdkError::TimeoutError(_))
+        || error.raw_response().is_some_and(|response| is_transient_status(response.status().as_u16()))
+        || error.code().is_some_and(|code| Kind::of(code) == Kind::Throttled || code == "IDPCommunicationError")
+        || is_outage(error)
+}
+
+/// Whether an HTTP status reports throttling or a server error.
+pub(super) fn is_transient_status(status: u16) -> bool {
+    status == 429 || status >= 500
+}
