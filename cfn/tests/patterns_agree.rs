@@ -3,7 +3,7 @@
 #![allow(
     clippy::unwrap_used,
     clippy::print_stderr,
-    reason = "a test stops at the first surprise and says what it skipped"
+    reason = "a test stops at the first surprise and prints its counts"
 )]
 
 use cfn::java_pattern;
@@ -17,10 +17,7 @@ const SKIPPED: usize = 1;
 #[test]
 fn every_pattern_finds_what_another_engine_finds() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../cf-schemas/download/resources");
-    let Ok(files) = std::fs::read_dir(&folder) else {
-        eprintln!("skipped: {} is not there; run make generate", folder.display());
-        return;
-    };
+    let files = std::fs::read_dir(&folder).expect("run `make generate` first");
     let mut patterns = BTreeSet::new();
     for file in files {
         let schema: Value = serde_json::from_slice(&std::fs::read(file.unwrap().path()).unwrap()).unwrap();

@@ -1,11 +1,7 @@
 //! Identifiers of several parts, for every published type that has one: as text, as JSON by short names and by pointers,
 //! with too few and too many parts, and in another order.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test stops at the first surprise and says what it skipped"
-)]
+#![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
 
 mod support;
 
@@ -18,10 +14,7 @@ const COMPOSITES: usize = 326;
 
 #[test]
 fn identifiers_of_several_parts_are_understood_in_every_form() {
-    let Some((client, schemas)) = published() else {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    };
+    let (client, schemas) = published();
     let parts = |schema: &Value| schema["primaryIdentifier"].as_array().map_or(0, Vec::len);
     let composites: Vec<&Value> =
         schemas.iter().filter(|schema| schema["handlers"].get("create").is_some() && parts(schema) > 1).collect();

@@ -3,7 +3,7 @@
 #![allow(
     clippy::unwrap_used,
     clippy::print_stderr,
-    reason = "a test stops at the first surprise and says what it skipped"
+    reason = "a test stops at the first surprise and prints its counts"
 )]
 
 mod support;
@@ -58,10 +58,7 @@ fn listed_values(schema: &Value, name: &str, value: &Value) -> Vec<Value> {
 
 #[test]
 fn lists_name_what_they_miss_and_filter_by_what_they_get() {
-    let Some((client, schemas)) = published() else {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    };
+    let (client, schemas) = published();
     let admin = client.emulator.admin();
     let (mut asked, mut filtered) = (0, 0);
     // Why some lists could not be narrowed: by type.
@@ -167,10 +164,7 @@ fn lists_ask_for_one_of_several_inputs() {
 /// properties.
 #[test]
 fn published_lists_take_either_input_and_inputs_that_are_no_properties() {
-    let Some((client, schemas)) = published() else {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    };
+    let (client, schemas) = published();
     let admin = client.emulator.admin();
     let mut either = Vec::new();
     let mut mapped = Vec::new();

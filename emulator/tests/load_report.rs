@@ -3,7 +3,7 @@
 #![allow(
     clippy::unwrap_used,
     clippy::print_stderr,
-    reason = "a test stops at the first surprise and says what it skipped"
+    reason = "a test stops at the first surprise and prints its counts"
 )]
 
 use emulator::{SchemaReport, SchemaSource, check_schemas};
@@ -33,19 +33,12 @@ fn schemas_of_this_build_are_read_to_the_end() {
 #[test]
 fn published_schemas_are_read_to_the_end() {
     let folder = PathBuf::from(FOLDER);
-    if !folder.is_dir() {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    }
-    check(&check_schemas(&SchemaSource::Path(folder)).unwrap(), 1_898, 1_763);
+    check(&check_schemas(&SchemaSource::Path(folder)).expect("run `make generate` first"), 1_898, 1_763);
 }
 
 #[test]
 fn nearly_every_pattern_can_be_searched_for() {
-    let Ok(files) = std::fs::read_dir(FOLDER) else {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    };
+    let files = std::fs::read_dir(FOLDER).expect("run `make generate` first");
     let mut patterns = BTreeSet::new();
     for file in files {
         let schema: Value = serde_json::from_str(&std::fs::read_to_string(file.unwrap().path()).unwrap()).unwrap();

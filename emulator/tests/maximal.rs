@@ -4,7 +4,7 @@
 #![allow(
     clippy::unwrap_used,
     clippy::print_stderr,
-    reason = "a test stops at the first surprise and says what it skipped"
+    reason = "a test stops at the first surprise and prints its counts"
 )]
 
 mod support;
@@ -23,10 +23,7 @@ const LEAST_RECURSIVE: usize = 25;
 
 #[test]
 fn large_states_are_returned_as_they_were_sent() {
-    let Some((client, schemas)) = published() else {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    };
+    let (client, schemas) = published();
     let admin = client.emulator.admin();
     let recursive = schemas.iter().filter(|schema| is_recursive(schema)).count();
     let schemas: Vec<&Value> = schemas.iter().filter(|schema| schema["handlers"].get("create").is_some()).collect();

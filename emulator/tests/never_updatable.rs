@@ -1,10 +1,6 @@
 //! Types that declare an update which no patch can pass: a required value cannot be read and cannot be sent again.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test stops at the first surprise and says what it skipped"
-)]
+#![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
 
 mod support;
 
@@ -29,10 +25,7 @@ const TYPES: [&str; 12] = [
 
 #[test]
 fn twelve_types_fail_every_patch() {
-    let Some((client, schemas)) = published() else {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    };
+    let (client, schemas) = published();
     let list = |schema: &Value, name: &str| -> Vec<String> {
         let list = schema[name].as_array().into_iter().flatten();
         list.filter_map(|path| path.as_str()?.strip_prefix("/properties/").map(str::to_owned)).collect()

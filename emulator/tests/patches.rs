@@ -3,7 +3,7 @@
 #![allow(
     clippy::unwrap_used,
     clippy::print_stderr,
-    reason = "a test stops at the first surprise and says what it skipped"
+    reason = "a test stops at the first surprise and prints its counts"
 )]
 
 mod support;
@@ -128,10 +128,7 @@ fn take(at: &mut Value, steps: &[&str]) -> bool {
 /// Writing a parent with another value in a child that the service protects, or without the child, counts as changing it.
 #[test]
 fn parents_cannot_be_written_over_protected_children() {
-    let Some((client, schemas)) = published() else {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    };
+    let (client, schemas) = published();
     let admin = client.emulator.admin();
     let (mut types, mut written, mut taken) = ([0, 0], 0, 0);
     let (mut without_update, mut wrong) = (Vec::new(), Vec::new());

@@ -151,7 +151,7 @@ fn every_type_has_a_report_and_strictness_lets_no_warning_pass() {
 
 #[test]
 fn the_schemas_of_this_build_have_few_problems() {
-    let Ok(report) = check_schemas(&SchemaSource::Embedded) else { return };
+    let report = check_schemas(&SchemaSource::Embedded).expect("run `make generate` first");
     let of = |part: &str| report.warnings.iter().filter(|warning| warning.contains(part)).count();
     assert_eq!(of("propertyTransform of"), 0);
     assert!(of("does not compile") <= 5, "{report}");
@@ -184,10 +184,8 @@ fn regions_that_are_not_listed_and_types_that_a_region_lacks_are_unknown() {
     assert_eq!(refusal, "UnrecognizedClientException: The security token included in the request is invalid.");
     assert!(start(texts, &[("region-types", "/no/such/table")]).is_err());
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/download/providers");
-    if Path::new(folder).is_dir() {
-        let client = start(SchemaSource::Embedded, &[("region-types", folder)]).unwrap();
-        assert_eq!(client.call("ListResources", &json!({"TypeName": "AWS::SQS::Queue"})).status, 200);
-    }
+    let client = start(SchemaSource::Embedded, &[("region-types", folder)]).expect("run `make generate` first");
+    assert_eq!(client.call("ListResources", &json!({"TypeName": "AWS::SQS::Queue"})).status, 200);
 }
 
 #[test]
@@ -281,7 +279,7 @@ fn is_recursive(schema: &Value) -> bool {
 fn recursive_types_are_served_to_their_ends() {
     let everything =
         [("defaults", "full"), ("transforms", "on"), ("reorder", "on"), ("coerce", "cfn"), ("linter-keywords", "on")];
-    let Ok(client) = start(SchemaSource::Embedded, &everything) else { return };
+    let client = start(SchemaSource::Embedded, &everything).expect("run `make generate` first");
     let admin = client.emulator.admin();
     let types = client.send("GET", "/_emu/schemas", "", "").json()["types"].clone();
     let mut seen = 0;

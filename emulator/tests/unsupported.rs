@@ -1,10 +1,6 @@
 //! Operations that a type of the published schemas has no handler for.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test stops at the first surprise and says what it skipped"
-)]
+#![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
 
 mod support;
 
@@ -21,10 +17,7 @@ const ACTIONS: [(&str, &str, &str); 5] = [
 
 #[test]
 fn operations_without_a_handler_are_refused_by_name() {
-    let Some((client, schemas)) = published() else {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    };
+    let (client, schemas) = published();
     let mut counts = [0; 6];
     for schema in &schemas {
         let type_name = schema["typeName"].as_str().unwrap();

@@ -75,8 +75,7 @@ mod tests {
 
     #[test]
     fn every_rule_about_a_form_names_a_property_that_there_is() {
-        // A build without schemas has nothing to hold the rules against.
-        let Ok(library) = Library::load(&SchemaSource::Embedded) else { return };
+        let library = Library::load(&SchemaSource::Embedded).expect("run `make generate` first");
         let knowledge = Knowledge::load().unwrap();
         let patterns = Patterns::default();
         let mut problems = Vec::new();

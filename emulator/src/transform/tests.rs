@@ -75,22 +75,22 @@ fn expressions_come_to_what_they_mean() {
     assert!(wrong.is_empty(), "{} wrong:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// Every transformation of the published schemas; `None` where they are not downloaded.
-fn published() -> Option<Vec<(String, Value)>> {
+/// The published schemas that have property transforms.
+fn published() -> Vec<(String, Value)> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/download/resources");
-    let files = std::fs::read_dir(folder).ok()?;
+    let files = std::fs::read_dir(folder).expect("run `make generate` first");
     let texts = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
     let schemas = texts.filter(|text| text.contains("propertyTransform"));
     let named = |text: String| {
         let schema: Value = serde_json::from_str(&text).unwrap();
         (schema["typeName"].as_str().unwrap().to_owned(), schema)
     };
-    Some(schemas.map(named).collect())
+    schemas.map(named).collect()
 }
 
 #[test]
 fn every_published_expression_can_be_read_and_has_a_vector() {
-    let Some(schemas) = published() else { return };
+    let schemas = published();
     let known: BTreeSet<String> = vectors().into_iter().map(|vector| vector.expression).collect();
     let (mut entries, mut alternatives, mut met) = (0, 0, BTreeSet::new());
     for (type_name, schema) in &schemas {

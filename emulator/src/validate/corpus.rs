@@ -9,7 +9,6 @@
 
 #![allow(
     clippy::unwrap_used,
-    clippy::print_stderr,
     clippy::disallowed_methods,
     reason = "a test stops at the first surprise; whoever starts it says where the models go"
 )]
@@ -177,12 +176,8 @@ fn models(resource: &ResourceType, context: &Context<'_>, patterns: &Patterns) -
 #[test]
 fn models_are_made_for_another_validator() {
     let folder = PathBuf::from(FOLDER);
-    if !folder.is_dir() {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    }
     let file = std::env::var_os("EMULATOR_CORPUS");
-    let library = Library::load(&SchemaSource::Path(folder)).unwrap();
+    let library = Library::load(&SchemaSource::Path(folder)).expect("run `make generate` first");
     let (knowledge, scope, patterns) =
         (Knowledge::load().unwrap(), Scope::new("123456789012", "us-east-1"), Patterns::default());
     let names: Vec<&str> = library.type_names().collect();
@@ -212,11 +207,7 @@ fn models_are_made_for_another_validator() {
 #[test]
 fn verdicts_are_those_of_another_validator() {
     let folder = PathBuf::from(FOLDER);
-    if !folder.is_dir() {
-        eprintln!("skipped: the published schemas are not there; run make generate");
-        return;
-    }
-    let library = Library::load(&SchemaSource::Path(folder)).unwrap();
+    let library = Library::load(&SchemaSource::Path(folder)).expect("run `make generate` first");
     let patterns = Patterns::default();
     let (mut count, mut wrong) = (0, Vec::new());
     for line in VERDICTS.lines() {

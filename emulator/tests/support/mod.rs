@@ -19,16 +19,17 @@ pub fn bare() -> Options {
     options
 }
 
-/// The published schemas and an emulator that serves them, when they are there; `make generate` leaves them.
-pub fn published() -> Option<(Client, Vec<Value>)> {
+/// The published schemas and an emulator that serves them. Panics unless `make generate` has downloaded them.
+pub fn published() -> (Client, Vec<Value>) {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/download/resources");
-    let mut files: Vec<_> = std::fs::read_dir(folder).ok()?.map(|entry| entry.unwrap().path()).collect();
+    let mut files: Vec<_> =
+        std::fs::read_dir(folder).expect("run `make generate` first").map(|entry| entry.unwrap().path()).collect();
     files.sort();
     let texts: Vec<String> = files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect();
     let parsed = texts.iter().map(|text| serde_json::from_str(text).unwrap()).collect();
     let builder = Emulator::builder().schemas(SchemaSource::Texts(texts)).options(bare());
     let emulator = builder.start_blocking().unwrap();
-    Some((Client { emulator, account: "123456789012", region: "eu-west-1" }, parsed))
+    (Client { emulator, account: "123456789012", region: "eu-west-1" }, parsed)
 }
 
 /// An answer: status and body.
