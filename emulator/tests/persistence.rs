@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
 
+mod released_formats;
 mod support;
 
 use emulator::{Clock, Options, Profile, Switches};

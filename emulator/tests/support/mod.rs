@@ -32,6 +32,21 @@ pub fn published() -> (Client, Vec<Value>) {
     (Client { emulator, account: "123456789012", region: "eu-west-1" }, parsed)
 }
 
+/// Sends a request to the emulator on a loopback port.
+pub fn send(port: u16, host: &str, method: &str, path: &str, headers: &str, body: &str) -> Answer {
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).unwrap();
+    let request = format!(
+        "{method} {path} HTTP/1.1\r\nhost: {host}\r\nconnection: close\r\ncontent-length: {}\r\n{headers}\r\n{body}",
+        body.len()
+    );
+    stream.write_all(request.as_bytes()).unwrap();
+    let mut text = String::new();
+    stream.read_to_string(&mut text).unwrap();
+    let (head, body) = text.split_once("\r\n\r\n").unwrap();
+    let status = head.split(' ').nth(1).unwrap().parse().unwrap();
+    Answer { status, head: head.to_owned(), text: body.to_owned() }
+}
+
 /// An answer: status and body.
 pub struct Answer {
     pub status: u16,
@@ -66,17 +81,7 @@ impl Client {
 
     /// Sends any request to a host by its name.
     pub fn send_to(&self, host: &str, method: &str, path: &str, headers: &str, body: &str) -> Answer {
-        let mut stream = TcpStream::connect(("127.0.0.1", self.emulator.port())).unwrap();
-        let request = format!(
-            "{method} {path} HTTP/1.1\r\nhost: {host}\r\nconnection: close\r\ncontent-length: {}\r\n{headers}\r\n{body}",
-            body.len()
-        );
-        stream.write_all(request.as_bytes()).unwrap();
-        let mut text = String::new();
-        stream.read_to_string(&mut text).unwrap();
-        let (head, body) = text.split_once("\r\n\r\n").unwrap();
-        let status = head.split(' ').nth(1).unwrap().parse().unwrap();
-        Answer { status, head: head.to_owned(), text: body.to_owned() }
+        send(self.emulator.port(), host, method, path, headers, body)
     }
 
     /// Calls an operation of Cloud Control.
