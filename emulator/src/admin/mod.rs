@@ -5,6 +5,7 @@
 //! | this one | the handle and its errors |
 //! | [`view`] | what it shows, and how one says which |
 //! | [`configurations`] | configurations of private types |
+//! | [`exports`] | CloudFormation exports |
 //! | [`functions`] | what functions of Lambda do |
 //! | [`resources`] | resources: listing, changing, removing |
 //! | [`drift`] | resources that appear, and changes at random |
@@ -17,6 +18,7 @@
 
 mod configurations;
 mod drift;
+mod exports;
 mod functions;
 mod resources;
 mod rules;

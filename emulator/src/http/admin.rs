@@ -21,6 +21,7 @@
 //! | `POST drift` | changes a resource behind its owner's back: `{"type", "identifier", "patch"}` |
 //! | `PUT type-configuration/{type}` | sets the configuration of a private type; `DELETE` takes it away |
 //! | `GET functions`, `PUT functions` | what functions of Lambda do: a list of rules |
+//! | `PUT exports?account=&region=` | replaces the CloudFormation exports: `{"name": "value"}` |
 //! | `POST clock/advance` | `{"seconds"}` |
 //! | `GET snapshot?account=&region=`, `PUT` the same | everything of a scope, or of all, as one document and back |
 //! | `POST reset?account=&region=` | forgets it |
@@ -150,6 +151,7 @@ fn outcome(core: &Arc<Core>, parts: &Parts, page: &str, body: &[u8]) -> Result<(
         ("POST", page) if page.starts_with("requests/") => rules::drive(&admin, page, body),
         ("GET", "functions") => Ok(json!(admin.functions())),
         ("PUT", "functions") => set_functions(&admin, body),
+        ("PUT", "exports") => set_exports(&admin, query, body),
         ("POST", "clock/advance") => advance(&admin, core, body),
         ("GET", "snapshot") => scope(query).map(|scope| admin.export(borrowed(&scope))),
         ("PUT", "snapshot") => scope(query).and_then(|scope| {
@@ -244,6 +246,13 @@ fn set_functions(admin: &Admin, body: &[u8]) -> Result<Value, AdminError> {
         .map_err(|error| AdminError::Invalid { reason: format!("the rules cannot be read: {error}") })?;
     admin.set_functions(&rules)?;
     Ok(json!({"rules": rules.len()}))
+}
+
+fn set_exports(admin: &Admin, query: &str, body: &[u8]) -> Result<Value, AdminError> {
+    let exports = serde_json::from_value(read_body(body)?)
+        .map_err(|error| invalid(&format!("expected an object of export names and string values: {error}")))?;
+    admin.set_exports(&exports, borrowed(&scope(query)?))?;
+    Ok(json!({"exports": exports.len()}))
 }
 
 fn advance(admin: &Admin, core: &Core, body: &[u8]) -> Result<Value, AdminError> {

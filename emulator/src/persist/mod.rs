@@ -41,11 +41,12 @@ pub(crate) enum Table {
     Functions,
     Sessions,
     TypeConfigurations,
+    Exports,
 }
 
 impl Table {
     /// Every table, in the order in which they are loaded.
-    pub(crate) const ALL: [Table; 11] = [
+    pub(crate) const ALL: [Table; 12] = [
         Table::Meta,
         Table::Resources,
         Table::Requests,
@@ -57,6 +58,7 @@ impl Table {
         Table::Functions,
         Table::Sessions,
         Table::TypeConfigurations,
+        Table::Exports,
     ];
 
     /// The name on disk.
@@ -73,6 +75,7 @@ impl Table {
             Table::Functions => "functions",
             Table::Sessions => "sessions",
             Table::TypeConfigurations => "type-configurations",
+            Table::Exports => "exports",
         }
     }
 }

@@ -1,16 +1,16 @@
-//! CloudFormation, as far as programs ask it what there is: the types of the loaded schemas. There are no stacks and no
-//! exports.
+//! CloudFormation: the types of the loaded schemas, and exports. There are no stacks.
 
 use super::error::{Form, ServiceError};
-use super::{Service, ServiceCall};
+use super::{Service, ServiceCall, exports};
+use crate::entropy::Entropy;
 use crate::http::{Reply, xml};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE;
 
 const NAMESPACE: &str = "http://cloudformation.amazonaws.com/doc/2010-05-15/";
 
-/// The most types of a page.
-const MOST: usize = 100;
+/// The maximum number of types or exports on a page.
+const MAX_PAGE_SIZE: usize = 100;
 
 /// CloudFormation.
 pub(super) struct CloudFormation;
@@ -32,7 +32,7 @@ impl Service for CloudFormation {
         let result = match call.operation {
             "DescribeType" => describe(call)?,
             "ListTypes" => list(call)?,
-            "ListExports" => "<Exports/>".to_owned(),
+            "ListExports" => list_exports(call)?,
             _ => match call.member("StackName") {
                 None => "<Stacks/>".to_owned(),
                 Some(name) => {
@@ -72,15 +72,11 @@ fn describe(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
 }
 
 fn list(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
-    let from = match call.member("NextToken") {
-        None => String::new(),
-        Some(token) => {
-            let name = URL_SAFE.decode(token).ok().and_then(|name| String::from_utf8(name).ok());
-            name.ok_or_else(|| ServiceError::new(400, "ValidationError", "NextToken is not valid for this list"))?
-        }
-    };
-    let most =
-        call.member("MaxResults").and_then(|most| most.parse().ok()).map_or(MOST, |most: usize| most.clamp(1, MOST));
+    let from = last_listed(call)?;
+    let most = call
+        .member("MaxResults")
+        .and_then(|most| most.parse().ok())
+        .map_or(MAX_PAGE_SIZE, |most: usize| most.clamp(1, MAX_PAGE_SIZE));
     let prefix = call.member("Filters.TypeNamePrefix").unwrap_or_default();
     let library = call.core.library();
     let mut names: Vec<&str> = library.type_names().filter(|name| name.starts_with(&prefix)).collect();
@@ -88,10 +84,41 @@ fn list(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let mut rest = names.into_iter().filter(|name| *name > from.as_str());
     let page: Vec<&str> = rest.by_ref().take(most).collect();
     let next = page.last().filter(|_| rest.next().is_some());
-    let next = next.map_or_else(String::new, |last| format!("<NextToken>{}</NextToken>", URL_SAFE.encode(last)));
+    let next = next.map_or_else(String::new, |last| next_token(last));
     let member = |name: &&str| {
         let arn = arn(call, name);
         format!("<member><Type>RESOURCE</Type><TypeName>{name}</TypeName><TypeArn>{arn}</TypeArn></member>")
     };
     Ok(format!("<TypeSummaries>{}</TypeSummaries>{next}", page.iter().map(member).collect::<String>()))
+}
+
+fn list_exports(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
+    let scope = &call.asked.caller.scope;
+    let mut page = exports::after(&call.txn(), scope, &last_listed(call)?, MAX_PAGE_SIZE + 1);
+    let has_more = page.len() > MAX_PAGE_SIZE;
+    page.truncate(MAX_PAGE_SIZE);
+    let Some((last, _)) = page.last() else { return Ok("<Exports/>".to_owned()) };
+    let next = if has_more { next_token(last) } else { String::new() };
+    let (partition, region, account) = (scope.partition(), &scope.region, &scope.account);
+    let id = Entropy::new(&["exporting stack", account, region]).uuid();
+    let stack = format!("arn:{partition}:cloudformation:{region}:{account}:stack/emulator-exports/{id}");
+    let member = |(name, value): &(String, String)| {
+        let value = xml::escape(value);
+        format!(
+            "<member><ExportingStackId>{stack}</ExportingStackId><Name>{name}</Name><Value>{value}</Value></member>"
+        )
+    };
+    Ok(format!("<Exports>{}</Exports>{next}", page.iter().map(member).collect::<String>()))
+}
+
+/// The element that continues a list after the name `last`.
+fn next_token(last: &str) -> String {
+    format!("<NextToken>{}</NextToken>", URL_SAFE.encode(last))
+}
+
+/// The last name of the previous page; empty for the first page.
+fn last_listed(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
+    let name = URL_SAFE.decode(call.member("NextToken").unwrap_or_default()).ok();
+    name.and_then(|name| String::from_utf8(name).ok())
+        .ok_or_else(|| ServiceError::new(400, "ValidationError", "NextToken is not valid for this list"))
 }

@@ -11,13 +11,14 @@
 //! | [`ssm`] | parameters |
 //! | [`ec2`] | regions and their zones |
 //! | [`iam`] | users and roles |
-//! | [`cloudformation`] | types |
+//! | [`cloudformation`], [`exports`] | types and exports |
 //! | [`s3`] | objects |
 //! | [`lambda`] | functions that do what rules say |
 
 mod cloudformation;
 mod ec2;
 pub(crate) mod error;
+pub(crate) mod exports;
 mod iam;
 pub(crate) mod lambda;
 mod s3;

@@ -143,7 +143,12 @@ impl State {
                 self.occurrences.insert(digest, read(value)?);
             }
             Table::Rules => self.restore_rules(text(key)?, value)?,
-            Table::Objects | Table::Parameters | Table::Functions | Table::Sessions | Table::TypeConfigurations => {
+            Table::Objects
+            | Table::Parameters
+            | Table::Functions
+            | Table::Sessions
+            | Table::TypeConfigurations
+            | Table::Exports => {
                 self.blobs.entry(table).or_default().insert(text(key)?.into(), value.to_vec());
             }
         }

@@ -4,6 +4,7 @@
 
 mod account;
 mod ec2;
+mod exports;
 mod lambda;
 mod s3;
 mod ssm;

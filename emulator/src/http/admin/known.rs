@@ -41,6 +41,7 @@ const PAGES: &[Page] = &[
     ("DELETE", "rules/", &[], false),
     ("GET", "functions", &[], false),
     ("PUT", "functions", &[], true),
+    ("PUT", "exports", SCOPE, true),
     ("POST", "clock/advance", &[], true),
     ("GET", "snapshot", SCOPE, false),
     ("PUT", "snapshot", SCOPE, true),

@@ -63,8 +63,8 @@ impl Txn<'_> {
         rules.into_iter().for_each(|id| self.touch(|| Key::RuleCount(id)));
     }
 
-    /// Forgets the resources, requests, client tokens and parameters of a scope; of all scopes, with objects, sessions and
-    /// how often what was accepted, when none is given. Rules stay, and count anew.
+    /// Forgets the resources, requests, client tokens, parameters and exports of a scope; of all scopes, with objects,
+    /// sessions and how often what was accepted, when none is given. Rules stay, and count anew.
     pub(crate) fn reset(&mut self, scope: Option<&Scope>) {
         let requests = self.state.requests.values();
         let requests = requests.filter(|request| is_within(scope, &request.scope.account, &request.scope.region));
@@ -102,13 +102,13 @@ impl Txn<'_> {
     /// Forgets the data of companion services.
     fn forget_data(&mut self, scope: Option<&Scope>) {
         let prefix = scope.map(|scope| format!("{}\0{}\0", scope.account, scope.region));
-        let tables: &[Table] =
-            if scope.is_none() { &[Table::Parameters, Table::Objects, Table::Sessions] } else { &[Table::Parameters] };
+        let tables: &[Table] = if scope.is_none() {
+            &[Table::Parameters, Table::Exports, Table::Objects, Table::Sessions]
+        } else {
+            &[Table::Parameters, Table::Exports]
+        };
         for table in tables {
-            let keys = self.blobs(*table, prefix.as_deref().unwrap_or_default()).map(|(key, _)| key.to_owned());
-            for key in keys.collect::<Vec<_>>() {
-                self.put_blob(*table, &key, None);
-            }
+            self.remove_blobs(*table, prefix.as_deref().unwrap_or_default());
         }
     }
 }

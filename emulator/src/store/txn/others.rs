@@ -73,8 +73,19 @@ impl Txn<'_> {
 
     /// The data of a companion service whose keys begin with `prefix`, in order of key.
     pub(crate) fn blobs<'t>(&'t self, table: Table, prefix: &'t str) -> impl Iterator<Item = (&'t str, &'t [u8])> {
-        let blobs = self.state.blobs.get(&table).into_iter().flat_map(move |blobs| blobs.range(Box::from(prefix)..));
-        blobs.take_while(move |(key, _)| key.starts_with(prefix)).map(|(key, value)| (&**key, value.as_slice()))
+        self.blobs_from(table, prefix).take_while(move |(key, _)| key.starts_with(prefix))
+    }
+
+    /// The data of a companion service in key order, starting at the key `first`.
+    pub(crate) fn blobs_from<'t>(&'t self, table: Table, first: &'t str) -> impl Iterator<Item = (&'t str, &'t [u8])> {
+        let blobs = self.state.blobs.get(&table).into_iter().flat_map(move |blobs| blobs.range(Box::from(first)..));
+        blobs.map(|(key, value)| (&**key, value.as_slice()))
+    }
+
+    /// Removes the data of a companion service whose keys begin with `prefix`.
+    pub(crate) fn remove_blobs(&mut self, table: Table, prefix: &str) {
+        let keys: Vec<String> = self.blobs(table, prefix).map(|(key, _)| key.to_owned()).collect();
+        keys.iter().for_each(|key| self.put_blob(table, key, None));
     }
 
     /// Sets data of a companion service, or removes it.
