@@ -4,7 +4,7 @@
 usage: replay.py PROVIDER FACTS [--group NAME]... [--list N]
   PROVIDER  the plugin
   FACTS     folder with tools/record.py, tools/replay.py and reference/recorded.jsonl.gz
-  --group   only these groups, the first parts of the ids (default: check tags naming crud diff config)
+  --group   only these groups, the first parts of the ids (default: all)
   --list    print the first N differences that are not allowed (default 40)
 
 Differences are allowed by provider/compat/differences.tsv: a regular expression, searched in the line
@@ -20,7 +20,7 @@ import pathlib
 import re
 import sys
 
-GROUPS = ["check", "tags", "naming", "crud", "diff", "config"]
+GROUPS = ["check", "tags", "naming", "crud", "diff", "config", "invoke", "list"]
 ALLOWED = pathlib.Path(__file__).resolve().parent.parent / "provider/compat/differences.tsv"
 
 
@@ -57,7 +57,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("provider")
     parser.add_argument("facts", type=pathlib.Path)
-    parser.add_argument("--group", action="append", choices=GROUPS + ["invoke", "list"])
+    parser.add_argument("--group", action="append", choices=GROUPS)
     parser.add_argument("--list", type=int, default=40)
     options = parser.parse_args()
     sys.path.insert(0, str(options.facts / "tools"))

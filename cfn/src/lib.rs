@@ -17,6 +17,7 @@
 pub mod bundle;
 pub mod error;
 pub mod java_pattern;
+pub mod list_inputs;
 pub mod naming;
 pub mod path;
 pub mod pattern;

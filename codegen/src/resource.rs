@@ -135,7 +135,8 @@ pub(crate) fn assemble(
 
     let mut found = unordered::find(schema, semantics)?;
     let name = auto_name(schema, &properties, semantics, &mut found.effects);
-    let list_schema = schema.handlers.list.as_ref().and_then(|handler| list_inputs::handler_schema(schema, handler));
+    let list_schema =
+        list_inputs::ListHandlerSchema::of(schema, |description| crate::text::clean(description).into_owned());
     let mut spec = ResourceSpec {
         description: text::shared(schema.description.as_deref()),
         list_inputs: schema.handlers.list.as_ref().map(|_| list_inputs::package_form(list_schema.as_ref())),

@@ -23,6 +23,7 @@ pub mod interrupted;
 mod named;
 
 pub use code::{by_answer as code_of, code};
+pub(crate) use denied::actions as iam_actions;
 use interrupted::{AGAIN, LOOK, PICKED_UP, REFRESH_FIRST};
 
 /// A refusal with this text.
@@ -98,6 +99,12 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
     let id = identifier(resource, inputs)
         .or_else(|| error.existing.as_deref().map(str::to_owned))
         .unwrap_or_else(|| id_format(resource));
+    // An extension resource has no known primary identifier, and its import id includes the type name.
+    let id = match (resource.primary_identifier().is_empty(), id.as_str()) {
+        (true, "") => format!("{}#Identifier", resource.cfn_type()),
+        (true, _) => format!("{}#{id}", resource.cfn_type()),
+        (false, _) => id,
+    };
     let import = format!("`pulumi import {} {} '{id}'`", resource.token(), urn.name());
     let next = match (answer(error), &error.kind, error.kept) {
         (Some(Answer::AlreadyExists), _, _) => {
@@ -174,10 +181,15 @@ pub fn read(resource: Resource, id: &str, error: &CloudError) -> String {
     told(error, &next)
 }
 
+/// Formats the error message of a failed List.
+pub(crate) fn list(resource: Resource, error: &CloudError) -> String {
+    told(error, &general(resource, Operation::List, error))
+}
+
 /// The form of the id, when the service refused one with another number of parts.
 fn wrong_id(resource: Resource, id: &str, error: &CloudError) -> Option<String> {
     let refused = matches!(answer(error), Some(Answer::Validation | Answer::InvalidRequest));
-    let other = id.split('|').count() != resource.primary_identifier().len();
+    let other = ![0, id.split('|').count()].contains(&resource.primary_identifier().len());
     (refused && other).then(|| format!("give the id in the form `{}`", id_format(resource)))
 }
 

@@ -1,13 +1,17 @@
 //! The Pulumi resource provider for AWS over Cloud Control.
 pub mod advice;
+mod assets;
 pub mod autoname;
+mod aws;
 pub mod baseline;
 pub mod checkpoint;
 mod clock;
 pub mod cloud;
 pub mod config;
 pub mod convert;
+mod dynamic_type;
 pub mod equality;
+mod functions;
 pub mod identity;
 pub mod journal;
 pub mod left_out;
@@ -23,6 +27,7 @@ pub mod predict;
 pub mod redact;
 pub mod regions;
 pub mod requests;
+mod resources;
 pub mod rpc;
 pub mod subject;
 mod suggest;

@@ -28,7 +28,9 @@ fn start(plugin: Plugin) -> impl GrpcService {
         offered: generated::is_offered_in,
         regions: |resource| generated::regions_offering(resource).map(Iterator::collect),
     };
-    let provider = Provider::new(catalog, plugin.engine, &plugin.shutdown, variable).knowing(knowledge);
+    let provider = Provider::new(catalog, plugin.engine, &plugin.shutdown, variable)
+        .knowing(knowledge)
+        .with_cfn_type_index(generated::resource_by_cfn);
     let (inflight, shutdown) = (provider.inflight(), plugin.shutdown);
     tokio::spawn(async move {
         shutdown.cancelled().await;

@@ -30,6 +30,18 @@ pub enum Failure {
     },
 }
 
+impl Failure {
+    pub(crate) fn invalid_argument(message: impl Into<String>) -> Self {
+        Self::Refused { code: Code::InvalidArgument, message: message.into() }
+    }
+}
+
+impl From<CheckFailure> for Failure {
+    fn from(failure: CheckFailure) -> Self {
+        Self::invalid_argument(failure.reason)
+    }
+}
+
 /// The gRPC codes that this provider answers with, by what the caller should do next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Code {

@@ -40,9 +40,63 @@ pub(super) fn all() -> BTreeMap<String, FunctionSpec> {
         function("getSsmParameterString", Some((&[name()], &["name"])), &[("value", TypeSpec::String, "")], &["value"]),
         function("getSsmParameterList", Some((&[name()], &["name"])), &[("value", strings(), "")], &["value"]),
         function("importValue", Some((&[name()], &["name"])), &[("value", TypeSpec::Any, "")], &[]),
+        find_resources(),
+        get_permissions(),
     ]
     .into_iter()
     .collect()
+}
+
+fn find_resources() -> (String, FunctionSpec) {
+    let inputs = [
+        (
+            "type",
+            TypeSpec::String,
+            "A type token such as `aws-native:ec2:Vpc`, or a type name such as `AWS::EC2::VPC`.",
+        ),
+        (
+            "query",
+            TypeSpec::map(TypeSpec::Any),
+            "The inputs of the type's list handler, such as the key of the parent resource.",
+        ),
+        ("properties", TypeSpec::map(TypeSpec::Any), "Output values, by camelCase name, that a resource must contain."),
+        ("tags", TypeSpec::map(TypeSpec::String), "Tags that a resource must have. The value `*` matches any value."),
+        ("limit", TypeSpec::Integer, "The maximum number of ids to return, up to 10000. Default: 100."),
+        (
+            "maxScanned",
+            TypeSpec::Integer,
+            "The maximum number of resources to examine, up to 10000. Default: 1000, or `limit` if it is higher.",
+        ),
+    ];
+    let outputs = [
+        ("ids", TypeSpec::array(TypeSpec::String), "The sorted ids of the matching resources, ready for import."),
+        ("token", TypeSpec::String, "The type token to import them with."),
+        ("truncated", TypeSpec::Boolean, "Whether the search stopped at a limit, so that more resources may match."),
+    ];
+    let spec = FunctionSpec {
+        description: Some("Finds existing resources of one type by property values and tags.".into()),
+        inputs: Some(object(&inputs, &["type"])),
+        outputs: object(&outputs, &["ids", "token", "truncated"]),
+    };
+    ("aws-native:cloudcontrol:findResources".to_owned(), spec)
+}
+
+fn get_permissions() -> (String, FunctionSpec) {
+    let strings = || TypeSpec::array(TypeSpec::String);
+    let inputs = [
+        ("types", strings(), "Type tokens such as `aws-native:ec2:Vpc`, or type names such as `AWS::EC2::VPC`."),
+        ("operations", strings(), "Any of `create`, `read`, `update`, `delete` and `list`. Default: all."),
+    ];
+    let outputs = [
+        ("actions", strings(), "The sorted IAM actions."),
+        ("policy", TypeSpec::String, "A JSON policy document that allows the actions on all resources."),
+    ];
+    let spec = FunctionSpec {
+        description: Some("Returns the IAM policy needed to manage resources of the given types.".into()),
+        inputs: Some(object(&inputs, &["types"])),
+        outputs: object(&outputs, &["actions", "policy"]),
+    };
+    ("aws-native:cloudcontrol:getPermissions".to_owned(), spec)
 }
 
 fn function(

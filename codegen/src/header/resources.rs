@@ -50,7 +50,7 @@ fn extension_resource() -> ResourceSpec {
             "The resource's properties, with the capitals that Cloud Control expects; they are sent as they are.",
         ),
         ("tagsProperty", TypeSpec::String, "The property that takes the tags. Default: `Tags`."),
-        ("tagsStyle", TypeSpec::String, "The shape of the tags: `stringMap`, `keyValueArrayUpperCase` or `none`."),
+        ("tagsStyle", TypeSpec::String, "The shape of the tags: `stringMap`, `keyValueArray` or `none`."),
         ("type", TypeSpec::String, "The CloudFormation type name."),
         ("writeOnly", strings(), "Names of the properties that cannot be read back."),
     ]);
@@ -82,8 +82,8 @@ fn custom_resource_emulator() -> ResourceSpec {
             ("bucketName", string(), "The bucket for the function's answers."),
             ("customResourceProperties", open(), "The properties that the function gets."),
             ("resourceType", string(), "The type name that the function gets, for example `Custom::Thing`."),
-            ("serviceToken", string(), "The ARN of the function. It cannot be changed after creation."),
-            ("stackId", string(), "The stack ID that the function gets. By default one is made up."),
+            ("serviceToken", string(), "The ARN of the function."),
+            ("stackId", string(), "The stack ID that the function gets. Default: the name of the Pulumi stack."),
         ]),
         required_inputs: names(&[
             "bucketName",

@@ -60,7 +60,7 @@ fn listed(resource: Resource, operation: Operation) -> String {
 
 /// The IAM actions that an operation needs: those of Cloud Control, then those of the type's handlers. What was created
 /// or updated is read back.
-fn actions(resource: Resource, operation: Operation) -> Vec<&'static str> {
+pub(crate) fn actions(resource: Resource, operation: Operation) -> Vec<&'static str> {
     const READ: &str = "cloudformation:GetResource";
     const WAIT: &str = "cloudformation:GetResourceRequestStatus";
     let (calls, handlers): (&[_], &[_]) = match operation {

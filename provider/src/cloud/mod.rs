@@ -38,6 +38,9 @@ pub mod sdk;
 pub mod tap;
 pub(crate) mod words;
 
+/// The Cloud Control client of a configured provider.
+pub(crate) type AwsCloud = client::Client<tap::Tapped<sdk::SdkApi>>;
+
 /// A model as the service returns it, CloudFormation names.
 pub type Model = Json;
 

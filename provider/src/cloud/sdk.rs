@@ -22,6 +22,7 @@ use crate::identity::http::{self, AnswerError};
 use event::{begun, event_of, id_of};
 
 pub(super) mod event;
+mod list;
 
 /// Attempts for a request that nobody answered (refused connection, unknown host, a proxy's error page): enough to ride
 /// out a hiccup, few enough that a wrong endpoint is reported within seconds.
@@ -128,7 +129,7 @@ impl Api for SdkApi {
 }
 
 /// Sends a request, and again when nobody answered. The client token is part of the request, so nothing happens twice.
-async fn patiently<T, E, F>(call: &'static str, send: impl Fn() -> F) -> Result<T, RequestError>
+pub(crate) async fn patiently<T, E, F>(call: &'static str, send: impl Fn() -> F) -> Result<T, RequestError>
 where
     F: Future<Output = Result<T, SdkError<E, HttpResponse>>>,
     E: ProvideErrorMetadata + StdError + Send + Sync + 'static,
@@ -267,7 +268,7 @@ fn undelivered(error: &(dyn StdError + 'static)) -> (CloudErrorKind, String, boo
 }
 
 /// An error code without namespace and without what some services append after a colon.
-fn code_name(code: &str) -> &str {
+pub(crate) fn code_name(code: &str) -> &str {
     let code = code.rsplit('#').next().unwrap_or(code);
     code.split(':').next().unwrap_or(code)
 }

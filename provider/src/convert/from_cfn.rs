@@ -7,6 +7,9 @@ use value::{Map, Value};
 use super::{ConvertError, MAX_DEPTH};
 use crate::union;
 
+/// The name of a marker property. In an object type that has it, undeclared keys are not renamed.
+pub(crate) const VERBATIM_KEYS: &str = "\0verbatim";
+
 /// The outputs for a model: declared members under their SDK names.
 ///
 /// Members that the schema does not know still surface, under mechanically made names; nothing is checked against the
@@ -33,6 +36,7 @@ fn declared(members: &JsonMap<String, Json>, properties: Properties, depth: usiz
         let property = properties.get_cfn(name).or_else(|| properties.get(name));
         let (key, value) = match property {
             Some(property) => (property.name().to_owned(), typed(member, property.ty(), depth)),
+            None if properties.get(VERBATIM_KEYS).is_some() => (name.clone(), as_is(member, depth)),
             None => (cfn::naming::to_sdk(name), untyped(member, depth)),
         };
         let value = value.map_err(|error| error.under(&key))?;

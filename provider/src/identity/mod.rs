@@ -32,7 +32,7 @@ pub mod http;
 mod lack;
 mod roles;
 mod transient;
-mod user_agent;
+pub(crate) mod user_agent;
 
 /// How long the whole chain of credential sources may take; programs and browsers of SSO need some of it.
 const CREDENTIALS_TIMEOUT: Duration = Duration::from_secs(30);
@@ -50,6 +50,8 @@ pub struct Session {
     pub region: String,
     /// The Cloud Control client.
     pub cloud_control: aws_sdk_cloudcontrol::Client,
+    /// The settings and credentials that all service clients share.
+    pub(crate) sdk_config: SdkConfig,
     sts: aws_sdk_sts::Client,
     caller: OnceCell<Caller>,
 }
@@ -107,6 +109,7 @@ pub async fn connect(configuration: &Configuration) -> Result<Session, IdentityE
         region,
         cloud_control: cloud_control_client(&shared, configuration),
         sts: sts_client(&shared, configuration),
+        sdk_config: shared,
         caller: OnceCell::new(),
     })
 }
@@ -139,7 +142,7 @@ fn retry_config(configuration: &Configuration) -> RetryConfig {
 
 /// Without `maxRetryRateTokens` retries are limited by attempts only: a bucket would make parallel operations fail each
 /// other when AWS throttles all of them.
-fn token_bucket(configuration: &Configuration) -> TokenBucket {
+pub(crate) fn token_bucket(configuration: &Configuration) -> TokenBucket {
     match configuration.retry_rate_tokens {
         Some(tokens) => TokenBucket::builder()
             .capacity(usize::try_from(tokens).unwrap_or(usize::MAX))

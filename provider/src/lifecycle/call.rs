@@ -33,7 +33,7 @@ pub(super) fn operation<'a>(
 }
 
 /// The refusal of inputs or a model without a form on the other side.
-pub(super) fn unconvertible(resource: Resource, error: &ConvertError) -> Failure {
+pub(crate) fn unconvertible(resource: Resource, error: &ConvertError) -> Failure {
     let message = format!("failed to convert value for {}: {error}", resource.token());
     Failure::Refused { code: Code::InvalidArgument, message }
 }

@@ -96,7 +96,7 @@ fn drawn_seed() -> Vec<u8> {
 
 /// Takes nulls out of objects and lists, at any depth and also inside secrets. What becomes empty stays: removing it
 /// would change inputs that are recorded already.
-fn remove_nulls(members: &mut Map) {
+pub(super) fn remove_nulls(members: &mut Map) {
     members.retain(|_, value| {
         remove_inner_nulls(value);
         !is_nothing(value)

@@ -9,6 +9,7 @@ mod converge;
 mod create;
 mod delete;
 mod diff;
+pub(crate) mod list;
 mod read;
 mod update;
 
@@ -18,7 +19,8 @@ pub use crate::requests::{
     ReadRequest, Settings, UpdateAnswer, UpdateRequest,
 };
 pub use call::DEFAULT_DEADLINE;
-use call::{operation, unconvertible};
+use call::operation;
+pub(crate) use call::unconvertible;
 pub use check::{Absence, Facts, check, check_with};
 pub use create::create;
 pub use delete::delete;

@@ -3,8 +3,12 @@
 use metadata::view::Resource;
 use tonic::Status;
 
-use super::VERSION;
+use super::{Provider, VERSION};
 use crate::left_out;
+use crate::resources::custom;
+use crate::resources::extension::{self, Extension};
+use crate::subject::Subject;
+use crate::tags::TagRules;
 
 /// The types that the provider has, and its package schema.
 #[derive(Debug, Clone, Copy)]
@@ -15,32 +19,35 @@ pub struct Catalog {
     pub package_schema: &'static [u8],
 }
 
-/// Types that are written by hand in the Go provider and that this version does not have.
-const HAND_WRITTEN: [&str; 2] =
-    ["aws-native:index:ExtensionResource", "aws-native:cloudformation:CustomResourceEmulator"];
+/// The implementation behind a resource token.
+#[derive(Clone, Copy)]
+pub(super) enum Kind {
+    Standard(Subject),
+    Extension(Extension),
+    Custom,
+}
 
-impl Catalog {
-    /// The type with this token; `noun` is how the sentence for an unknown one begins.
-    ///
-    /// # Errors
-    ///
-    /// `Unimplemented` for the types written by hand, `NotFound` for unknown ones.
-    pub(super) fn find(&self, token: &str, noun: &str) -> Result<Resource, Status> {
-        if let Some(resource) = (self.resource)(token) {
-            return Ok(resource);
+impl Provider {
+    /// Resolves a resource token. `noun` starts the `NotFound` message, whose capitalization follows the Go provider.
+    pub(super) fn kind(&self, token: &str, noun: &str) -> Result<Kind, Status> {
+        let tags = self.configured.get().map_or(TagRules::AWS, |configured| configured.tags);
+        match ((self.catalog.resource)(token), token) {
+            (Some(resource), _) => Ok(Kind::Standard(Subject { resource, tags })),
+            (None, extension::TOKEN) => Ok(Kind::Extension(Extension { tags, embedded_schema: self.knowledge.schema })),
+            (None, custom::TOKEN) => Ok(Kind::Custom),
+            (None, _) => Err(match left_out::find(token) {
+                Some(unsupported) => {
+                    Status::not_found(format!("{noun} type {token} not found: {}", unsupported.advice()))
+                }
+                None => unknown_token(&format!("{noun} type"), token),
+            }),
         }
-        if HAND_WRITTEN.contains(&token) {
-            return Err(super::absent(
-                token,
-                "the option `version: 1.84.0` of the resource loads the published plugin for it beside this one",
-            ));
-        }
-        if let Some(left_out) = left_out::find(token) {
-            return Err(Status::not_found(format!("{noun} type {token} not found: {}", left_out.advice())));
-        }
-        Err(Status::not_found(format!(
-            "{noun} type {token} not found: version {VERSION} of the aws-native plugin does not have it; check the \
-             spelling, or use the plugin version that belongs to the SDK"
-        )))
     }
+}
+
+pub(super) fn unknown_token(noun: &str, token: &str) -> Status {
+    Status::not_found(format!(
+        "{noun} {token} not found: version {VERSION} of the aws-native plugin does not have it; check the \
+         spelling, or use the plugin version that belongs to the SDK"
+    ))
 }

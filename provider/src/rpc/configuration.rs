@@ -7,6 +7,7 @@ use tonic::Status;
 use super::configured::Configured;
 use super::notices::EngineNotices;
 use super::{Cloud, Provider, decode, diff, pb, status};
+use crate::aws::Services;
 use crate::cloud::failure::Location;
 use crate::cloud::sdk::SdkApi;
 use crate::cloud::tap::Tapped;
@@ -84,14 +85,13 @@ impl Provider {
             };
             configuration.guard.admit(account).map_err(|error| status::configuration(&error))?;
         }
-        let region = session.region.clone();
         let location = Location {
             region: Some(session.region.clone()),
             account: session.known_account().map(str::to_owned),
             caller: session.known_caller().map(str::to_owned),
         };
         let cloud = Cloud::new(
-            Tapped(SdkApi::new(session.cloud_control, configuration.role_arn.clone())),
+            Tapped(SdkApi::new(session.cloud_control.clone(), configuration.role_arn.clone())),
             location,
             Arc::new(EngineNotices(self.engine.clone(), self.inflight.clone())),
             self.operations.clone(),
@@ -103,7 +103,8 @@ impl Provider {
         self.inflight.set_journal(journal.clone());
         let cloud = cloud.with_journal(journal.clone()).saying_once(self.once.clone());
         let cloud = cloud.verifying_deletes(configuration.settings.verify_deletes);
-        Ok(Configured { configuration, cloud, region, tags, journal })
+        let services = Services::new(&session, &configuration, false);
+        Ok(Configured { configuration, cloud, session, services, tags, journal })
     }
 
     /// The journal of creations that belongs to the program, the region and the endpoint.

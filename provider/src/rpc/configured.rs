@@ -3,7 +3,9 @@
 use std::sync::{Arc, PoisonError, RwLock};
 
 use super::Cloud;
+use crate::aws::Services;
 use crate::config::Configuration;
+use crate::identity::Session;
 use crate::journal::Journal;
 use crate::tags::TagRules;
 
@@ -13,8 +15,9 @@ pub(super) struct Configured {
     pub(super) configuration: Configuration,
     /// The way to the cloud.
     pub(super) cloud: Cloud,
-    /// The region that it works in.
-    pub(super) region: String,
+    /// The region, account and credentials.
+    pub(super) session: Session,
+    pub(super) services: Services,
     /// Which tags it hides.
     pub(super) tags: &'static TagRules,
     /// Creations that the state may not have.

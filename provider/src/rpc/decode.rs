@@ -5,7 +5,8 @@
 //! | CheckConfig news, DiffConfig olds | keep | unwrap | keep | allow |
 //! | Configure args | keep | keep | keep | allow |
 //! | DiffConfig news | keep | unwrap | keep | reject |
-//! | Check news; Diff; Create; Update | keep | keep | keep | reject |
+//! | Check news | keep | keep | keep | inline |
+//! | Diff; Create; Update; Invoke; List | keep | keep | keep | reject |
 //! | Check olds; Read properties and inputs | keep | keep | skip | allow |
 
 use std::time::Duration;
@@ -23,7 +24,7 @@ pub(super) const ARGUMENTS: DecodeOptions = DecodeOptions::KEEP;
 /// DiffConfig news.
 pub(super) const NEW_CONFIGURATION: DecodeOptions =
     DecodeOptions { assets: Assets::Reject, ..DecodeOptions::UNWRAP_SECRETS };
-/// Check news, and everything in Diff, Create and Update.
+/// Everything in Diff, Create, Update, Invoke and List.
 pub(super) const INPUTS: DecodeOptions = DecodeOptions::KEEP_REJECT_ASSETS;
 /// Check olds, Read properties and inputs.
 pub(super) const RECORDED: DecodeOptions = DecodeOptions::SKIP_NULLS;

@@ -7,6 +7,7 @@
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
+use metadata::view::Resource;
 use protocol::engine::EngineClient;
 use protocol::pulumirpc;
 use tokio_util::sync::CancellationToken;
@@ -16,8 +17,8 @@ use crate::cloud::client::Client;
 use crate::cloud::notices::Once;
 use crate::cloud::sdk::SdkApi;
 use crate::cloud::tap::{self, Tapped};
-use crate::subject::Subject;
-use crate::tags::TagRules;
+use crate::lifecycle::list::Sessions;
+use crate::requests::{Code, Failure};
 use crate::validate::Schemas;
 
 pub use catalog::Catalog;
@@ -26,6 +27,7 @@ pub use knowledge::Knowledge;
 pub use shield::install_panic_hook;
 
 mod catalog;
+mod check;
 mod configuration;
 mod configured;
 mod decode;
@@ -33,6 +35,7 @@ mod diff;
 pub mod functions;
 mod inflight;
 mod knowledge;
+mod list;
 mod notices;
 mod record;
 mod resource;
@@ -62,6 +65,8 @@ pub struct Provider {
     knowledge: Knowledge,
     schemas: Schemas,
     once: Arc<Once>,
+    resource_by_cfn_type: fn(&str) -> Option<Resource>,
+    list_sessions: Sessions,
 }
 
 impl Provider {
@@ -81,6 +86,8 @@ impl Provider {
             knowledge: Knowledge::NONE,
             schemas: Schemas::new(Knowledge::NONE.schema),
             once: Arc::default(),
+            resource_by_cfn_type: |_| None,
+            list_sessions: Sessions::default(),
         }
     }
 
@@ -88,6 +95,12 @@ impl Provider {
     #[must_use]
     pub fn knowing(self, knowledge: Knowledge) -> Self {
         Self { knowledge, schemas: Schemas::new(knowledge.schema), ..self }
+    }
+
+    /// Lets functions accept CloudFormation type names as well as tokens.
+    #[must_use]
+    pub fn with_cfn_type_index(self, resource_by_cfn_type: fn(&str) -> Option<Resource>) -> Self {
+        Self { resource_by_cfn_type, ..self }
     }
 
     /// The operations that are running, for the last words of the process.
@@ -118,11 +131,10 @@ impl Provider {
         })
     }
 
-    /// The type with this token as this provider treats it; `noun` is how the sentence for an unknown one begins.
-    fn subject(&self, token: &str, noun: &str) -> Result<Subject, Status> {
-        let resource = self.catalog.find(token, noun)?;
-        let tags = self.configured.get().map_or(TagRules::AWS, |configured| configured.tags);
-        Ok(Subject { resource, tags })
+    /// Runs a read-only call until it completes or the provider is canceled.
+    async fn cancelable<T>(&self, call: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+        let canceled = || Failure::Refused { code: Code::Canceled, message: "the call was canceled".to_owned() };
+        self.operations.run_until_cancelled(call).await.ok_or_else(canceled)?
     }
 
     /// Shows warnings on a resource, as one message: each message waits for the engine. Cancel ends the wait.
@@ -150,13 +162,6 @@ fn merge(warnings: &[String]) -> Option<String> {
 
 /// The version of the provider and of its package.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
-
-/// The status of a method that this version does not have.
-fn absent(method: &str, what: &str) -> Status {
-    Status::unimplemented(format!(
-        "{method} is not supported by version {VERSION} of the aws-native provider yet: {what}"
-    ))
-}
 
 /// An absent struct of a request, as bytes.
 type Field = Option<bytes::Bytes>;

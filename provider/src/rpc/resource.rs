@@ -1,73 +1,39 @@
-//! Check, Diff, Create, Read, Update and Delete.
+//! Handles Diff, Create, Read, Update and Delete.
 
 use std::sync::atomic::Ordering;
 
 use protocol::codec::{EncodeOptions, encode};
-use protocol::pulumirpc::check_request::AutonamingOptions;
-use protocol::pulumirpc::check_request::autonaming_options::Mode;
 use tonic::Status;
 use value::Map;
 
-use super::configuration::check_failure;
+use super::catalog::Kind;
+use super::configured::Configured;
 use super::{Field, Provider, decode, diff, pb, status};
 use crate::checkpoint;
-use crate::journal::names::Draw;
-use crate::lifecycle::{
-    self, Absence, CheckRequest, CreateRequest, DeleteRequest, DiffRequest, EngineNaming, EngineNamingMode, Facts,
-    Failure, ReadRequest, Settings, UpdateRequest,
-};
-use crate::subject::Subject;
+use crate::lifecycle::{self, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadRequest, UpdateRequest};
+use crate::resources::custom::{self, CustomResource};
 use crate::tags;
 
 impl Provider {
-    pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
-        let urn = decode::urn(&request.urn)?;
-        let resource = self.subject(urn.type_token(), "resource")?;
-        let mut check = CheckRequest {
-            urn,
-            // Only a name is ever taken over from them.
-            olds: match resource.auto_name() {
-                Some(_) => decode::field(&request.olds, decode::RECORDED, "malformed old inputs")?,
-                None => Map::new(),
-            },
-            news: decode::field(&request.news, decode::INPUTS, "malformed resource inputs")?,
-            random_seed: request.random_seed.to_vec(),
-            naming: request.autonaming.map(naming).transpose()?,
-        };
-        let configured = self.configured.get();
-        let unconfigured = Settings::default();
-        let settings = configured.as_ref().map_or(&unconfigured, |configured| &configured.configuration.settings);
-        let draw = match (&configured, resource.auto_name()) {
-            (Some(configured), Some(name)) => Some(Draw::begin(&configured.journal, name.property, &mut check)),
-            _ => None,
-        };
-        let schema = self.schemas.get(resource.cfn_type());
-        let region = configured.as_ref().map(|configured| configured.region.as_str());
-        let offered_in = self.knowledge.elsewhere(*resource, region);
-        let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
-        let facts = Facts { schema: schema.as_deref(), absent };
-        let answer = lifecycle::check_with(resource, check, settings, facts)
-            .map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;
-        if let Some(draw) = draw {
-            draw.end(&answer.inputs);
-        }
-        self.warn(&request.urn, &answer.warnings).await;
-        let failures: Vec<_> = answer.failures.into_iter().map(check_failure).collect();
-        let inputs = failures.is_empty().then(|| encode(&answer.inputs, EncodeOptions::KEEP));
-        Ok(pb::CheckResponse { inputs, failures })
-    }
-
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
-        let resource = self.subject(urn.type_token(), "Resource")?;
+        let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
         let configured = self.configured.get();
         if let Some(configured) = &configured {
             configured.journal.settle(&request.urn, &request.id);
         }
         let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
-        let mut answer = lifecycle::diff(resource, &diff);
-        if configured.is_some_and(|configured| !configured.configuration.settings.default_tags.is_empty()) {
+        let answer = match kind {
+            Kind::Standard(subject) => Ok(lifecycle::diff(subject, &diff)),
+            Kind::Extension(extension) => extension.diff(&diff),
+            Kind::Custom => custom::diff(&diff),
+        };
+        let mut answer =
+            answer.map_err(|failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]))?;
+        if let Kind::Standard(resource) = kind
+            && configured.is_some_and(|configured| !configured.configuration.settings.default_tags.is_empty())
+        {
             answer.warnings.extend(tags::defaults::replacement_warning(*resource, &answer.replaces));
         }
         answer
@@ -80,7 +46,7 @@ impl Provider {
     pub(super) async fn create_resource(&self, request: pb::CreateRequest) -> Result<pb::CreateResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let configured = self.configured()?;
-        let resource = self.subject(urn.type_token(), "Resource")?;
+        let kind = self.kind(urn.type_token(), "Resource")?;
         let create = CreateRequest {
             urn,
             properties: decode::field(&request.properties, decode::INPUTS, "malformed resource inputs")?,
@@ -89,9 +55,13 @@ impl Provider {
             preview: request.preview,
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Create", &request.urn));
-        let answer = lifecycle::create(resource, create, &configured.cloud).await;
+        let answer = match kind {
+            Kind::Standard(subject) => lifecycle::create(subject, create, &configured.cloud).await,
+            Kind::Extension(extension) => Box::pin(extension.create(create, &configured.cloud)).await,
+            Kind::Custom => Box::pin(self.custom_resource(&configured).create(create)).await,
+        };
         let answer =
-            answer.map_err(|failure| self.failed(failure, resource, &request.properties, &[&request.properties]))?;
+            answer.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
         Ok(pb::CreateResponse {
             id: answer.id,
             properties: Some(encode(&answer.properties, EncodeOptions::SKIP_NULLS)),
@@ -102,7 +72,7 @@ impl Provider {
     pub(super) async fn read_resource(&self, request: pb::ReadRequest) -> Result<pb::ReadResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let configured = self.configured()?;
-        let resource = self.subject(urn.type_token(), "Resource")?;
+        let kind = self.kind(urn.type_token(), "Resource")?;
         let read = ReadRequest {
             id: request.id,
             urn,
@@ -111,10 +81,15 @@ impl Provider {
             timeout: decode::timeout(request.timeout),
         };
         let _entry = self.inflight.enter("Read", &request.urn);
-        let answer = lifecycle::read(resource, read, &configured.cloud).await;
-        let answer = answer.map_err(|failure| {
-            self.failed(failure, resource, &request.inputs, &[&request.inputs, &request.properties])
-        })?;
+        let answer = match kind {
+            Kind::Standard(subject) => lifecycle::read(subject, read, &configured.cloud).await,
+            Kind::Extension(extension) => {
+                Box::pin(self.cancelable(extension.read(read, &configured.cloud, &configured.services))).await
+            }
+            Kind::Custom => custom::read(read),
+        };
+        let answer = answer
+            .map_err(|failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]))?;
         Ok(match answer {
             // Empty id and absent properties: gone for a refresh, not existing for an import. A creation that was cut off may
             // only be on its way, so that its entry stays: the engine asks to create what is not there.
@@ -134,7 +109,7 @@ impl Provider {
     pub(super) async fn update_resource(&self, request: pb::UpdateRequest) -> Result<pb::UpdateResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let configured = self.configured()?;
-        let resource = self.subject(urn.type_token(), "Resource")?;
+        let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
         configured.journal.settle(&request.urn, &request.id);
         let update = UpdateRequest {
@@ -149,9 +124,13 @@ impl Provider {
             preview: request.preview,
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
-        let answer = lifecycle::update(resource, update, &configured.cloud).await;
+        let answer = match kind {
+            Kind::Standard(subject) => lifecycle::update(subject, update, &configured.cloud).await,
+            Kind::Extension(extension) => Box::pin(extension.update(update, &configured.cloud)).await,
+            Kind::Custom => Box::pin(self.custom_resource(&configured).update(update)).await,
+        };
         let outputs = answer.map_err(|failure| {
-            self.failed(failure, resource, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
+            self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         })?;
         Ok(pb::UpdateResponse {
             properties: Some(encode(&outputs, EncodeOptions::SKIP_NULLS)),
@@ -162,8 +141,8 @@ impl Provider {
     pub(super) async fn delete_resource(&self, request: pb::DeleteRequest) -> Result<(), Status> {
         let urn = decode::urn(&request.urn)?;
         let configured = self.configured()?;
-        let resource = self.subject(urn.type_token(), "Resource")?;
-        // Deleting needs the identifier alone: state that does not parse must not keep a resource alive.
+        let kind = self.kind(urn.type_token(), "Resource")?;
+        // A standard resource needs only its identifier, so malformed state does not prevent its deletion.
         let delete = DeleteRequest {
             id: request.id.clone(),
             urn,
@@ -171,16 +150,31 @@ impl Provider {
             secrets: status::all_secrets(&[&request.old_inputs, &request.properties]),
         };
         let _entry = self.inflight.enter("Delete", &request.urn);
-        lifecycle::delete(resource, delete, &configured.cloud)
-            .await
-            .map_err(|failure| self.failed(failure, resource, &None, &[&request.old_inputs, &request.properties]))?;
+        let state = || decode::field(&request.properties, decode::RECORDED, "malformed recorded state");
+        let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
+        let deleted = match kind {
+            Kind::Standard(subject) => lifecycle::delete(subject, delete, &configured.cloud).await,
+            Kind::Extension(extension) => {
+                Box::pin(extension.delete(delete, &state()?, &inputs()?, &configured.cloud)).await
+            }
+            Kind::Custom => Box::pin(self.custom_resource(&configured).delete(delete, &state()?, &inputs()?)).await,
+        };
+        deleted.map_err(|failure| self.failed(failure, kind, &None, &[&request.old_inputs, &request.properties]))?;
         configured.journal.settle(&request.urn, &request.id);
         Ok(())
     }
 
     /// The status of a call to the cloud that failed; see [`status::failure`].
-    fn failed(&self, failure: Failure, subject: Subject, request_inputs: &Field, request: &[&Field]) -> Status {
-        status::failure(self.knowledge.naming_regions(failure, *subject), request_inputs, request)
+    fn failed(&self, failure: Failure, kind: Kind, request_inputs: &Field, request: &[&Field]) -> Status {
+        let failure = match kind {
+            Kind::Standard(subject) => self.knowledge.naming_regions(failure, *subject),
+            Kind::Extension(_) | Kind::Custom => failure,
+        };
+        status::failure(failure, request_inputs, request)
+    }
+
+    fn custom_resource<'a>(&'a self, configured: &'a Configured) -> CustomResource<'a> {
+        CustomResource { services: &configured.services, cloud: &configured.cloud, cancellation: &self.operations }
     }
 }
 
@@ -203,15 +197,4 @@ impl Sides {
         };
         Ok(Self { olds, old_inputs, news })
     }
-}
-
-/// The engine's naming options.
-fn naming(options: AutonamingOptions) -> Result<EngineNaming, Status> {
-    let mode = match Mode::try_from(options.mode) {
-        Ok(Mode::Propose) => EngineNamingMode::Propose,
-        Ok(Mode::Enforce) => EngineNamingMode::Enforce,
-        Ok(Mode::Disable) => EngineNamingMode::Disable,
-        Err(_) => return Err(Status::invalid_argument(format!("unknown autonaming mode {}", options.mode))),
-    };
-    Ok(EngineNaming { proposed: options.proposed_name, mode })
 }

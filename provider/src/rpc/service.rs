@@ -4,15 +4,14 @@ use std::pin::Pin;
 use std::sync::atomic::Ordering;
 
 use protocol::pulumirpc::resource_provider_server::ResourceProvider;
-use serde_json::json;
 use tonic::{Request, Response, Status};
 
 use super::record::{Form, around};
 use super::shield::shield;
-use super::{Provider, VERSION, absent, functions, pb, schema};
+use super::{Provider, VERSION, list, pb, schema};
 use crate::journal::decide;
 
-/// The stream type of List, which never yields anything yet.
+/// The stream type of List.
 type Results = Pin<Box<dyn tonic::codegen::tokio_stream::Stream<Item = Result<pb::ListResponse, Status>> + Send>>;
 
 impl Provider {
@@ -158,31 +157,18 @@ impl ResourceProvider for Provider {
     async fn invoke(&self, request: Request<pb::InvokeRequest>) -> Result<Response<pb::InvokeResponse>, Status> {
         let request = request.into_inner();
         let token = request.tok.clone();
-        let handler = async |request: pb::InvokeRequest| {
-            self.configured()?;
-            match functions::instead(&request.tok, self.catalog.resource) {
-                Some(way) => Err(absent(&format!("function {}", request.tok), &way)),
-                None => Err(Status::not_found(format!(
-                    "function {} not found: version {VERSION} of the aws-native plugin does not have it; check the \
-                     spelling, or use the plugin version that belongs to the SDK",
-                    request.tok
-                ))),
-            }
-        };
-        self.answer("Invoke", &token, request, handler).await
+        self.answer("Invoke", &token, request, |request| self.invoke_function(request)).await
     }
 
     type ListStream = Results;
 
     async fn list(&self, request: Request<pb::ListRequest>) -> Result<Response<Self::ListStream>, Status> {
         let request = request.into_inner();
-        let handler = async {
-            self.configured()?;
-            let what = format!("List of {}", request.token);
-            Err(absent(&what, "find identifiers with `aws cloudcontrol list-resources`"))
-        };
         let line = self.recorder.line("List", &request);
-        around(line, shield("List", &request.token, handler), |_| json!("(a stream)")).await
+        let handler = shield("List", &request.token, self.list_resources(&request));
+        let page = around(line, handler, |page| page.iter().map(list::log_entry).collect()).await?;
+        let messages = page.into_iter().map(|response| Ok(pb::ListResponse { response: Some(response) }));
+        Ok(Response::new(Box::pin(tonic::codegen::tokio_stream::iter(messages))))
     }
 
     async fn call(&self, request: Request<pb::CallRequest>) -> Result<Response<pb::CallResponse>, Status> {

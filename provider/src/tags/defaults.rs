@@ -50,8 +50,10 @@ pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Re
 /// How an element of a list of tags is written.
 #[derive(Debug, Clone, Copy)]
 struct Form {
-    /// Names that the key may have in the program's elements; ours have the first.
+    /// Names that the key may have in the program's elements.
     keys: &'static [&'static str],
+    /// The names of the key and the value in the elements that are added.
+    names: (&'static str, &'static str),
     /// Elements say whether instances get the tag. The service demands an answer; decision 14 has ours.
     propagates: bool,
 }
@@ -59,16 +61,21 @@ struct Form {
 impl Form {
     fn of(property: Property) -> Self {
         const PROPAGATES: &str = "propagateAtLaunch";
-        let Type::Array(element) = property.ty() else { return Self { keys: &[KEY], propagates: false } };
-        match element.get() {
-            Type::Union(_) => Self { keys: &[KEY, TAG_KEY], propagates: false },
-            Type::Object(object) => Self { keys: &[KEY], propagates: object.properties().get(PROPAGATES).is_some() },
-            _ => Self { keys: &[KEY], propagates: false },
+        let usual = Self { keys: &[KEY], names: (KEY, "value"), propagates: false };
+        match property.ty() {
+            // Untyped values are sent as they are, so they need CloudFormation's spelling.
+            Type::Any => Self { keys: &super::names::ALL, names: ("Key", "Value"), ..usual },
+            Type::Array(element) => match element.get() {
+                Type::Union(_) => Self { keys: &[KEY, TAG_KEY], ..usual },
+                Type::Object(object) => Self { propagates: object.properties().get(PROPAGATES).is_some(), ..usual },
+                _ => usual,
+            },
+            _ => usual,
         }
     }
 
     fn tag(self, key: &str, value: &Value) -> Value {
-        let mut tag = Map::from([(KEY.to_owned(), key.into()), ("value".to_owned(), value.clone())]);
+        let mut tag = Map::from([(self.names.0.to_owned(), key.into()), (self.names.1.to_owned(), value.clone())]);
         if self.propagates {
             tag.insert("propagateAtLaunch".to_owned(), true.into());
         }

@@ -120,9 +120,6 @@ async fn malformed_requests_are_refused_and_the_process_lives_on() {
     let (code, text) = refused(check(&token("aws-native:test:Nothing"), None).await);
     assert_eq!(code, Code::NotFound);
     assert!(text.starts_with("resource type aws-native:test:Nothing not found"), "{text}");
-    let (code, text) = refused(check(&token("aws-native:index:ExtensionResource"), None).await);
-    assert_eq!(code, Code::Unimplemented);
-    assert!(text.starts_with("aws-native:index:ExtensionResource is not supported by version"), "{text}");
 
     for bytes in [nested(100_000), vec![0xff; 100]] {
         let (code, text) = refused(check(URN, Some(bytes.into())).await);

@@ -1,0 +1,52 @@
+//! Reads a resource by the parts of its primary identifier.
+
+use cfn::naming::to_sdk;
+use metadata::view::{Resource, Type};
+use value::{Map, Value};
+
+use super::{Arguments, Context, not_found};
+use crate::cloud::{CloudControl, Operation};
+use crate::lifecycle::{self, Failure};
+use crate::{advice, convert};
+
+pub(super) async fn get(resource: Resource, arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
+    let names = resource.getter().into_iter().flat_map(|getter| getter.ids.iter());
+    let id = names.map(|name| identifier_part(resource, name, arguments)).collect::<Result<Vec<_>, _>>()?.join("|");
+    let Some(outputs) = read(resource, &id, context).await? else {
+        return Err(not_found(&format!("resource not found: no {} {id:?}", resource.cfn_type()), context));
+    };
+    // A resource renames properties that Pulumi reserves (`Id` is `awsId`). A function's result does not.
+    let result_name =
+        |name: String| resource.properties().get(&name).map_or(name, |property| to_sdk(property.cfn_name()));
+    Ok(outputs.into_iter().map(|(name, value)| (result_name(name), value)).collect())
+}
+
+/// Returns a resource's outputs, or `None` if it does not exist.
+pub(super) async fn read(resource: Resource, id: &str, context: &Context<'_>) -> Result<Option<Map>, Failure> {
+    let operation =
+        Operation { urn: "", type_name: resource.cfn_type(), deadline: lifecycle::DEFAULT_DEADLINE, secrets: None };
+    let model = context.cloud.read(&operation, id).await;
+    let model = model.map_err(|error| advice::refused(&error, advice::read(resource, id, &error)))?;
+    let outputs = model.map(|model| convert::from_cfn(&model, resource.properties()));
+    outputs.transpose().map_err(|error| lifecycle::unconvertible(resource, &error))
+}
+
+fn identifier_part(resource: Resource, name: &str, arguments: Arguments<'_>) -> Result<String, Failure> {
+    let property = resource.properties().iter().find(|property| to_sdk(property.cfn_name()) == name);
+    let ty = property.map_or(Type::String, |property| property.ty());
+    match (arguments.get(name), ty) {
+        (None, _) => Err(Failure::invalid_argument(format!("missing identifier property {name:?}"))),
+        (Some(Value::String(part)), _) => Ok(part.clone()),
+        (Some(other), Type::String | Type::Enum(_)) => Err(Failure::invalid_argument(format!(
+            "identifier property {name:?}, expected type string, found {:?}",
+            other.type_name()
+        ))),
+        // Cloud Control writes parts of other types as JSON.
+        (Some(other), _) => {
+            let place = crate::place::Object::of(resource).member(property.map_or(name, |property| property.name())).1;
+            let json = convert::value_to_cfn(other, place, convert::Select::All);
+            let json = json.map_err(|error| lifecycle::unconvertible(resource, &error.under(name)))?;
+            Ok(json.unwrap_or_default().to_string())
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! Implements the package's functions, which the engine calls with Invoke.
+//!
+//! Two rules apply to all of them: an unknown argument gives an empty result without a call to AWS, and a secret argument
+//! makes every value of the result secret.
+
+use metadata::view::Resource;
+use value::{Map, Value};
+
+use crate::aws::Services;
+use crate::aws::partition::Partition;
+use crate::cloud::AwsCloud;
+use crate::identity::Session;
+use crate::requests::{Code, Failure};
+
+use arguments::Arguments;
+
+mod arguments;
+mod cidr;
+mod filter;
+mod find_resources;
+mod getter;
+mod lookups;
+mod permissions;
+
+/// The clients and type tables that functions use.
+pub(crate) struct Context<'a> {
+    pub session: &'a Session,
+    pub services: &'a Services,
+    pub cloud: &'a AwsCloud,
+    pub resource_by_token: fn(&str) -> Option<Resource>,
+    pub resource_by_cfn_type: fn(&str) -> Option<Resource>,
+    pub schema: fn(&str) -> Option<String>,
+}
+
+impl Context<'_> {
+    /// Finds a resource type by its Pulumi token or its CloudFormation name.
+    fn resource(&self, name: &str) -> Result<Resource, Failure> {
+        (self.resource_by_token)(name).or_else(|| (self.resource_by_cfn_type)(name)).ok_or_else(|| {
+            Failure::invalid_argument(format!(
+                "unknown resource type {name:?}; use a token such as aws-native:s3:Bucket or a type name such as AWS::S3::Bucket"
+            ))
+        })
+    }
+}
+
+/// A function of the package.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Function {
+    Cidr,
+    FindResources,
+    GetAccountId,
+    GetAzs,
+    GetPartition,
+    GetPermissions,
+    GetRegion,
+    GetSsmParameterList,
+    GetSsmParameterString,
+    GetUrlSuffix,
+    ImportValue,
+    /// The getter of a resource type.
+    Getter(Resource),
+}
+
+impl Function {
+    pub(crate) fn find(token: &str, resource_by_token: impl Fn(&str) -> Option<Resource>) -> Option<Self> {
+        Some(match token {
+            "aws-native:cloudcontrol:findResources" => Self::FindResources,
+            "aws-native:cloudcontrol:getPermissions" => Self::GetPermissions,
+            "aws-native:index:cidr" => Self::Cidr,
+            "aws-native:index:getAccountId" => Self::GetAccountId,
+            "aws-native:index:getAzs" => Self::GetAzs,
+            "aws-native:index:getPartition" => Self::GetPartition,
+            "aws-native:index:getRegion" => Self::GetRegion,
+            "aws-native:index:getSsmParameterList" => Self::GetSsmParameterList,
+            "aws-native:index:getSsmParameterString" => Self::GetSsmParameterString,
+            "aws-native:index:getUrlSuffix" => Self::GetUrlSuffix,
+            "aws-native:index:importValue" => Self::ImportValue,
+            _ => {
+                let (module, name) = token.rsplit_once(':')?;
+                let resource = resource_by_token(&format!("{module}:{}", name.strip_prefix("get")?))?;
+                resource.getter().filter(|getter| getter.token == token)?;
+                Self::Getter(resource)
+            }
+        })
+    }
+
+    pub(crate) async fn invoke(self, arguments: &Map, context: &Context<'_>) -> Result<Map, Failure> {
+        // The engine rejects unknowns in a result. It also returns an empty one for a provider that is not yet known.
+        if arguments.values().any(Value::contains_unknown) {
+            return Ok(Map::new());
+        }
+        let result = self.call(Arguments(arguments), context).await?;
+        Ok(match arguments.values().any(Value::contains_secret) {
+            true => result.into_iter().map(|(name, value)| (name, Value::secret(value.into_unsecret()))).collect(),
+            false => result,
+        })
+    }
+
+    async fn call(self, arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
+        let region = context.session.region.as_str();
+        let partition = Partition::of(region);
+        Ok(match self {
+            Self::Cidr => outputs([("subnets", cidr::subnets(arguments)?)]),
+            Self::FindResources => find_resources::find(arguments, context).await?,
+            Self::GetAccountId => outputs([("accountId", lookups::account_id(context).await?)]),
+            Self::GetAzs => outputs([("azs", lookups::availability_zones(arguments, context).await?)]),
+            Self::GetPartition => {
+                outputs([("partition", partition.name.into()), ("dnsSuffix", partition.dns_suffix.into())])
+            }
+            Self::GetPermissions => permissions::policy(arguments, context)?,
+            Self::GetRegion => outputs([("region", region.into())]),
+            Self::GetSsmParameterList => outputs([("value", lookups::parameter_list(arguments, context).await?)]),
+            Self::GetSsmParameterString => outputs([("value", lookups::parameter_string(arguments, context).await?)]),
+            Self::GetUrlSuffix => outputs([("urlSuffix", partition.dns_suffix.into())]),
+            Self::ImportValue => outputs([("value", lookups::export(arguments, context).await?)]),
+            Self::Getter(resource) => getter::get(resource, arguments, context).await?,
+        })
+    }
+}
+
+fn outputs<const N: usize>(values: [(&str, Value); N]) -> Map {
+    values.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
+}
+
+/// Reports that a lookup found nothing.
+fn not_found(problem: &str, context: &Context<'_>) -> Failure {
+    let region = &context.session.region;
+    let message = format!("{problem} in {region}; check the arguments, and the provider's region and account");
+    Failure::Refused { code: Code::NotFound, message }
+}

@@ -1,0 +1,78 @@
+//! Validates a List query against the type's list handler and converts it to a Cloud Control resource model.
+
+use cfn::ResourceSchema;
+use cfn::list_inputs::ListHandlerSchema;
+use metadata::model;
+use metadata::view::{Operation, Resource};
+use value::Map;
+
+use crate::lifecycle::{check::remove_nulls, unconvertible};
+use crate::place::Object;
+use crate::requests::{Code, Failure};
+use crate::validate::{Given, Validation};
+use crate::{convert, dynamic_type};
+
+/// A resource type that supports List, with the parent keys and filters for its list handler.
+pub(crate) struct Query {
+    pub(super) resource: Resource,
+    /// The `ResourceModel` as JSON; `None` for an empty query.
+    pub(super) model: Option<String>,
+}
+
+impl Query {
+    /// Validates `inputs`. `schema` returns the CloudFormation schema for a type name.
+    pub(crate) fn new(
+        resource: Resource,
+        mut inputs: Map,
+        schema: fn(&str) -> Option<String>,
+    ) -> Result<Self, Failure> {
+        if resource.handler(Operation::List).is_none() {
+            return Err(unsupported(resource.token()));
+        }
+        remove_nulls(&mut inputs);
+        let schema = schema(resource.cfn_type()).and_then(|json| ResourceSchema::from_slice(json.as_bytes()).ok());
+        let Some(handler) = schema.and_then(|schema| ListHandlerSchema::of(&schema, str::to_owned)) else {
+            return match inputs.is_empty() {
+                true => Ok(Self { resource, model: None }),
+                false => Err(Failure::invalid_argument("List query is not supported for this resource type")),
+            };
+        };
+        let query_type = query_type(&handler)?;
+        let failures = Validation::of(query_type, &inputs, Given::default()).failures;
+        if !failures.is_empty() {
+            let mut reasons: Vec<_> = failures.into_iter().map(|failure| failure.reason).collect();
+            reasons.sort_unstable();
+            return Err(Failure::invalid_argument(reasons.join("; ")));
+        }
+        let model =
+            convert::to_cfn(&inputs, Object::of(query_type)).map_err(|error| unconvertible(resource, &error))?;
+        Ok(Self { resource, model: (!inputs.is_empty()).then(|| model.to_string()) })
+    }
+}
+
+pub(crate) fn unsupported(token: &str) -> Failure {
+    Failure::Refused { code: Code::Unimplemented, message: format!("resource type {token} does not support List") }
+}
+
+/// Describes the handler's inputs as a resource type, so that the validation and conversion of resources apply.
+fn query_type(handler: &ListHandlerSchema) -> Result<Resource, Failure> {
+    let properties = handler.properties.iter().map(|(cfn_name, property)| model::Property {
+        name: cfn::naming::to_sdk(cfn_name),
+        cfn_name: cfn_name.clone(),
+        ty: match property.ty.as_deref() {
+            Some("string") => model::Type::String,
+            Some("integer") => model::Type::Integer,
+            Some("number") => model::Type::Number,
+            Some("boolean") => model::Type::Boolean,
+            Some("array") => model::Type::Array(Box::default()),
+            Some(_) | None => model::Type::Any,
+        },
+        input: true,
+        required: handler.required.contains(cfn_name),
+        default: None,
+    });
+    let mut properties: Vec<_> = properties.collect();
+    properties.sort_by(|left, right| (&left.name, !left.required).cmp(&(&right.name, !right.required)));
+    properties.dedup_by(|left, right| left.name == right.name);
+    dynamic_type::intern(&model::Resource { properties, ..model::Resource::default() })
+}

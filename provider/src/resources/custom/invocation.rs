@@ -1,0 +1,189 @@
+//! Sends an event to a custom resource's function and waits for its response in S3.
+
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep, timeout, timeout_at};
+use value::Urn;
+
+use super::CustomResource;
+use super::messages::{Event, Inputs, Response};
+use crate::aws::{ObjectLocation, ServiceError};
+use crate::cloud::CloudControl;
+use crate::cloud::backoff::poll_delay;
+use crate::redact::Secrets;
+use crate::requests::{Code, Failure};
+
+/// CloudFormation's default timeout for custom resources.
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(60 * 60);
+/// The longest validity of a response URL.
+const MAX_TIMEOUT: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+/// The time that a pending or inactive function gets to become active.
+const ACTIVATION_TIMEOUT: Duration = Duration::from_secs(5 * 60);
+/// A handler that responds twice usually does so at once, from a `finally` block.
+const SECOND_RESPONSE_DELAY: Duration = Duration::from_millis(250);
+const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// One lifecycle call, which may send several events.
+pub(super) struct Call<'a> {
+    pub clients: CustomResource<'a>,
+    pub urn: &'a Urn,
+    pub secrets: Secrets,
+    /// The end of the program's custom timeout. Without one, each event gets the default timeout.
+    deadline: Option<Instant>,
+}
+
+/// The reason why an event has no response.
+pub(super) enum InvocationError {
+    /// The function did not receive the event.
+    NotSent(Failure),
+    /// The function may have acted on the event.
+    NoResponse(String),
+}
+
+impl InvocationError {
+    pub(super) fn into_failure(self, context: &str) -> Failure {
+        let (code, problem) = match self {
+            Self::NotSent(Failure::Refused { code, message }) => (code, message),
+            Self::NotSent(Failure::InitFailed { message, .. }) | Self::NoResponse(message) => (Code::Unknown, message),
+        };
+        Failure::Refused { code, message: format!("{context}: {problem}") }
+    }
+}
+
+impl<'a> Call<'a> {
+    pub(super) fn new(clients: CustomResource<'a>, urn: &'a Urn, timeout: Option<Duration>, secrets: Secrets) -> Self {
+        Self { clients, urn, secrets, deadline: timeout.map(|timeout| Instant::now() + timeout.min(MAX_TIMEOUT)) }
+    }
+
+    pub(super) async fn invoke(
+        &self,
+        event: Event<'_>,
+        inputs: Inputs<'_>,
+        request_id: &str,
+    ) -> Result<Response, InvocationError> {
+        let deadline = self.deadline();
+        let (function, object) = (inputs.route.function, inputs.route.response_object(request_id));
+        let url = self.bounded(deadline, self.response_url(&object, deadline)).await.flatten();
+        let url = url.map_err(InvocationError::NotSent)?;
+        let no_response = |problem: String| {
+            InvocationError::NoResponse(format!(
+                "{problem}\n  function: {function}\n  response: {object}\n  next step: check the function's logs for request {request_id}, then retry"
+            ))
+        };
+        let exchange = async {
+            let payload = event.to_json(self.urn, inputs, request_id, &url).to_string();
+            self.send(function, &payload).await.map_err(|error| match error.code() {
+                Some(_) => InvocationError::NotSent(error.into_failure(&format!("invoking {function}"))),
+                None => no_response(error.to_string()),
+            })?;
+            let body = self.wait_for(&object).await;
+            body.map_err(|error| no_response(format!("failed to fetch custom resource response: {error}")))
+        };
+        let body = self.bounded(deadline, exchange).await.map_err(|failure| no_response(failure.to_string()))??;
+        // An invalid response stays in the bucket for the user to inspect.
+        let response = Response::parse(&body);
+        let mut response =
+            response.map_err(|error| no_response(format!("failed to decode custom resource response: {error}")))?;
+        self.best_effort(self.warn_about_second_response(&object, &response)).await;
+        self.discard(&object).await;
+        // Functions often quote their event, and the URL's query holds a signature and a session token.
+        if let (Some(reason), Some((_, query))) = (&mut response.failure, url.split_once('?')) {
+            *reason = reason.replace(query, "[secret]");
+        }
+        Ok(response)
+    }
+
+    /// Returns a valid response that arrived after an earlier run stopped waiting for it.
+    pub(super) async fn late_response(&self, object: &ObjectLocation) -> Result<Option<Response>, Failure> {
+        match self.bounded(self.deadline(), self.clients.services.get_object(object)).await? {
+            Err(error) if error.is_transient() => Err(error.into_failure(&format!("reading {object}"))),
+            result => Ok(result.ok().flatten().and_then(|body| Response::parse(&body).ok())),
+        }
+    }
+
+    /// Deletes a response object, if the caller is allowed to.
+    pub(super) async fn discard(&self, object: &ObjectLocation) {
+        self.best_effort(self.clients.services.delete_object(object)).await;
+    }
+
+    pub(super) async fn warn(&self, message: String) {
+        self.clients.cloud.warn(self.urn.as_str(), &self.secrets.hide(message)).await;
+    }
+
+    /// Presigns the response URL. It reads the object first, so that a wrong bucket fails before the function runs.
+    async fn response_url(&self, object: &ObjectLocation, deadline: Instant) -> Result<String, Failure> {
+        match self.clients.services.get_object(object).await {
+            Ok(_) => {}
+            Err(error) if error.is_access_denied() => {
+                self.warn(format!("access to {object} is denied; if the wait times out, allow s3:GetObject, s3:PutObject and s3:ListBucket")).await;
+            }
+            Err(error) => return Err(error.into_failure(&format!("reading {object}"))),
+        }
+        // The URL outlasts the wait, so that a late response can still identify what the function created.
+        let validity = deadline.saturating_duration_since(Instant::now()) + DEFAULT_TIMEOUT;
+        let url = self.clients.services.presign_put(object, validity).await;
+        url.map_err(|error| error.into_failure("failed to generate response URL"))
+    }
+
+    async fn send(&self, function: &str, payload: &str) -> Result<(), ServiceError> {
+        let is_starting = |error: &ServiceError| {
+            matches!(error.code(), Some("ResourceNotReadyException" | "ResourceConflictException"))
+        };
+        let (started, mut attempt) = (Instant::now(), 0);
+        loop {
+            match self.clients.services.invoke_async(function, payload.to_owned()).await {
+                Err(error) if is_starting(&error) && started.elapsed() < ACTIVATION_TIMEOUT => {
+                    sleep(poll_delay(attempt, None)).await
+                }
+                result => return result,
+            }
+            attempt += 1;
+        }
+    }
+
+    async fn wait_for(&self, object: &ObjectLocation) -> Result<Vec<u8>, ServiceError> {
+        let mut attempt = 0;
+        loop {
+            match self.clients.services.get_object(object).await {
+                Ok(Some(body)) => return Ok(body),
+                // Without s3:ListBucket, S3 reports a missing key as AccessDenied.
+                Err(error) if !error.is_transient() && !error.is_access_denied() => return Err(error),
+                Ok(None) | Err(_) => sleep(poll_delay(attempt, None)).await,
+            }
+            attempt += 1;
+        }
+    }
+
+    async fn warn_about_second_response(&self, object: &ObjectLocation, first: &Response) {
+        sleep(SECOND_RESPONSE_DELAY).await;
+        if let Ok(Some(second)) = self.late_response(object).await
+            && second != *first
+        {
+            let status = if second.failure.is_some() { "FAILED" } else { "SUCCESS" };
+            let id = second.physical_id.unwrap_or_default();
+            self.warn(format!(
+                "the function responded twice, and the second response was ignored ({status}, physical id {id:?}); make it respond once"
+            ))
+            .await;
+        }
+    }
+
+    fn deadline(&self) -> Instant {
+        self.deadline.unwrap_or_else(|| Instant::now() + DEFAULT_TIMEOUT)
+    }
+
+    async fn bounded<T>(&self, deadline: Instant, work: impl Future<Output = T>) -> Result<T, Failure> {
+        let (code, message) = match self.clients.cancellation.run_until_cancelled(timeout_at(deadline, work)).await {
+            Some(Ok(output)) => return Ok(output),
+            Some(Err(_)) => {
+                (Code::DeadlineExceeded, "timed out before the function responded; `customTimeouts` sets the limit")
+            }
+            None => (Code::Canceled, "canceled before the function responded"),
+        };
+        Err(Failure::Refused { code, message: message.to_owned() })
+    }
+
+    async fn best_effort(&self, work: impl Future) {
+        self.clients.cancellation.run_until_cancelled(timeout(BEST_EFFORT_TIMEOUT, work)).await;
+    }
+}

@@ -1,0 +1,71 @@
+//! Imports an `ExtensionResource` by an id of the form `TypeName#identifier`.
+
+use cfn::{PropertyPath, ResourceSchema};
+use value::{Map, Value};
+
+use super::definition::Definition;
+use super::{Extension, TYPE};
+use crate::aws::Services;
+use crate::cloud::{AwsCloud, CloudControl};
+use crate::lifecycle::{Failure, ReadAnswer, ReadRequest};
+
+impl Extension {
+    pub(super) async fn import(
+        self,
+        request: ReadRequest,
+        cloud: &AwsCloud,
+        services: &Services,
+    ) -> Result<ReadAnswer, Failure> {
+        let (type_name, identifier) = parse_id(&request.id)?;
+        let mut inputs = Map::from([(TYPE.to_owned(), type_name.into())]);
+        let request = ReadRequest { id: identifier.to_owned(), properties: None, inputs: None, ..request.clone() };
+
+        // Only declared properties become inputs, so a first read finds out which ones the resource has.
+        let probe = Definition::parse(&inputs)?.untyped_metadata(&Map::new())?;
+        let Some(found) = self.read_as(probe, &inputs, request.clone(), cloud).await? else { return Ok(None) };
+        let live = found.properties.get(super::OUTPUTS).and_then(Value::as_object).cloned().unwrap_or_default();
+
+        let mut read_only = Vec::new();
+        match self.registry_schema(type_name, services).await {
+            Ok(schema) => {
+                let paths =
+                    |paths: &[PropertyPath]| paths.iter().map(|path| path.stripped().to_owned()).collect::<Vec<_>>();
+                read_only = paths(&schema.read_only);
+                read_only.sort_unstable();
+                for (name, paths) in
+                    [("createOnly", paths(&schema.create_only)), ("writeOnly", paths(&schema.write_only))]
+                {
+                    if !paths.is_empty() {
+                        inputs.insert(name.to_owned(), paths.into_iter().map(Value::from).collect());
+                    }
+                }
+            }
+            Err(error) => {
+                let warning = format!(
+                    "failed to read the schema of {type_name}: {error}; remove read-only properties from the imported inputs"
+                );
+                cloud.warn(request.urn.as_str(), &warning).await;
+            }
+        }
+        let mut definition = Definition::parse(&inputs)?;
+        definition.read_only = read_only;
+        self.read_as(definition.untyped_metadata(&live)?, &inputs, request, cloud).await
+    }
+
+    /// Returns the type's schema from the account's registry, or else the embedded one, which may be older.
+    async fn registry_schema(self, type_name: &str, services: &Services) -> Result<ResourceSchema, String> {
+        let json = services.describe_type(type_name).await;
+        let json = json.or_else(|error| (self.embedded_schema)(type_name).ok_or_else(|| error.to_string()))?;
+        ResourceSchema::from_slice(json.as_bytes()).map_err(|error| error.to_string())
+    }
+}
+
+/// Splits an import id. A type name contains neither `#` nor `|`, so both work as the separator.
+fn parse_id(id: &str) -> Result<(&str, &str), Failure> {
+    let parts = id.split_once(['#', '|']);
+    parts.filter(|(type_name, identifier)| type_name.split("::").count() == 3 && !identifier.is_empty()).ok_or_else(|| {
+        Failure::invalid_argument(format!(
+            "invalid import id {id:?}; write the type name, '#' and the identifier, as in AWS::Logs::LogGroup#orders"
+        ))
+    })
+}

@@ -1,0 +1,68 @@
+//! Converts between an `ExtensionResource`'s stored format and the flat inputs and state of a standard resource.
+//!
+//! The stored format is the Go provider's: inputs hold the desired state under `properties`, and the state holds the live
+//! model under `outputs`, beside the provider's own `__` keys.
+
+use value::{Map, Value};
+
+use super::{OUTPUTS, PROPERTIES};
+use crate::checkpoint;
+use crate::requests::Failure;
+use crate::resources::inputs::field;
+
+pub(super) fn flatten_inputs(inputs: &Map) -> Map {
+    entries(field(inputs, PROPERTIES))
+}
+
+/// Returns `inputs` with other `properties`.
+pub(super) fn nest_inputs(inputs: &Map, properties: Map) -> Map {
+    let properties = match field(inputs, PROPERTIES).is_some_and(Value::is_secret) {
+        true => Value::secret(Value::object(properties.into_iter().map(|(key, value)| (key, value.into_unsecret())))),
+        false => properties.into(),
+    };
+    let settings = inputs.iter().filter(|(name, _)| !name.eq_ignore_ascii_case(PROPERTIES));
+    settings.map(|(name, value)| (name.clone(), value.clone())).chain([(PROPERTIES.to_owned(), properties)]).collect()
+}
+
+pub(super) fn flatten_state(state: &Map) -> Map {
+    let mut flat = entries(state.get(OUTPUTS));
+    flat.extend(state.iter().filter(|(key, _)| is_internal(key)).map(|(key, value)| (key.clone(), value.clone())));
+    if let Some(inputs) = checkpoint::inputs(state) {
+        checkpoint::put(&mut flat, flatten_inputs(inputs));
+    }
+    flat
+}
+
+pub(super) fn nest_state(inputs: &Map, flat: Map) -> Map {
+    let (mut state, outputs): (Map, Map) = flat.into_iter().partition(|(key, _)| is_internal(key));
+    let properties = checkpoint::inputs(&state).cloned().unwrap_or_default();
+    checkpoint::put(&mut state, nest_inputs(inputs, properties));
+    state.insert(OUTPUTS.to_owned(), outputs.into());
+    state
+}
+
+/// Converts the partial state that a failure carries.
+pub(super) fn nest_failure(inputs: &Map, failure: Failure) -> Failure {
+    match failure {
+        Failure::InitFailed { id, properties, inputs: flat_inputs, message } => Failure::InitFailed {
+            id,
+            properties: nest_state(inputs, properties),
+            inputs: nest_inputs(inputs, flat_inputs),
+            message,
+        },
+        Failure::Refused { .. } => failure,
+    }
+}
+
+/// Returns the entries of an object. Each entry of a secret object is secret.
+fn entries(object: Option<&Value>) -> Map {
+    let entries = object.and_then(|object| object.unsecret().as_object()).cloned().unwrap_or_default();
+    match object.is_some_and(Value::is_secret) {
+        true => entries.into_iter().map(|(key, value)| (key, Value::secret(value.into_unsecret()))).collect(),
+        false => entries,
+    }
+}
+
+fn is_internal(key: &str) -> bool {
+    key.starts_with("__")
+}

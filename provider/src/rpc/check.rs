@@ -1,0 +1,85 @@
+//! Handles Check.
+
+use protocol::codec::{DecodeOptions, EncodeOptions, encode};
+use protocol::pulumirpc::check_request::AutonamingOptions;
+use protocol::pulumirpc::check_request::autonaming_options::Mode;
+use tonic::Status;
+use value::{Map, Value};
+
+use super::catalog::Kind;
+use super::configuration::check_failure;
+use super::{Provider, decode, pb, status};
+use crate::assets;
+use crate::journal::names::Draw;
+use crate::lifecycle::{
+    self, Absence, CheckAnswer, CheckRequest, EngineNaming, EngineNamingMode, Facts, Failure, Settings,
+};
+use crate::resources::custom;
+use crate::subject::Subject;
+
+impl Provider {
+    pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
+        let urn = decode::urn(&request.urn)?;
+        let kind = self.kind(urn.type_token(), "resource")?;
+        let mut check = CheckRequest {
+            urn,
+            // Old inputs only ever supply a generated name.
+            olds: match kind {
+                Kind::Standard(subject) if subject.auto_name().is_none() => Map::new(),
+                _ => decode::field(&request.olds, decode::RECORDED, "malformed old inputs")?,
+            },
+            news: decode::field(&request.news, DecodeOptions::KEEP, "malformed resource inputs")?,
+            random_seed: request.random_seed.to_vec(),
+            naming: request.autonaming.map(naming).transpose()?,
+        };
+        let has_assets =
+            check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
+        let failures = if has_assets { assets::inline(&mut check.news) } else { Vec::new() };
+        let checked = match kind {
+            _ if !failures.is_empty() => Ok(CheckAnswer { inputs: check.news, failures, warnings: Vec::new() }),
+            Kind::Standard(subject) => self.check_against_schema(subject, check),
+            Kind::Extension(extension) => {
+                extension.check(check, |subject, check| self.check_with(subject, check, Facts::default()))
+            }
+            Kind::Custom => Ok(custom::check(check)),
+        };
+        let checked = checked.map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;
+        self.warn(&request.urn, &checked.warnings).await;
+        let failures: Vec<_> = checked.failures.into_iter().map(check_failure).collect();
+        let inputs = failures.is_empty().then(|| encode(&checked.inputs, EncodeOptions::KEEP));
+        Ok(pb::CheckResponse { inputs, failures })
+    }
+
+    fn check_against_schema(&self, subject: Subject, check: CheckRequest) -> Result<CheckAnswer, Failure> {
+        let configured = self.configured.get();
+        let schema = self.schemas.get(subject.cfn_type());
+        let region = configured.as_ref().map(|configured| configured.session.region.as_str());
+        let offered_in = self.knowledge.elsewhere(*subject, region);
+        let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
+        self.check_with(subject, check, Facts { schema: schema.as_deref(), absent })
+    }
+
+    /// Runs Check with the provider's settings, reusing the generated name of an interrupted Create.
+    fn check_with(&self, subject: Subject, mut check: CheckRequest, facts: Facts<'_>) -> Result<CheckAnswer, Failure> {
+        let Some(configured) = self.configured.get() else {
+            return lifecycle::check_with(subject, check, &Settings::default(), facts);
+        };
+        let draw = subject.auto_name().map(|name| Draw::begin(&configured.journal, name.property, &mut check));
+        let checked = lifecycle::check_with(subject, check, &configured.configuration.settings, facts)?;
+        if let Some(draw) = draw {
+            draw.end(&checked.inputs);
+        }
+        Ok(checked)
+    }
+}
+
+/// The engine's naming options.
+fn naming(options: AutonamingOptions) -> Result<EngineNaming, Status> {
+    let mode = match Mode::try_from(options.mode) {
+        Ok(Mode::Propose) => EngineNamingMode::Propose,
+        Ok(Mode::Enforce) => EngineNamingMode::Enforce,
+        Ok(Mode::Disable) => EngineNamingMode::Disable,
+        Err(_) => return Err(Status::invalid_argument(format!("unknown autonaming mode {}", options.mode))),
+    };
+    Ok(EngineNaming { proposed: options.proposed_name, mode })
+}
