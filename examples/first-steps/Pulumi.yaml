@@ -20,6 +20,12 @@ config:
     type: string
     secret: true
 
+variables:
+  accountId:
+    fn::invoke:
+      function: aws-native:getAccountId
+      return: accountId
+
 resources:
   uploads:
     type: aws-native:s3:Bucket
@@ -112,6 +118,7 @@ resources:
           exports.handler = async (event) => ({ received: event.Records?.length ?? 0 });
 
 outputs:
+  account: ${accountId}
   bucket: ${uploads.bucketName}
   queueUrl: ${orderQueue.queueUrl}
   functionArn: ${worker.arn}

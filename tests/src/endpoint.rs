@@ -29,6 +29,15 @@ impl Endpoint {
     ///
     /// When there is none.
     pub fn start(manner: Manner) -> Result<Self> {
+        Self::scripted(move |_, _| manner.clone())
+    }
+
+    /// Listens on a free port and calls `respond` with the head and the body of each request.
+    ///
+    /// # Errors
+    ///
+    /// When no port is free.
+    pub fn scripted(mut respond: impl FnMut(&str, &str) -> Manner + Send + 'static) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").context("listening")?;
         let url = format!("http://{}", listener.local_addr()?);
         let requests = Arc::new(AtomicUsize::new(0));
@@ -37,9 +46,9 @@ impl Endpoint {
             let mut silent = Vec::new();
             for mut stream in listener.incoming().filter_map(Result::ok) {
                 // A client that goes away in the middle is no concern of the endpoint's.
-                let Ok(()) = take_request(&stream) else { continue };
+                let Ok((head, body)) = take_request(&stream) else { continue };
                 counter.fetch_add(1, Ordering::SeqCst);
-                match &manner {
+                match respond(&head, &body) {
                     Manner::Silent => silent.push(stream),
                     Manner::Says(status, kind, body) => {
                         let head = format!(
@@ -68,14 +77,15 @@ impl Endpoint {
 }
 
 /// Reads one request with its body.
-fn take_request(stream: &TcpStream) -> std::io::Result<()> {
+fn take_request(stream: &TcpStream) -> std::io::Result<(String, String)> {
     let mut reader = BufReader::new(stream);
-    let mut length = 0;
+    let (mut head, mut length) = (String::new(), 0);
     loop {
         let mut line = String::new();
         if reader.read_line(&mut line)? == 0 {
             return Err(std::io::ErrorKind::UnexpectedEof.into());
         }
+        head.push_str(&line);
         let line = line.trim().to_ascii_lowercase();
         if line.is_empty() {
             break;
@@ -84,5 +94,5 @@ fn take_request(stream: &TcpStream) -> std::io::Result<()> {
             length = value.trim().parse().unwrap_or(0);
         }
     }
-    std::io::copy(&mut reader.take(length), &mut std::io::sink()).map(|_| ())
+    Ok((head, std::io::read_to_string(reader.take(length))?))
 }

@@ -1,0 +1,87 @@
+//! Runs every program in `examples/` in the real engine. The demo's test runs `first-steps`.
+
+use std::process::Command;
+
+use serde_json::{Value as Json, json};
+use tests::binaries::{built, repository};
+use tests::cloud::Cloud;
+use tests::sandbox::Sandbox;
+
+use crate::support::{assert_destroys, assert_settled, stack_outputs};
+
+fn sandbox(example: &str, cloud: &Cloud) -> Sandbox {
+    let source = repository().join("examples").join(example);
+    Sandbox::of_text(&std::fs::read_to_string(source.join("Pulumi.yaml")).unwrap(), cloud.url()).unwrap()
+}
+
+fn run_yaml(example: &str) -> Json {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = sandbox(example, &cloud);
+    sandbox.succeed(&["up", "--yes"]).unwrap();
+    assert_settled(&sandbox);
+    let outputs = stack_outputs(&sandbox);
+    assert_destroys(&sandbox, &cloud);
+    outputs
+}
+
+/// Runs an Automation API program as `examples/README.md` describes, with the provider first on PATH.
+fn run_inline(example: &str, files: &[&str], install: &str, start: &str) -> Json {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = sandbox(example, &cloud);
+    for file in files {
+        std::fs::copy(repository().join("examples").join(example).join(file), sandbox.program().join(file)).unwrap();
+    }
+    let shell = |script: &str| {
+        let output = Command::new("sh")
+            .args(["-ec", &format!("PATH=$PLUGIN_FOLDER:$PATH; {script}")])
+            .current_dir(sandbox.program())
+            .env_remove("AWS_PROFILE")
+            .envs(sandbox.command(&[]).unwrap().get_envs().filter_map(|(name, value)| Some((name, value?))))
+            .env("PLUGIN_FOLDER", built("pulumi-resource-aws-native").unwrap().parent().unwrap())
+            .output()
+            .unwrap();
+        let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        assert!(output.status.success(), "{script}: {printed}");
+        printed
+    };
+    shell(install);
+    shell(&format!("{start} preview"));
+    shell(&format!("{start} up"));
+    let outputs = stack_outputs(&sandbox);
+    shell(&format!("{start} destroy"));
+    assert_eq!(cloud.everything().unwrap(), []);
+    outputs
+}
+
+#[test]
+fn every_example_has_a_test() {
+    let entries = std::fs::read_dir(repository().join("examples")).unwrap().map(Result::unwrap);
+    let mut names: Vec<_> = entries.filter(|entry| entry.path().is_dir()).map(|entry| entry.file_name()).collect();
+    names.sort();
+    assert_eq!(names, ["first-steps", "network", "python", "serverless-api", "typescript"]);
+}
+
+#[test]
+fn network_example_spreads_subnets_over_zones() {
+    assert_eq!(run_yaml("network")["subnets"], json!(["10.20.0.0/24 in eu-west-1a", "10.20.1.0/24 in eu-west-1b"]));
+}
+
+#[test]
+fn serverless_api_example_builds_its_url() {
+    assert!(run_yaml("serverless-api")["url"].as_str().unwrap().ends_with(".execute-api.eu-west-1.amazonaws.com"));
+}
+
+#[test]
+fn python_example_runs_on_the_published_sdk() {
+    let install = "python3 -m venv venv; venv/bin/pip install --quiet --no-compile -r requirements.txt";
+    let outputs = run_inline("python", &["main.py", "requirements.txt"], install, "venv/bin/python main.py");
+    assert_eq!((&outputs["location"], &outputs["visibilityTimeout"]), (&json!("123456789012/eu-west-1"), &json!(60)));
+    assert!(outputs["queueUrl"].as_str().unwrap().contains("/orders-"));
+}
+
+#[test]
+fn typescript_example_runs_on_the_published_sdk() {
+    let files = ["main.ts", "package.json", "package-lock.json", "tsconfig.json"];
+    let outputs = run_inline("typescript", &files, "npm ci --ignore-scripts --no-audit; npm run build", "npm start --");
+    assert_eq!(outputs["blocks"], json!(["10.30.0.0/24", "10.30.1.0/24", "10.30.2.0/24"]));
+}

@@ -1,0 +1,87 @@
+//! Tests List over gRPC.
+
+use protocol::pulumirpc::ListRequest;
+use protocol::pulumirpc::list_response::Response;
+use serde_json::{Value as Json, json};
+use tests::bench::memory_kib;
+use tests::endpoint::{Endpoint, Manner};
+use tests::provider::structure;
+use tonic::{Code, Status};
+
+use crate::support::{Provider, REGION, assert_error};
+
+pub fn request(token: &str, query: &Json) -> ListRequest {
+    ListRequest { token: token.to_owned(), query: Some(structure(query)), ..ListRequest::default() }
+}
+
+/// Returns the ids of one page and the request for the next one.
+pub async fn page(provider: &Provider, request: ListRequest) -> Result<(Vec<String>, Option<ListRequest>), Status> {
+    let mut stream = provider.client().list(request.clone()).await?.into_inner();
+    let (mut ids, mut next) = (Vec::new(), None);
+    while let Some(message) = stream.message().await? {
+        match message.response.unwrap() {
+            Response::Result(result) => ids.push(result.id),
+            Response::Continuation(more) => {
+                next = Some(ListRequest { continuation_token: more.continuation_token, ..request.clone() })
+            }
+            Response::Computed(_) => panic!("the query has no unknowns"),
+        }
+    }
+    Ok((ids, next))
+}
+
+#[tokio::test]
+async fn children_of_a_parent_are_listed_in_pages_with_ids_that_import() {
+    const STAGE: &str = "aws-native:apigateway:Stage";
+    let (cloud, provider) = Provider::on_emulator(json!({})).await;
+    for (api, stage) in [("other", "a"), ("api", "a"), ("api", "b"), ("api", "c"), ("api", "d")] {
+        cloud.make(REGION, "AWS::ApiGateway::Stage", &json!({"RestApiId": api, "StageName": stage})).unwrap();
+    }
+    assert_error(page(&provider, request(STAGE, &json!({}))).await, "missing required property restApiId");
+
+    let first = ListRequest { limit: 3, page_size: 2, ..request(STAGE, &json!({"restApiId": "api"})) };
+    let (first_ids, next) = page(&provider, first).await.unwrap();
+    let next = next.unwrap();
+    assert_error(page(&provider, ListRequest { limit: 4, ..next.clone() }).await, "different limit");
+    let (last_ids, end) = page(&provider, next.clone()).await.unwrap();
+    assert_eq!((first_ids.len(), last_ids.len(), end), (2, 1, None));
+    assert_error(page(&provider, next).await, "invalid or expired continuation_token");
+    for id in first_ids.iter().chain(&last_ids) {
+        assert_eq!(provider.resource("apigateway:Stage").import(id).await.unwrap().inputs["restApiId"], "api");
+    }
+}
+
+#[tokio::test]
+async fn listing_ten_thousand_resources_uses_bounded_memory_and_survives_a_failed_page() {
+    let mut calls = 0;
+    // The identifiers alone add up to 10 MB.
+    let endpoint = Endpoint::scripted(move |_, body| {
+        calls += 1;
+        if calls == 50 {
+            return Manner::Says(400, "application/json", json!({"__type": "AccessDeniedException"}).to_string());
+        }
+        let request: Json = serde_json::from_str(body).unwrap();
+        let start: u64 = request["NextToken"].as_str().map_or(0, |token| token.parse().unwrap());
+        let end = start + request["MaxResults"].as_u64().unwrap();
+        let resources: Json = (start..end).map(|index| json!({"Identifier": format!("{index:01000}")})).collect();
+        let response = json!({"ResourceDescriptions": resources, "NextToken": (end < 10_000).then(|| end.to_string())});
+        Manner::Says(200, "application/json", response.to_string())
+    })
+    .unwrap();
+    let provider = Provider::start_with(endpoint.url(), json!({}), &[]).await;
+    let mut next = Some(ListRequest { page_size: 5000, ..request("aws-native:sqs:Queue", &json!({})) });
+    let (mut count, mut memory) = (0, Vec::new());
+    while let Some(request) = next.clone() {
+        match page(&provider, request).await {
+            Ok((ids, following)) => {
+                assert_eq!((ids.len(), ids[0].parse()), (100, Ok(count)));
+                (count, next) = (count + ids.len(), following);
+                memory.push(memory_kib(provider.0.id(), "RssAnon"));
+            }
+            Err(status) => assert_eq!((status.code(), count), (Code::PermissionDenied, 4900)),
+        }
+    }
+    assert_eq!(count, 10_000);
+    eprintln!("heap after 1,000 resources: {} KiB; after 10,000: {} KiB", memory[9], memory[99]);
+    assert!(memory[9] > 0 && memory[99] < memory[9] + 6 * 1024, "{memory:?}");
+}

@@ -1,0 +1,57 @@
+//! Opens files that release 1.85.0 wrote. The fixtures must never be regenerated.
+
+use codegen::fetch::lock::Lock;
+use codegen::names::NameLock;
+use codegen::overlay::Overlays;
+use serde_json::json;
+use tests::binaries::repository;
+use tests::cloud::Cloud;
+use tests::sandbox::Sandbox;
+
+use crate::support::{assert_destroys, assert_settled, load_recorded_stack};
+
+fn path(name: &str) -> std::path::PathBuf {
+    repository().join("tests/states/release-1.85.0").join(name)
+}
+
+fn read(name: &str) -> String {
+    std::fs::read_to_string(path(name)).unwrap()
+}
+
+#[test]
+fn released_stack_state_plans_nothing_and_can_be_updated() {
+    assert!(["\"__inputs\"", "\"__imported\""].iter().all(|key| read("state.json").contains(key)));
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::of_program("released", cloud.url()).unwrap();
+    load_recorded_stack("release-1.85.0", &cloud, &sandbox);
+    assert_eq!(sandbox.preview().unwrap().steps, []);
+    assert_settled(&sandbox);
+    sandbox.edit("visibilityTimeout: 60", "visibilityTimeout: 90").unwrap();
+    sandbox.up().unwrap();
+    let patches: Vec<_> = cloud.mutations().unwrap().into_iter().map(|call| call.patch).collect();
+    assert_eq!(patches, [[json!({"op": "replace", "path": "/VisibilityTimeout", "value": 90})]]);
+    assert!(!sandbox.export().unwrap().to_string().contains("released-password"));
+    assert_destroys(&sandbox, &cloud);
+}
+
+#[test]
+fn released_name_lock_keeps_every_name() {
+    let entries =
+        |lock: &str| lock.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
+    let released = read("names.lock");
+    assert_eq!(entries(&NameLock::parse(&released).unwrap().render()), entries(&released));
+}
+
+#[test]
+fn released_schema_lock_keeps_both_pins() {
+    let lock = Lock::read(&path("lock.json")).unwrap();
+    assert_eq!((lock.version.as_str(), lock.documentation.unwrap().version.as_str()), ("1.58.0", "0.1.216"));
+}
+
+#[test]
+fn released_overlay_applies() {
+    let overlays = Overlays::parse([("overlay.yaml", read("overlay.yaml").as_str())]).unwrap();
+    let mut schema = json!({"properties": {"Size": {"type": ["string", "integer"]}, "Old": {}}});
+    overlays.apply("AWS::Some::Thing", &mut schema).unwrap();
+    assert_eq!(schema, json!({"properties": {"Size": {"type": "integer"}, "Name": {"type": "string"}}}));
+}

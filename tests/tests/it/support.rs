@@ -1,0 +1,210 @@
+//! Drives a provider process with JSON values, and loads recorded stacks.
+
+use bytes::Bytes;
+use protocol::pulumirpc as rpc;
+use protocol::status::Detail;
+use serde_json::{Value as Json, json};
+use tests::binaries::{built, repository};
+use tests::cloud::Cloud;
+use tests::provider::{Client, Process, properties, structure};
+use tests::sandbox::Sandbox;
+use tonic::Status;
+use value::Value;
+
+pub const REGION: &str = "us-east-1";
+
+pub fn secret(value: impl Into<Json>) -> Json {
+    json!({value::json::SIGNATURE_KEY: "1b47061264138c4ac30d75fd1eb44270", "value": value.into()})
+}
+
+pub fn unknown() -> Json {
+    value::Unknown::String.sentinel().into()
+}
+
+#[track_caller]
+pub fn assert_error<T: std::fmt::Debug>(result: Result<T, Status>, expected: &str) -> Status {
+    let status = result.unwrap_err();
+    assert!(status.message().contains(expected), "expected {expected:?} in: {}", status.message());
+    status
+}
+
+/// A configured provider process.
+pub struct Provider(pub Process);
+
+/// What the engine records for a resource.
+#[derive(Debug, Clone)]
+pub struct Recorded {
+    pub id: String,
+    pub inputs: Json,
+    pub state: Json,
+}
+
+impl Recorded {
+    /// Returns what the engine records after a partial failure.
+    pub fn from_failure(status: &Status) -> Option<Self> {
+        let Detail::InitFailed(detail) = protocol::status::detail(status)? else { return None };
+        Some(Self { id: detail.id, inputs: decode(detail.inputs), state: decode(detail.properties) })
+    }
+}
+
+impl Provider {
+    /// Starts a provider that sends every AWS call to `endpoint`, unless `settings` or `environment` name another.
+    pub async fn start_with(endpoint: &str, mut settings: Json, environment: &[(&str, &str)]) -> Self {
+        let environment =
+            [&[("AWS_ENDPOINT_URL", endpoint), ("PULUMI_AWS_NATIVE_JOURNAL", "off")], environment].concat();
+        let mut process =
+            Process::start(&built("pulumi-resource-aws-native").unwrap(), &[], &environment).await.unwrap();
+        settings["skipCredentialsValidation"] = true.into();
+        process.configure(&settings).await.unwrap();
+        Self(process)
+    }
+
+    pub async fn on_emulator(settings: Json) -> (Cloud, Self) {
+        let cloud = Cloud::start().unwrap();
+        let provider = Self::start_with(cloud.url(), settings, &[]).await;
+        (cloud, provider)
+    }
+
+    pub fn client(&self) -> Client {
+        self.0.client.clone()
+    }
+
+    /// Calls a function by its token without the package name.
+    pub async fn invoke(&self, function: &str, arguments: Json) -> Result<Json, Status> {
+        let request =
+            rpc::InvokeRequest { tok: format!("aws-native:{function}"), args: encode(&arguments), preview: false };
+        Ok(decode(self.client().invoke(request).await?.into_inner().r#return))
+    }
+
+    /// Returns the lifecycle of a resource named `thing`, by its token without the package name.
+    pub fn resource(&self, token: &str) -> Lifecycle {
+        Lifecycle {
+            client: self.client(),
+            urn: format!("urn:pulumi:dev::shop::aws-native:{token}::thing"),
+            timeout: 0.0,
+        }
+    }
+}
+
+pub struct Lifecycle {
+    client: Client,
+    urn: String,
+    /// The custom timeout of Create and Delete, in seconds.
+    pub timeout: f64,
+}
+
+impl Lifecycle {
+    /// Returns the checked inputs, or the first failure as an error.
+    pub async fn check(&self, olds: &Json, news: &Json) -> Result<Json, Status> {
+        let request =
+            rpc::CheckRequest { urn: self.urn.clone(), olds: encode(olds), news: encode(news), ..Default::default() };
+        let response = self.client.clone().check(request).await?.into_inner();
+        match response.failures.first() {
+            Some(failure) => Err(Status::invalid_argument(&failure.reason)),
+            None => Ok(decode(response.inputs)),
+        }
+    }
+
+    /// Runs Check and Create.
+    pub async fn create(&self, inputs: &Json) -> Result<Recorded, Status> {
+        let inputs = self.check(&json!({}), inputs).await?;
+        let request = rpc::CreateRequest {
+            urn: self.urn.clone(),
+            properties: encode(&inputs),
+            timeout: self.timeout,
+            ..Default::default()
+        };
+        let response = self.client.clone().create(request).await?.into_inner();
+        Ok(Recorded { id: response.id, inputs, state: decode(response.properties) })
+    }
+
+    /// Runs Check and Diff.
+    pub async fn diff(&self, old: &Recorded, news: &Json) -> rpc::DiffResponse {
+        let news = encode(&self.check(&old.inputs, news).await.unwrap());
+        let request = rpc::DiffRequest {
+            urn: self.urn.clone(),
+            id: old.id.clone(),
+            olds: encode(&old.state),
+            news,
+            ..Default::default()
+        };
+        self.client.clone().diff(request).await.unwrap().into_inner()
+    }
+
+    pub async fn changed_paths(&self, old: &Recorded, news: &Json) -> Vec<String> {
+        let mut paths: Vec<_> = self.diff(old, news).await.detailed_diff.into_keys().collect();
+        paths.sort();
+        paths
+    }
+
+    /// Runs Check and Update.
+    pub async fn update(&self, old: &Recorded, news: &Json) -> Result<Recorded, Status> {
+        let inputs = self.check(&old.inputs, news).await?;
+        let (olds, news) = (encode(&old.state), encode(&inputs));
+        let request =
+            rpc::UpdateRequest { urn: self.urn.clone(), id: old.id.clone(), olds, news, ..Default::default() };
+        let response = self.client.clone().update(request).await?.into_inner();
+        Ok(Recorded { id: old.id.clone(), inputs, state: decode(response.properties) })
+    }
+
+    pub async fn import(&self, id: &str) -> Result<Recorded, Status> {
+        self.refresh(&Recorded { id: id.to_owned(), inputs: Json::Null, state: Json::Null }).await
+    }
+
+    pub async fn refresh(&self, old: &Recorded) -> Result<Recorded, Status> {
+        let (properties, inputs) = (encode(&old.state), encode(&old.inputs));
+        let request =
+            rpc::ReadRequest { urn: self.urn.clone(), id: old.id.clone(), properties, inputs, ..Default::default() };
+        let response = self.client.clone().read(request).await?.into_inner();
+        Ok(Recorded { id: response.id, inputs: decode(response.inputs), state: decode(response.properties) })
+    }
+
+    /// Deletes without old inputs, as old engines do.
+    pub async fn delete(&self, old: &Recorded) -> Result<(), Status> {
+        let (urn, id, properties) = (self.urn.clone(), old.id.clone(), encode(&old.state));
+        let request = rpc::DeleteRequest { urn, id, properties, timeout: self.timeout, ..Default::default() };
+        self.client.clone().delete(request).await.map(drop)
+    }
+}
+
+fn encode(json: &Json) -> Option<Bytes> {
+    (!json.is_null()).then(|| structure(json))
+}
+
+fn decode(wire: Option<Bytes>) -> Json {
+    wire.map_or(Json::Null, |wire| to_json(&properties(Some(&wire)).unwrap().into()))
+}
+
+fn to_json(value: &Value) -> Json {
+    match value {
+        Value::Secret(inner) => secret(to_json(inner)),
+        Value::Unknown(_) => unknown(),
+        Value::Array(items) => items.iter().map(to_json).collect(),
+        Value::Object(entries) => entries.iter().map(|(key, entry)| (key, to_json(entry))).collect(),
+        scalar => value::json::to_json(scalar).unwrap(),
+    }
+}
+
+/// Loads the stack state and the emulator snapshot in `tests/states/{name}`.
+pub fn load_recorded_stack(name: &str, cloud: &Cloud, sandbox: &Sandbox) {
+    let folder = repository().join("tests/states").join(name);
+    cloud.restore(&serde_json::from_slice(&std::fs::read(folder.join("cloud.json")).unwrap()).unwrap()).unwrap();
+    sandbox.succeed(&["stack", "import", "--file", folder.join("state.json").to_str().unwrap()]).unwrap();
+}
+
+pub fn stack_outputs(sandbox: &Sandbox) -> Json {
+    serde_json::from_str(&sandbox.succeed(&["stack", "output", "--json"]).unwrap().out).unwrap()
+}
+
+/// Asserts that a refresh leaves nothing for `pulumi up` to do.
+#[track_caller]
+pub fn assert_settled(sandbox: &Sandbox) {
+    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+    assert_eq!(sandbox.preview().unwrap().steps, []);
+}
+
+#[track_caller]
+pub fn assert_destroys(sandbox: &Sandbox, cloud: &Cloud) {
+    sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
+    assert_eq!(cloud.everything().unwrap(), []);
+}
