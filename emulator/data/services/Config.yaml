@@ -5,3 +5,8 @@ arns: # the service authorization reference
   OrganizationConfigRule: "arn:{partition}:config:{region}:{account}:organization-config-rule/{OrganizationConfigRuleId}"
   OrganizationConformancePack: "arn:{partition}:config:{region}:{account}:organization-conformance-pack/{OrganizationConformancePackId}"
   RemediationConfiguration: "arn:{partition}:config:{region}:{account}:remediation-configuration/{RemediationConfigurationId}"
+types:
+  Connector:
+    reason: "The schema of AWS::InspectorV2::Connector requires this format of a reference."
+    values:
+      /properties/Arn: "arn:{partition}:config:{region}:{account}:connector/{lower:8}/{uuid}/{uuid}"

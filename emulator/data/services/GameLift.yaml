@@ -11,3 +11,9 @@ arns: # the service authorization reference
   MatchmakingConfiguration: "arn:{partition}:gamelift:{region}:{account}:matchmakingconfiguration/{MatchmakingConfigurationName}"
   MatchmakingRuleSet: "arn:{partition}:gamelift:{region}:{account}:matchmakingruleset/{MatchmakingRuleSetName}"
   Script: "arn:{partition}:gamelift:{region}:{account}:script/{ScriptId}"
+types:
+  Build:
+    reason: "The schema of AWS::GameLift::Fleet requires this format of a reference."
+    values:
+      /properties/BuildId: "build-{uuid}"
+      /properties/BuildArn: "arn:{partition}:gamelift:{region}:{account}:build/{BuildId}"

@@ -18,6 +18,10 @@ arns: # the service authorization reference
   UsageProfile: "arn:{partition}:glue:{region}:{account}:usageProfile/{UsageProfileId}"
   Workflow: "arn:{partition}:glue:{region}:{account}:workflow/{WorkflowName}"
 types:
+  Schema:
+    reason: "The schema of AWS::Kinesis::Channel requires this format of a reference."
+    values:
+      /properties/Arn: "arn:{partition}:glue:{region}:{account}:schema/{ref:Registry/Name|default-registry}/{Name}"
   SchemaVersion:
     reason: "Version ids are UUIDs (Glue API reference)."
     values:

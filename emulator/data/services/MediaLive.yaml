@@ -12,3 +12,8 @@ arns: # the service authorization reference
   Network: "arn:{partition}:medialive:{region}:{account}:network:{NetworkId}"
   SdiSource: "arn:{partition}:medialive:{region}:{account}:sdiSource:{SdiSourceId}"
   SignalMap: "arn:{partition}:medialive:{region}:{account}:signal-map:{SignalMapId}"
+types:
+  Input:
+    reason: "The schema of AWS::MediaConnect::RouterOutput requires this format of a reference."
+    values:
+      /properties/Id: "{digits:7}"

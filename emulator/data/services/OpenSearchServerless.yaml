@@ -4,3 +4,8 @@ reason: "The service segment of ARNs is that of the service authorization refere
 arns: # the service authorization reference
   Collection: "arn:{partition}:aoss:{region}:{account}:collection/{CollectionId}"
   CollectionGroup: "arn:{partition}:aoss:{region}:{account}:collection-group/{CollectionGroupId}"
+types:
+  Collection:
+    reason: "The schema of AWS::Bedrock::KnowledgeBase requires this format of a reference."
+    values:
+      /properties/Id: "{lower:20}"

@@ -41,3 +41,8 @@ arns: # the service authorization reference
   TrialComponent: "arn:{partition}:sagemaker:{region}:{account}:experiment-trial-component/{TrialComponentName}"
   Workforce: "arn:{partition}:sagemaker:{region}:{account}:workforce/{WorkforceName}"
   Workteam: "arn:{partition}:sagemaker:{region}:{account}:workteam/{WorkteamName}"
+types:
+  ImageVersion:
+    reason: "The schema of AWS::SageMaker::Space requires this format of a reference."
+    values:
+      /properties/ImageVersionArn: "arn:{partition}:sagemaker:{region}:{account}:image-version/{lowered:ImageName}/1{digits:5}"

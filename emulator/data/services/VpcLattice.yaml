@@ -12,3 +12,8 @@ arns: # the service authorization reference
   ServiceNetworkServiceAssociation: "arn:{partition}:vpc-lattice:{region}:{account}:servicenetworkserviceassociation/{ServiceNetworkServiceAssociationId}"
   ServiceNetworkVpcAssociation: "arn:{partition}:vpc-lattice:{region}:{account}:servicenetworkvpcassociation/{ServiceNetworkVpcAssociationId}"
   TargetGroup: "arn:{partition}:vpc-lattice:{region}:{account}:targetgroup/{TargetGroupId}"
+types:
+  DomainVerification:
+    reason: "The schema of AWS::VpcLattice::ResourceConfiguration requires this format of a reference."
+    values:
+      /properties/Id: "dv-{hex:17}"
