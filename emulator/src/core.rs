@@ -7,6 +7,7 @@ use crate::error::EmulatorError;
 use crate::faults::{Rules, vain};
 use crate::log::Log;
 use crate::metrics::Metrics;
+use crate::model::record;
 use crate::options::{Options, Unprovisionable};
 use crate::overrides::Knowledge;
 use crate::persist::{Backing, Kept, Memory};
@@ -18,7 +19,8 @@ use crate::schema::{Handler, Library, ResourceType};
 use crate::scope::Scope;
 use crate::services::lambda::MOST_INVOCATIONS;
 use crate::store::state::SEED;
-use crate::store::{Gathered, ShelfKey, State, Txn};
+use crate::store::{Gathered, NewResource, ShelfKey, State, Txn};
+use serde_json::Value;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError, RwLock};
 use std::time::SystemTime;
@@ -191,6 +193,17 @@ impl Core {
         } else {
             Err(ApiError::unsupported_action(type_name, handler.action()))
         }
+    }
+
+    /// Builds the stored record of a model. With model facts, its unique key is indexed as a last additional identifier.
+    pub(crate) fn record(&self, resource: &ResourceType, model: &Value) -> Result<NewResource, String> {
+        let mut record = record::of_model(resource, model)?;
+        if self.options.profile.model_facts.is_some()
+            && let Some(key) = self.knowledge.unique_keys.digest(resource, model)
+        {
+            record.additional = record.additional.iter().copied().chain([Some(key)]).collect();
+        }
+        Ok(record)
     }
 
     /// The shelf of a type as seen from a scope.

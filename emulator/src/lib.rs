@@ -27,6 +27,7 @@
 //! | `model` | identifiers, reads, patches, property classes |
 //! | `overrides` | what is known about single services and types |
 //! | `synthesize` | the values that the service makes |
+//! | `realistic` | service behavior from recordings of real AWS, and unique names |
 //! | `transform` | how services keep values in another form |
 //! | `validate` | instances against schemas, with the service's texts |
 //! | `schema` | resource types, read on first use |
@@ -60,6 +61,7 @@ mod operations;
 mod options;
 mod overrides;
 mod persist;
+mod realistic;
 mod schema;
 mod scope;
 mod server;

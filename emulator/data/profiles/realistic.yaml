@@ -6,3 +6,6 @@ throttle: { rate: 30, burst: 60 }
 latency:
   "AWS::DynamoDB::Table": { create: normal, update: normal, delete: normal }
   "AWS::Lambda::Function": { create: normal, update: normal, delete: normal }
+# Defaults, added entries, order, rewritten values and unique names as on real AWS.
+model-facts: embedded
+switches: { reorder: on }

@@ -2,8 +2,8 @@
 
 use super::{Admin, AdminError, Check, ResourceView, Size, Which};
 use crate::entropy::{Entropy, digest};
-use crate::model::{protection, read, record};
-use crate::operations::kept;
+use crate::model::{protection, read};
+use crate::operations::{complete, kept};
 use crate::schema::{InstancePath, ResourceType};
 use crate::scope::{self, Scope};
 use crate::store::Cause;
@@ -79,8 +79,8 @@ impl Admin {
             let drawn = (core.options.seed, &desired, occurrence);
             let context = Context::new(&core.knowledge, &scope, &place.type_name, drawn, core.now());
             let mut model = kept(core, &scope, &resource, None, &desired);
-            crate::synthesize::complete(&resource, &core.patterns, &context, &mut model);
-            let made = record::of_model(&resource, &model).map_err(invalid)?;
+            complete(core, &resource, &context, None, &mut model);
+            let made = core.record(&resource, &model).map_err(invalid)?;
             let identifier = made.identifier.clone();
             let mut txn = core.txn();
             if txn.occurrence(content) != occurrence {

@@ -1,7 +1,7 @@
 //! Resources as tests see them, and changes that no request asked for.
 
 use super::{Admin, AdminError, Check, ResourceView, Which};
-use crate::model::{patch, record};
+use crate::model::patch;
 use crate::store::txn::time;
 use crate::store::{Cause, Resource, ShelfKey, Txn};
 use crate::validate::Validator;
@@ -44,7 +44,7 @@ impl Admin {
                 Validator::new(&resource, &core.patterns).model(&model).map_err(invalid)?;
             }
             // What an earlier rule keeps reads from seeing is over: this change is seen by the next one.
-            let changed = record::of_model(&resource, &model).map_err(invalid)?;
+            let changed = core.record(&resource, &model).map_err(invalid)?;
             if changed.identifier != found.identifier {
                 return Err(invalid(format!("the patch changes the identifier of {}", found.identifier)));
             }

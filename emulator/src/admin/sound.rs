@@ -3,7 +3,6 @@
 use super::snapshot::{Placed, Snapshot};
 use crate::core::Core;
 use crate::life::plan::Effect;
-use crate::model::record;
 use crate::scope;
 use crate::store::{Haunt, NewResource, Request, ShelfKey};
 use serde_json::Value;
@@ -59,7 +58,7 @@ fn check_place(core: &Core, place: &ShelfKey) -> Result<(), String> {
 /// A resource of a model, with everything that it can be found by.
 fn made(core: &Core, place: &ShelfKey, identifier: &str, model: &str) -> Result<NewResource, String> {
     let schema = core.library().get(&place.type_name).ok_or("there is no such type")?;
-    let made = record::of_model(&schema, &object(model)?)?;
+    let made = core.record(&schema, &object(model)?)?;
     if *made.identifier == *identifier {
         Ok(made)
     } else {
@@ -79,7 +78,9 @@ fn object(text: &str) -> Result<Value, String> {
 fn names(core: &Core, place: &ShelfKey, made: &NewResource) -> Vec<(Option<ShelfKey>, String)> {
     let is_everywhere = core.knowledge.is_unique_everywhere(&place.type_name);
     let type_wide = is_everywhere.then(|| (None, format!("{} {}", place.type_name, made.identifier)));
-    let additional = made.additional.iter().enumerate();
+    // The unique key after the schema's identifiers may repeat: the snapshot may come from a profile that allows it.
+    let declared = core.library().get(&place.type_name).map_or(0, |schema| schema.additional_identifiers.len());
+    let additional = made.additional.iter().take(declared).enumerate();
     let additional = additional.filter_map(|(index, digest)| Some(format!("{index} {}", (*digest)?)));
     let here = std::iter::once(format!("primary {}", made.identifier)).chain(additional);
     here.map(|name| (Some(place.clone()), name)).chain(type_wide).collect()

@@ -8,6 +8,7 @@
 //! | [`queue`] | how many requests run at once |
 //! | [`outcome`] | what is left of an operation that goes wrong |
 //! | [`protection`], [`references`] | what forbids a delete |
+//! | [`uniqueness`] | names and other values that only one resource can hold |
 //! | [`event`] | a request as the wire shows it |
 
 pub(crate) mod event;
@@ -19,6 +20,7 @@ pub(crate) mod queue;
 mod references;
 #[cfg(test)]
 mod tests;
+mod uniqueness;
 
 use crate::api_error;
 use crate::core::Core;
@@ -228,6 +230,13 @@ fn take_effect(txn: &mut Txn<'_>, request: &Request, effect: Option<Effect>, at:
 fn apply(txn: &mut Txn<'_>, request: &Request, effect: Effect) -> Result<(), Failure> {
     let (shelf, identifier) = (&request.shelf, &request.identifier);
     let cause = Cause::Request(request.token);
+    if let Effect::Create { resource, .. } | Effect::Update { resource, .. } = &effect
+        && let Err(message) = uniqueness::check(txn, shelf, resource)
+    {
+        // A rejected create never received an identifier.
+        let shown = if matches!(effect, Effect::Create { .. }) { Shown::Nobody } else { Shown::AsReal };
+        return Err(Failure { shown, ..Failure::new(HandlerErrorCode::AlreadyExists, Some(message)) });
+    }
     match effect {
         Effect::Create { resource, everywhere } => create(txn, shelf, resource, everywhere, cause),
         Effect::Update { resource, .. } => {

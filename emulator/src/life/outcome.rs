@@ -3,7 +3,6 @@
 use super::plan::Effect;
 use crate::core::Core;
 use crate::entropy::Entropy;
-use crate::model::record;
 use crate::schema::{InstancePath, ResourceType};
 use crate::store::{NewResource, ShelfKey, Token};
 use serde_json::{Map, Value};
@@ -92,7 +91,7 @@ fn rewrite(
     let Some(schema) = schema else { return resource };
     let mut model = crate::json::stored(&resource.model);
     change(&schema, &mut model);
-    match record::of_model(&schema, &model) {
+    match core.record(&schema, &model) {
         Ok(changed) if changed.identifier == resource.identifier => {
             NewResource { haunted: resource.haunted, ..changed }
         }

@@ -112,7 +112,7 @@ fn apply_rule(resource: &ResourceType, rule: &DefaultRule, model: &mut Value) {
 }
 
 /// Whether a condition on another property holds.
-fn holds(when: &When, model: &Value) -> bool {
+pub(crate) fn holds(when: &When, model: &Value) -> bool {
     let Some(path) = InstancePath::parse(&when.path) else { return false };
     let found = path.find(model);
     let is_wanted = |wanted: &Value| found.iter().any(|(_, value)| crate::json::equal(value, wanted));

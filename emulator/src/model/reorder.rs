@@ -2,7 +2,7 @@
 
 use super::tags;
 use crate::entropy::digest_text;
-use crate::schema::ResourceType;
+use crate::schema::{InstancePath, ResourceType};
 use serde_json::Value;
 use std::cmp::Ordering;
 
@@ -12,17 +12,25 @@ const DEPTH: usize = 16;
 /// Orders arrays with `insertionOrder: false` by their content and the seed, and tags by their key. The same elements
 /// always come in the same order; where that is the order in which they were given, it is turned by one, so that the
 /// caller can see that order means nothing. An array that `before` has in the same place stays as it is.
-pub(crate) fn apply(resource: &ResourceType, seed: u64, before: Option<&Value>, model: &mut Value) {
+/// Arrays at the paths in `unordered` are reordered whatever the schema declares.
+pub(crate) fn apply(
+    resource: &ResourceType,
+    unordered: &[InstancePath],
+    seed: u64,
+    before: Option<&Value>,
+    model: &mut Value,
+) {
     let tags = tags::place(resource).map(|path| {
         let names = path.segments().iter().map(|segment| segment.name().unwrap_or("*").to_owned());
         names.collect()
     });
-    let walk = Walk { resource, seed: seed.to_string(), tags };
+    let walk = Walk { resource, unordered, seed: seed.to_string(), tags };
     walk.at(&resource.schema, before, model, &mut Vec::new());
 }
 
 struct Walk<'w> {
     resource: &'w ResourceType,
+    unordered: &'w [InstancePath],
     seed: String,
     /// Names from the root to the tags.
     tags: Option<Vec<String>>,
@@ -54,7 +62,9 @@ impl Walk<'_> {
                 }
                 if self.tags.as_ref() == Some(place) && items.iter().all(|item| item.get("Key").is_some()) {
                     items.sort_by(by_key);
-                } else if self.resource.keyword(node, "insertionOrder") == Some(&Value::Bool(false)) {
+                } else if self.resource.keyword(node, "insertionOrder") == Some(&Value::Bool(false))
+                    || self.unordered.iter().any(|path| path.matches(place))
+                {
                     self.shuffle(items);
                 }
             }
@@ -97,7 +107,7 @@ mod tests {
         let resource = ResourceType::new("A::B::C".to_owned(), schema);
         let ordered = |before: Option<&Value>, given: &Value| {
             let mut model = given.clone();
-            apply(&resource, 1, before, &mut model);
+            apply(&resource, &[], 1, before, &mut model);
             model
         };
         let given = json!({

@@ -3,7 +3,7 @@
 use super::Call;
 use super::claim::{Claim, canonical};
 use super::denied;
-use super::forms::kept;
+use super::forms::{complete, kept};
 use super::members::Members;
 use super::submit::{content, shown, submit};
 use super::types::resource_type;
@@ -11,7 +11,7 @@ use crate::api_error::ApiError;
 use crate::core::Core;
 use crate::handler_error::{HandlerErrorCode, Matter};
 use crate::life::plan::{self, Effect, HandlerRefusal, Submission};
-use crate::model::{coerce, identifier, protection, record, tags};
+use crate::model::{coerce, identifier, protection, tags};
 use crate::options::{Coerce, Nulls, OnReadOnly, Told};
 use crate::schema::{Handler, InstancePath, ResourceType};
 use crate::store::Kind;
@@ -40,8 +40,8 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
             let token = plan::token(core.options.seed, call.scope, digest, occurrence);
             tags::add_own(&resource, &mut model, &token.to_string());
         }
-        crate::synthesize::complete(&resource, &core.patterns, &context, &mut model);
-        let made = record::of_model(&resource, &model).map_err(ApiError::validation)?;
+        complete(core, &resource, &context, None, &mut model);
+        let made = core.record(&resource, &model).map_err(ApiError::validation)?;
         let shown = Some(shown(call, &resource, &model));
         let txn = call.txn();
         if txn.occurrence(digest) != occurrence {

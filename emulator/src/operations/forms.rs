@@ -4,8 +4,10 @@ use crate::core::Core;
 use crate::model::{defaults, reorder};
 use crate::options::Defaults;
 use crate::overrides::normalize::{self, Part};
+use crate::realistic::fill;
 use crate::schema::ResourceType;
 use crate::scope::Scope;
+use crate::synthesize::{self, context::Context};
 use crate::transform::Place;
 use crate::validate::Validator;
 use serde_json::Value;
@@ -21,11 +23,14 @@ pub(crate) fn kept(
 ) -> Value {
     let mut kept = model.clone();
     let facts = core.knowledge.of_type(&resource.name);
+    let recorded = core.options.profile.model_facts.as_ref().and_then(|facts| facts.of_type(&resource.name));
+    let (rewrites, unordered) = recorded.map(|known| (&*known.rewrites, &*known.unordered)).unwrap_or_default();
     let place = Place { seed: core.options.seed, scope };
     let validator = Validator::new(resource, &core.patterns);
     let keep = normalize::Keep { resource, validator: &validator, knowledge: &core.knowledge, place: &place };
     // Identifiers have their form before anybody can ask for them; a lookup takes them as they are asked for.
     normalize::apply(&keep, &facts.normalize, Part::Identifiers, &mut kept);
+    normalize::apply(&keep, rewrites, Part::Identifiers, &mut kept);
     fill_in(core, resource, &validator, &mut kept);
     if core.options.switches.transforms {
         let failures = resource.transforms().apply(&validator, resource, &place, before, &mut kept);
@@ -33,11 +38,31 @@ pub(crate) fn kept(
             core.metrics.count("emulator_transforms_skipped", &[("type", &resource.name)]);
         }
         normalize::apply(&keep, &facts.normalize, Part::Others, &mut kept);
+        normalize::apply(&keep, rewrites, Part::Others, &mut kept);
     }
     if core.options.switches.reorder {
-        reorder::apply(resource, core.options.seed, before, &mut kept);
+        reorder::apply(resource, unordered, core.options.seed, before, &mut kept);
     }
     kept
+}
+
+/// Adds the values that the service generates, and those that the profile's model facts call for.
+pub(crate) fn complete(
+    core: &Core,
+    resource: &ResourceType,
+    context: &Context<'_>,
+    before: Option<&Value>,
+    model: &mut Value,
+) {
+    synthesize::complete(resource, &core.patterns, context, model);
+    if let Some(facts) = &core.options.profile.model_facts
+        && core.options.switches.defaults == Defaults::Full
+    {
+        let generator = synthesize::generator(resource, &core.patterns, context);
+        fill::apply(facts, &generator, before, model);
+        // Added objects get their own defaults now; otherwise the next update would change them.
+        fill_in(core, resource, &generator.validator, model);
+    }
 }
 
 /// Adds defaults, those that contradict what the caller chose left out.

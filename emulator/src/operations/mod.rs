@@ -33,7 +33,7 @@ mod submit;
 pub(crate) mod types;
 mod update;
 
-pub(crate) use forms::kept;
+pub(crate) use forms::{complete, kept};
 
 use crate::api_error::{ApiError, Code};
 use crate::core::Core;

@@ -3,7 +3,7 @@
 use super::Call;
 use super::claim::{Claim, canonical};
 use super::denied;
-use super::forms::kept;
+use super::forms::{complete, kept};
 use super::get::find;
 use super::members::Members;
 use super::submit::{content, shown, submit};
@@ -14,7 +14,7 @@ use crate::faults;
 use crate::handler_error::HandlerErrorCode;
 use crate::life::plan::{Effect, HandlerRefusal, Submission};
 use crate::model::protection::Refusal;
-use crate::model::{coerce, conditional, patch, protection, read, record, tags};
+use crate::model::{coerce, conditional, patch, protection, read, tags};
 use crate::options::{Coerce, Conditional};
 use crate::overrides::file::TypeFacts;
 use crate::schema::{Handler, ResourceType};
@@ -120,9 +120,9 @@ fn patched(
     let identity = Value::from(&*found.identifier);
     let context =
         Context::new(&core.knowledge, call.scope, &resource.name, (core.options.seed, &identity, 0), core.now());
-    crate::synthesize::complete(resource, &core.patterns, &context, &mut model);
+    complete(core, resource, &context, Some(&stored), &mut model);
     crate::synthesize::touch(resource, &core.patterns, &context, &mut model);
-    let updated = record::of_model(resource, &model).map_err(ApiError::validation)?;
+    let updated = core.record(resource, &model).map_err(ApiError::validation)?;
     if updated.identifier != found.identifier {
         // No schema lets this through: identifier parts are read-only or create-only.
         return Err(ApiError::new(

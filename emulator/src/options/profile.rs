@@ -5,8 +5,10 @@ use super::profile_file::{self, ProfileError};
 use super::values;
 use crate::faults::{Glob, Rule};
 use crate::overrides::file::Latencies;
+use crate::realistic::facts::ModelFacts;
 use crate::services::lambda::rule::FunctionRule;
 use std::path::Path;
+use std::sync::Arc;
 
 /// How long operations take, what goes wrong, and everything else that is not as by default.
 #[derive(Debug, Clone, PartialEq)]
@@ -28,6 +30,8 @@ pub struct Profile {
     pub rules: Vec<Rule>,
     /// What functions of Lambda do, in the order in which rules are asked; after those of the options.
     pub functions: Vec<FunctionRule>,
+    /// Recorded service behavior. Its presence also enables the general rules and unique names.
+    pub(crate) model_facts: Option<Arc<ModelFacts>>,
 }
 
 impl Profile {
@@ -44,7 +48,7 @@ impl Profile {
         Profile::named("fast").unwrap_or_default()
     }
 
-    /// Durations as in the field, mostly one to five seconds.
+    /// Durations as in the field, mostly one to five seconds, and models as real AWS returns them.
     pub fn realistic() -> Profile {
         Profile::named("realistic").unwrap_or_default()
     }
@@ -114,6 +118,7 @@ impl Default for Profile {
             latency: Vec::new(),
             rules: Vec::new(),
             functions: Vec::new(),
+            model_facts: None,
         }
     }
 }

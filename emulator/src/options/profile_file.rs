@@ -5,6 +5,7 @@ use super::profile::Profile;
 use super::switches::SWITCHES;
 use crate::faults::{Glob, Rule, Throttling};
 use crate::overrides::file::Latencies;
+use crate::realistic::facts::{self, ModelFacts};
 use crate::services::lambda::rule::FunctionRule;
 use crate::yaml::{self, YamlError};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
@@ -13,6 +14,7 @@ use serde::{Deserialize, Deserializer};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// How many files may extend one another.
 const DEEPEST: usize = 8;
@@ -78,6 +80,8 @@ pub(crate) struct ProfileFile {
     rules: Vec<Rule>,
     /// What functions of Lambda do; before those of what the profile extends.
     functions: Vec<FunctionRule>,
+    /// Makes models behave as recorded on real AWS: embedded, off, or a table of facts beside this file.
+    model_facts: Option<String>,
 }
 
 /// How many calls are served.
@@ -186,9 +190,13 @@ pub(super) fn read(path: &Path) -> Result<Profile, ProfileError> {
 }
 
 #[allow(clippy::disallowed_methods, reason = "profiles are files that people write")]
+fn read_file(path: &Path) -> Result<String, ProfileError> {
+    std::fs::read_to_string(path)
+        .map_err(|error| ProfileError::Unreadable { path: path.to_owned(), reason: error.to_string() })
+}
+
 fn read_at(path: &Path, depth: usize) -> Result<Profile, ProfileError> {
-    let text = std::fs::read_to_string(path);
-    let text = text.map_err(|error| ProfileError::Unreadable { path: path.to_owned(), reason: error.to_string() })?;
+    let text = read_file(path)?;
     let folder = path.parent().unwrap_or(Path::new(""));
     parse(&path.display().to_string(), &text, Some((folder, depth)))
 }
@@ -198,7 +206,7 @@ pub(super) fn parse(name: &str, text: &str, place: Option<(&Path, usize)>) -> Re
     let file: ProfileFile = yaml::read(name, text)?;
     let fails = |reason: String| ProfileError::Extends { file: name.to_owned(), reason };
     let is_built_in = place.is_none() && BUILT_IN.iter().any(|(known, _)| *known == name);
-    let base = match file.extends.as_deref() {
+    let mut base = match file.extends.as_deref() {
         None if is_built_in => Profile { looks: 0, ..Profile::default() },
         None => Profile::test(),
         Some(base) => match (built_in(base), place) {
@@ -212,7 +220,19 @@ pub(super) fn parse(name: &str, text: &str, place: Option<(&Path, usize)>) -> Re
             }
         },
     };
+    if let Some(source) = &file.model_facts {
+        base.model_facts = read_facts(source, place.map_or(Path::new(""), |(folder, _)| folder))?.map(Arc::new);
+    }
     Ok(file.over(base, name))
+}
+
+fn read_facts(source: &str, folder: &Path) -> Result<Option<ModelFacts>, ProfileError> {
+    let facts = match source {
+        "off" => return Ok(None),
+        "embedded" => ModelFacts::parse(facts::EMBEDDED),
+        file => ModelFacts::parse(&read_file(&folder.join(file))?),
+    };
+    facts.map(Some).map_err(|error| ProfileError::Invalid(format!("{source}:{error}")))
 }
 
 impl ProfileFile {

@@ -176,7 +176,7 @@ pub(crate) struct DefaultRule {
 }
 
 /// A condition on another property; one of the three is given.
-#[derive(Debug, Clone, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct When {
     pub(crate) path: String,
@@ -189,7 +189,7 @@ pub(crate) struct When {
 }
 
 /// The form in which the service keeps a value.
-#[derive(Debug, Clone, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Normalize {
     pub(crate) path: String,
@@ -205,6 +205,7 @@ pub(crate) enum Form {
     NoTrailingSlash,
     NoTrailingDot,
     TrailingDot,
+    TrailingNewline,
     JsonObject,
     JsonText,
     Text,
@@ -212,6 +213,15 @@ pub(crate) enum Form {
     Arn(Template),
     /// A key's id, or an alias, becomes the ARN of the key.
     KeyArn,
+    /// An ARN becomes the name after its resource type.
+    NameOfArn,
+    /// A JSON document in a string gets other whitespace and key order.
+    ReformattedJson,
+    /// One specific value becomes another, as `LATEST` becomes a version number.
+    Alias {
+        from: String,
+        to: String,
+    },
 }
 
 /// How long operations take, as far as it is known.

@@ -22,6 +22,7 @@ pub(crate) mod regions;
 pub(crate) mod template;
 
 use crate::error::EmulatorError;
+use crate::realistic::unique::UniqueKeys;
 use crate::schema::InstancePath;
 use crate::yaml;
 use file::{CommonFacts, DefaultRule, Names, Protection, ServiceFacts, TypeFacts, ValueRule};
@@ -39,6 +40,7 @@ pub(crate) struct Knowledge {
     services: BTreeMap<&'static str, Service>,
     common: CommonFacts,
     pub(crate) regions: Regions,
+    pub(crate) unique_keys: UniqueKeys,
     nothing_of_type: Arc<TypeFacts>,
     documented: OnceLock<BTreeMap<&'static str, Arc<[DefaultRule]>>>,
 }
@@ -58,6 +60,8 @@ impl Knowledge {
             .map_err(|error| EmulatorError::Data { file: "common.yaml", reason: error.to_string() })?;
         let regions = yaml::read("regions.yaml", include_str!("../../data/regions.yaml"))
             .map_err(|error| EmulatorError::Data { file: "regions.yaml", reason: error.to_string() })?;
+        let unique_keys = yaml::read("unique.yaml", include_str!("../../data/unique.yaml"))
+            .map_err(|error| EmulatorError::Data { file: "unique.yaml", reason: error.to_string() })?;
         let mut services: BTreeMap<&'static str, Service> = BTreeMap::new();
         for (namespace, text) in SERVICES {
             services.entry(namespace).or_default().text = Some(text);
@@ -65,7 +69,14 @@ impl Knowledge {
         for (namespace, text) in forms::files() {
             services.entry(namespace).or_default().forms = Some(text);
         }
-        Ok(Knowledge { services, common, regions, nothing_of_type: Arc::default(), documented: OnceLock::new() })
+        Ok(Knowledge {
+            services,
+            common,
+            regions,
+            unique_keys,
+            nothing_of_type: Arc::default(),
+            documented: OnceLock::new(),
+        })
     }
 
     fn known(&self, namespace: &str) -> Option<&Arc<ServiceFacts>> {

@@ -11,7 +11,7 @@ use serde_json::Value;
 use walk::{find_at, remove_at};
 
 /// A path of a schema, ready to be matched.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub(crate) struct InstancePath {
     pointer: String,
     segments: Vec<Segment>,

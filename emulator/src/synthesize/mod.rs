@@ -89,7 +89,11 @@ pub(crate) fn touch(resource: &ResourceType, patterns: &Patterns, context: &Cont
     touch::touch(&generator, model);
 }
 
-fn generator<'g>(resource: &'g ResourceType, patterns: &'g Patterns, context: &'g Context<'g>) -> Generator<'g> {
+pub(crate) fn generator<'g>(
+    resource: &'g ResourceType,
+    patterns: &'g Patterns,
+    context: &'g Context<'g>,
+) -> Generator<'g> {
     Generator { resource, validator: Validator::new(resource, patterns), context, own_name: String::new(), full_to: 0 }
 }
 
