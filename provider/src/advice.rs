@@ -22,6 +22,7 @@ mod denied;
 pub mod interrupted;
 mod named;
 
+use answers::may_need_replacement;
 pub use code::{by_answer as code_of, code};
 pub(crate) use denied::actions as iam_actions;
 use interrupted::{AGAIN, LOOK, PICKED_UP, REFRESH_FIRST};
@@ -213,6 +214,11 @@ pub fn update(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) ->
             "{} can be changed in place only under conditions that the service decides, and this change needs a \
              replacement: run {}",
             plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
+            replace(urn)
+        ),
+        Some(answer) if may_need_replacement(answer, failure::words(&error.message)) => format!(
+            "{}; if the change cannot be made in place, run {}, or set the resource option `replaceOnChanges`",
+            general(resource, Operation::Update, error),
             replace(urn)
         ),
         _ => general(resource, Operation::Update, error),

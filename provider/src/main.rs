@@ -1,11 +1,13 @@
 //! `pulumi-resource-aws-native`: the provider as the plugin process that the Pulumi engine starts.
 
 use std::process::ExitCode;
+use std::sync::OnceLock;
 
 use cfn::bundle::Bundle;
+use protocol::engine::EngineClient;
 use protocol::plugin::{self, GrpcService, Plugin};
 use protocol::schema::WithSchema;
-use provider::rpc::{Catalog, Knowledge, Provider, install_panic_hook};
+use provider::rpc::{Catalog, InFlight, Knowledge, Provider, install_panic_hook};
 
 /// Property values are many small allocations, which this one makes in less than half the system's instructions.
 #[global_allocator]
@@ -13,9 +15,25 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 const PROGRAM: &str = "pulumi-resource-aws-native";
 
+/// The operations of this process and the engine's address, for [`finish_run`].
+static RUN: OnceLock<(InFlight, Option<String>)> = OnceLock::new();
+
 fn main() -> ExitCode {
     install_panic_hook();
-    plugin::main(PROGRAM, start)
+    let code = plugin::main(PROGRAM, start);
+    finish_run();
+    code
+}
+
+/// Ends the run after the last call has returned: engines before 3.231 only send a signal, and no Cancel. The server's runtime
+/// and its connection to the engine are gone by now.
+fn finish_run() {
+    if let Some((inflight, address)) = RUN.get()
+        && let Ok(runtime) = tokio::runtime::Builder::new_current_thread().enable_all().build()
+    {
+        let engine = address.as_deref().map_or_else(EngineClient::detached, EngineClient::attached);
+        runtime.block_on(inflight.finish_run(&engine));
+    }
 }
 
 /// The service with the embedded tables. Nothing is read, connected or allocated in size here: the port is announced
@@ -31,7 +49,8 @@ fn start(plugin: Plugin) -> impl GrpcService {
     let provider = Provider::new(catalog, plugin.engine, &plugin.shutdown, variable)
         .knowing(knowledge)
         .with_cfn_type_index(generated::resource_by_cfn);
-    let (inflight, shutdown) = (provider.inflight(), plugin.shutdown);
+    let (inflight, _) = RUN.get_or_init(|| (provider.inflight(), plugin.arguments.engine));
+    let shutdown = plugin.shutdown;
     tokio::spawn(async move {
         shutdown.cancelled().await;
         for words in inflight.last_words() {

@@ -19,9 +19,6 @@ use serde_json::Value as Json;
 
 const TYPE: &str = "AWS::S3::Bucket";
 
-/// Retriable by the handler contract, and yet not repeated: the conflict lasts as long as what causes it.
-const NOT_REPEATED: [&str; 1] = ["ResourceConflict"];
-
 /// The rows of a table without its heading, cell by cell.
 #[allow(clippy::disallowed_methods, reason = "a test reads its table")]
 fn rows(name: &str) -> Vec<Vec<String>> {
@@ -63,8 +60,12 @@ fn every_handler_code_is_repeated_or_told_by_its_class() {
     for row in &rows {
         let [code, class, _, text] = row.as_slice() else { panic!("{row:?}") };
         let text = filled(text);
-        let is_repeated = class == "retriable" && !NOT_REPEATED.contains(&code.as_str());
-        let expected = if is_repeated { Retry::Attempts } else { Retry::No };
+        let expected = match (class.as_str(), code.as_str()) {
+            // Handlers also use it for conflicts that never end, such as a bucket that is not empty.
+            ("retriable", "ResourceConflict") => Retry::Within(std::time::Duration::from_secs(30)),
+            ("retriable", _) => Retry::Attempts,
+            _ => Retry::No,
+        };
         let delete = Mutation::Delete { identifier: "b-1" };
         assert_eq!(verdict(delete, code, &text, true), expected, "{code}");
 

@@ -9,4 +9,5 @@ fn what_was_cut_off_is_in_the_state_or_was_named() {
     assert_eq!((tally.count(Outcome::Lost), tally.doubled), (0, 0), "{tally}");
     // A kill between two calls finds something under way, nearly always.
     assert!(tally.count(Outcome::PickedUp) > 0, "{tally}");
+    assert!(tally.collisions > 0, "{tally}");
 }

@@ -10,6 +10,8 @@ use tests::story::resources;
 
 #[path = "options/import.rs"]
 mod import;
+#[path = "options/unreadable.rs"]
+mod unreadable;
 
 const REGION: &str = "eu-west-1";
 

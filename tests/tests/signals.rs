@@ -13,6 +13,9 @@ use tests::engine_child::{Engine, lives, plugin_behind, signal};
 use tests::proxy::{Call, Phase, Proxy, Verdict};
 use tests::sandbox::Sandbox;
 
+#[path = "signals/ownership.rs"]
+mod ownership;
+
 /// As long as nothing at all may take.
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -43,7 +46,7 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        Self::of(PROGRAM)
+        Self::of(GENERATED)
     }
 
     fn of(program: &str) -> Self {
@@ -90,7 +93,7 @@ impl Scene {
     fn said_in_full(&self, said: &str) {
         for part in [
             "operation CREATE was canceled while it was running; it may still finish",
-            "type: AWS::IAM::Role, identifier: slow, request token: ",
+            "type: AWS::IAM::Role, identifier: slow-",
             &self.token(),
             "next step: run the command again: the state has the resource, and it is read before it is changed",
         ] {
@@ -112,7 +115,7 @@ impl Scene {
         assert!(self.sandbox.preview().unwrap().is_empty());
         let roles = self.cloud.resources("AWS::IAM::Role").unwrap();
         assert_eq!(roles.len(), 1);
-        assert_eq!(self.sandbox.state().unwrap()[0]["id"], "slow");
+        assert_eq!(self.sandbox.state().unwrap()[0]["id"], roles[0].0.as_str());
     }
 }
 
@@ -135,7 +138,7 @@ fn c97_an_interrupted_engine_ends_a_create_and_says_what_runs() {
     scene.said_in_full(&said.all());
     ends(plugin);
     // The service had named it, so that it is not lost.
-    assert_eq!(scene.sandbox.state().unwrap()[0]["id"], "slow");
+    assert_eq!(scene.sandbox.state().unwrap()[0]["id"], scene.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
     scene.goes_on();
 }
 
@@ -149,7 +152,7 @@ fn c97_a_signal_ends_a_create_and_says_what_runs() {
         let said = engine.wait().unwrap();
         assert!(!said.ok, "{name}: {}", said.all());
         scene.said_in_full(&said.all());
-        assert_eq!(scene.sandbox.state().unwrap()[0]["id"], "slow");
+        assert_eq!(scene.sandbox.state().unwrap()[0]["id"], scene.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
         scene.goes_on();
     }
 }

@@ -8,6 +8,7 @@ use metadata::view::{Operation, Resource};
 use super::{ANOTHER_REGION, CHECK_ENDPOINT, denied, id_format, named};
 use crate::cloud::answer::Answer;
 use crate::cloud::failure::HOOKS;
+use crate::cloud::words::{NOT_UPDATABLE, contains_any};
 
 /// What helps whoever can only read the service's words.
 const BY_ITS_WORDS: &str = "do what the service's words ask for, then run the command again; if they name nothing, look for the failed \
@@ -107,6 +108,21 @@ pub(super) fn next(resource: Resource, operation: Operation, answer: Answer, wor
         ),
         Answer::Validation => refused(resource, operation, words),
     }
+}
+
+/// Whether a failed update may be the handler's rejection of a change that the schema allows. Handlers report that under
+/// generic codes and in any wording; under a specific code, only the message can show it.
+pub(super) fn may_need_replacement(answer: Answer, message: &str) -> bool {
+    let is_generic = matches!(
+        answer,
+        Answer::InvalidRequest
+            | Answer::GeneralService
+            | Answer::HandlerFailure
+            | Answer::UnsupportedAction
+            | Answer::Other
+    );
+    (is_generic && !denied::in_words(answer, message) && !message.contains(HOOKS))
+        || contains_any(message, NOT_UPDATABLE)
 }
 
 fn verb(operation: Operation) -> &'static str {

@@ -23,6 +23,7 @@ use serde::de::DeserializeOwned;
 use super::endpoint::{Service, Variant, query_string};
 use super::error::{self, ServiceError};
 use crate::config::{Configuration, Endpoints};
+use crate::identity::retry::RetryPolicy;
 use crate::identity::{self, Session};
 
 /// The client for SSM, EC2, CloudFormation, Lambda and S3. It holds only settings; nothing is set up before a call.
@@ -34,6 +35,7 @@ pub(crate) struct Services {
     pub(super) presigning_credentials: tokio::sync::Mutex<Option<Credentials>>,
     endpoints: Endpoints,
     retry_partition: RetryPartition,
+    retry_policy: RetryPolicy,
 }
 
 /// An unsigned request.
@@ -69,6 +71,7 @@ impl Services {
             presigning_credentials: tokio::sync::Mutex::default(),
             endpoints: configuration.endpoints.clone(),
             retry_partition: RetryPartition::custom("aws-native-services").token_bucket(token_bucket).build(),
+            retry_policy: RetryPolicy::new(configuration),
         }
     }
 
@@ -111,7 +114,8 @@ impl Services {
             .retry_classifier(HttpStatusCodeClassifier::default())
             .retry_classifier(TransientErrorClassifier::<ErrorMetadata>::new())
             .retry_classifier(AwsErrorCodeClassifier::<ErrorMetadata>::new())
-            .retry_classifier(identity::http::ConnectionClassifier)
+            .retry_classifier(self.retry_policy.clone())
+            .interceptor(self.retry_policy.clone())
             .with_connection_poisoning()
             .interceptor(identity::user_agent::UserAgent)
             .serializer(move |()| {
@@ -124,7 +128,7 @@ impl Services {
                 false => Err(OrchestratorError::operation(error::parse(response))),
             })
             .build();
-        let response = crate::cloud::sdk::patiently(action, || operation.invoke(())).await;
+        let response = operation.invoke(()).await.map_err(|error| crate::cloud::sdk::request_error(action, error));
         response.map(|body| body.0).map_err(|request| ServiceError { service, request })
     }
 

@@ -161,6 +161,19 @@ pub trait Api: Send + Sync {
     /// The read failed, or the resource is gone ([`RequestError::is_gone`]).
     fn get(&self, type_name: &str, identifier: &str) -> impl Future<Output = Result<String, RequestError>> + Send;
 
+    /// GetResource; the primary identifier, if the response has one, and the model's JSON text.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::get`].
+    fn describe(
+        &self,
+        type_name: &str,
+        identifier: &str,
+    ) -> impl Future<Output = Result<(Option<String>, String), RequestError>> + Send {
+        async move { Ok((None, self.get(type_name, identifier).await?)) }
+    }
+
     /// ListResourceRequests: the operations that are under way in the account and region, a few hundred at most. Asked once
     /// and not repeated, since it only helps to explain a refusal.
     ///

@@ -15,15 +15,15 @@ use super::error::CloudErrorKind;
 use super::event::{Event, Status};
 use super::failure::Context;
 use super::notices::NoticeKind;
-use super::ownership::{Named, is_longer_form};
+use super::ownership::{Claim, Named, is_longer_form};
 use super::progress::Progress;
-use super::{CloudControl as _, Operation};
+use super::{CloudControl as _, Operation, model};
 use crate::journal::Entry;
 use crate::journal::entry::next_token;
 
 /// After cancellation: how long an unanswered submission may still answer, so that its resource is not lost.
 const SUBMIT_GRACE: Duration = Duration::from_millis(400);
-/// After cancellation: how long CancelResourceRequest may take.
+/// After cancellation: how long the last poll and CancelResourceRequest may take.
 const CANCEL_GRACE: Duration = Duration::from_millis(400);
 
 /// What one attempt sends, or follows.
@@ -113,9 +113,11 @@ impl<A: Api> Client<A> {
             Some(interrupt) => Err(interrupt),
             None => self.wait(&mut awaiter, deadline, Some(&watch)).await,
         };
+        if let Err(interrupt) = end {
+            self.wind_down(&watch, &mut awaiter, interrupt).await;
+        }
         // An end that the service reported stands, whatever interrupted the wait (for the hooks of a failure, say).
         let end = end.or_else(|interrupt| End::of(&awaiter.last().status).ok_or(interrupt));
-        let running = awaiter.named_running().map(str::to_owned);
         let (event, renamed) = awaiter.into_last();
         if let (Mutation::Create { .. }, Some(now)) = (mutation, &event.identifier) {
             let others = renamed.into_iter().filter(|before| !is_longer_form(before, now));
@@ -156,10 +158,9 @@ impl<A: Api> Client<A> {
                 text
             }
             Err(interrupt) => {
-                match interrupt {
-                    Interrupt::Canceled => self.stop(operation, event.request_token.as_deref(), CANCEL_GRACE).await,
-                    // Whoever called reads what there is at the same time.
-                    Interrupt::DeadlinePassed => to_stop.clone_from(&event.request_token),
+                if interrupt == Interrupt::DeadlinePassed {
+                    // The caller cancels the request while it reads the resource.
+                    to_stop.clone_from(&event.request_token);
                 }
                 interrupted(&context, interrupt, started.elapsed(), Some(event.status.name()))
             }
@@ -169,7 +170,6 @@ impl<A: Api> Client<A> {
         let code = event.code.filter(|_| failed);
         let message = event.message.unwrap_or_default();
         let named = event.identifier.filter(|_| matches!(mutation, Mutation::Create { .. })).map(|identifier| Named {
-            running: running.as_ref() == Some(&identifier),
             // A failure without a code is a failure all the same.
             code: failed.then(|| code.clone().unwrap_or_default()),
             message: message.clone(),
@@ -177,6 +177,29 @@ impl<A: Api> Client<A> {
         });
         let retry_after = event.retry_after;
         Err(Ended { verdict, named, retry_after, code, message, to_stop, ..Ended::without_event(error) })
+    }
+
+    /// Sends the last requests of an interrupted wait.
+    ///
+    /// Only the final status can prove that a create owns an explicitly named resource, so the status is polled once more.
+    /// Such a create is left running if the next run can resume it: once canceled, it would never yield that proof.
+    async fn wind_down(&self, watch: &Watch<'_>, awaiter: &mut Awaiter, interrupt: Interrupt) {
+        let Event { status, request_token, identifier, .. } = awaiter.last().clone();
+        let Some(token) = request_token.filter(|_| End::of(&status).is_none()) else { return };
+        let unproven = match (watch.mutation, identifier) {
+            (Mutation::Create { desired }, Some(identifier)) => model::parse(desired).is_ok_and(|desired| {
+                self.claim(watch.operation, &Named { identifier, ..Named::default() }, &desired) != Claim::Ours
+            }),
+            _ => false,
+        };
+        let poll = async {
+            if unproven && let Ok(Ok(event)) = timeout(CANCEL_GRACE, self.api.status(&token)).await {
+                self.saw(watch, &event);
+                awaiter.observe(event);
+            }
+        };
+        let cancels = interrupt == Interrupt::Canceled && !(unproven && self.journal.picks_up(watch.operation.urn));
+        tokio::join!(poll, self.stop(watch.operation, cancels.then_some(token.as_str()), CANCEL_GRACE));
     }
 
     /// Keeps a creation in the journal before its request is sent.

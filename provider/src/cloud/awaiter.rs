@@ -99,7 +99,7 @@ impl Awaiter {
         &self.last
     }
 
-    /// What the resource was called while its handler ran, if it was.
+    /// The identifier of the last IN_PROGRESS event that had one. It does not prove ownership.
     pub fn named_running(&self) -> Option<&str> {
         self.named_running.as_deref()
     }

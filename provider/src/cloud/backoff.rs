@@ -26,8 +26,9 @@ pub fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> 
 }
 
 /// Pauses after the reads that follow a successful create or update, in order; the window closes after the last.
+/// It covers the 12 s for which the Go provider waits at most.
 pub const READ_WINDOW: [Duration; 4] =
-    [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2), Duration::from_secs(4)];
+    [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(3), Duration::from_secs(8)];
 
 #[cfg(test)]
 mod tests {

@@ -5,9 +5,10 @@
 //! ([`super::awaiter`]), how long to pause ([`super::backoff`]), what deserves a new request ([`super::retry`]),
 //! whose a resource is ([`super::ownership`]), how failures read ([`super::failure`]).
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
+use metadata::view::Resource;
 use serde_json::Value as Json;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -17,10 +18,12 @@ use super::api::{Api, Mutation};
 use super::ended::{Ended, Finished, Verdict, unread};
 use super::error::{CloudError, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
+use super::new_roles::NewRoles;
 use super::notices::{NoticeKind, Notices, Once};
-use super::ownership::{Claim, claim};
+use super::ownership::{Claim, Named, Origin, claim};
 use super::read_back::{Unread, malformed};
-use super::{CloudControl, Created, Model, Operation, model, retry};
+use super::replacement::Replacements;
+use super::{CloudControl, Created, Model, Operation, model};
 use crate::journal::Journal;
 
 /// How long a read that saves the model after a failure may take, and CancelResourceRequest after the deadline.
@@ -39,10 +42,11 @@ pub struct Client<A> {
     pub(super) max_attempts: u32,
     pub(super) jitter: fn() -> f64,
     pub(super) journal: Arc<Journal>,
-    verify_deletes: bool,
+    pub(super) verify_deletes: bool,
     once: Arc<Once>,
-    /// When this client last made a role.
-    new_role: Mutex<Option<Instant>>,
+    pub(super) new_roles: NewRoles,
+    pub(crate) replacements: Replacements,
+    pub(super) types: fn(&str) -> Option<Resource>,
 }
 
 impl<A: Api> Client<A> {
@@ -64,7 +68,9 @@ impl<A: Api> Client<A> {
             journal: Arc::new(Journal::off()),
             verify_deletes: false,
             once: Arc::default(),
-            new_role: Mutex::new(None),
+            new_roles: NewRoles::default(),
+            replacements: Replacements::default(),
+            types: |_| None,
         }
     }
 
@@ -74,16 +80,17 @@ impl<A: Api> Client<A> {
         Self { verify_deletes, ..self }
     }
 
-    /// Whether a role was made so lately that not everybody may know it.
-    pub(super) fn has_new_role(&self) -> bool {
-        let made = *self.new_role.lock().unwrap_or_else(PoisonError::into_inner);
-        made.is_some_and(|made| made.elapsed() < retry::NEW_ROLE)
+    /// Sets the lookup of resource types by CloudFormation name, from which handler timeouts are taken.
+    #[must_use]
+    pub fn with_types(self, types: fn(&str) -> Option<Resource>) -> Self {
+        Self { types, ..self }
     }
 
-    pub(super) fn made(&self, type_name: &str) {
-        if retry::is_identity(type_name) {
-            *self.new_role.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
-        }
+    /// Decides whether an unsuccessful create owns the resource that it named.
+    pub(super) fn claim(&self, operation: &Operation<'_>, named: &Named, desired: &Json) -> Claim {
+        let name = self.journal.generated_name(operation.urn);
+        let region = self.location.region.as_deref();
+        claim(named, Origin { urn: operation.urn, desired, region, generated_name: name.as_deref() })
     }
 
     /// The client that shares what its process has said once.
@@ -109,7 +116,7 @@ impl<A: Api> Client<A> {
             error.accepted = strays || (error.accepted && matches!(verdict, Verdict::Open | Verdict::Canceled));
             return CreateFailure::Nothing(error);
         };
-        let claim = claim(&named, operation.urn, desired);
+        let claim = self.claim(operation, &named, desired);
         let found = match claim {
             // Somebody else's resource is nobody's business here.
             Claim::Foreign => {
@@ -172,15 +179,27 @@ impl<A: Api> Client<A> {
 
 impl<A: Api> CloudControl for Client<A> {
     async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
-        self.create_or_resume(operation, desired).await
+        let outcome = self.create_or_resume(operation, desired).await;
+        if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
+            self.new_roles.record(operation.type_name, identifier, desired);
+            self.replacements.created(operation, identifier);
+        }
+        outcome
     }
 
     async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
+        Ok(self.find(operation, identifier).await?.map(|found| found.model))
+    }
+
+    async fn find(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
         let started = Instant::now();
         let context = self.context(operation, "READ", Some(identifier));
         let deadline = started + operation.deadline.min(LONGEST);
-        match self.interruptible(deadline, self.api.get(operation.type_name, identifier)).await {
-            Ok(Ok(text)) => model::parse(&text).map(Some).map_err(|reason| malformed(&context, &reason)),
+        match self.interruptible(deadline, self.api.describe(operation.type_name, identifier)).await {
+            Ok(Ok((primary, text))) => {
+                let model = model::parse(&text).map_err(|reason| malformed(&context, &reason))?;
+                Ok(Some(Created { identifier: primary.unwrap_or_else(|| identifier.to_owned()), model }))
+            }
             Ok(Err(error)) if error.is_gone() => Ok(None),
             Ok(Err(error)) => Err(context.request(&error)),
             Err(interrupt) => Err(unread(&context, interrupt, started.elapsed())),
@@ -192,6 +211,7 @@ impl<A: Api> CloudControl for Client<A> {
         let patch = patch.to_string();
         match self.run(operation, Mutation::Update { identifier, patch: &patch }, None).await {
             Ok(Finished { event, .. }) => {
+                self.new_roles.record(operation.type_name, identifier, &Json::Null);
                 let mut context = self.context(operation, "UPDATE", Some(identifier));
                 context.request_token = event.request_token.as_deref();
                 self.read_back(operation, &context, deadline).await.map_err(|Unread { mut error, .. }| {
@@ -211,32 +231,7 @@ impl<A: Api> CloudControl for Client<A> {
     }
 
     async fn delete(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
-        if self.journal.was_picked_up(operation.urn, identifier) {
-            let text = format!(
-                "{identifier} was made by a run that was cut off, and is what this run has for the resource now: it is \
-                 neither replaced nor deleted; run the command again to replace it"
-            );
-            self.warn(operation.urn, &text).await;
-            return Ok(());
-        }
-        let started = Instant::now();
-        self.outlast_creation(operation, identifier).await;
-        match self.run(&operation.since(started), Mutation::Delete { identifier }, None).await {
-            Ok(_) => {
-                if self.verify_deletes && matches!(self.glance(operation, identifier).await, Ok(Some(_))) {
-                    let type_name = operation.type_name;
-                    let text =
-                        format!("the service reported {type_name} {identifier} as deleted, but still returns it");
-                    self.warn(operation.urn, &text).await;
-                }
-                Ok(())
-            }
-            Err(ended) if ended.is_gone() => Ok(()),
-            Err(ended) => {
-                self.stop(operation, ended.to_stop.as_deref(), GLANCE).await;
-                Err(ended.error)
-            }
-        }
+        self.delete_owned(operation, identifier).await
     }
 
     async fn warn(&self, urn: &str, message: &str) {

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use super::codes::Conflict;
+
 /// The state of an asynchronous operation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Status {
@@ -89,6 +91,11 @@ impl Event {
             operation: None,
             request_id: None,
         }
+    }
+
+    /// Whether the request failed because the resource already existed.
+    pub(super) fn is_collision(&self) -> bool {
+        self.status == Status::Failed && self.code.as_deref().and_then(Conflict::of) == Some(Conflict::Taken)
     }
 
     /// The event of an operation of which only its token is known.

@@ -11,6 +11,8 @@ use tokio::time::Instant;
 
 use crate::redact::Secrets;
 
+pub use deadline::DEFAULT_DEADLINE;
+pub(crate) use deadline::UNBOUNDED;
 pub use error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
 
 mod adopt;
@@ -21,15 +23,19 @@ pub mod awaiter;
 pub mod backoff;
 pub mod client;
 mod codes;
+mod deadline;
+mod delete;
 mod ended;
 pub mod error;
 pub mod event;
 pub mod failure;
 pub mod model;
+mod new_roles;
 pub mod notices;
 mod ownership;
 mod progress;
 mod read_back;
+mod replacement;
 mod resume;
 pub mod retry;
 mod run;
@@ -51,7 +57,8 @@ pub struct Operation<'a> {
     pub urn: &'a str,
     /// CloudFormation type name.
     pub type_name: &'a str,
-    /// The longest time to wait for the service to finish, counted from the start of the call.
+    /// The longest time to wait for the service to finish, counted from the start of the call. With [`Duration::MAX`] only
+    /// the individual requests are bounded, by the timeout of their handler.
     pub deadline: Duration,
     /// The secrets of the request, which the service may repeat; `None` when nobody knows them, so that it is not quoted
     /// while the operation runs.
@@ -116,6 +123,22 @@ pub trait CloudControl: Send + Sync {
         operation: &Operation<'_>,
         identifier: &str,
     ) -> impl Future<Output = Result<Option<Model>, CloudError>> + Send;
+
+    /// Like [`Self::read`], and also returns the primary identifier: `identifier` may be JSON or a secondary one.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::read`].
+    fn find(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+    ) -> impl Future<Output = Result<Option<Created>, CloudError>> + Send {
+        async move {
+            let model = self.read(operation, identifier).await?;
+            Ok(model.map(|model| Created { identifier: identifier.to_owned(), model }))
+        }
+    }
 
     /// Applies `patch` (an RFC 6902 document, never empty) and reads the result back.
     ///

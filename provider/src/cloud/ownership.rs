@@ -1,26 +1,22 @@
-//! Whose resource it is that a create named which did not succeed.
+//! Decides whether a create that did not succeed owns the resource that it named.
 //!
-//! An identifier proves little, whether the create failed, was cancelled or is not known to have ended. With AlreadyExists it is somebody else's; some services name what they
-//! never made; and when the program chose the name, a resource of that name may have been there before. Taking a foreign
-//! resource into the state would one day delete it, leaving out our own would make it an orphan. So it takes evidence to
-//! take one in, and whatever is left out is named in the error:
+//! Cloud Control repeats a name from the desired state in its first response and in every poll, whether or not the handler
+//! has checked that the name is free. Recording a foreign resource in the state would eventually delete it, so a claim
+//! needs proof (decision 16). The first matching row applies:
 //!
-//! | what is known | claim |
+//! | evidence | claim |
 //! |---|---|
 //! | failed with AlreadyExists | foreign |
-//! | failed otherwise, with words that say "already exists" of this very identifier | doubtful |
-//! | failed with NotStabilized: what was made did not settle | ours |
-//! | the identifier was named while the handler ran (IN_PROGRESS) | ours |
-//! | the identifier is not spelled in the desired state: the service made it up for this request | ours |
-//! | the identifier holds a name with random characters, made for this resource | ours |
-//! | anything else: a failure, CANCEL_COMPLETE, a wait that ended while the request was PENDING, polls that were lost | doubtful |
+//! | failed with a message that this identifier already exists | doubtful |
+//! | failed with NotStabilized: the handler created the resource and waited for it | ours |
+//! | the identifier contains a random name that Check generated for this resource | ours |
+//! | the identifier contains a part that the service generated for this request | ours |
+//! | anything else, including any number of IN_PROGRESS events | doubtful |
 //!
-//! A request that has not ended stays in the journal, so that the next run asks the service how it ended; that is the proof
-//! which is missing here. The service often repeats an identifier that the program spelled before its handler has looked
-//! whether there is such a resource (decision 16).
-//!
-//! "Already exists" in other words than the code's is no collision by itself: it may be about a part of the resource that
-//! the handler makes after the resource. Whether the resource exists at all is asked by the client.
+//! A doubtful resource is named in the error and is not recorded. A request that is still open stays in the journal, so the
+//! next run can get the proof from its final status.
+
+use std::collections::HashSet;
 
 use metadata::model::{NameForm, Separator};
 use serde_json::Value as Json;
@@ -39,9 +35,22 @@ pub(super) struct Named {
     pub(super) code: Option<String>,
     /// The service's words.
     pub(super) message: String,
-    /// It was called so while its handler ran, not only with the failure.
-    pub(super) running: bool,
 }
+
+/// The facts of a create from which an identifier could have been derived.
+#[derive(Clone, Copy)]
+pub(super) struct Origin<'a> {
+    pub(super) urn: &'a str,
+    pub(super) desired: &'a Json,
+    pub(super) region: Option<&'a str>,
+    /// The name that Check generated, if the program specifies none.
+    pub(super) generated_name: Option<&'a str>,
+}
+
+/// Separators within composite identifiers, ARNs and URLs.
+const DELIMITERS: [char; 5] = ['|', ':', '/', ',', '#'];
+/// The number of digits in an AWS account ID.
+const ACCOUNT_DIGITS: usize = 12;
 
 /// Whose it is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -64,16 +73,40 @@ pub(super) fn is_longer_form(one: &str, other: &str) -> bool {
             .any(|(at, _)| is_edge(long[..at].chars().next_back()) && is_edge(long[at + short.len()..].chars().next()))
 }
 
-/// Decides by the table above. `urn` is the resource's, `desired` what was sent.
-pub(super) fn claim(named: &Named, urn: &str, desired: &Json) -> Claim {
+/// Applies the table above.
+pub(super) fn claim(named: &Named, origin: Origin<'_>) -> Claim {
+    let has_random_name =
+        |name: &str| is_random(name, origin.urn) && contains_any(&named.identifier, &[&name.to_lowercase()]);
     match named.code.as_deref() {
         Some(code) if Conflict::of(code) == Some(Conflict::Taken) => Claim::Foreign,
         Some(_) if says_that_it_exists(named) => Claim::Doubtful,
         Some(code) if handler_code(code) == "NotStabilized" => Claim::Ours,
-        _ if named.running => Claim::Ours,
-        _ if !is_chosen(&named.identifier, desired) || is_random(&named.identifier, urn) => Claim::Ours,
+        _ if origin.generated_name.is_some_and(has_random_name) => Claim::Ours,
+        _ if has_generated_part(&named.identifier, origin) => Claim::Ours,
         _ => Claim::Doubtful,
     }
+}
+
+/// Whether part of the identifier cannot be derived from the desired state, the account, the region or fixed text.
+fn has_generated_part(identifier: &str, origin: Origin<'_>) -> bool {
+    let values = scalars(origin.desired);
+    let known: HashSet<&str> =
+        values.iter().flat_map(|value| value.split(DELIMITERS)).chain(origin.region).chain(["", "default"]).collect();
+    let identifier = identifier.to_lowercase();
+    // Beside other segments, one without digits is usually fixed text such as `log-group`, or a default value.
+    let is_single = !identifier.contains(DELIMITERS);
+    let is_generated = |segment: &str| {
+        let digits = segment.bytes().filter(u8::is_ascii_digit).count();
+        let is_account = digits == ACCOUNT_DIGITS && segment.len() == ACCOUNT_DIGITS;
+        !known.contains(segment) && !is_account && (is_single || digits > 0)
+    };
+    let mut parts = identifier.split('|').filter(|part| !ends_with_any(part, &values));
+    parts.any(|part| resource_path(part).split(DELIMITERS).any(is_generated))
+}
+
+/// An ARN without its partition, service, region and account; any other string unchanged.
+fn resource_path(part: &str) -> &str {
+    part.strip_prefix("arn:").and_then(|rest| rest.splitn(5, ':').nth(4)).unwrap_or(part)
 }
 
 fn says_that_it_exists(named: &Named) -> bool {
@@ -83,38 +116,29 @@ fn says_that_it_exists(named: &Named) -> bool {
 
 /// Whether the desired state spells every part of the identifier, so that it could have been another resource's before.
 pub(super) fn is_chosen(identifier: &str, desired: &Json) -> bool {
-    identifier.split('|').all(|part| spells(desired, part))
+    let values = scalars(desired);
+    identifier.to_lowercase().split('|').all(|part| ends_with_any(part, &values))
 }
 
-/// Whether a text or number anywhere in the document is `part`, or the end of it behind a `:` or `/`, as names are in
-/// ARNs and URLs. Services may change the case.
-fn spells(document: &Json, part: &str) -> bool {
-    let part = part.to_lowercase();
-    let is_part = |text: &str| {
-        let text = text.to_lowercase();
-        part.strip_suffix(text.as_str())
-            .is_some_and(|rest| !text.is_empty() && (rest.is_empty() || rest.ends_with(':') || rest.ends_with('/')))
-    };
-    let mut left = vec![document];
-    while let Some(value) = left.pop() {
-        let found = match value {
-            Json::String(text) => is_part(text),
-            Json::Number(number) => is_part(&number.to_string()),
-            Json::Array(items) => {
-                left.extend(items);
-                false
-            }
-            Json::Object(members) => {
-                left.extend(members.values());
-                false
-            }
-            Json::Null | Json::Bool(_) => false,
-        };
-        if found {
-            return true;
+/// Whether `part` is one of the values, or ends with one after a `:` or `/`, as ARNs and URLs end with names.
+fn ends_with_any(part: &str, values: &[String]) -> bool {
+    let mut prefixes = values.iter().filter(|value| !value.is_empty()).filter_map(|value| part.strip_suffix(value));
+    prefixes.any(|prefix| prefix.is_empty() || prefix.ends_with([':', '/']))
+}
+
+/// All strings and numbers of a document, in lower case because services may change the case.
+fn scalars(document: &Json) -> Vec<String> {
+    let (mut pending, mut found) = (vec![document], Vec::new());
+    while let Some(value) = pending.pop() {
+        match value {
+            Json::String(text) => found.push(text.to_lowercase()),
+            Json::Number(number) => found.push(number.to_string()),
+            Json::Array(items) => pending.extend(items),
+            Json::Object(properties) => pending.extend(properties.values()),
+            Json::Null | Json::Bool(_) => {}
         }
     }
-    false
+    found
 }
 
 /// Whether the identifier holds a generated name of the resource: its logical name, in any of the spellings that services
@@ -156,56 +180,57 @@ mod tests {
 
     const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::orders";
 
+    fn claim_of(identifier: &str, code: Option<&str>, message: &str, name: &str, generated: bool) -> Claim {
+        let named =
+            Named { identifier: identifier.to_owned(), code: code.map(str::to_owned), message: message.to_owned() };
+        let desired = json!({"Name": name, "Rules": [{"Priority": 7}]});
+        let generated_name = generated.then_some(name);
+        claim(&named, Origin { urn: URN, desired: &desired, region: Some("eu-west-1"), generated_name })
+    }
+
     #[test]
-    fn claims() {
-        let chosen = json!({"QueueName": "orders"});
-        for (identifier, code, message, running, desired, expected) in [
-            // Never seen to fail: the program's own word for it proves nothing before the handler runs.
-            ("orders", None, "", false, &chosen, Claim::Doubtful),
-            ("orders", None, "orders already exists", false, &chosen, Claim::Doubtful),
-            ("ORDERS|7", None, "", false, &json!({"A": [{"B": 7}], "N": "orders"}), Claim::Doubtful),
-            ("orders", None, "", true, &chosen, Claim::Ours),
-            ("q-1", None, "", false, &chosen, Claim::Ours),
-            ("orders|i-1", None, "", false, &chosen, Claim::Ours),
-            ("orders-0a1b2c3", None, "", false, &json!({"N": "orders-0a1b2c3"}), Claim::Ours),
-            // A collision, by code or by words about the very identifier.
-            ("orders", Some("AlreadyExists"), "", true, &chosen, Claim::Foreign),
-            ("q-1", Some("AlreadyExistsException"), "", false, &chosen, Claim::Foreign),
-            ("orders", Some("GeneralServiceException"), "Queue Orders Already Exists", true, &chosen, Claim::Doubtful),
-            ("q-1", Some("InvalidRequest"), "q-1 already exists", false, &chosen, Claim::Doubtful),
-            // A collision of a part that the handler makes later.
-            ("orders", Some("ResourceConflict"), "policy p already exists", true, &chosen, Claim::Ours),
-            ("q-1", Some("ResourceConflict"), "policy p already exists", false, &chosen, Claim::Ours),
-            ("orders", Some("ResourceConflict"), "policy p already exists", false, &chosen, Claim::Doubtful),
-            // Evidence.
-            ("orders", Some("NotStabilized"), "", false, &chosen, Claim::Ours),
-            ("orders", Some("InvalidRequest"), "bad", true, &chosen, Claim::Ours),
-            ("orders", Some("InvalidRequest"), "bad", false, &chosen, Claim::Doubtful),
-            ("orders", Some("InvalidRequest"), "bad", false, &json!({}), Claim::Ours),
-            ("arn:aws:sqs:eu-west-1:1:orders", Some("InvalidRequest"), "bad", false, &chosen, Claim::Doubtful),
-            ("arn:aws:sqs:eu-west-1:1:reorders", Some("InvalidRequest"), "bad", false, &chosen, Claim::Ours),
-            ("ORDERS|7", Some("InvalidRequest"), "", false, &json!({"A": [{"B": 7}], "N": "orders"}), Claim::Doubtful),
-            ("orders|i-1", Some("InvalidRequest"), "", false, &chosen, Claim::Ours),
-            ("orders-0a1b2c3", Some("AccessDenied"), "", false, &json!({"N": "orders-0a1b2c3"}), Claim::Ours),
-            // An account's number and a date are not drawn.
-            (
-                "orders-123456789012",
-                Some("AccessDenied"),
-                "",
-                false,
-                &json!({"N": "orders-123456789012"}),
-                Claim::Doubtful,
-            ),
-            ("orders-20240131", Some("AccessDenied"), "", false, &json!({"N": "orders-20240131"}), Claim::Doubtful),
-            ("orders-db", Some("AccessDenied"), "", false, &json!({"N": "orders-db"}), Claim::Doubtful),
+    fn k01_only_unpredictable_identifiers_prove_ownership() {
+        for (identifier, name, generated, expected) in [
+            ("orders", "orders", false, Claim::Doubtful),
+            ("ORDERS|7", "orders", false, Claim::Doubtful),
+            ("arn:aws:sqs:eu-west-1:1:orders", "orders", false, Claim::Doubtful),
+            ("https://sqs.eu-west-1.amazonaws.com/111122223333/orders", "orders", false, Claim::Doubtful),
+            ("arn:aws:logs:eu-west-1:111122223333:log-group:orders2:*", "orders2", false, Claim::Doubtful),
+            ("arn:aws:ssm:eu-west-1:111122223333:parameter/app/v2", "/app/v2", false, Claim::Doubtful),
+            ("orders", "orders/", false, Claim::Doubtful),
+            ("orders", "arn:aws:lambda:eu-west-1:111122223333:function:orders", false, Claim::Doubtful),
+            ("111122223333|eu-west-1|orders|REGIONAL", "orders", false, Claim::Doubtful),
+            // One resource per account or region.
+            ("111122223333", "", false, Claim::Doubtful),
+            ("arn:aws:securityhub:eu-west-1:111122223333:hub/default", "", false, Claim::Doubtful),
+            ("vpc-0a1", "orders", false, Claim::Ours),
+            ("orders|i-1", "orders", false, Claim::Ours),
+            ("arn:aws:elasticloadbalancing:eu-west-1:1:targetgroup/orders/73e2d6", "orders", false, Claim::Ours),
+            ("orders-0a1b2c3", "orders-0a1b2c3", true, Claim::Ours),
+            // Copied from another stack into the program.
+            ("orders-0a1b2c3", "orders-0a1b2c3", false, Claim::Doubtful),
+            // Proposed by the engine's naming pattern, without a random part.
+            ("orders-123456789012", "orders-123456789012", true, Claim::Doubtful),
+            ("orders-20240131", "orders-20240131", true, Claim::Doubtful),
+            ("orders-db", "orders-db", true, Claim::Doubtful),
         ] {
-            let named = Named {
-                identifier: identifier.to_owned(),
-                code: code.map(str::to_owned),
-                message: message.to_owned(),
-                running,
-            };
-            assert_eq!(claim(&named, URN, desired), expected, "{named:?} of {desired}");
+            for code in [None, Some("AccessDenied")] {
+                assert_eq!(claim_of(identifier, code, "", name, generated), expected, "{identifier} {code:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn failure_codes_and_messages_come_before_the_identifier() {
+        for (identifier, code, message, expected) in [
+            ("orders", "AlreadyExists", "", Claim::Foreign),
+            ("q-1", "AlreadyExistsException", "", Claim::Foreign),
+            ("q-1", "InvalidRequest", "Q-1 Already Exists", Claim::Doubtful),
+            ("q-1", "ResourceConflict", "policy p already exists", Claim::Ours),
+            ("orders", "ResourceConflict", "policy p already exists", Claim::Doubtful),
+            ("orders", "NotStabilized", "", Claim::Ours),
+        ] {
+            assert_eq!(claim_of(identifier, Some(code), message, "orders", false), expected, "{identifier} {code}");
         }
     }
 }

@@ -16,6 +16,7 @@
 //! changes it in its next run. Where nothing shows what became of it, or it asked for another type or account, it is named
 //! to the user with its request and its resource, and a new request is made.
 
+use metadata::view::Operation as Handler;
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
@@ -93,10 +94,7 @@ impl<A: Api> Client<A> {
         };
         context.identifier = Some(&identifier);
         let outcome = match self.read_back(operation, &context, deadline).await {
-            Ok(model) => {
-                self.made(operation.type_name);
-                Ok(Created { identifier, model })
-            }
+            Ok(model) => Ok(Created { identifier, model }),
             Err(unread) if unread.gone && resumed => return Err(Anew),
             Err(unread) => Err(CreateFailure::Partial { identifier, model: None, error: unread.error }),
         };
@@ -196,6 +194,7 @@ impl<A: Api> Client<A> {
         let ended = match End::of(&awaiter.last().status) {
             Some(_) => Ok(()),
             None => {
+                let deadline = self.request_deadline(operation, Handler::Create, deadline);
                 self.tell(operation, deadline, &decide::waited_for(entry)).await;
                 self.wait(&mut awaiter, deadline, None).await.map(|_| ())
             }
@@ -223,31 +222,16 @@ impl<A: Api> Client<A> {
     }
 
     /// How far the service is with the request of an earlier process, if it says so before `until`.
-    async fn event_of(&self, entry: &Entry, until: Instant) -> Option<Event> {
+    pub(super) async fn event_of(&self, entry: &Entry, until: Instant) -> Option<Event> {
         let token = entry.request_token.as_deref()?;
         self.interruptible(until, self.api.status(token)).await.ok()?.ok()
     }
 
-    /// Waits for the end of a creation that an earlier process began and that was cut off: a resource that is deleted before
-    /// it is there would appear afterwards. What cannot be found out does not keep it from being deleted.
-    pub(super) async fn outlast_creation(&self, operation: &Operation<'_>, identifier: &str) {
-        let entry = self.journal.unfinished(operation.urn);
-        let entry = entry.filter(|entry| entry.identifier.as_deref() == Some(identifier));
-        let Some(entry) = entry else { return };
-        let deadline = Instant::now() + operation.deadline.min(LONGEST);
-        let event = self.event_of(&entry, deadline.min(Instant::now() + GLANCE)).await;
-        if let (Some(event), Some(token)) = (event, &entry.request_token)
-            && End::of(&event.status).is_none()
-        {
-            let text = format!("waiting for the creation that was cut off (request token {token})");
-            self.tell(operation, deadline, &text).await;
-            // What ended the wait ends the deletion too.
-            let _ = self.wait(&mut Awaiter::new(event), deadline, None).await;
-        }
-    }
-
     /// Warns of what an earlier creation made or may have made that is not picked up; `event` is the last that is known of it.
     async fn tell_of_left_behind(&self, operation: &Operation<'_>, entry: &Entry, event: Option<Event>) {
+        if event.as_ref().is_some_and(Event::is_collision) {
+            return;
+        }
         let over = event
             .as_ref()
             .is_some_and(|event| matches!(event.status, Status::Success | Status::Failed | Status::CancelComplete));

@@ -4,6 +4,7 @@
 
 use std::time::Duration;
 
+use metadata::view::Operation as Handler;
 use tokio::time::{Instant, sleep};
 
 use super::adopt::{self, Adoption, Asked, Refusal};
@@ -17,7 +18,7 @@ use super::event::Event;
 use super::failure::seconds;
 use super::notices::NoticeKind;
 use super::ownership::{Named, is_chosen};
-use super::retry::{self, Retry};
+use super::retry::{self, History, Retry, RoleMention};
 use super::words::{PROPAGATION_WORDS, contains_any};
 use super::{CloudControl as _, Operation, backoff, model};
 use crate::journal::Entry;
@@ -40,9 +41,11 @@ impl<A: Api> Client<A> {
         let mut submission = Submission::first(resumed);
         let begun = submission.resumed.as_ref().and_then(|entry| entry.request_token.clone());
         let mut outwaited: Option<String> = None;
+        let mut history = History::default();
         loop {
-            let mut ended = match self.attempt(operation, mutation, &submission, started, deadline, &mut earlier).await
-            {
+            let limit = self.request_deadline(operation, mutation.handler(), deadline);
+            let request = self.attempt(operation, mutation, &submission, started, limit, &mut earlier);
+            let mut ended = match request.await {
                 Ok(event) => {
                     self.tell_of_strays(operation, &event, &earlier).await;
                     return Ok(Finished { event, resumed: submission.resumed.is_some() });
@@ -70,7 +73,13 @@ impl<A: Api> Client<A> {
                     let token = event.request_token.as_deref().unwrap_or_default();
                     let text = format!("waiting for another operation on the resource (request token {token})");
                     self.tell(operation, deadline, &text).await;
-                    if self.wait(&mut Awaiter::new(*event), deadline, None).await.is_ok() {
+                    let handler = match event.operation.as_deref() {
+                        Some("CREATE") => Handler::Create,
+                        Some("DELETE") => Handler::Delete,
+                        _ => Handler::Update,
+                    };
+                    let limit = self.request_deadline(operation, handler, deadline);
+                    if self.wait(&mut Awaiter::new(*event), limit, None).await.is_ok() {
                         submission = submission.next();
                         continue;
                     }
@@ -88,7 +97,7 @@ impl<A: Api> Client<A> {
             }
             let delay = match over {
                 true => None,
-                false => self.retry_delay(operation, mutation, attempt, started, &ended).await,
+                false => self.retry_delay(operation, mutation, attempt, started, &ended, &mut history).await,
             };
             let Some(delay) = delay else { return Err(ended.after(earlier)) };
             let code = ended.code.as_deref().unwrap_or_default();
@@ -164,41 +173,56 @@ impl<A: Api> Client<A> {
         attempt: u32,
         started: Instant,
         ended: &Ended,
+        history: &mut History,
     ) -> Option<Duration> {
         if attempt >= self.max_attempts {
             return None;
         }
-        let worth = |retry| match retry {
-            Retry::No => false,
-            Retry::Within(window) => started.elapsed() < window,
-            Retry::Attempts => true,
-        };
-        let named = ended.named.as_ref();
-        let worth_it = worth(self.verdict(mutation, ended, named.is_some())?)
-            || match named {
-                Some(named) if named.code.is_some() => {
-                    let retry = self.verdict(mutation, ended, false)?;
-                    // A role that cannot be assumed yet fails before anything is made, and of a chosen name no second can be
-                    // made. Else what a read does not find may be there, and only not seen yet.
-                    let is_safe =
-                        contains_any(&ended.message, PROPAGATION_WORDS) || creates_by_name(mutation, &named.identifier);
-                    worth(retry) && is_safe && self.glance(operation, &named.identifier).await == Ok(None)
-                }
-                _ => false,
-            };
-        worth_it.then(|| backoff::retry_delay(attempt, (self.jitter)(), ended.retry_after))
-    }
-
-    /// How the failure may be answered; `made`: a create named a resource that may exist. `None` when it has no code.
-    fn verdict(&self, mutation: Mutation<'_>, ended: &Ended, made: bool) -> Option<Retry> {
         let code = match (ended.code.as_deref(), ended.verdict) {
             (code, Verdict::Failed) => handler_code(code.unwrap_or_default()),
             (code, _) => code?,
         };
-        Some(match retry::verdict(mutation, code, &ended.message, made) {
-            Retry::No if self.has_new_role() && !made => retry::blames_a_new_role(mutation, code, &ended.message),
-            verdict => verdict,
-        })
+        let message = &ended.message;
+        let by_role = self.role_verdict(mutation, code, message);
+        let retry = match retry::verdict(mutation, code, message, false) {
+            Retry::No => by_role,
+            retry => retry,
+        };
+        if !history.allows(retry, code, started.elapsed()) {
+            return None;
+        }
+        if let Some(named) = &ended.named
+            && retry::verdict(mutation, code, message, true) == Retry::No
+        {
+            // An unusable role fails before anything is created, and an explicit name cannot be duplicated. In other cases a
+            // resource that a read does not find may only be not visible yet.
+            let is_safe = by_role != Retry::No
+                || contains_any(message, PROPAGATION_WORDS)
+                || creates_by_name(mutation, &named.identifier);
+            if !is_safe || self.glance(operation, &named.identifier).await != Ok(None) {
+                return None;
+            }
+        }
+        Some(backoff::retry_delay(attempt, (self.jitter)(), ended.retry_after))
+    }
+
+    /// Decides whether a role that this process just created or changed can explain the failure.
+    fn role_verdict(&self, mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
+        let document = match mutation {
+            Mutation::Create { desired: document } | Mutation::Update { patch: document, .. }
+                if self.new_roles.any() =>
+            {
+                document
+            }
+            _ => return Retry::No,
+        };
+        let mention = [(message, RoleMention::Error), (document, RoleMention::Request)]
+            .into_iter()
+            .find(|(text, _)| self.new_roles.named_in(text));
+        match (retry::blames_a_new_role(mutation, code, message), mention) {
+            (Retry::No, Some((_, mention))) => retry::involves_new_role(mutation, code, message, mention),
+            (retry, _) => retry,
+        }
     }
 }
 

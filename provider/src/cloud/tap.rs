@@ -117,9 +117,19 @@ impl<A: Api> Api for Tapped<A> {
     }
 
     async fn get(&self, type_name: &str, identifier: &str) -> Result<String, RequestError> {
+        self.describe(type_name, identifier).await.map(|(_, properties)| properties)
+    }
+
+    async fn describe(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
         let call = call(|| json!({"op": "GetResource", "TypeName": type_name, "Identifier": identifier}));
-        let answer = self.0.get(type_name, identifier).await;
-        let form = |text: &String| json!({"ResourceDescription": {"Properties": document(text)}});
+        let answer = self.0.describe(type_name, identifier).await;
+        let form = |(primary, text): &(Option<String>, String)| {
+            let mut description = json!({"Properties": document(text)});
+            if let Some(primary) = primary.as_deref().filter(|primary| *primary != identifier) {
+                description["Identifier"] = json!(primary);
+            }
+            json!({"ResourceDescription": description})
+        };
         call.into_iter().for_each(|call| call.ends(&answer, form));
         answer
     }

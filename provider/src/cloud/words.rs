@@ -102,6 +102,27 @@ pub(crate) const DENIALS: &[&str] = &[
 /// Words by which they say that a policy forbids what others may allow.
 pub(crate) const EXPLICIT_DENIALS: &[&str] = &["explicit deny"];
 
+/// The message for a desired state that violates the schema.
+pub(super) const INVALID_MODEL: &[&str] = &["model validation failed"];
+
+/// Phrases by which handlers reject a change that needs a replacement, under any error code.
+pub(crate) const NOT_UPDATABLE: &[&str] = &[
+    "not updatable",
+    "not updateable",
+    "not be updated",
+    "not be modified",
+    "not be changed",
+    "can be updated",
+    "can be modified",
+    "cannot update",
+    "cannot modify",
+    "cannot change",
+    "immutable",
+    "createonly",
+    "create-only",
+    "requires replacement",
+];
+
 /// Whether the message has one of these words, which are in lower case.
 pub(crate) fn contains_any(message: &str, words: &[&str]) -> bool {
     let message = message.to_lowercase();

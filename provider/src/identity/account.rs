@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use aws_sdk_sts::config::timeout::TimeoutConfig;
 use aws_sdk_sts::error::ProvideErrorMetadata;
 
 use super::Session;
@@ -11,8 +12,8 @@ use super::lack::Lack;
 use crate::advice::{CHECK_NETWORK, CHECK_SIGNATURE, RENEW_CREDENTIALS};
 use crate::config::ConfigError;
 
-/// How long STS may take in all, retries included: whoever waits for Configure must not wait for minutes.
-const TIMEOUT: Duration = Duration::from_secs(60);
+/// The time limit of one attempt. Unlike Cloud Control, STS runs no handler before it responds.
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Why there is no usable identity.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -61,19 +62,10 @@ impl Session {
     }
 
     async fn ask_caller(&self) -> Result<Caller, IdentityError> {
-        let answer = match tokio::time::timeout(TIMEOUT, self.sts.get_caller_identity().send()).await {
-            Ok(answer) => answer,
-            Err(_) => {
-                return Err(IdentityError::Account {
-                    message: format!(
-                        "STS did not answer within {} s; check the network and the endpoint",
-                        TIMEOUT.as_secs()
-                    ),
-                    credentials: false,
-                });
-            }
-        };
-        match answer {
+        let timeouts = self.sts.config().timeout_config().map(TimeoutConfig::to_builder).unwrap_or_default();
+        let config =
+            aws_sdk_sts::Config::builder().timeout_config(timeouts.operation_attempt_timeout(ATTEMPT_TIMEOUT).build());
+        match self.sts.get_caller_identity().customize().config_override(config).send().await {
             Ok(identity) => identity
                 .account
                 .filter(|account| !account.is_empty())

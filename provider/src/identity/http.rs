@@ -150,8 +150,8 @@ pub fn unanswered(error: &(dyn StdError + 'static)) -> String {
     }
 }
 
-/// Keeps the SDK from repeating requests that never left: with 25 attempts a wrong endpoint would take minutes to be
-/// reported. The client repeats them itself, a few times within seconds.
+/// Forbids retries of requests that never connected, for clients that must fail at once. Service clients use the policy in
+/// `retry` instead.
 #[derive(Debug)]
 pub struct ConnectionClassifier;
 

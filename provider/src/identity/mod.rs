@@ -22,7 +22,7 @@ use crate::config::{ConfigError, Configuration};
 use account::Caller;
 pub use account::IdentityError;
 pub use lack::Lack;
-pub(crate) use transient::is_transient;
+pub(crate) use transient::{is_transient, is_transient_status};
 
 mod account;
 pub(crate) mod causes;
@@ -30,6 +30,7 @@ pub(crate) mod codes;
 pub mod credentials;
 pub mod http;
 mod lack;
+pub(crate) mod retry;
 mod roles;
 mod transient;
 pub(crate) mod user_agent;
@@ -154,9 +155,11 @@ pub(crate) fn token_bucket(configuration: &Configuration) -> TokenBucket {
 }
 
 fn cloud_control_client(shared: &SdkConfig, configuration: &Configuration) -> aws_sdk_cloudcontrol::Client {
+    let retries = retry::RetryPolicy::new(configuration);
     let mut builder = aws_sdk_cloudcontrol::config::Builder::from(shared)
         .interceptor(user_agent::UserAgent)
-        .retry_classifier(http::ConnectionClassifier)
+        .interceptor(retries.clone())
+        .retry_classifier(retries)
         .retry_partition(
             RetryPartition::custom("aws-native-cloudcontrol").token_bucket(token_bucket(configuration)).build(),
         );
@@ -167,9 +170,11 @@ fn cloud_control_client(shared: &SdkConfig, configuration: &Configuration) -> aw
 }
 
 fn sts_client(shared: &SdkConfig, configuration: &Configuration) -> aws_sdk_sts::Client {
+    let retries = retry::RetryPolicy::new(configuration);
     let mut builder = aws_sdk_sts::config::Builder::from(shared)
         .interceptor(user_agent::UserAgent)
-        .retry_classifier(http::ConnectionClassifier)
+        .interceptor(retries.clone())
+        .retry_classifier(retries)
         .retry_partition(RetryPartition::custom("aws-native-sts").token_bucket(token_bucket(configuration)).build());
     if let Some(url) = configuration.endpoints.get("sts") {
         builder = builder.endpoint_url(url);

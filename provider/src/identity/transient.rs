@@ -44,6 +44,6 @@ pub(super) fn is_transient_call<E: ProvideErrorMetadata + Error + 'static>(error
 }
 
 /// Whether an HTTP status reports throttling or a server error.
-pub(super) fn is_transient_status(status: u16) -> bool {
+pub(crate) fn is_transient_status(status: u16) -> bool {
     status == 429 || status >= 500
 }

@@ -55,9 +55,21 @@ pub fn forsaken(entry: &Entry) -> String {
     let known = entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
     format!(
         "the creation of {} was cut off at {}: {request}{known}; a run that creates it again picks it up; if the program \
-         does not have it any more, look for it at AWS and delete it",
+         does not have it any more, look for it at AWS and delete it if that request created it",
         entry.urn,
         time(entry.began)
+    )
+}
+
+/// The warning about a resource that an earlier run created, when this run created its URN again and never referred to it.
+pub(super) fn unrecorded(entry: &Entry) -> String {
+    format!(
+        "an earlier run created {} as {} at {} ({}), and this run was asked to create it again; if the state does not list \
+         that resource, for example because it could not be saved, import it or delete it at AWS",
+        entry.urn,
+        entry.identifier.as_deref().unwrap_or_default(),
+        time(entry.began),
+        request(entry)
     )
 }
 
@@ -173,7 +185,7 @@ mod tests {
             forsaken(&Entry { identifier: Some("q-1".to_owned()), ..told.clone() }),
             "the creation of urn:pulumi:dev::p::aws-native:sqs:Queue::q was cut off at 1970-01-12T13:46:40Z: request token r-1, \
              identifier q-1; a run that creates it again picks it up; if the program does not have it any more, look for it \
-             at AWS and delete it"
+             at AWS and delete it if that request created it"
         );
         assert!(forsaken(&entry()).contains("Z: client token t; a run"));
         assert_eq!(

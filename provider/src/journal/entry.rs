@@ -78,7 +78,7 @@ impl Entry {
 }
 
 /// One line of a file: what is known of a creation from now on.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Line {
     /// When it was written, in milliseconds since 1970; later entries replace earlier ones of the same resource.
     pub(super) time: u64,
@@ -88,9 +88,35 @@ pub(super) struct Line {
     /// The client token of entries that have done their duty, wherever and whenever they are written.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) gone: Option<String>,
+    /// A creation whose result the engine received. Its token is also in `gone`, so that versions without this field do not
+    /// resume it either. A `gone` line without this field removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) answered: Option<Entry>,
 }
 
 impl Line {
+    /// The line that removes the creation with this client token.
+    pub(super) fn gone(time: u64, client_token: String) -> Self {
+        Self { time, gone: Some(client_token), ..Self::default() }
+    }
+
+    /// The line that marks a creation as answered.
+    pub(super) fn answered(time: u64, entry: &Entry) -> Self {
+        Self { answered: Some(entry.clone()), ..Self::gone(time, entry.client_token.clone()) }
+    }
+
+    /// Whether a file has a complete JSON object that this version does not understand, as opposed to a torn line.
+    pub(super) fn has_unknown_format(text: &[u8]) -> bool {
+        let is_object = |line| serde_json::from_slice::<serde_json::Map<_, _>>(line).is_ok();
+        text.split(|byte| *byte == b'\n').any(|line| Self::parse(line).is_none() && is_object(line))
+    }
+
+    fn parse(line: &[u8]) -> Option<Self> {
+        let line: Self = serde_json::from_slice(line).ok()?;
+        let has_content = line.entry.is_some() || line.gone.is_some();
+        (has_content && line.entry.iter().chain(&line.answered).all(Entry::is_usable)).then_some(line)
+    }
+
     /// Appends the line to the text of a file.
     pub(super) fn write(&self, text: &mut Vec<u8>) {
         if serde_json::to_writer(&mut *text, self).is_ok() {
@@ -101,9 +127,7 @@ impl Line {
     /// The lines of a file in their order. What is no line of this version is left out: one that was cut off, or written by
     /// another version or by nobody of ours.
     pub(super) fn all(text: &[u8]) -> impl Iterator<Item = Self> {
-        let lines = text.split(|byte| *byte == b'\n').filter(|line| !line.is_empty());
-        let lines = lines.filter_map(|line| serde_json::from_slice::<Self>(line).ok());
-        lines.filter(|line| line.entry.as_ref().is_none_or(Entry::is_usable))
+        text.split(|byte| *byte == b'\n').filter_map(Self::parse)
     }
 }
 
@@ -149,10 +173,7 @@ mod tests {
             name: Some(("queueName".to_owned(), "q-0a1b2c3".to_owned())),
             ..entry()
         };
-        let lines = [
-            Line { time: 1, entry: Some(entry), gone: None },
-            Line { time: 2, entry: None, gone: Some(URN.to_owned()) },
-        ];
+        let lines = [Line { time: 1, entry: Some(entry), ..Line::default() }, Line::gone(2, URN.to_owned())];
         let text = text(&lines);
         assert!(!String::from_utf8_lossy(&text).contains("canary"));
         assert_eq!(Line::all(&text).collect::<Vec<_>>(), lines);
@@ -160,7 +181,8 @@ mod tests {
 
     #[test]
     fn what_is_no_line_is_left_out() {
-        let good = String::from_utf8(text(&[Line { time: 1, entry: Some(entry()), gone: None }])).unwrap_or_default();
+        let good =
+            String::from_utf8(text(&[Line { time: 1, entry: Some(entry()), ..Line::default() }])).unwrap_or_default();
         let deep = "[".repeat(100_000);
         for bad in [
             "{",

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::Entry;
+use super::answered::Answered;
 use super::entry::Line;
 use super::files::{Files, Found};
 
@@ -14,8 +15,10 @@ pub(super) struct Memory {
     pub(super) entries: BTreeMap<String, Known>,
     /// The id of our own provider resource.
     pub(super) provider: Option<String>,
-    /// The names that this process generated, by URN: property and value.
-    pub(super) names: HashMap<String, (String, String)>,
+    /// Creations that earlier runs answered.
+    pub(super) answered: Answered,
+    /// The end of the run has been reported.
+    pub(super) finished: bool,
     /// The resources that earlier processes made and this one told, by URN.
     pub(super) picked_up: HashMap<String, String>,
     /// Something is said in the own file about entries in the files of processes that live.
@@ -53,7 +56,8 @@ impl Memory {
             files,
             entries: BTreeMap::new(),
             provider,
-            names: HashMap::new(),
+            answered: Answered::default(),
+            finished: false,
             picked_up: HashMap::new(),
             speaks_of_others: false,
             latest: 0,
@@ -72,32 +76,48 @@ impl Memory {
     /// Knows what was found, and keeps what the dead have left in the own file.
     pub(super) fn take_over(&mut self, found: Found, now: u64) {
         let Found { dead, living, left } = found;
+        let has_living = !living.is_empty();
+        let is_removal = |line: &&Line| line.gone.is_some() && line.answered.is_none();
         // What the dead said of the living still counts as long as those live.
-        let gone_elsewhere: Vec<Line> =
-            dead.iter().filter(|line| line.gone.is_some() && !living.is_empty()).cloned().collect();
+        let gone_elsewhere: Vec<Line> = dead.iter().filter(is_removal).filter(|_| has_living).cloned().collect();
         let mut lines: Vec<(Line, bool)> = dead.into_iter().map(|line| (line, false)).collect();
         lines.extend(living.into_iter().map(|line| (line, true)));
         lines.sort_by_key(|(line, _)| line.time);
         self.latest = lines.last().map_or(0, |(line, _)| line.time);
         let gone: HashSet<String> = lines.iter().filter_map(|(line, _)| line.gone.clone()).collect();
-        let mut standing = BTreeMap::new();
+        let removals = lines.iter().map(|(line, _)| line).filter(is_removal);
+        let removed: HashSet<String> = removals.filter_map(|line| line.gone.clone()).collect();
+        let (mut standing, mut answered) = (BTreeMap::new(), BTreeMap::new());
         for (line, elsewhere) in lines {
+            if let Some(entry) = line.answered.clone() {
+                if !entry.is_stale(now) && !removed.contains(&entry.client_token) {
+                    answered.insert(entry.client_token.clone(), (line, entry, elsewhere));
+                }
+                continue;
+            }
             let entry = line.entry.clone().filter(|entry| !entry.is_stale(now));
             if let Some(entry) = entry.filter(|entry| !gone.contains(&entry.client_token)) {
                 standing.insert(self.key(&entry), (line, entry, elsewhere));
             }
         }
         // With the times of the lines, so that what living processes add later stays later.
-        let own = standing.values().filter(|(_, _, elsewhere)| !elsewhere).map(|(line, _, _)| line.clone());
+        let own = standing
+            .values()
+            .chain(answered.values())
+            .filter(|(_, _, elsewhere)| !elsewhere)
+            .map(|(line, _, _)| line.clone());
         let kept: Vec<Line> = own.chain(gone_elsewhere.iter().cloned()).collect();
-        self.speaks_of_others = !gone_elsewhere.is_empty();
+        // An answered line may be all that hides the open entry of a process that is still running.
+        self.speaks_of_others =
+            !gone_elsewhere.is_empty() || (has_living && answered.values().any(|(.., elsewhere)| !elsewhere));
         if self.write(&kept) {
             for file in left {
-                let _ = std::fs::remove_file(file);
+                let _ = file.remove();
             }
         }
         let known = |(_, entry, elsewhere)| Known { entry, elsewhere, answered: false, written: true, found: true };
         self.entries = standing.into_iter().map(|(urn, found)| (urn, known(found))).collect();
+        answered.into_values().for_each(|found| self.answered.insert(known(found)));
     }
 
     /// Appends to the own file; what fails is told to nobody but the log.
@@ -111,7 +131,8 @@ impl Memory {
 
     /// Removes the own file if nothing in it is of use to anybody; `false` when it stays.
     pub(super) fn remove_file(&mut self) -> bool {
-        let needed = self.speaks_of_others || self.entries.values().any(|known| !known.elsewhere);
+        let needed =
+            self.speaks_of_others || self.entries.values().chain(self.answered.iter()).any(|known| !known.elsewhere);
         if needed {
             return false;
         }

@@ -4,24 +4,23 @@
 //! resource that nobody knows of, and the next run would make a second one. With the entry, the next run asks for the same
 //! thing with the same client token, and the service answers with the request that it has.
 //!
-//! An entry lives from before the first request until
+//! | state of an entry | entered | a create of its URN |
+//! |---|---|---|
+//! | open | before the first request | resumes the request |
+//! | answered | at Cancel or shutdown, if the engine has received the resource | sends a new request; see `answered` |
+//! | removed | when a call carries its identifier, the creation fails for good, or it expires | sends a new request |
 //!
-//! - a Diff or an Update carries the identifier of its resource, a Read finds it, or a Delete ends well: then the state has
-//!   it, or had it (a Read that finds nothing, and a Delete that fails, may have come before the creation's end);
-//! - the creation has failed for good;
-//! - Cancel arrives, with which every engine ends its work: then it has got the answers that were given;
-//! - it is too old.
+//! A Read that finds nothing and a Delete that fails do not remove an open entry: the creation may still be running.
 //!
-//! It never beats the state: it is read only when the engine asks for a creation, and for the generated name that such a
-//! creation had. One case looks like a creation and is none: a forced replacement (`--replace`, a tainted resource), for
-//! which the engine neither compares nor shows the old resource. After a run that was killed it may meet the entry of the
-//! very resource that it is to replace; the engine then asks to delete the resource that it has just been given. So a
-//! resource that was picked up is not deleted by the process that picked it up ([`Journal::was_picked_up`]).
+//! A forced replacement (`--replace`, a tainted resource) looks like a plain create. After a killed run it can resume the
+//! creation of the very resource that it is to replace, so a process never deletes a resource whose creation it resumed
+//! ([`Journal::was_picked_up`]).
 //!
-//! Here are the effects; what is known at a time is in `memory`, what an entry is in [`entry`], what it means in [`decide`], where it is kept in [`place`], what it
-//! has to do with names in [`names`]. A journal that cannot be written or read is as good as none: nothing fails because of
-//! it.
+//! This file has the effects. See `memory` for the current state, [`entry`] for the stored format, [`decide`] for decisions
+//! and messages, [`place`] for the location and [`names`] for generated names. A journal that cannot be read or written
+//! never fails an operation.
 
+use std::collections::HashMap;
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -33,9 +32,11 @@ use files::Files;
 use memory::{Known, Memory, stack};
 pub use place::Place;
 
+mod answered;
 pub mod decide;
 pub mod entry;
 mod files;
+mod lock;
 mod memory;
 pub mod names;
 pub mod place;
@@ -59,13 +60,15 @@ pub enum Outcome {
 pub struct Journal {
     /// `None` is switched off.
     memory: Option<Mutex<Memory>>,
+    /// The names that this process generated, by URN: property and value. Also tracked when the journal is off.
+    names: Mutex<HashMap<String, (String, String)>>,
     clock: Clock,
 }
 
 impl Journal {
     /// A journal that keeps nothing.
     pub fn off() -> Self {
-        Self { memory: None, clock: crate::clock::now }
+        Self { memory: None, names: Mutex::default(), clock: crate::clock::now }
     }
 
     /// The journal in `folder`, which need not exist; `None` switches it off. Reads what earlier processes left, and takes
@@ -76,7 +79,7 @@ impl Journal {
         let found = files.read(clock());
         let mut memory = Memory::new(files, place.provider.clone());
         memory.take_over(found, clock().as_secs());
-        Self { memory: Some(Mutex::new(memory)), clock }
+        Self { memory: Some(Mutex::new(memory)), names: Mutex::default(), clock }
     }
 
     /// The time by which entries are judged, in seconds since 1970.
@@ -126,17 +129,22 @@ impl Journal {
 
     /// Remembers that the resource's name was generated, or that it has none of ours.
     pub fn generated(&self, urn: &str, name: Option<(String, String)>) {
-        let Some(mut memory) = self.memory() else { return };
         match name {
-            Some(name) => memory.names.insert(urn.to_owned(), name),
-            None => memory.names.remove(urn),
+            Some(name) => self.names().insert(urn.to_owned(), name),
+            None => self.names().remove(urn),
         };
+    }
+
+    /// The name that the last Check of `urn` generated.
+    pub(crate) fn generated_name(&self, urn: &str) -> Option<String> {
+        self.names().get(urn).map(|(_, name)| name.clone())
     }
 
     /// Keeps `entry` before its request is sent; the generated name is added to it.
     pub fn begin(&self, mut entry: Entry) {
         let Some(mut memory) = self.memory() else { return };
-        entry.name = memory.names.get(&entry.urn).cloned().or(entry.name);
+        memory.answered.note_create(&entry.urn);
+        entry.name = self.names().get(&entry.urn).cloned().or(entry.name);
         entry.provider = memory.provider.clone().or(entry.provider);
         let line = self.line(&mut memory, entry.clone());
         let written = memory.write(&[line]);
@@ -175,7 +183,9 @@ impl Journal {
             Outcome::Made { picked_up } => {
                 let Some(known) = memory.entries.get_mut(urn) else { return };
                 known.answered = true;
-                if let Some(identifier) = known.entry.identifier.clone().filter(|_| picked_up) {
+                let Some(identifier) = known.entry.identifier.clone() else { return };
+                self.remove_answered(&mut memory, urn, &identifier);
+                if picked_up {
                     memory.picked_up.insert(urn.to_owned(), identifier);
                 }
             }
@@ -185,23 +195,51 @@ impl Journal {
     /// A call carried `identifier` as that of `urn`: the state has the resource, and the entry has done its duty.
     pub fn settle(&self, urn: &str, identifier: &str) {
         self.saw(urn);
+        self.confirm(urn, identifier);
         let Some(mut memory) = self.memory() else { return };
         if memory.entries.get(urn).is_some_and(|known| known.entry.identifier.as_deref() == Some(identifier)) {
             self.remove(&mut memory, urn);
         }
     }
 
-    /// The engine is there and has all answers that were given: their entries have done their duty.
+    /// Removes the answered creations of a resource that the engine is known to have.
+    pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
+        if let Some(mut memory) = self.memory() {
+            self.remove_answered(&mut memory, urn, identifier);
+        }
+    }
+
+    /// Marks the creations whose results the engine has received, so that no later run resumes them.
     pub fn settle_answered(&self) {
         let Some(mut memory) = self.memory() else { return };
         let time = self.time(&mut memory);
-        let answered = memory.entries.values().filter(|known| known.answered);
-        let gone = |known: &Known| Line { time, entry: None, gone: Some(known.entry.client_token.clone()) };
-        let lines: Vec<Line> = answered.map(gone).collect();
-        memory.entries.retain(|_, known| !known.answered);
+        let (answered, open) = std::mem::take(&mut memory.entries).into_iter().partition(|(_, known)| known.answered);
+        memory.entries = open;
+        let mut lines = Vec::new();
+        for known in answered.into_values() {
+            lines.push(Line::answered(time, &known.entry));
+            memory.speaks_of_others |= known.elsewhere;
+            memory.answered.insert(Known { elsewhere: false, ..known });
+        }
         if !memory.remove_file() {
             memory.write(&lines);
         }
+    }
+
+    /// Ends the run, at Cancel and at shutdown. The first call returns warnings about resources that the state may lack.
+    pub(crate) fn finish(&self) -> Vec<String> {
+        let Some(mut memory) = self.memory() else { return Vec::new() };
+        let reported = std::mem::replace(&mut memory.finished, true);
+        let unrecorded = memory.answered.take_unrecorded();
+        drop(memory);
+        self.settle_answered();
+        let forsaken = if reported { Vec::new() } else { self.forsaken() };
+        // Another provider of this run may be resuming its own creations, so those are only logged.
+        let (foreign, own): (Vec<_>, Vec<_>) = forsaken.iter().partition(|entry| self.is_of_another(entry));
+        for entry in foreign {
+            tracing::warn!("{}", decide::of_another(entry));
+        }
+        unrecorded.iter().map(decide::unrecorded).chain(own.into_iter().map(decide::forsaken)).collect()
     }
 
     /// Another engine has come to this process; whether the last one has written what it was told is not known. `provider`
@@ -209,6 +247,7 @@ impl Journal {
     pub fn reopen(&self, provider: Option<String>) {
         let Some(mut memory) = self.memory() else { return };
         memory.provider = provider;
+        memory.finished = false;
         let entries = std::mem::take(&mut memory.entries).into_values();
         let entries: Vec<_> =
             entries.map(|known| (memory.key(&known.entry), Known { answered: false, ..known })).collect();
@@ -239,16 +278,27 @@ impl Journal {
     }
 
     fn remove(&self, memory: &mut Memory, urn: &str) {
-        let Some(known) = memory.entries.remove(urn) else { return };
+        if let Some(known) = memory.entries.remove(urn) {
+            self.write_removal(memory, known);
+        }
+    }
+
+    fn remove_answered(&self, memory: &mut Memory, urn: &str, identifier: &str) {
+        for known in memory.answered.remove(urn, identifier) {
+            self.write_removal(memory, known);
+        }
+    }
+
+    fn write_removal(&self, memory: &mut Memory, known: Known) {
         memory.speaks_of_others |= known.elsewhere;
         if !memory.remove_file() {
             let time = self.time(memory);
-            memory.write(&[Line { time, entry: None, gone: Some(known.entry.client_token) }]);
+            memory.write(&[Line::gone(time, known.entry.client_token)]);
         }
     }
 
     fn line(&self, memory: &mut Memory, entry: Entry) -> Line {
-        Line { time: self.time(memory), entry: Some(entry), gone: None }
+        Line { time: self.time(memory), entry: Some(entry), ..Line::default() }
     }
 
     /// The time that orders lines, in milliseconds: now, or that of the latest line if the clock was set back.
@@ -256,6 +306,10 @@ impl Journal {
         let now = u64::try_from((self.clock)().as_millis()).unwrap_or(u64::MAX);
         memory.latest = memory.latest.max(now);
         memory.latest
+    }
+
+    fn names(&self) -> MutexGuard<'_, HashMap<String, (String, String)>> {
+        self.names.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn memory(&self) -> Option<MutexGuard<'_, Memory>> {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use metadata::view::Resource;
+use metadata::view::{Operation, Resource};
 use value::Urn;
 
 use super::{Code, Failure};
@@ -10,24 +10,22 @@ use crate::cloud;
 use crate::convert::ConvertError;
 use crate::redact::Secrets;
 
-/// How long an operation may take when neither the program nor the schema says it.
-pub const DEFAULT_DEADLINE: Duration = Duration::from_secs(2 * 60 * 60);
-
-/// The call for an operation: its deadline is the program's custom timeout, else the handler's, else the default.
+/// The call for an operation. Only the program's custom timeout bounds a mutation as a whole, retries included.
 pub(super) fn operation<'a>(
     resource: Resource,
-    operation: metadata::view::Operation,
+    operation: Operation,
     urn: &'a Urn,
     timeout: Option<Duration>,
     secrets: Option<&'a Secrets>,
 ) -> cloud::Operation<'a> {
-    let handler = resource.handler(operation);
-    let by_schema = handler.and_then(|handler| handler.timeout_minutes).filter(|minutes| *minutes > 0);
-    let by_schema = by_schema.map(|minutes| Duration::from_secs(u64::from(minutes) * 60));
+    let default = match operation {
+        Operation::Read | Operation::List => cloud::DEFAULT_DEADLINE,
+        Operation::Create | Operation::Update | Operation::Delete => cloud::UNBOUNDED,
+    };
     cloud::Operation {
         urn: urn.as_str(),
         type_name: resource.cfn_type(),
-        deadline: timeout.filter(|timeout| !timeout.is_zero()).or(by_schema).unwrap_or(DEFAULT_DEADLINE),
+        deadline: timeout.filter(|timeout| !timeout.is_zero()).unwrap_or(default),
         secrets,
     }
 }

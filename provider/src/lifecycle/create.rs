@@ -3,6 +3,7 @@
 use metadata::view::Operation;
 use value::Map;
 
+use super::unreadable::ReadFallback;
 use super::{CreateAnswer, CreateRequest, Failure, operation, unconvertible};
 use crate::advice;
 use crate::baseline::{self, unsure::Unsure};
@@ -33,7 +34,7 @@ pub async fn create<C: CloudControl>(
     let desired = convert::to_cfn(&properties, Object::of(subject)).map_err(|error| unconvertible(resource, &error))?;
     let secrets = Secrets::of([&properties]);
     let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
-    match cloud.create(&operation, &desired).await {
+    match ReadFallback::new(cloud, subject, Some(&properties)).create(&operation, &desired).await {
         Ok(created) => match baseline::outputs(subject, &created.model, &properties) {
             Ok(outputs) => Ok(CreateAnswer { id: created.identifier, properties: outputs }),
             // The resource exists, whatever its model looks like.

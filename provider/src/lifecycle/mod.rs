@@ -11,14 +11,15 @@ mod delete;
 mod diff;
 pub(crate) mod list;
 mod read;
+mod unreadable;
 mod update;
 
+pub use crate::cloud::DEFAULT_DEADLINE;
 pub use crate::requests::{
     AutoNamingSettings, ChangeKind, CheckAnswer, CheckFailure, CheckRequest, Code, CreateAnswer, CreateRequest,
     DeleteRequest, DiffAnswer, DiffRequest, EngineNaming, EngineNamingMode, Failure, ReadAnswer, ReadFound,
     ReadRequest, Settings, UpdateAnswer, UpdateRequest,
 };
-pub use call::DEFAULT_DEADLINE;
 use call::operation;
 pub(crate) use call::unconvertible;
 pub use check::{Absence, Facts, check, check_with};

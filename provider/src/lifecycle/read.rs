@@ -3,6 +3,7 @@
 use metadata::view::Operation;
 use value::Map;
 
+use super::unreadable::ReadFallback;
 use super::{Failure, ReadAnswer, ReadFound, ReadRequest, operation, unconvertible};
 use crate::advice;
 use crate::baseline::{self, projection, refresh, secrets};
@@ -48,8 +49,9 @@ pub async fn read<C: CloudControl>(
         None => advice::check_id(resource, &id)?,
     }
     let call = operation(resource, Operation::Read, &urn, timeout, None);
-    let model = match cloud.read(&call, &id).await {
-        Ok(Some(model)) => model,
+    let (id, model) = match ReadFallback::new(cloud, subject, owned.as_ref()).find(&call, &id).await {
+        // An import may use JSON or a secondary identifier; dependents need the primary one.
+        Ok(Some(found)) => (if owned.is_none() { found.identifier } else { id }, found.model),
         Ok(None) => return Ok(None),
         Err(error) => {
             let text = advice::read(resource, &id, &error);

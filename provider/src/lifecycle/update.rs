@@ -9,6 +9,7 @@ use value::Map;
 
 use super::converge::{Calls, Sent, converge};
 use super::diff::recorded;
+use super::unreadable::ReadFallback;
 use super::{Code, Failure, UpdateAnswer, UpdateRequest, operation, unconvertible};
 use crate::advice;
 use crate::baseline::{self, refresh, secrets, unsure::Unsure};
@@ -53,6 +54,7 @@ pub async fn update<C: CloudControl>(
     }
     advice::check_recorded_id(resource, &request.id)?;
     let secrets = Secrets::of([news, &request.olds].into_iter().chain(&request.old_inputs));
+    let cloud = &ReadFallback::new(cloud, subject, recorded.inputs);
     let started = Instant::now();
     let call = operation(resource, Operation::Read, &request.urn, request.timeout, None);
     let model = match cloud.read(&call, &request.id).await {

@@ -51,16 +51,17 @@ impl Provider {
         let provider = request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let _configuring = self.configured.configuring.lock().await;
         match self.configured.get() {
-            None => self.configured.set(self.configure_with(configuration, provider).await?),
-            Some(current) if current.configuration == configuration => current.journal.reopen(provider),
+            None => self.configured.set(self.configure_with(configuration, provider.clone()).await?),
+            Some(current) if current.configuration == configuration => current.journal.reopen(provider.clone()),
             Some(_) => {
                 return Err(Status::failed_precondition(
                     "the provider is configured already, with other values; start another provider process for these",
                 ));
             }
         }
-        if let (Some(configured), Some(urn)) = (self.configured.get(), &request.urn) {
-            configured.journal.saw(urn);
+        if let Some(configured) = self.configured.get() {
+            configured.cloud.replacements.begin_run(provider.as_deref());
+            configured.journal.saw(request.urn.as_deref().unwrap_or_default());
         }
         Ok(pb::ConfigureResponse {
             accept_secrets: true,
@@ -102,7 +103,8 @@ impl Provider {
         let journal = Arc::new(self.open_journal(&configuration, &session.region, provider).await);
         self.inflight.set_journal(journal.clone());
         let cloud = cloud.with_journal(journal.clone()).saying_once(self.once.clone());
-        let cloud = cloud.verifying_deletes(configuration.settings.verify_deletes);
+        let cloud =
+            cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.resource_by_cfn_type);
         let services = Services::new(&session, &configuration, false);
         Ok(Configured { configuration, cloud, session, services, tags, journal })
     }

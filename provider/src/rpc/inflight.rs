@@ -2,9 +2,15 @@
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use protocol::engine::EngineClient;
 
 use crate::advice::interrupted;
 use crate::journal::Journal;
+
+/// How long an engine that is shutting down may take to accept the last warnings.
+const REPORT_TIMEOUT: Duration = Duration::from_millis(900);
 
 /// The running operations of a process; clones share the list.
 #[derive(Debug, Clone, Default)]
@@ -47,6 +53,17 @@ impl InFlight {
         let list = self.lock();
         let resumes = |urn: &str| list.journal.as_ref().is_some_and(|journal| journal.picks_up(urn));
         list.running.values().map(|running| running.last_words(resumes(&running.urn))).collect()
+    }
+
+    /// Ends the run in the journal. The first call warns about resources that the state may lack: on stderr, and through the
+    /// engine, which does not display a plugin's stderr.
+    pub async fn finish_run(&self, engine: &EngineClient) {
+        let journal = self.lock().journal.clone();
+        let warnings = journal.map(|journal| journal.finish()).unwrap_or_default().join("\n");
+        if !warnings.is_empty() {
+            tracing::warn!("{warnings}");
+            let _ = tokio::time::timeout(REPORT_TIMEOUT, engine.warning("", &warnings)).await;
+        }
     }
 
     pub(super) fn enter(&self, method: &'static str, urn: &str) -> Entry {

@@ -22,6 +22,7 @@ impl Provider {
         let configured = self.configured.get();
         if let Some(configured) = &configured {
             configured.journal.settle(&request.urn, &request.id);
+            configured.cloud.replacements.compared(&request.urn, &request.id);
         }
         let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
         let answer = match kind {

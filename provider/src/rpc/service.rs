@@ -9,7 +9,6 @@ use tonic::{Request, Response, Status};
 use super::record::{Form, around};
 use super::shield::shield;
 use super::{Provider, VERSION, list, pb, schema};
-use crate::journal::decide;
 
 /// The stream type of List.
 type Results = Pin<Box<dyn tonic::codegen::tokio_stream::Stream<Item = Result<pb::ListResponse, Status>> + Send>>;
@@ -138,17 +137,7 @@ impl ResourceProvider for Provider {
         // waits, hence the shield.
         let handler = async |()| {
             self.operations.cancel();
-            // Every engine that ends its work says so, and has all answers then that it was given.
-            if let Some(configured) = self.configured.get() {
-                configured.journal.settle_answered();
-                for entry in configured.journal.forsaken() {
-                    let text = match configured.journal.is_of_another(&entry) {
-                        true => decide::of_another(&entry),
-                        false => decide::forsaken(&entry),
-                    };
-                    tracing::warn!("{text}");
-                }
-            }
+            self.inflight.finish_run(&self.engine).await;
             Ok(())
         };
         self.answer("Cancel", "", request.into_inner(), handler).await

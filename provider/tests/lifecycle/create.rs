@@ -72,7 +72,7 @@ async fn c11_an_identifier_once_seen_is_never_lost() {
 }
 
 #[tokio::test]
-async fn deadlines_are_the_programs_the_schemas_or_two_hours() {
+async fn only_a_custom_timeout_bounds_the_whole_call() {
     let check = async |timeout: Option<u64>, by_schema: Option<u32>, expected: u64| {
         let resource = resource(|model| {
             model.handlers.create = Some(Handler { timeout_minutes: by_schema, permissions: Vec::new() });
@@ -83,8 +83,8 @@ async fn deadlines_are_the_programs_the_schemas_or_two_hours() {
         assert_eq!(cloud.with(|script| script.deadlines.clone()), [expected]);
     };
     check(Some(30), Some(5), 30).await;
-    check(None, Some(5), 300).await;
-    check(None, None, 7200).await;
+    check(None, Some(5), u64::MAX).await;
+    check(None, None, u64::MAX).await;
 }
 
 #[tokio::test]

@@ -375,6 +375,9 @@ fn repeated(code: &str) -> &'static str {
         (true, _, _) => "yes",
         (false, true, _) => "unless it named a new resource",
         (false, false, true) => "by its words",
+        _ if retry::verdict(Mutation::Delete { identifier: "a" }, code, "", false) != Retry::No => {
+            "updates and deletes"
+        }
         (false, false, false) => "no",
     }
 }

@@ -60,8 +60,8 @@ async fn c43_a_request_in_flight_is_adopted() {
         ),
         // Nothing to adopt: the refusal is final.
         (
-            "delete !ClientTokenConflictException#taken\nrequests none",
-            "delete requests",
+            "delete !ClientTokenConflictException#taken\nrequests none\nget {}",
+            "delete requests get",
             "DeleteResource failed with \"ClientTokenConflictException\": taken",
         ),
         // A request that is known no more is over, and the delete is sent anew.
@@ -72,9 +72,9 @@ async fn c43_a_request_in_flight_is_adopted() {
         ),
         // A request that is followed fails like the own one.
         (
-            "delete !ConcurrentOperationException\nrequests DELETE@q-1=r-9\nstatus FAILED/ResourceConflict#in use",
-            "delete requests status",
-            "operation DELETE failed with \"ResourceConflict\": in use",
+            "delete !ConcurrentOperationException\nrequests DELETE@q-1=r-9\nstatus FAILED/InvalidRequest#in use\nget {}",
+            "delete requests status get",
+            "operation DELETE failed with \"InvalidRequest\": in use",
         ),
     ] {
         let stage = Stage::new(script, 25);

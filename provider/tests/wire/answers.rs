@@ -1,7 +1,7 @@
 //! What comes back over HTTP, honest and hostile, through the real AWS SDK.
 
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use provider::cloud::client::Client;
 use provider::cloud::failure::Location;
@@ -28,7 +28,7 @@ pub fn configuration(url: &str, more: &[(&str, &str)]) -> Configuration {
     config::read(&value::Map::new(), &variables.collect(), &|_| None).unwrap()
 }
 
-async fn client(configuration: &Configuration) -> Client<SdkApi> {
+pub async fn client(configuration: &Configuration) -> Client<SdkApi> {
     struct Silent;
     impl provider::cloud::notices::Notices for Silent {
         fn show<'a>(
@@ -45,7 +45,7 @@ async fn client(configuration: &Configuration) -> Client<SdkApi> {
     Client::new(api, Location::default(), Arc::new(Silent), CancellationToken::new(), configuration.attempts())
 }
 
-fn operation() -> Operation<'static> {
+pub fn operation() -> Operation<'static> {
     Operation { urn: "", type_name: "AWS::SQS::Queue", deadline: Duration::from_secs(60), secrets: None }
 }
 
@@ -204,22 +204,10 @@ async fn throttled_requests_are_repeated_with_their_token() {
     assert_eq!(tokens[0], tokens[1], "the same request must keep its token");
 }
 
-#[tokio::test]
-async fn an_endpoint_that_nobody_listens_on_is_reported_within_seconds() {
-    let started = Instant::now();
-    // Port 9 of the loopback interface refuses; a host name under .invalid never resolves.
-    for url in ["http://127.0.0.1:9", "http://cloudcontrol.invalid"] {
-        let configuration = configuration(url, &[("maxRetries", "25")]);
-        let error = client(&configuration).await.read(&operation(), "q-1").await.unwrap_err();
-        assert_eq!(error.kind, CloudErrorKind::Unreachable, "{}", error.message);
-        assert!(error.message.contains("no connection to the endpoint"), "{}", error.message);
-    }
-    assert!(started.elapsed() < Duration::from_secs(20), "took {:?}", started.elapsed());
-}
-
-const RUNNING: &str = r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q-1"}}"#;
-const DONE: &str = r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","RequestToken":"t","Identifier":"q-1"}}"#;
-const MODEL: &str = r#"{"ResourceDescription":{"Identifier":"q-1","Properties":"{}"}}"#;
+pub const RUNNING: &str =
+    r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q-1"}}"#;
+pub const DONE: &str = r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","RequestToken":"t","Identifier":"q-1"}}"#;
+pub const MODEL: &str = r#"{"ResourceDescription":{"Identifier":"q-1","Properties":"{}"}}"#;
 
 /// What a create comes to when these are the answers to CreateResource and to the first status call.
 async fn created(first: Answer, polled: Answer) -> Result<String, String> {

@@ -75,7 +75,7 @@ async fn c97_a_canceled_create_is_named_in_full() {
         "getresource" => Answer::json(400, r#"{"__type":"ResourceNotFoundException","Message":"not yet"}"#),
         _ => Answer::json(
             200,
-            r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t-1","Identifier":"orders"}}"#,
+            r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t-1","Identifier":"q-1"}}"#,
         ),
     })
     .await;
@@ -94,7 +94,7 @@ async fn c97_a_canceled_create_is_named_in_full() {
     assert_eq!(
         status.message(),
         "creating resource: operation CREATE was canceled while it was running; it may still finish\n  type: \
-         AWS::Test::Thing, identifier: orders, request token: t-1, region: us-east-1\n  next step: run the command again: \
+         AWS::Test::Thing, identifier: q-1, request token: t-1, region: us-east-1\n  next step: run the command again: \
          the state has the resource, and it is read before it is changed"
     );
     assert!(String::from_utf8_lossy(status.details()).contains("ErrorResourceInitFailed"));
@@ -115,9 +115,7 @@ async fn c18_a_deadline_names_type_resource_request_and_status() {
             200,
             match target {
                 "getresource" => r#"{"ResourceDescription":{"Properties":"{\"Name\":\"orders\"}"}}"#,
-                _ => {
-                    r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t-1","Identifier":"orders"}}"#
-                }
+                _ => r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t-1","Identifier":"q-1"}}"#,
             },
         )
     })
@@ -128,10 +126,34 @@ async fn c18_a_deadline_names_type_resource_request_and_status() {
     let status = provider.create(Request::new(request)).await.unwrap_err();
     let text = status.message();
     assert!(text.contains("did not finish within 1 s (last status IN_PROGRESS)"), "{text}");
-    assert!(
-        text.contains("type: AWS::Test::Thing, identifier: orders, request token: t-1, region: us-east-1"),
-        "{text}"
-    );
+    assert!(text.contains("type: AWS::Test::Thing, identifier: q-1, request token: t-1, region: us-east-1"), "{text}");
     assert_eq!(server.count("cancelresourcerequest"), 1);
     assert!(String::from_utf8_lossy(status.details()).contains("ErrorResourceInitFailed"));
+}
+
+#[tokio::test]
+async fn f06_a_rejected_update_explains_how_to_replace() {
+    for (code, message, suggested) in [
+        ("InvalidRequest", "Volume properties other than type, size and IOPS cannot be updated.", true),
+        ("GeneralServiceException", "Unsupported modification", true),
+        ("AlreadyExists", "The zone is immutable", true),
+        ("AccessDenied", "no", false),
+        ("ServiceLimitExceeded", "too large", false),
+    ] {
+        let failed =
+            json!({"ProgressEvent": {"OperationStatus": "FAILED", "ErrorCode": code, "StatusMessage": message}});
+        let server = Server::start(move |target, _| match target {
+            "getresource" => Answer::json(200, super::answers::MODEL),
+            _ => Answer::json(200, failed.to_string()),
+        })
+        .await;
+        let provider = provider();
+        provider.configure(configure(&server.url, json!({}))).await.unwrap();
+        let (olds, news) = (structure(json!({})), structure(json!({"sizes": ["L"]})));
+        let request = pb::UpdateRequest { urn: URN.to_owned(), id: "q-1".to_owned(), olds, news, ..Default::default() };
+        let status = provider.update(Request::new(request)).await.unwrap_err();
+        for hint in ["replaceOnChanges", &format!("--replace '{URN}'")] {
+            assert_eq!(status.message().contains(hint), suggested, "{}", status.message());
+        }
+    }
 }

@@ -186,13 +186,13 @@ async fn what_is_kept_is_what_may_be_there() {
         create(&stage, &desired()).await;
         stage.calls();
         assert_eq!(is_kept(folder.path()), kept, "{script:?}");
-        // Cancel comes with the end of every run: what was told is in the state then, the rest is not.
+        // Cancel comes with the end of every run: answered creations stay on file, but are not resumed.
         stage.journal().settle_answered();
         let told = script.contains("get") && !script.contains("...");
         assert_eq!(is_kept(folder.path()), kept && !told, "{script:?}");
         drop(stage);
         assert_eq!(is_kept(folder.path()), kept && !told, "{script:?}");
-        assert_eq!(files(folder.path()), usize::from(kept && !told), "{script:?}");
+        assert_eq!(files(folder.path()), usize::from(kept), "{script:?}");
     }
 }
 

@@ -21,13 +21,16 @@ async fn deletes() {
             "delete !GeneralServiceException#AWS::SQS::Queue Handler returned status FAILED: gone (HandlerErrorCode: NotFound, RequestToken: x)",
             "deleted",
         ),
-        ("delete !TypeNotFoundException#no type", "DeleteResource failed with \"TypeNotFoundException\": no type"),
+        (
+            "delete !TypeNotFoundException#no type\nget !TypeNotFoundException",
+            "DeleteResource failed with \"TypeNotFoundException\": no type",
+        ),
         ("delete IN_PROGRESS\nstatus FAILED/ServiceInternalError+1#x\ndelete SUCCESS", "deleted"),
         // Another request is running on the resource.
         ("delete !ConcurrentOperationException#busy\nrequests none\ndelete SUCCESS", "deleted"),
         (
-            "delete IN_PROGRESS\nstatus FAILED/ResourceConflict#busy",
-            "operation DELETE failed with \"ResourceConflict\": busy",
+            "delete IN_PROGRESS\nstatus FAILED/InvalidRequest#busy\nget {}",
+            "operation DELETE failed with \"InvalidRequest\": busy",
         ),
     ] {
         let stage = Stage::new(script, 25);

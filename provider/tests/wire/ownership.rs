@@ -58,8 +58,8 @@ async fn a_failed_create_owns_what_it_evidently_made() {
         ),
         // Something of the resource collided, after the resource itself was made.
         (
-            "create IN_PROGRESS@orders\nstatus FAILED@orders/ResourceConflict#the policy already exists\nget {}",
-            "partial orders",
+            "create IN_PROGRESS@q-1\nstatus FAILED@q-1/ResourceConflict#the policy already exists\nget {}",
+            "partial q-1",
             None,
         ),
         ("create IN_PROGRESS\nstatus FAILED@q-1/InvalidRequest#bad\nget {}", "partial q-1", None),
@@ -90,7 +90,10 @@ async fn cut_off(script: &str, cancel: bool) -> (String, String) {
 
 #[tokio::test(start_paused = true)]
 async fn a_create_that_was_cut_off_owns_no_name_that_the_program_chose() {
-    let pending = |name: &str| format!("create PENDING@{name}\nstatus PENDING\nstatus PENDING\ncancel ok\n");
+    let pending = |name: &str| {
+        let last_poll = if name.ends_with("orders") { "status PENDING\n" } else { "" };
+        format!("create PENDING@{name}\nstatus PENDING\nstatus PENDING\n{last_poll}cancel ok\n")
+    };
     let exists = "note: orders exists, but nothing shows that this create made it, so it is not recorded";
     let may = "note: orders may exist, but nothing shows that this create made it, so it is not recorded";
     let not_yet = "note: orders does not exist yet, and if it appears, nothing shows that this create made it, so it is not recorded";
@@ -105,9 +108,6 @@ async fn a_create_that_was_cut_off_owns_no_name_that_the_program_chose() {
         // What the service made up for the request is nobody else's.
         (pending("q-1"), true, "partial q-1", None),
         (pending("q-1") + "get ?", false, "partial q-1", None),
-        // A handler that runs has looked whether there is one.
-        ("create IN_PROGRESS@orders+60\ncancel ok".to_owned(), true, "partial orders", None),
-        ("create PENDING@orders\nstatus IN_PROGRESS@orders+60\ncancel ok".to_owned(), true, "partial orders", None),
         // Cancelled at the service, before and after the handler began.
         ("create PENDING@orders\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "left out orders", Some(exists)),
         (
@@ -116,7 +116,7 @@ async fn a_create_that_was_cut_off_owns_no_name_that_the_program_chose() {
             "nothing",
             Some(none),
         ),
-        ("create IN_PROGRESS@orders\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "partial orders", None),
+        ("create IN_PROGRESS@orders\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "left out orders", None),
         ("create PENDING@q-1\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "partial q-1", None),
         // Polls that are refused, and a status of tomorrow.
         (
@@ -155,7 +155,7 @@ async fn whose_a_chosen_name_is_the_next_run_asks_the_service() {
         ),
     ] {
         let folder = tempfile::tempdir().unwrap();
-        let stage = Stage::with_journal("create PENDING@orders+60\ncancel ok", folder.path());
+        let stage = Stage::with_journal("create IN_PROGRESS@orders+60\nstatus IN_PROGRESS", folder.path());
         let cancellation = stage.cancellation.clone();
         tokio::spawn(async move {
             tokio::time::sleep(Duration::from_secs(1)).await;
@@ -226,4 +226,20 @@ async fn an_engine_that_does_not_answer_does_not_hold_up_cancellation() {
     });
     stage.client.warn(super::script::URN, "careful").await;
     assert_eq!((stage.notices(), stage.seconds()), (vec!["careful".to_owned()], 1.0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn k01_only_the_final_status_proves_ownership_of_an_explicit_name() {
+    for (rest, cancel, expected) in [
+        ("+60\nstatus FAILED/AlreadyExists\ncancel ok", true, "left out orders"),
+        ("+60\nstatus IN_PROGRESS@orders\ncancel ok", true, "left out orders"),
+        ("+60\nstatus ...\ncancel ...", true, "left out orders"),
+        ("+60\nstatus SUCCESS\ncancel ok", true, "partial orders"),
+        ("+60\nstatus SUCCESS\nget {}", false, "created orders"),
+        ("\nstatus FAILED/AccessDenied\nget {}", false, "left out orders"),
+        ("\nstatus !AccessDeniedException\nget {}", false, "left out orders"),
+        ("\nstatus IN_PROGRESS@orders\nstatus FAILED/InvalidRequest\nget {}", false, "left out orders"),
+    ] {
+        assert_eq!(cut_off(&format!("create IN_PROGRESS@orders{rest}"), cancel).await.0, expected, "{rest:?}");
+    }
 }

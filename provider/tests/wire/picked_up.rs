@@ -116,17 +116,22 @@ async fn a_generated_name_is_given_again_until_the_state_has_the_resource() {
         news: structure(json!({"name": given})),
         ..Default::default()
     };
-    second.diff(Request::new(diff)).await.unwrap();
+    second.diff(Request::new(diff.clone())).await.unwrap();
     assert_ne!(name(&second, none(), none(), None).await, given);
 
-    // A run that ends as it should keeps nothing.
+    // After an orderly end the name is not reused.
     let files = || std::fs::read_dir(folder().path()).unwrap().count();
     let other = name(&second, none(), none(), None).await;
     second.create(create(&other)).await.unwrap();
     assert_eq!(files(), 1);
     second.cancel(Request::new(())).await.unwrap();
+    drop(second);
+    let third = provider(&server.url).await;
+    assert_ne!(name(&third, none(), none(), None).await, other);
+    assert_eq!(files(), 1);
+    // An alias may have renamed the resource by the time a call carries its identifier.
+    third.diff(Request::new(pb::DiffRequest { urn: format!("{URN}-renamed"), ..diff })).await.unwrap();
     assert_eq!(files(), 0);
-    assert_ne!(name(&provider(&server.url).await, none(), none(), None).await, other);
 }
 
 #[tokio::test]
@@ -148,7 +153,7 @@ async fn a_refresh_that_finds_nothing_yet_does_not_forget_the_request() {
     })
     .await;
     let first = provider(&server.url).await;
-    let status = first.create(create("q")).await.unwrap_err();
+    let status = first.create(create("orders")).await.unwrap_err();
     let Some(protocol::status::Detail::InitFailed(detail)) = protocol::status::detail(&status) else {
         panic!("{status:?}")
     };
@@ -168,7 +173,7 @@ async fn a_refresh_that_finds_nothing_yet_does_not_forget_the_request() {
         })
     };
     assert_eq!(second.read(read()).await.unwrap().into_inner().id, "");
-    second.create(create("q")).await.unwrap();
+    second.create(create("orders")).await.unwrap();
     let creates: Vec<_> = server.seen().into_iter().filter(|seen| seen.target == "createresource").collect();
     let token = |index: usize| serde_json::from_str::<Json>(&creates[index].body).unwrap()["ClientToken"].clone();
     assert_eq!((creates.len(), token(0)), (2, token(1)));

@@ -46,7 +46,11 @@ pub struct Server {
 impl Server {
     /// Starts a server whose answers depend on the operation and on how often it was asked before.
     pub async fn start(rule: impl Fn(&str, usize) -> Answer + Send + Sync + 'static) -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        Self::on(TcpListener::bind("127.0.0.1:0").await.unwrap(), rule)
+    }
+
+    /// Like [`Self::start`], on an existing listener.
+    pub fn on(listener: TcpListener, rule: impl Fn(&str, usize) -> Answer + Send + Sync + 'static) -> Self {
         let url = format!("http://{}", listener.local_addr().unwrap());
         let seen: Arc<Mutex<Vec<Seen>>> = Arc::default();
         let (rule, log): (Rule, _) = (Arc::new(rule), seen.clone());

@@ -209,7 +209,10 @@ async fn a_half_made_resource_is_in_the_detail() {
 #[tokio::test]
 async fn invariant_9_cancel_ends_what_runs() {
     let server = Server::start(|_, _| {
-        Answer::json(200, r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q"}}"#)
+        Answer::json(
+            200,
+            r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q-1"}}"#,
+        )
     })
     .await;
     let provider = std::sync::Arc::new(provider());

@@ -169,8 +169,8 @@ async fn c17_a_failure_that_may_pass_is_tried_again_unless_something_was_made() 
                 "created q {}",
                 2,
             ),
-            (format!("{}get {{}}\nget {{}}", failed("@q")), "partial q {}: operation CREATE failed", 1),
-            (format!("{}get ?\nget ?", failed("@q")), "partial q -: operation CREATE failed", 1),
+            (format!("{}get {{}}\nget {{}}", failed("@q")), "nothing: operation CREATE failed", 1),
+            (format!("{}get ?\nget ?", failed("@q")), "nothing: operation CREATE failed", 1),
             // It is there, or may be and is not seen yet.
             (format!("{}get {{}}", failed("@q-1")), "partial q-1 {}: operation CREATE failed", 1),
             (format!("{}get ?", failed("@q-1")), "partial q-1 -: operation CREATE failed", 1),
@@ -184,7 +184,7 @@ async fn c17_a_failure_that_may_pass_is_tried_again_unless_something_was_made() 
         for (script, expected) in [
             (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete SUCCESS"), true),
             (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete IN_PROGRESS\nstatus FAILED/NotFound"), true),
-            (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete !AccessDeniedException"), false),
+            (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete !AccessDeniedException\nget {{}}"), false),
         ] {
             let stage = Stage::new(&script, 25);
             let found = stage.client.delete(&operation(HOUR), "q-1").await;
@@ -342,9 +342,9 @@ async fn a_failure_says_whether_something_of_it_may_remain() {
         ("create IN_PROGRESS\nstatus FAILED@q/InvalidRequest#bad\nget {}", true),
         // An earlier attempt may have left something.
         ("create IN_PROGRESS@a\nstatus FAILED/Throttling+1\ncreate !AlreadyExistsException#taken", true),
-        ("delete !AccessDeniedException#no", false),
-        ("delete IN_PROGRESS\nstatus FAILED/ResourceConflict#busy", true),
-        ("delete IN_PROGRESS\nstatus FAILED/Throttling+1#x\ndelete !AccessDeniedException#no", true),
+        ("delete !AccessDeniedException#no\nget {}", false),
+        ("delete IN_PROGRESS\nstatus FAILED/InvalidRequest#busy\nget {}", true),
+        ("delete IN_PROGRESS\nstatus FAILED/Throttling+1#x\ndelete !AccessDeniedException#no\nget {}", true),
         ("update !ValidationException#bad\nget ?", false),
         ("update IN_PROGRESS\nstatus FAILED/InvalidRequest#bad\nget ?", true),
         ("update SUCCESS\nget !AccessDeniedException#no", true),

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use anyhow::{Result, bail, ensure};
 
+use super::foreign::Foreign;
 use super::judge::{GIVEN, RESOURCES, Sight};
 use super::point::{Point, Step, Victim};
 use super::tally::{Outcome, Tally};
@@ -66,7 +67,7 @@ impl<'a> Lifetime<'a> {
     pub fn live(&mut self, points: &[Point; 3], tally: &mut Tally, listener: &mut dyn FnMut(&str)) -> Result<()> {
         for point in points {
             self.begin(point.step)?;
-            let cut = self.cut_off(point, tally)?;
+            let cut = self.cut_off(point, false, tally)?;
             let (outcome, goes_on) = self.recover(point, &cut, tally)?;
             listener(&format!("{point:?}: {outcome:?}"));
             tally.add(point.step, point.victim, outcome);
@@ -77,6 +78,23 @@ impl<'a> Lifetime<'a> {
         Ok(())
     }
 
+    /// Ends a create at `point` while foreign resources have the program's names, by SIGINT if `graceful`. Then runs it
+    /// again, with changed inputs if `edited`, and destroys the stack. Returns whether the point was reached.
+    pub fn collide(&mut self, point: &Point, graceful: bool, edited: bool) -> Result<bool> {
+        let foreign = Foreign::create(self.cloud)?;
+        let cut = self.cut_off(point, graceful, &mut Tally::default())?;
+        foreign.ensure_untouched(self.cloud, &self.sandbox)?;
+        if edited {
+            self.begin(Step::Update)?;
+        }
+        let output = self.sandbox.run(&[UP, &["--continue-on-error"]].concat())?;
+        ensure!(!output.ok && output.all().contains("AlreadyExists"), "no collision was reported:\n{}", output.all());
+        foreign.ensure_untouched(self.cloud, &self.sandbox)?;
+        self.sandbox.succeed(DESTROY)?;
+        foreign.ensure_untouched(self.cloud, &self.sandbox)?;
+        Ok(cut.sprung)
+    }
+
     /// What precedes a step.
     fn begin(&self, step: Step) -> Result<()> {
         if step == Step::Update {
@@ -85,14 +103,17 @@ impl<'a> Lifetime<'a> {
         Ok(())
     }
 
-    fn cut_off(&mut self, point: &Point, tally: &mut Tally) -> Result<CutOff> {
+    fn cut_off(&mut self, point: &Point, graceful: bool, tally: &mut Tally) -> Result<CutOff> {
         self.trap.set(Some(*point));
+        if graceful {
+            self.trap.interrupt_only();
+        }
         let engine = Engine::start(&self.sandbox, command(point.step))?;
         self.trap.engine(engine.id());
         let said = engine.wait()?;
         let (_, sprung, orphans) = self.trap.end();
         self.orphans.extend(orphans);
-        if point.victim != Victim::Provider && sprung {
+        if point.victim != Victim::Provider && sprung && !graceful {
             // The engine may die while it writes its file, and leaves a lock behind in any case; a person does the same.
             tally.torn += usize::from(self.sandbox.mend_checkpoint()?);
             self.sandbox.succeed(&["cancel", "--yes"])?;

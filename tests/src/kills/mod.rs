@@ -3,7 +3,10 @@
 //!
 //! A lifetime is a stack with three kills: one in each of its steps. A proxy between provider and cloud counts the calls and
 //! kills (`trap`); `lifetime` runs the engine; `judge` compares cloud, state and what was printed; `tally` adds up.
+//!
+//! Further runs kill or interrupt a create while `foreign` resources have the names that the program specifies.
 
+mod foreign;
 mod judge;
 mod lifetime;
 pub mod point;
@@ -26,11 +29,14 @@ use trap::Trap;
 /// An operation is finished at its third look, so that there is a time in which it runs.
 const PROFILE: &str = "extends: test\nlooks: 3\n";
 
+/// One run with foreign resources is added for this many kills.
+const KILLS_PER_COLLISION: usize = 4;
+
 /// Kills at `count` points, more where the last lifetime has more.
 ///
 /// # Errors
 ///
-/// When the machinery fails, or when a stack cannot be brought to its end; what was lost is in the tally, not an error.
+/// When the machinery fails, when a foreign resource is touched, or when a stack cannot be brought to its end; what was lost is in the tally, not an error.
 pub fn run(count: usize, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Tally> {
     let mut profile = tempfile::Builder::new().suffix(".yaml").tempfile()?;
     profile.write_all(PROFILE.as_bytes())?;
@@ -51,6 +57,16 @@ pub fn run(count: usize, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Ta
         number += 1;
         let mut lifetime = Lifetime::new(&cloud, &proxy, &trap)?;
         lifetime.live(&points, &mut tally, listener).with_context(|| format!("lifetime {number}: {points:?}"))?;
+    }
+    for number in 0..count.div_ceil(KILLS_PER_COLLISION) {
+        cloud.reset()?;
+        // A run that collides ends early. A stride of 5 varies both the victim and the moment from run to run.
+        let point = Point::draw(&mut random, Step::Create, calls[Step::Create as usize].div_ceil(2), number / 2 * 5);
+        let (graceful, edited) = (number % 2 == 0, number % 3 == 1);
+        let case = format!("foreign names, {point:?}, graceful: {graceful}, edited: {edited}");
+        let reached = Lifetime::new(&cloud, &proxy, &trap)?.collide(&point, graceful, edited).context(case.clone())?;
+        listener(&format!("{case}: {}", if reached { "untouched" } else { "not reached" }));
+        tally.collisions += usize::from(reached);
     }
     Ok(tally)
 }

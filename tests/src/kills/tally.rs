@@ -36,6 +36,8 @@ pub struct Tally {
     pub repeated: usize,
     /// Checkpoints that the killed engine left half written, and that were mended by hand.
     pub torn: usize,
+    /// Runs that were killed or interrupted while foreign resources had their names, and that touched none of those.
+    pub collisions: usize,
     /// A line for each thing that was lost.
     pub stories: Vec<String>,
 }
@@ -97,6 +99,11 @@ impl fmt::Display for Tally {
             self.doubled,
             self.repeated,
             self.torn
+        )?;
+        writeln!(
+            f,
+            "{} more runs were cut off while foreign resources had their names; none was adopted, changed or deleted.",
+            self.collisions
         )?;
         self.stories.iter().try_for_each(|story| writeln!(f, "{story}"))
     }

@@ -26,6 +26,8 @@ struct State {
     /// The proxy's number of the call that the point is about.
     target: Option<usize>,
     sprung: bool,
+    /// The victim gets SIGINT instead of SIGKILL.
+    graceful: bool,
     /// Tells the waiting thread of [`Moment::Later`] that the next call has come.
     next: Option<Sender<()>>,
     /// Plugins that outlive their engine.
@@ -43,6 +45,11 @@ impl Trap {
     /// Begins to count; kills when there is a point.
     pub fn set(&self, point: Option<Point>) {
         *self.lock() = State { point, ..State::default() };
+    }
+
+    /// Interrupts the victim of the current point instead of killing it, so that the provider still returns its errors.
+    pub fn interrupt_only(&self) {
+        self.lock().graceful = true;
     }
 
     /// Names the engine's process. Until then no call is let through.
@@ -92,6 +99,11 @@ impl Trap {
         }
         state.sprung = true;
         let (victims, orphans) = victims(point.victim, state.engine.unwrap_or_default(), plugin_behind(call.peer));
+        if state.graceful {
+            // The first victim is the provider or the engine itself. It may have ended already.
+            state.sprung = victims.first().is_some_and(|pid| signal("INT", &pid.to_string()).is_ok());
+            return Verdict::Go;
+        }
         state.orphans = orphans;
         if point.moment == Moment::Later {
             let (sender, receiver) = channel();

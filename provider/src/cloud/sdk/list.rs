@@ -29,7 +29,7 @@ impl AwsCloud {
             .set_max_results(page_size.and_then(|size| size.try_into().ok()));
         let context =
             Context { type_name, operation: "LIST", identifier: None, request_token: None, location: &self.location };
-        let response = super::patiently("ListResources", || request.clone().send()).await;
+        let response = Box::pin(request.send()).await.map_err(|error| super::request_error("ListResources", error));
         let response = response.map_err(|error| context.request(&error))?;
         let identifiers =
             response.resource_descriptions.into_iter().flatten().filter_map(|resource| resource.identifier);

@@ -48,8 +48,8 @@ async fn a_journal_that_cannot_be_used_is_none() {
         assert!(stage.notices().is_empty(), "{:?}", stage.notices());
         stage.calls();
     }
-    // Files that are damaged, of another version, or of somebody else.
-    for text in ["", "{", "null", "{\"format\":2}", "\u{0}\u{1}", &"[".repeat(60_000), &"x".repeat(100_000)] {
+    // Files that are damaged.
+    for text in ["", "{", "null", "\u{0}\u{1}", &"[".repeat(60_000), &"x".repeat(100_000)] {
         let folder = folder();
         killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
         let entry = fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().path();
@@ -136,6 +136,26 @@ async fn two_stacks_of_one_name_do_not_take_each_others_resources() {
         assert_eq!(create(&again, &desired()).await, "created q-1");
         assert_eq!(again.client_tokens(), [token]);
         again.journal().settle_answered();
+        for identifier in ["q-1", "q-2"] {
+            again.journal().settle(URN, identifier);
+        }
+        assert_eq!(files(folder.path()), 0);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn k19_files_in_an_unknown_format_stay_until_they_expire() {
+    for (known, unknown) in [("\"format\":1", "\"format\":999"), ("\"entry\"", "\"record\""), ("\"time\"", "\"at\"")] {
+        let folder = folder();
+        killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
+        let path = fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().path();
+        let text = fs::read_to_string(&path).unwrap().replace(known, unknown);
+        fs::write(&path, &text).unwrap();
+        assert!(!is_kept(folder.path()));
+        assert_eq!(fs::read_to_string(&path).unwrap(), text);
+        Journal::open(Some(folder.path().to_owned()), &Place::default(), || {
+            std::time::UNIX_EPOCH.elapsed().unwrap() + 36 * HOUR
+        });
         assert_eq!(files(folder.path()), 0);
     }
 }

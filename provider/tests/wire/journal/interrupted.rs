@@ -88,3 +88,15 @@ async fn what_is_still_being_made_is_deleted_afterwards() {
     next.client.delete(&operation(HOUR), "q-0").await.unwrap();
     next.calls();
 }
+
+#[tokio::test(start_paused = true)]
+async fn k01_a_resource_whose_creation_ended_with_already_exists_is_not_deleted() {
+    for script in ["status FAILED/AlreadyExists", "status IN_PROGRESS\nstatus FAILED/AlreadyExists"] {
+        let folder = folder();
+        killed("create IN_PROGRESS@q\nstatus ...", folder.path()).await;
+        let stage = Stage::with_journal(script, folder.path());
+        stage.client.delete(&operation(HOUR), "q").await.unwrap();
+        assert!(!stage.calls().contains("delete"));
+        assert!(stage.notices().pop().unwrap().contains("removed from the state but not deleted"));
+    }
+}

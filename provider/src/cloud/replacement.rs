@@ -1,0 +1,69 @@
+//! Protects a new resource that has the identifier of the resource it replaces.
+//!
+//! Create handlers that overwrite (`Put…` APIs) return the old identifier. The engine then deletes the "old" resource, which
+//! is the only one. A deployment never means to delete what it has just created, so there every created resource is
+//! protected; this covers `--replace` and renamed resources, for which the engine calls no Diff. Other callers may create
+//! and delete in one session, so for them a Diff must have carried the identifier before the create.
+
+use std::collections::HashSet;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use uuid::Uuid;
+
+use super::Operation;
+
+/// The resources that the current run has compared and created.
+#[derive(Debug, Default)]
+pub(crate) struct Replacements(Mutex<Run>);
+
+#[derive(Debug, Default)]
+struct Run {
+    is_deployment: bool,
+    /// URN and identifier of resources in the caller's state.
+    existing: HashSet<(String, String)>,
+    /// Type name and identifier of new resources that must not be deleted.
+    protected: HashSet<(String, String)>,
+}
+
+impl Replacements {
+    /// Starts a run. A deployment is recognized by the UUID that the engine assigns to the provider resource.
+    pub(crate) fn begin_run(&self, provider_id: Option<&str>) {
+        *self.run() =
+            Run { is_deployment: provider_id.is_some_and(|id| Uuid::parse_str(id).is_ok()), ..Run::default() };
+    }
+
+    /// Records that a Diff carried this identifier.
+    pub(crate) fn compared(&self, urn: &str, identifier: &str) {
+        let mut run = self.run();
+        if !run.is_deployment {
+            run.existing.insert(key(urn, identifier));
+        }
+    }
+
+    /// Records that a create returned this identifier.
+    pub(super) fn created(&self, operation: &Operation<'_>, identifier: &str) {
+        let mut run = self.run();
+        if run.is_deployment || run.existing.remove(&key(operation.urn, identifier)) {
+            run.protected.insert(key(operation.type_name, identifier));
+        }
+    }
+
+    /// Records a deletion, after which the identifier is free.
+    pub(super) fn deleted(&self, urn: &str, identifier: &str) {
+        self.run().existing.remove(&key(urn, identifier));
+    }
+
+    /// Whether this deletion must be skipped. Outside a deployment that applies once: the next one is for the new resource.
+    pub(super) fn retains(&self, operation: &Operation<'_>, identifier: &str) -> bool {
+        let (mut run, key) = (self.run(), key(operation.type_name, identifier));
+        if run.is_deployment { run.protected.contains(&key) } else { run.protected.remove(&key) }
+    }
+
+    fn run(&self) -> MutexGuard<'_, Run> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn key(scope: &str, identifier: &str) -> (String, String) {
+    (scope.to_owned(), identifier.to_owned())
+}

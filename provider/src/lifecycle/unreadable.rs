@@ -1,0 +1,95 @@
+//! Support for types without a read handler: the inputs that were last written stand in for the live model.
+//!
+//! The read is still attempted, because AWS may have added the handler since the schema was published.
+
+use metadata::view::Operation as Handler;
+use serde_json::Value as Json;
+use value::Map;
+
+use crate::cloud::answer::Answer;
+use crate::cloud::{CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure};
+use crate::convert;
+use crate::patch::verify;
+use crate::place::Object;
+use crate::subject::Subject;
+
+/// A cloud that substitutes known inputs when the service cannot read the type. Other types pass through.
+pub(super) struct ReadFallback<'a, C> {
+    cloud: &'a C,
+    subject: Subject,
+    /// `None` for an import, which needs a real read.
+    inputs: Option<&'a Map>,
+}
+
+impl<'a, C> ReadFallback<'a, C> {
+    pub(super) fn new(cloud: &'a C, subject: Subject, inputs: Option<&'a Map>) -> Self {
+        Self { cloud, subject, inputs: inputs.filter(|_| subject.resource.handler(Handler::Read).is_none()) }
+    }
+
+    /// The inputs as a model, completed by the properties of the identifier.
+    fn model(&self, identifier: &str) -> Option<Model> {
+        let mut model = convert::to_cfn(self.inputs?, Object::of(self.subject)).ok()?;
+        let resource = self.subject.resource;
+        let names = resource.primary_identifier();
+        for (name, part) in names.iter().zip(identifier.splitn(names.len(), '|')) {
+            if let Some(property) = resource.properties().get(name) {
+                model.as_object_mut()?.entry(property.cfn_name()).or_insert_with(|| part.into());
+            }
+        }
+        Some(model)
+    }
+
+    fn substitute(&self, identifier: &str, error: &CloudError) -> Option<Created> {
+        let model = self.model(identifier).filter(|_| is_unsupported(error))?;
+        Some(Created { identifier: identifier.to_owned(), model })
+    }
+}
+
+fn is_unsupported(error: &CloudError) -> bool {
+    matches!(&error.kind, CloudErrorKind::Service { code } if Answer::of(code) == Answer::UnsupportedAction)
+}
+
+impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
+    async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
+        self.cloud.create(operation, desired).await.or_else(|failure| match &failure {
+            CreateFailure::Partial { identifier, error, .. } => self.substitute(identifier, error).ok_or(failure),
+            CreateFailure::Nothing(_) => Err(failure),
+        })
+    }
+
+    async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
+        Ok(self.find(operation, identifier).await?.map(|found| found.model))
+    }
+
+    async fn find(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
+        let found = self.cloud.find(operation, identifier).await;
+        found.or_else(|error| self.substitute(identifier, &error).map(Some).ok_or(error))
+    }
+
+    async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
+        self.cloud.update(operation, identifier, patch).await.or_else(|failure| {
+            let Some(before) = self.model(identifier).filter(|_| failure.model.is_none()) else { return Err(failure) };
+            // Of an accepted update, only the read that follows its success can be unsupported.
+            let applied = patch.as_array().filter(|_| failure.error.accepted && is_unsupported(&failure.error));
+            let after = applied.and_then(|operations| verify::applied(&before, operations).ok());
+            // No read can settle a failure, so the state keeps the old inputs and the next run repeats the update.
+            after.ok_or(UpdateFailure { unsettled: false, ..failure })
+        })
+    }
+
+    async fn delete(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
+        self.cloud.delete(operation, identifier).await
+    }
+
+    async fn warn(&self, urn: &str, message: &str) {
+        self.cloud.warn(urn, message).await;
+    }
+
+    async fn warn_once(&self, urn: &str, message: &str) {
+        self.cloud.warn_once(urn, message).await;
+    }
+
+    async fn debug(&self, urn: &str, message: &str) {
+        self.cloud.debug(urn, message).await;
+    }
+}
