@@ -26,10 +26,11 @@ def export(generator, what, file, *options):
     return file
 
 
-def compare(facts, ours, reference):
+def compare(facts: pathlib.Path, ours: pathlib.Path, reference: str, *lists: str) -> bool:
     """Runs the comparison of documents; true when nothing differs but what is allowed."""
     tool = facts / "tools/compare-package.py"
-    allowed = COMPAT / "differences.tsv"
+    allowed = ours.with_suffix(".tsv")
+    allowed.write_text("".join((COMPAT / name).read_text() for name in lists))
     command = [sys.executable, tool, ours, "--facts", facts / "reference" / reference, "--allow", allowed]
     return subprocess.run(command).returncode == 0
 
@@ -100,8 +101,8 @@ def main():
         schema = export(generator, "schema", folder / "schema.json")
         metadata = export(generator, "metadata", folder / "metadata.json")
         results = [
-            compare(facts, schema, "schema-facts.json.gz"),
-            compare(facts, metadata, "metadata-facts.json.gz"),
+            compare(facts, schema, "schema-facts.json.gz", "differences.tsv", "additions.tsv"),
+            compare(facts, metadata, "metadata-facts.json.gz", "differences.tsv"),
             check_published(json.loads(schema.read_text()), facts / "reference/published-1.84.0.tsv.gz"),
         ]
         results += [check_snapshot(generator, pathlib.Path(source), folder) for source in snapshot]

@@ -41,7 +41,8 @@ const PIECES: [&str; 20] = [
     "' failed to satisfy constraint",
     "tcp connect error",
     "invalid peer certificate",
-    "Session token not found",
+    // An invariant.
+    "ring supports the default TLS versions",
 ];
 
 /// The module of what services say, none of which users hear from us.

@@ -8,6 +8,8 @@ use tests::cloud::{Cloud, Seen};
 use tests::sandbox::Sandbox;
 use tests::story::resources;
 
+#[path = "options/explicit_provider.rs"]
+mod explicit_provider;
 #[path = "options/import.rs"]
 mod import;
 #[path = "options/unreadable.rs"]

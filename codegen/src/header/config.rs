@@ -70,6 +70,23 @@ fn settings() -> Vec<Setting> {
             "aws-native:index:ProviderAssumeRole",
             "A role to assume for temporary credentials.",
         ),
+        Setting {
+            kind: Kind::Secret,
+            ..object(
+                "assumeRoleWithWebIdentity",
+                "aws-native:config:AssumeRoleWithWebIdentity",
+                "aws-native:index:ProviderAssumeRoleWithWebIdentity",
+                "A role to assume with an OpenID Connect token.",
+            )
+        },
+        Setting {
+            config: TypeSpec::array(reference("aws-native:config:AssumeRole")),
+            ..setting(
+                "assumeRoles",
+                TypeSpec::array(reference("aws-native:index:ProviderAssumeRole")),
+                "Roles to assume in order, each with the credentials of the previous one. Conflicts with `assumeRole`.",
+            )
+        },
         object(
             "autoNaming",
             "aws-native:config:AutoNaming",
@@ -100,6 +117,11 @@ fn settings() -> Vec<Setting> {
             "Whether to accept TLS certificates that cannot be verified. Default: false.",
         ),
         setting("maxRetries", TypeSpec::Integer, "How often an API call is tried. Default: 25."),
+        setting(
+            "maxRetryRateTokens",
+            TypeSpec::Integer,
+            "The size of the token bucket that limits retries. Default: no limit.",
+        ),
         from_environment(
             "profile",
             TypeSpec::String,
@@ -134,7 +156,17 @@ fn settings() -> Vec<Setting> {
         on("skipMetadataApiCheck", "Whether to skip the instance metadata service as a source of credentials."),
         on("skipRegionValidation", "Whether to skip checking that the region exists."),
         setting("skipRequestingAccountId", TypeSpec::Boolean, "Whether to skip asking for the account ID."),
+        setting(
+            "strictValidation",
+            TypeSpec::Boolean,
+            "Whether schema violations and unknown settings are errors instead of warnings. Default: false.",
+        ),
         secret("token", "The session token of temporary credentials."),
+        setting(
+            "verifyDeletes",
+            TypeSpec::Boolean,
+            "Whether to read each deleted resource and warn if it still exists. Default: false.",
+        ),
     ]
 }
 

@@ -49,19 +49,33 @@ fn settings() -> Vec<(Token, TypeDefinition)> {
     if let Some(length) = auto_naming.get_mut("randomSuffixMinLength") {
         length.extras_mut().default = Some(DefaultValue::Integer(1));
     }
+    let role = |specific: &[(&str, TypeSpec, &str)]| {
+        let session = [
+            ("durationSeconds", TypeSpec::Integer, "How long a session lasts, in seconds."),
+            ("policy", TypeSpec::String, "A policy in JSON that restricts the session further."),
+            ("policyArns", strings(), "ARNs of managed policies that restrict the session further."),
+            ("roleArn", TypeSpec::String, "The ARN of the role."),
+            ("sessionName", TypeSpec::String, "The name of the session."),
+        ];
+        properties(&[&session, specific].concat())
+    };
     let pairs = [
         (
             ["aws-native:config:AssumeRole", "aws-native:index:ProviderAssumeRole"],
             "A role to assume for temporary credentials.",
-            properties(&[
-                ("durationSeconds", TypeSpec::Integer, "How long a session lasts, in seconds."),
+            role(&[
                 ("externalId", TypeSpec::String, "The external ID that the role asks for."),
-                ("policy", TypeSpec::String, "A policy in JSON that restricts the session further."),
-                ("policyArns", strings(), "ARNs of managed policies that restrict the session further."),
-                ("roleArn", TypeSpec::String, "The ARN of the role."),
-                ("sessionName", TypeSpec::String, "The name of the session."),
+                ("sourceIdentity", TypeSpec::String, "The source identity that CloudTrail records for the session."),
                 ("tags", TypeSpec::map(TypeSpec::String), "Tags of the session."),
                 ("transitiveTagKeys", strings(), "Keys of the tags that further sessions inherit."),
+            ]),
+        ),
+        (
+            ["aws-native:config:AssumeRoleWithWebIdentity", "aws-native:index:ProviderAssumeRoleWithWebIdentity"],
+            "A role to assume with an OpenID Connect token.",
+            role(&[
+                ("webIdentityToken", TypeSpec::String, "The token. Conflicts with `webIdentityTokenFile`."),
+                ("webIdentityTokenFile", TypeSpec::String, "The path of a file that contains the token."),
             ]),
         ),
         (
@@ -76,7 +90,11 @@ fn settings() -> Vec<(Token, TypeDefinition)> {
                 ("cloudcontrol", TypeSpec::String, "The endpoint of Cloud Control."),
                 ("cloudformation", TypeSpec::String, "The endpoint of CloudFormation."),
                 ("ec2", TypeSpec::String, "The endpoint of EC2."),
+                ("lambda", TypeSpec::String, "The endpoint of Lambda."),
+                ("s3", TypeSpec::String, "The endpoint of S3."),
                 ("ssm", TypeSpec::String, "The endpoint of Systems Manager."),
+                ("sso", TypeSpec::String, "The endpoint of the IAM Identity Center portal."),
+                ("ssooidc", TypeSpec::String, "The endpoint of IAM Identity Center OIDC."),
                 ("sts", TypeSpec::String, "The endpoint of STS."),
             ]),
         ),

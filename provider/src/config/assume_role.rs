@@ -55,6 +55,9 @@ pub enum WebToken {
     File(String),
 }
 
+/// Each role nests one SDK call in another, so the length of a chain is bounded.
+pub(crate) const MAX_ROLES: usize = 16;
+
 /// STS's own limits for `DurationSeconds`.
 const DURATION_SECONDS: std::ops::RangeInclusive<i64> = 900..=43_200;
 
@@ -73,7 +76,9 @@ impl Session {
         let Some(role_arn) = fields.role_arn("roleArn", form::role_arn)? else {
             return Err(wrong("roleArn is missing; set it to the ARN of the role to assume".to_owned()));
         };
-        let seconds = fields.integer("durationSeconds")?.unwrap_or(*DURATION_SECONDS.start());
+        // Zero selects the default, as in the Go provider.
+        let seconds =
+            fields.integer("durationSeconds")?.filter(|seconds| *seconds != 0).unwrap_or(*DURATION_SECONDS.start());
         if !DURATION_SECONDS.contains(&seconds) {
             return Err(wrong(format!(
                 "durationSeconds {seconds} is out of range; allowed are {} to {}",
@@ -92,15 +97,24 @@ impl Session {
 }
 
 impl AssumeRole {
-    const KEY: &'static str = "assumeRole";
-
-    /// Reads the key: one role, or a list of roles of which each is assumed with the credentials of the one before.
+    /// Reads `assumeRole` or `assumeRoles`: one role, or a list in which each is assumed with the previous one.
     pub(super) fn read(reader: &Reader<'_>) -> Result<Vec<Self>, ConfigError> {
-        reader.objects(Self::KEY)?.iter().map(|object| Self::one(&Reader::nested(object, Self::KEY))).collect()
+        let (key, roles) = match (reader.objects("assumeRole")?, reader.objects("assumeRoles")?) {
+            (roles, chain) if chain.is_empty() => ("assumeRole", roles),
+            (roles, chain) if roles.is_empty() => ("assumeRoles", chain),
+            _ => {
+                let reason = "conflicts with assumeRole; list all roles in assumeRoles".to_owned();
+                return Err(ConfigError::AssumeRole { key: "assumeRoles", reason });
+            }
+        };
+        if roles.len() > MAX_ROLES {
+            return Err(ConfigError::AssumeRole { key, reason: format!("a chain can have at most {MAX_ROLES} roles") });
+        }
+        roles.iter().map(|object| Self::one(&Reader::nested(object, key), key)).collect()
     }
 
-    fn one(fields: &Reader<'_>) -> Result<Self, ConfigError> {
-        let Session { role_arn, session_name, duration, policy, policy_arns } = Session::read(fields, Self::KEY)?;
+    fn one(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
+        let Session { role_arn, session_name, duration, policy, policy_arns } = Session::read(fields, key)?;
         let tags = fields.object("tags")?.unwrap_or_default();
         let tags = Reader::nested(&tags, "assumeRole.tags").texts()?;
         Ok(Self {

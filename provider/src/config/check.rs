@@ -5,45 +5,38 @@
 
 use value::{Map, Value};
 
-use super::parse::{Reader, parse_boolean};
-use super::{AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, form, keys, tags};
+use super::parse::Reader;
+use super::{
+    AccountGuard, AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, form, keys, tags,
+};
 use crate::requests::CheckFailure;
 
-/// How a key that the provider does not honor is answered.
-enum Rule {
-    /// "Yes" is refused: to ignore it would be to do otherwise than the user believes.
-    NeverTrue,
-    /// Both are accepted, and mean the same: the provider never does what would be skipped.
-    Idle,
-}
-
-const RULES: &[(&str, Rule)] = &[
-    ("insecure", Rule::NeverTrue),
-    ("skipGetEc2Platforms", Rule::Idle),
-    ("skipMetadataApiCheck", Rule::Idle),
-    ("skipRegionValidation", Rule::Idle),
-];
+/// Settings without effect: the provider never does what they skip.
+const NO_OP_KEYS: [&str; 3] = ["skipGetEc2Platforms", "skipMetadataApiCheck", "skipRegionValidation"];
 
 /// Everything that is wrong with `news`, sorted by key; empty when it may be used.
 pub fn failures(news: &Map) -> Vec<CheckFailure> {
-    news.iter().filter_map(|(key, value)| failure(key, value)).collect()
+    let failure = |(key, value): (&String, &Value)| {
+        let reason = match keys::unknown(key) {
+            Some(message) => rejects_unknown(news, key).then_some(message),
+            None if NO_OP_KEYS.contains(&key.as_str()) => {
+                // The Go provider accepts any string.
+                let is_valid =
+                    matches!(value.unsecret(), Value::Bool(_) | Value::String(_) | Value::Unknown(_) | Value::Null);
+                (!is_valid).then(|| format!("{key} must be true or false"))
+            }
+            None => refusal(key, value),
+        };
+        Some(CheckFailure { property: key.clone(), reason: reason? })
+    };
+    news.iter().filter_map(failure).collect()
 }
 
-fn failure(key: &str, value: &Value) -> Option<CheckFailure> {
-    let reason = match RULES.iter().find(|(name, _)| *name == key) {
-        Some((_, rule)) => match (rule, accepted(rule, value.unsecret())) {
-            (_, true) => return None,
-            (Rule::NeverTrue, false) => format!("{key} is not supported by this version of the provider; remove it"),
-            (Rule::Idle, false) => format!("{key} must be true or false"),
-        },
-        None if keys::is_engine_key(key) => return None,
-        None if keys::KEYS.contains(&key) => refusal(key, value)?,
-        None => match keys::closest(key) {
-            Some(known) => format!("unknown configuration key {key:?}; did you mean {known:?}?"),
-            None => format!("unknown configuration key {key:?}; known keys are {}", keys::KEYS.join(", ")),
-        },
-    };
-    Some(CheckFailure { property: key.to_owned(), reason })
+/// Whether an unknown key is an error. The Go provider ignores such keys, so they only cause a warning, unless validation
+/// is strict or the key is a misspelled account list that would protect nothing.
+pub(super) fn rejects_unknown(news: &Map, key: &str) -> bool {
+    matches!(keys::closest(key), Some("allowedAccountIds" | "forbiddenAccountIds"))
+        || Reader::new(news).boolean("strictValidation") == Ok(Some(true))
 }
 
 /// Why Configure would refuse the value of a key that it knows; what is not known yet is not refused.
@@ -52,8 +45,8 @@ fn refusal(key: &str, value: &Value) -> Option<String> {
     let reader = Reader::new(&values);
     let read = match key {
         "accessKey" | "secretKey" | "token" => credentials::key(&reader, key).map(drop),
-        "allowedAccountIds" | "forbiddenAccountIds" => reader.strings(key).map(drop),
-        "assumeRole" => AssumeRole::read(&reader).map(drop),
+        "allowedAccountIds" | "forbiddenAccountIds" => AccountGuard::read(&reader).map(drop),
+        "assumeRole" | "assumeRoles" => AssumeRole::read(&reader).map(drop),
         "assumeRoleWithWebIdentity" => WebIdentity::read(&reader, &str::to_owned).map(drop),
         "autoNaming" => auto_naming::read(&reader).map(drop),
         "defaultTags" => tags::defaults(&reader).map(drop),
@@ -63,7 +56,7 @@ fn refusal(key: &str, value: &Value) -> Option<String> {
         "maxRetryRateTokens" => reader.integer(key).map(drop),
         "profile" | "region" | "sharedCredentialsFile" => reader.text(key).map(drop),
         "roleArn" => reader.role_arn(key, form::role_arn_of_requests).map(drop),
-        "strictValidation" | "verifyDeletes" => reader.boolean(key).map(drop),
+        "insecure" | "strictValidation" | "verifyDeletes" => reader.boolean(key).map(drop),
         // Read only where others are not given, or never; or another word is taken for no by the published provider.
         _ => Ok(()),
     };
@@ -73,26 +66,12 @@ fn refusal(key: &str, value: &Value) -> Option<String> {
     }
 }
 
-fn accepted(rule: &Rule, value: &Value) -> bool {
-    match (rule, value) {
-        // What is not known yet is checked again when it is; null is no value at all.
-        (_, Value::Unknown(_) | Value::Null) => true,
-        (Rule::NeverTrue, Value::Bool(flag)) => !flag,
-        (Rule::NeverTrue, Value::String(text)) => text.is_empty() || parse_boolean(text) == Some(false),
-        // Stack configuration arrives as text, and the published provider takes any text for yes: a stack that says
-        // another word works today and must go on working.
-        (Rule::Idle, Value::Bool(_) | Value::String(_)) => true,
-        (Rule::NeverTrue | Rule::Idle, _) => false,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn check_config() {
-        let refused = |key: &str| format!("{key} is not supported by this version of the provider; remove it");
         let text = |text: &str| Value::String(text.to_owned());
         for (key, value, expected) in [
             ("region", text("eu-west-1"), None),
@@ -100,15 +79,13 @@ mod tests {
             ("__internal", Value::Null, None),
             ("maxRetryRateTokens", Value::Number(3.0), None),
             ("skipRequestingAccountId", Value::Bool(true), None),
-            ("insecure", Value::Bool(true), Some(refused("insecure"))),
-            ("insecure", text("true"), Some(refused("insecure"))),
-            ("insecure", text("yes"), Some(refused("insecure"))),
-            ("insecure", Value::Number(0.0), Some(refused("insecure"))),
+            ("insecure", Value::Bool(true), None),
+            ("insecure", text("yes"), Some("invalid config value for 'insecure': \"yes\": expected true or false".to_owned())),
             ("insecure", Value::Bool(false), None),
             ("insecure", text("false"), None),
             ("insecure", text(""), None),
             ("insecure", Value::Null, None),
-            ("insecure", Value::secret(Value::Bool(true)), Some(refused("insecure"))),
+            ("insecure", Value::secret(Value::Bool(true)), None),
             ("ignoreTags", Value::Object(Map::new()), None),
             ("ignoreTags", Value::Unknown(value::Unknown::String), None),
             ("ignoreTags", Value::Null, None),
@@ -167,7 +144,7 @@ mod tests {
             ("skipGetEc2Platforms", Value::Unknown(value::Unknown::Bool), None),
             ("skipGetEc2Platforms", Value::Number(1.0), Some("skipGetEc2Platforms must be true or false".to_owned())),
             ("skipMetadataApiCheck", Value::secret(Value::Bool(true)), None),
-            ("regoin", text("x"), Some("unknown configuration key \"regoin\"; did you mean \"region\"?".to_owned())),
+            ("regoin", text("x"), None),
         ] {
             let news = Map::from([(key.to_owned(), value.clone())]);
             let found = failures(&news).into_iter().next().map(|failure| failure.reason);

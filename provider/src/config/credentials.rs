@@ -1,5 +1,6 @@
 //! Base credentials as the configuration names them; what is behind them is found by `identity`.
 
+use super::Environment;
 use super::assume_role::WebIdentity;
 use super::error::ConfigError;
 use super::parse::Reader;
@@ -21,7 +22,7 @@ pub enum Credentials {
     WebIdentity(WebIdentity),
     /// The profile that the configuration names; it outranks keys in the environment.
     Profile(String),
-    /// The default chain of the AWS SDK: environment, web identity, shared files, container, instance.
+    /// The default chain of the AWS SDK for Go: environment, web identity, shared files, container, instance.
     Default,
 }
 
@@ -63,9 +64,16 @@ pub(super) fn key(get: &Reader<'_>, name: &str) -> Result<Option<String>, Config
     }
 }
 
-/// Replaces a leading `~/` or `%USERPROFILE%\` by the home directory; without one the path stays as it is.
-pub(super) fn expand_home(path: &str, home: Option<&str>) -> String {
-    let rest = path.strip_prefix("~/").or_else(|| path.strip_prefix("%USERPROFILE%\\"));
+/// The home directory. On Windows `USERPROFILE` takes precedence, because shells such as Git Bash set their own `HOME`.
+pub(crate) fn home_directory(environment: Environment<'_>) -> Option<String> {
+    let names = if cfg!(windows) { ["USERPROFILE", "HOME"] } else { ["HOME", "USERPROFILE"] };
+    names.into_iter().filter_map(environment).find(|path| !path.is_empty())
+}
+
+/// Replaces a leading `~` or `%USERPROFILE%` with the home directory, if that is known.
+pub(crate) fn expand_home(path: &str, home: Option<&str>) -> String {
+    let rest = ["~", "%USERPROFILE%"].iter().find_map(|prefix| path.strip_prefix(prefix)?.strip_prefix(['/', '\\']));
+    let rest = rest.map(|rest| rest.replace('\\', "/"));
     match (rest, home) {
         (Some(rest), Some(home)) => format!("{}/{rest}", home.trim_end_matches('/')),
         _ => path.to_owned(),

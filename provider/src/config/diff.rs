@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use value::{Map, Value};
 
+use super::region;
 use crate::requests::ChangeKind;
 
 /// Changed keys and whether they move every resource to another place.
@@ -30,7 +31,10 @@ pub fn diff(olds: &Map, news: &Map) -> ConfigDiff {
             (Value::Null, _) => ChangeKind::Add,
             (_, Value::Null) => ChangeKind::Delete,
             (old, new) if value::equality::equal_ignoring_secrets(old, new) => continue,
-            (Value::String(old), Value::String(new)) if key == "region" && !old.is_empty() && !new.is_empty() => {
+            (Value::String(old), Value::String(new)) if key == "region" && region::is_same(old, new) => continue,
+            (Value::String(old), Value::String(new))
+                if key == "region" && !old.trim().is_empty() && !new.trim().is_empty() =>
+            {
                 result.replaces.push(key.clone());
                 ChangeKind::UpdateReplace
             }

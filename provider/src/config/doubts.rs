@@ -2,75 +2,31 @@
 
 use value::Map;
 
-use super::form;
-use super::guard::is_account;
 use super::parse::Reader;
-use super::{keys, tags};
+use super::{ConfigError, check, keys, region, tags};
 use crate::suggest;
-
-/// The members of compound keys that are read leniently. A stack's configuration is not typed, so that nobody else
-/// notices a slip in one.
-const MEMBERS: [(&str, &[&str]); 3] = [
-    (
-        "assumeRole",
-        &[
-            "durationSeconds",
-            "externalId",
-            "policy",
-            "policyArns",
-            "roleArn",
-            "sessionName",
-            "sourceIdentity",
-            "tags",
-            "transitiveTagKeys",
-        ],
-    ),
-    (
-        "assumeRoleWithWebIdentity",
-        &[
-            "durationSeconds",
-            "policy",
-            "policyArns",
-            "roleArn",
-            "sessionName",
-            "webIdentityToken",
-            "webIdentityTokenFile",
-        ],
-    ),
-    ("autoNaming", &["autoTrim", "randomSuffixMinLength"]),
-];
 
 /// All warnings. Values of a wrong shape are left to Configure, which names them.
 pub fn warnings(news: &Map) -> Vec<String> {
     let reader = Reader::new(news);
     let mut warnings = tags::warnings(news);
-    for (key, known) in MEMBERS {
+    warnings.extend(news.keys().filter(|key| !check::rejects_unknown(news, key)).filter_map(|key| keys::unknown(key)));
+    for (key, known) in keys::PROPERTIES {
         let Ok(objects) = reader.objects(key) else { continue };
         let names = objects.iter().flat_map(Map::keys);
-        let strangers = names.filter(|name| !known.contains(&name.as_str()) && !keys::is_engine_key(name));
+        let is_known = |name: &str| known.iter().any(|known| known.eq_ignore_ascii_case(name));
+        let strangers = names.filter(|name| !is_known(name) && !keys::is_engine_key(name));
         warnings.extend(strangers.map(|name| match suggest::closest(name, known.iter().copied()) {
             Some(meant) => format!("{key}: unknown member {name:?} is not read; did you mean {meant:?}?"),
             None => format!("{key}: unknown member {name:?} is not read; known are {}", known.join(", ")),
         }));
     }
-    for key in ["allowedAccountIds", "forbiddenAccountIds"] {
-        let Ok(Some(accounts)) = reader.strings(key) else { continue };
-        let strangers = accounts.into_iter().filter(|account| !is_account(account));
-        warnings.extend(strangers.map(|text| {
-            format!(
-                "{key}: {text:?} is no account number, so that it matches none; write 12 digits, as \"123456789012\""
-            )
-        }));
+    for key in ["s3UsePathStyle", "skipCredentialsValidation"] {
+        if matches!(reader.boolean(key), Err(ConfigError::Boolean { .. })) {
+            warnings.push(format!("{key} is neither true nor false and counts as false"));
+        }
     }
-    // Who says where services are may call the region as it is called there.
-    let told_where = reader.compound("endpoints", "").is_ok_and(|endpoints| endpoints.is_some());
-    if let Ok(Some(region)) = reader.text("region")
-        && !told_where
-        && !reader.is_secret("region")
-        && let Some(doubt) = form::region(&region)
-    {
-        warnings.push(format!("region: {:?} {doubt}", region.trim()));
-    }
+    warnings.extend(region::configured_warning(news));
     warnings
 }
 
@@ -85,8 +41,8 @@ mod tests {
             ("assumeRole", r#"{"roleArn":"arn:aws:iam::111122223333:role/x","durationSeconds":900}"#, &[][..]),
             (
                 "assumeRole",
-                r#"{"roleArn":"arn:aws:iam::111122223333:role/x","externalID":"e"}"#,
-                &[r#"assumeRole: unknown member "externalID" is not read; did you mean "externalId"?"#],
+                r#"{"roleArn":"arn:aws:iam::111122223333:role/x","externlId":"e"}"#,
+                &[r#"assumeRole: unknown member "externlId" is not read; did you mean "externalId"?"#],
             ),
             (
                 "assumeRole",
@@ -95,9 +51,9 @@ mod tests {
             ),
             (
                 "assumeRoleWithWebIdentity",
-                r#"{"webIdentityTokenfile":"t"}"#,
+                r#"{"webIdentityTokenFil":"t"}"#,
                 &[
-                    r#"assumeRoleWithWebIdentity: unknown member "webIdentityTokenfile" is not read; did you mean "webIdentityTokenFile"?"#,
+                    r#"assumeRoleWithWebIdentity: unknown member "webIdentityTokenFil" is not read; did you mean "webIdentityTokenFile"?"#,
                 ],
             ),
             (
@@ -106,20 +62,9 @@ mod tests {
                 &[r#"autoNaming: unknown member "zz" is not read; known are autoTrim, randomSuffixMinLength"#],
             ),
             ("autoNaming", "[", &[]),
-            ("allowedAccountIds", r#"["111122223333",11122223333]"#, &[]),
-            (
-                "forbiddenAccountIds",
-                r#"["1111-2222-3333"]"#,
-                &[
-                    r#"forbiddenAccountIds: "1111-2222-3333" is no account number, so that it matches none; write 12 digits, as "123456789012""#,
-                ],
-            ),
+            ("regoin", "x", &[r#"unknown configuration key "regoin"; did you mean "region"?"#]),
             ("region", "eu-west-1", &[]),
-            (
-                "region",
-                "us-east-1a",
-                &[r#"region: "us-east-1a" is a zone of the region us-east-1, which belongs here"#],
-            ),
+            ("region", "us-east-1a", &[r#"region: "us-east-1a" is not a region name; did you mean us-east-1?"#]),
         ] {
             let news = Map::from([(key.to_owned(), Value::from(json))]);
             assert_eq!(warnings(&news), expected, "{key} {json}");

@@ -46,8 +46,11 @@ impl Endpoints {
                 Value::Null => {}
                 Value::String(url) if url.is_empty() => {}
                 Value::String(url) => {
-                    check_url(service, url)?;
-                    self.0.insert(known(service)?, url.clone());
+                    let id = known(service)?;
+                    if SERVICES.contains(&id.as_str()) {
+                        check_url(service, url)?;
+                    }
+                    self.0.insert(id, url.clone());
                 }
                 Value::Unknown(_) => return Err(ConfigError::Unknown { key: format!("endpoints.{service}") }),
                 _ => return Err(shape(&format!("the URL of {service} must be text"))),
@@ -58,14 +61,17 @@ impl Endpoints {
 }
 
 /// Services whose endpoints this provider looks at, by SDK identifier.
-const SERVICES: [&str; 7] = ["cloudcontrol", "cloudformation", "ec2", "lambda", "s3", "ssm", "sts"];
+pub const SERVICES: [&str; 9] =
+    ["cloudcontrol", "cloudformation", "ec2", "lambda", "s3", "ssm", "sso", "sso oidc", "sts"];
 
 /// The service under its SDK identifier. Others are ignored, since people share one list of endpoints among tools; a name
 /// that is almost one of ours is refused, because ignoring it would send the requests to AWS.
 fn known(service: &str) -> Result<String, ConfigError> {
     let lower = service.to_lowercase();
-    if lower == "cloudcontrolapi" {
-        return Ok("cloudcontrol".to_owned());
+    match lower.as_str() {
+        "cloudcontrolapi" => return Ok("cloudcontrol".to_owned()),
+        "ssooidc" | "sso-oidc" | "sso_oidc" => return Ok("sso oidc".to_owned()),
+        _ => {}
     }
     // Short names are near each other without being meant: `sns` is no `sts`.
     let long = SERVICES.into_iter().filter(|name| name.len() > 4 && *name != lower);
@@ -89,7 +95,8 @@ pub fn shown_url(url: &str) -> String {
 
 /// Refuses a URL that no request can be sent to: without a scheme that we speak, a host, a port that there is.
 fn check_url(service: &str, url: &str) -> Result<(), ConfigError> {
-    let Some(rest) = url.strip_prefix("http://").or_else(|| url.strip_prefix("https://")) else {
+    let lower = url.to_ascii_lowercase();
+    let Some(rest) = lower.strip_prefix("http://").or_else(|| lower.strip_prefix("https://")) else {
         return Err(shape(&format!("the URL of {service}, {:?}, must start with http:// or https://", shown_url(url))));
     };
     let wrong = |what: &str| Err(shape(&format!("the URL of {service}, {:?}, {what}", shown_url(url))));

@@ -43,44 +43,6 @@ pub(super) fn role_arn_of_requests(arn: &str) -> Result<(), String> {
     }
 }
 
-/// What is odd about the name of a region, as the end of a sentence that begins with it. Services may be told to be
-/// anywhere, so that it is no mistake for certain.
-pub(super) fn region(name: &str) -> Option<String> {
-    let name = name.trim();
-    if name.is_empty() || is_region(name) {
-        return None;
-    }
-    let lower = name.to_lowercase().replace(['_', ' '], "-");
-    if is_region(&lower) {
-        return Some(format!("is written {lower}"));
-    }
-    // Zones are named after their region: us-east-1a, us-west-2-lax-1a.
-    let digit = lower.find(|character: char| character.is_ascii_digit());
-    let end = digit.map(|start| {
-        let digits = lower[start..].find(|character: char| !character.is_ascii_digit());
-        digits.map_or(lower.len(), |digits| start + digits)
-    });
-    match end.map(|end| lower.split_at(end)) {
-        Some((region, zone))
-            if is_region(region) && zone.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') =>
-        {
-            Some(format!("is a zone of the region {region}, which belongs here"))
-        }
-        _ => Some("has not the form of a region, which is like eu-west-1".to_owned()),
-    }
-}
-
-/// Whether a text has the form of a region: two words or more and a number.
-fn is_region(name: &str) -> bool {
-    let mut words: Vec<&str> = name.split('-').collect();
-    let number = words.pop().unwrap_or_default();
-    let is_word = |word: &&str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
-    words.len() >= 2
-        && words.iter().all(is_word)
-        && !number.is_empty()
-        && number.bytes().all(|byte| byte.is_ascii_digit())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -121,30 +83,5 @@ mod tests {
             Err(format!("has no account of 12 digits; {EXAMPLE}"))
         );
         assert!(role_arn(&format!("arn:aws:iam::111122223333:role/{}", "x".repeat(2048))).is_err());
-    }
-
-    #[test]
-    fn names_of_regions() {
-        let form = "has not the form of a region, which is like eu-west-1";
-        for (name, expected) in [
-            ("eu-west-1", None),
-            ("us-gov-west-1", None),
-            ("us-isob-east-1", None),
-            ("eusc-de-east-1", None),
-            ("ap-southeast-10", None),
-            (" eu-west-1\n", None),
-            ("", None),
-            ("EU-West-1", Some("is written eu-west-1")),
-            ("eu_west_1", Some("is written eu-west-1")),
-            ("us-east-1a", Some("is a zone of the region us-east-1, which belongs here")),
-            ("us-west-2-lax-1a", Some("is a zone of the region us-west-2, which belongs here")),
-            ("Ireland", Some(form)),
-            ("eu-west", Some(form)),
-            ("west-1", Some(form)),
-            ("é-1", Some(form)),
-            ("aws-global", Some(form)),
-        ] {
-            assert_eq!(region(name).as_deref(), expected, "{name:?}");
-        }
     }
 }

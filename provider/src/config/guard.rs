@@ -1,6 +1,7 @@
 //! Which accounts the provider may work in.
 
 use super::ConfigError;
+use super::parse::Reader;
 
 /// Lists of allowed and forbidden accounts; an empty list restricts nothing.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -15,10 +16,20 @@ pub struct AccountGuard {
 const DIGITS: usize = 12;
 
 impl AccountGuard {
-    /// A guard by these lists, as a configuration has them.
-    pub(super) fn new(allowed: Vec<String>, forbidden: Vec<String>) -> Self {
-        let accounts = |list: Vec<String>| list.iter().map(|text| account(text)).collect();
-        Self { allowed: accounts(allowed), forbidden: accounts(forbidden) }
+    /// Reads both lists. An entry that cannot be an account ID is an error, because it would protect nothing.
+    pub(super) fn read(reader: &Reader<'_>) -> Result<Self, ConfigError> {
+        let accounts = |key: &str| -> Result<Vec<String>, ConfigError> {
+            let parse = |(index, entry): (usize, &String)| {
+                account(entry).ok_or_else(|| {
+                    let is_secret = reader.get(key).is_some_and(value::Value::contains_secret);
+                    let shown = if is_secret { "[secret]" } else { entry };
+                    let reason = format!("{shown:?} is not an account ID; write one ID of 12 digits per list entry");
+                    ConfigError::Form { key: format!("{key}[{index}]"), reason }
+                })
+            };
+            reader.strings(key)?.unwrap_or_default().iter().enumerate().map(parse).collect()
+        };
+        Ok(Self { allowed: accounts("allowedAccountIds")?, forbidden: accounts("forbiddenAccountIds")? })
     }
 
     /// Whether the account must be known, even when validation of credentials is skipped.
@@ -43,19 +54,11 @@ impl AccountGuard {
     }
 }
 
-/// An account number as STS says it: numbers of JSON and YAML have lost the zeros at their beginning.
-fn account(text: &str) -> String {
-    let text = text.trim();
-    match !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()) {
-        true => format!("{text:0>DIGITS$}"),
-        false => text.to_owned(),
-    }
-}
-
-/// Whether a text stands for an account.
-pub(super) fn is_account(text: &str) -> bool {
-    let account = account(text);
-    account.len() == DIGITS && account.bytes().all(|byte| byte.is_ascii_digit())
+/// The account ID as STS returns it. The console groups the digits, and JSON and YAML numbers lose leading zeros.
+fn account(entry: &str) -> Option<String> {
+    let entry = entry.trim();
+    let id = if entry.contains(['-', ' ']) { entry.replace(['-', ' '], "") } else { format!("{entry:0>DIGITS$}") };
+    (!entry.is_empty() && id.len() == DIGITS && id.bytes().all(|byte| byte.is_ascii_digit())).then_some(id)
 }
 
 #[cfg(test)]
@@ -65,19 +68,12 @@ mod tests {
     /// A forbidden account must not be let through because of how its number is written.
     #[test]
     fn accounts_are_recognized_however_they_are_written() {
-        for (written, admitted) in [
-            ("012345678901", false),
-            ("12345678901", false),
-            (" 012345678901\n", false),
-            ("112345678901", true),
-            ("", true),
-        ] {
-            let forbids = AccountGuard::new(Vec::new(), vec![written.to_owned()]);
-            assert_eq!(forbids.admit("012345678901").is_ok(), admitted, "{written:?}");
-            let allows = AccountGuard::new(vec![written.to_owned()], Vec::new());
-            assert_eq!(allows.admit("012345678901").is_ok(), !admitted, "{written:?}");
+        for entry in ["012345678901", "12345678901", " 012345678901\n", "0123-4567-8901", "0123 4567 8901"] {
+            assert_eq!(account(entry).as_deref(), Some("012345678901"), "{entry:?}");
         }
-        assert!(is_account("1") && !is_account("") && !is_account("1234567890123") && !is_account("a"));
+        for entry in ["", "a", "-1", "0123-4567-890", "1234567890123", "123456789012,111122223333"] {
+            assert_eq!(account(entry), None, "{entry:?}");
+        }
     }
 
     #[test]

@@ -2,13 +2,13 @@
 
 use crate::suggest;
 
-/// Every key of the package schema, and those that only the configuration has: `assumeRoleWithWebIdentity`,
-/// `maxRetryRateTokens`, `strictValidation` and `verifyDeletes`.
+/// Every setting. The package schema has the same keys, for stack configuration and for explicit providers.
 pub const KEYS: &[&str] = &[
     "accessKey",
     "allowedAccountIds",
     "assumeRole",
     "assumeRoleWithWebIdentity",
+    "assumeRoles",
     "autoNaming",
     "defaultTags",
     "endpoints",
@@ -32,6 +32,54 @@ pub const KEYS: &[&str] = &[
     "token",
     "verifyDeletes",
 ];
+
+/// The properties of the compound settings in which an unknown property is ignored with a warning.
+pub const PROPERTIES: &[(&str, &[&str])] = &[
+    ("assumeRole", ROLE_PROPERTIES),
+    ("assumeRoles", ROLE_PROPERTIES),
+    (
+        "assumeRoleWithWebIdentity",
+        &[
+            "durationSeconds",
+            "policy",
+            "policyArns",
+            "roleArn",
+            "sessionName",
+            "webIdentityToken",
+            "webIdentityTokenFile",
+        ],
+    ),
+    ("autoNaming", &["autoTrim", "randomSuffixMinLength"]),
+];
+
+const ROLE_PROPERTIES: &[&str] = &[
+    "durationSeconds",
+    "externalId",
+    "policy",
+    "policyArns",
+    "roleArn",
+    "sessionName",
+    "sourceIdentity",
+    "tags",
+    "transitiveTagKeys",
+];
+
+/// Whether the tables above list `key` under `parent` (empty at the top level). Every read asserts this, and a test
+/// compares the tables with the package schema.
+pub(super) fn is_declared(parent: &str, key: &str) -> bool {
+    match PROPERTIES.iter().find(|(name, _)| *name == parent) {
+        Some((_, properties)) => properties.contains(&key),
+        None => !parent.is_empty() || KEYS.contains(&key),
+    }
+}
+
+/// The message for a key that belongs to neither the provider nor the engine.
+pub(super) fn unknown(key: &str) -> Option<String> {
+    (!is_engine_key(key) && !KEYS.contains(&key)).then(|| match closest(key) {
+        Some(known) => format!("unknown configuration key {key:?}; did you mean {known:?}?"),
+        None => format!("unknown configuration key {key:?}; known keys are {}", KEYS.join(", ")),
+    })
+}
 
 /// Keys that belong to the engine: the version of the package, where the plugin came from, and internal ones.
 pub fn is_engine_key(key: &str) -> bool {

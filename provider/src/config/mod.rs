@@ -10,12 +10,15 @@ use value::Map;
 
 use crate::requests::Settings;
 
+pub(crate) use assume_role::MAX_ROLES;
 pub use assume_role::{AssumeRole, WebIdentity, WebToken};
 pub use attempts::DEFAULT_MAX_ATTEMPTS;
+pub(crate) use connection::Connection;
 pub use credentials::Credentials;
+pub(crate) use credentials::{expand_home, home_directory};
 pub use diff::{ConfigDiff, diff};
 pub use doubts::warnings;
-pub use endpoints::{Endpoints, shown_url};
+pub use endpoints::{Endpoints, SERVICES, shown_url};
 pub use error::{ConfigError, REGION_DESCRIPTION};
 pub use guard::AccountGuard;
 pub use secret::{NOT_SENDABLE, Secret, sendable};
@@ -24,6 +27,7 @@ mod assume_role;
 mod attempts;
 mod auto_naming;
 pub mod check;
+mod connection;
 mod credentials;
 mod diff;
 mod doubts;
@@ -33,6 +37,7 @@ mod form;
 mod guard;
 pub mod keys;
 mod parse;
+pub(crate) mod region;
 mod secret;
 mod tags;
 
@@ -90,6 +95,7 @@ pub fn read(
     let values = parse::merge(args, variables);
     let get = parse::Reader::new(&values);
     let environment = |name: &str| environment(name).filter(|text| !text.is_empty());
+    let expand = |path: &str| expand_home(path, home_directory(&environment).as_deref());
     Ok(Configuration {
         region: [get.text("region")?, environment("AWS_REGION"), environment("AWS_DEFAULT_REGION")]
             .into_iter()
@@ -97,11 +103,11 @@ pub fn read(
             // Files and commands end with a line break, which is in no region's name.
             .map(|region| region.trim().to_owned())
             .find(|region| !region.is_empty()),
-        credentials: Credentials::read(&get, &|path| credentials::expand_home(path, environment("HOME").as_deref()))?,
+        credentials: Credentials::read(&get, &expand)?,
         shared_credentials_file: get
             .text("sharedCredentialsFile")?
             .or_else(|| environment("AWS_SHARED_CREDENTIALS_FILE"))
-            .map(|path| credentials::expand_home(&path, environment("HOME").as_deref())),
+            .map(|path| expand(&path)),
         endpoints: Endpoints::read(&get)?,
         assume_roles: AssumeRole::read(&get)?,
         role_arn: get.role_arn("roleArn", form::role_arn_of_requests)?,
@@ -111,11 +117,8 @@ pub fn read(
             .integer("maxRetryRateTokens")?
             .filter(|tokens| *tokens > 0)
             .map(|tokens| u32::try_from(tokens).unwrap_or(u32::MAX)),
-        guard: AccountGuard::new(
-            get.strings("allowedAccountIds")?.unwrap_or_default(),
-            get.strings("forbiddenAccountIds")?.unwrap_or_default(),
-        ),
-        skip_credentials_validation: match get.boolean("skipCredentialsValidation")? {
+        guard: AccountGuard::read(&get)?,
+        skip_credentials_validation: match get.lenient_boolean("skipCredentialsValidation")? {
             Some(skip) => skip,
             None => {
                 get.boolean("skipRequestingAccountId")? == Some(true)
@@ -182,11 +185,7 @@ mod tests {
                 "1.5",
                 "invalid config value for 'maxRetryRateTokens': \"1.5\": expected a whole number",
             ),
-            (
-                "skipCredentialsValidation",
-                "yes",
-                "invalid config value for 'skipCredentialsValidation': \"yes\": expected true or false",
-            ),
+            ("strictValidation", "yes", "invalid config value for 'strictValidation': \"yes\": expected true or false"),
             (
                 "roleArn",
                 "arn:aws:iam::111122223333:user/u",

@@ -28,8 +28,15 @@ impl<'a> Reader<'a> {
         self.values.iter().map(|(key, value)| (key.as_str(), value.unsecret()))
     }
 
+    /// Nested keys are case-insensitive, as in the Go provider's JSON decoder. An exact match takes precedence.
+    pub(super) fn get(&self, key: &str) -> Option<&'a Value> {
+        debug_assert!(super::keys::is_declared(self.prefix, key), "undeclared setting {}", self.path(key));
+        let matches = |name: &str| !self.prefix.is_empty() && name.eq_ignore_ascii_case(key);
+        self.values.get(key).or_else(|| self.values.iter().find_map(|(name, value)| matches(name).then_some(value)))
+    }
+
     fn value(&self, key: &str) -> Result<Option<&'a Value>, ConfigError> {
-        match self.values.get(key).map(Value::unsecret) {
+        match self.get(key).map(Value::unsecret) {
             None | Some(Value::Null) => Ok(None),
             Some(Value::String(text)) if text.is_empty() => Ok(None),
             Some(Value::Unknown(_)) => Err(ConfigError::Unknown { key: self.path(key) }),
@@ -39,7 +46,7 @@ impl<'a> Reader<'a> {
 
     /// Whether the value of `key` is marked secret as a whole.
     pub(super) fn is_secret(&self, key: &str) -> bool {
-        self.values.get(key).is_some_and(Value::is_secret)
+        self.get(key).is_some_and(Value::is_secret)
     }
 
     fn path(&self, key: &str) -> String {
@@ -105,6 +112,14 @@ impl<'a> Reader<'a> {
                 None => Err(ConfigError::Boolean { key: self.path(key), text: text.clone() }),
             },
             Some(other) => Err(self.wrong(key, "true or false", other)),
+        }
+    }
+
+    /// A boolean for which the Go provider reads any unrecognized string as false.
+    pub(super) fn lenient_boolean(&self, key: &str) -> Result<Option<bool>, ConfigError> {
+        match self.boolean(key) {
+            Err(ConfigError::Boolean { .. }) => Ok(Some(false)),
+            result => result,
         }
     }
 
@@ -204,7 +219,7 @@ pub(super) fn merge(args: &Map, variables: &BTreeMap<String, String>) -> Map {
 }
 
 /// The spellings of flags that Pulumi's own tools accept.
-pub(super) fn parse_boolean(text: &str) -> Option<bool> {
+fn parse_boolean(text: &str) -> Option<bool> {
     match text.trim() {
         "1" | "t" | "T" | "true" | "TRUE" | "True" => Some(true),
         "0" | "f" | "F" | "false" | "FALSE" | "False" => Some(false),

@@ -11,7 +11,7 @@ use crate::tags::{DefaultTags, TagRules, is_managed};
 /// itself a tag of the bare shape.
 pub(super) fn defaults(reader: &Reader<'_>) -> Result<DefaultTags, ConfigError> {
     let Some(object) = reader.object("defaultTags")? else { return Ok(DefaultTags::new()) };
-    let given = object.get("tags");
+    let given = Reader::nested(&object, "defaultTags").get("tags");
     let (tags, below) = match given.map(Value::unsecret) {
         Some(Value::Object(tags)) => (tags, given.is_some_and(Value::is_secret)),
         Some(Value::Null) if object.len() == 1 => return Ok(DefaultTags::new()),

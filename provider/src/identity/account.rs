@@ -12,8 +12,8 @@ use super::lack::Lack;
 use crate::advice::{CHECK_NETWORK, CHECK_SIGNATURE, RENEW_CREDENTIALS};
 use crate::config::ConfigError;
 
-/// The time limit of one attempt. Unlike Cloud Control, STS runs no handler before it responds.
-const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(20);
+/// The time limit for one response, which excludes fetching credentials. STS runs no resource handler.
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Why there is no usable identity.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -63,8 +63,7 @@ impl Session {
 
     async fn ask_caller(&self) -> Result<Caller, IdentityError> {
         let timeouts = self.sts.config().timeout_config().map(TimeoutConfig::to_builder).unwrap_or_default();
-        let config =
-            aws_sdk_sts::Config::builder().timeout_config(timeouts.operation_attempt_timeout(ATTEMPT_TIMEOUT).build());
+        let config = aws_sdk_sts::Config::builder().timeout_config(timeouts.read_timeout(RESPONSE_TIMEOUT).build());
         match self.sts.get_caller_identity().customize().config_override(config).send().await {
             Ok(identity) => identity
                 .account

@@ -2,8 +2,6 @@
 
 use std::error::Error as StdError;
 
-use aws_smithy_http_client::proxy::ProxyConfig;
-use aws_smithy_http_client::{Builder, Connector, tls};
 use aws_smithy_runtime_api::client::http::{
     HttpClient, HttpConnector, HttpConnectorFuture, HttpConnectorSettings, SharedHttpClient, SharedHttpConnector,
 };
@@ -16,6 +14,7 @@ use aws_smithy_types::body::SdkBody;
 use aws_smithy_types::byte_stream::ByteStream;
 
 use super::causes::{causes, root};
+use super::{Proxies, Transport, Trust, process_variable};
 use crate::config;
 use crate::nesting::{MAX_DEPTH, depth};
 
@@ -58,14 +57,11 @@ fn endpoint(uri: &str) -> String {
 /// The client: rustls with the system's root certificates, proxies from the environment. Certificates are read with the
 /// first connection, not here.
 pub fn client() -> SharedHttpClient {
-    let inner = Builder::new().build_with_connector_fn(|settings, components| {
-        let mut builder = Connector::builder()
-            .proxy_config(ProxyConfig::from_env())
-            .tls_provider(tls::Provider::Rustls(tls::rustls_provider::CryptoMode::Ring));
-        builder.set_connector_settings(settings.cloned());
-        builder.set_sleep_impl(components.and_then(RuntimeComponents::sleep_impl));
-        builder.build()
-    });
+    guarded(Transport::new(Trust::System, Proxies::from_environment(&process_variable)).sdk_client())
+}
+
+/// Wraps `inner` so that every response is checked before the SDK parses it.
+pub(super) fn guarded(inner: SharedHttpClient) -> SharedHttpClient {
     SharedHttpClient::new(Guarded(inner))
 }
 
@@ -130,6 +126,9 @@ pub fn never_connected(error: &(dyn StdError + 'static)) -> bool {
                     | std::io::ErrorKind::NetworkUnreachable
             )
         {
+            return true;
+        }
+        if cause.downcast_ref::<hyper_util::client::legacy::Error>().is_some_and(|error| error.is_connect()) {
             return true;
         }
         let text = cause.to_string();

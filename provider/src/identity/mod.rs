@@ -6,23 +6,28 @@ use std::time::Duration;
 
 use aws_config::BehaviorVersion;
 use aws_config::identity::IdentityCache;
-use aws_config::profile::ProfileFileRegionProvider;
 use aws_config::retry::RetryConfig;
 use aws_config::stalled_stream_protection::StalledStreamProtectionConfig;
 use aws_config::timeout::TimeoutConfig;
-use aws_credential_types::provider::SharedCredentialsProvider;
 use aws_sdk_cloudcontrol::config::retry::RetryPartition;
+use aws_smithy_async::rt::sleep::TokioSleep;
+use aws_smithy_async::time::SystemTimeSource;
 use aws_smithy_runtime::client::retries::TokenBucket;
 use aws_types::SdkConfig;
+use aws_types::origin::Origin;
 use aws_types::region::Region;
 use tokio::sync::OnceCell;
 
-use crate::config::{ConfigError, Configuration};
+use crate::config::{self, Configuration, Connection, Environment};
 
 use account::Caller;
 pub use account::IdentityError;
 pub use lack::Lack;
+use resolve::Proxies;
+pub(crate) use resolve::Resolver;
+use tls::Trust;
 pub(crate) use transient::{is_transient, is_transient_status};
+use transport::Transport;
 
 mod account;
 pub(crate) mod causes;
@@ -30,13 +35,17 @@ pub(crate) mod codes;
 pub mod credentials;
 pub mod http;
 mod lack;
+mod resolve;
 pub(crate) mod retry;
 mod roles;
+mod sources;
+mod tls;
 mod transient;
+mod transport;
 pub(crate) mod user_agent;
 
-/// How long the whole chain of credential sources may take; programs and browsers of SSO need some of it.
-const CREDENTIALS_TIMEOUT: Duration = Duration::from_secs(30);
+/// How long credentials without an expiry are cached, so that a `credential_process` prompts only once.
+const PERMANENT_CREDENTIALS_TTL: Duration = Duration::from_hours(24 * 365);
 /// How long a connection may take to be made.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long one request may take; reads and updates run a handler of up to 30 s inside.
@@ -61,51 +70,30 @@ pub struct Session {
 ///
 /// # Errors
 ///
-/// [`IdentityError::Profile`] when the configured profile is in no file, [`IdentityError::Config`] when no region is known.
+/// [`IdentityError::Profile`] if the selected profile or the CA bundle cannot be loaded, [`IdentityError::Config`] if there
+/// is no usable region.
 pub async fn connect(configuration: &Configuration) -> Result<Session, IdentityError> {
-    // Nothing can work without it, so that it is told before the first resource, also where nobody asks for the account.
-    if let Some(lack) = credentials::places(configuration).without_profile().await {
-        return Err(IdentityError::Profile(lack));
-    }
-    let http_client = http::client();
-    let files = credentials::profile_files(configuration);
-    let region = match &configuration.region {
-        Some(region) => region.clone(),
-        None => profile_region(configuration, files.clone()).await.ok_or(ConfigError::MissingRegion)?,
+    connect_with(configuration, &Connection::from(configuration), &process_variable, &mut Vec::new())
+}
+
+/// [`connect`] with all settings and a given environment. Warnings for the user are added to `warnings`.
+pub(crate) fn connect_with(
+    configuration: &Configuration,
+    connection: &Connection,
+    environment: Environment<'_>,
+    warnings: &mut Vec<String>,
+) -> Result<Session, IdentityError> {
+    let resolver = Resolver::load(connection, environment);
+    let chain = resolver.chain(&configuration.credentials, warnings).map_err(IdentityError::Profile)?;
+    let region = resolver.region(configuration.region.as_deref())?;
+    config::region::validate(&region)?;
+    let trust = match resolver.ca_bundle() {
+        _ if connection.insecure => Trust::Any,
+        Some(path) => Trust::bundle(&path).map_err(IdentityError::Profile)?,
+        None => Trust::System,
     };
-    let mut loader = aws_config::defaults(BehaviorVersion::latest())
-        .http_client(http_client.clone())
-        .region(Region::new(region.clone()))
-        .retry_config(retry_config(configuration))
-        .timeout_config(
-            TimeoutConfig::builder()
-                .connect_timeout(CONNECT_TIMEOUT)
-                .operation_attempt_timeout(ATTEMPT_TIMEOUT)
-                .build(),
-        )
-        // Answers are small and every attempt has its limit, so that nothing is gained by watching each stream.
-        .stalled_stream_protection(StalledStreamProtectionConfig::disabled())
-        .identity_cache(IdentityCache::lazy().load_timeout(CREDENTIALS_TIMEOUT).build());
-    if let Some(files) = files {
-        loader = loader.profile_files(files);
-    }
-    if let crate::config::Credentials::Profile(name) = &configuration.credentials {
-        loader = loader.profile_name(name);
-    }
-    if let Some(provider) = credentials::explicit(configuration, &http_client, &region) {
-        loader = loader.credentials_provider(provider);
-    }
-    let mut shared = loader.load().await;
-    if let crate::config::Credentials::WebIdentity(identity) = &configuration.credentials {
-        let provider = roles::WebIdentityRole::new(sts_client(&shared, configuration), identity.clone());
-        shared = with_credentials(shared, SharedCredentialsProvider::new(provider));
-    } else if let Some(sources) = shared.credentials_provider() {
-        shared = with_credentials(shared, credentials::named(configuration, sources));
-    }
-    for role in &configuration.assume_roles {
-        let provider = roles::AssumedRole::new(sts_client(&shared, configuration), role.clone());
-        shared = with_credentials(shared, SharedCredentialsProvider::new(provider));
-    }
+    let transport = Transport::new(trust, Proxies::from_environment(environment));
+    let shared = chain.install(base_config(configuration, &resolver, &region, &transport), configuration, &transport);
     Ok(Session {
         region,
         cloud_control: cloud_control_client(&shared, configuration),
@@ -115,24 +103,47 @@ pub async fn connect(configuration: &Configuration) -> Result<Session, IdentityE
     })
 }
 
-fn with_credentials(shared: SdkConfig, provider: SharedCredentialsProvider) -> SdkConfig {
-    shared.into_builder().credentials_provider(provider).build()
+#[allow(clippy::disallowed_methods)] // the edge, for callers that pass no environment
+fn process_variable(name: &str) -> Option<String> {
+    std::env::var(name).ok()
 }
 
-/// The region of the configured profile, else of `AWS_PROFILE`, else of the default profile.
-async fn profile_region(
+/// The settings that all clients share, without credentials.
+fn base_config(
     configuration: &Configuration,
-    files: Option<aws_runtime::env_config::file::EnvConfigFiles>,
-) -> Option<String> {
-    use aws_config::meta::region::ProvideRegion as _;
-    let mut builder = ProfileFileRegionProvider::builder();
-    if let crate::config::Credentials::Profile(name) = &configuration.credentials {
-        builder = builder.profile_name(name);
+    resolver: &Resolver<'_>,
+    region: &str,
+    transport: &Transport,
+) -> SdkConfig {
+    let timeouts = TimeoutConfig::builder().connect_timeout(CONNECT_TIMEOUT).operation_attempt_timeout(ATTEMPT_TIMEOUT);
+    // Sources enforce their own, shorter timeout.
+    let cache = IdentityCache::lazy().load_timeout(ATTEMPT_TIMEOUT).default_expiration(PERMANENT_CREDENTIALS_TTL);
+    let mut builder = SdkConfig::builder()
+        .behavior_version(BehaviorVersion::latest())
+        .sleep_impl(TokioSleep::new())
+        .time_source(SystemTimeSource::new())
+        .http_client(http::guarded(transport.sdk_client()))
+        .region(Region::new(region.to_owned()))
+        .use_fips(resolver.is_enabled("use_fips_endpoint"))
+        .use_dual_stack(resolver.is_enabled("use_dualstack_endpoint"))
+        .service_config(resolver.service_urls(&configuration.endpoints))
+        .retry_config(retry_config(configuration))
+        .timeout_config(timeouts.build())
+        // Responses are small and every attempt has a timeout, so watching each stream gains nothing.
+        .stalled_stream_protection(StalledStreamProtectionConfig::disabled())
+        .identity_cache(cache.build());
+    builder.set_endpoint_url(resolver.base_url());
+    builder.set_disable_clock_skew_correction(Some(resolver.is_enabled("disable_clock_skew_correction")));
+    builder.insert_origin("retry_config", Origin::shared_config());
+    builder.build()
+}
+
+/// The settings for one service. A URL in `endpoints` is used as given, also when FIPS or dual-stack is enabled.
+fn service_config(shared: &SdkConfig, configuration: &Configuration, service: &str) -> SdkConfig {
+    match configuration.endpoints.get(service) {
+        Some(_) => shared.to_builder().use_fips(false).use_dual_stack(false).build(),
+        None => shared.clone(),
     }
-    if let Some(files) = files {
-        builder = builder.profile_files(files);
-    }
-    builder.build().region().await.map(|region| region.to_string()).filter(|region| !region.is_empty())
 }
 
 /// Standard mode: jittered exponential pauses. Adaptive mode would make all requests of the client wait for the slowest
@@ -156,28 +167,22 @@ pub(crate) fn token_bucket(configuration: &Configuration) -> TokenBucket {
 
 fn cloud_control_client(shared: &SdkConfig, configuration: &Configuration) -> aws_sdk_cloudcontrol::Client {
     let retries = retry::RetryPolicy::new(configuration);
-    let mut builder = aws_sdk_cloudcontrol::config::Builder::from(shared)
+    let builder = aws_sdk_cloudcontrol::config::Builder::from(&service_config(shared, configuration, "cloudcontrol"))
         .interceptor(user_agent::UserAgent)
         .interceptor(retries.clone())
         .retry_classifier(retries)
         .retry_partition(
             RetryPartition::custom("aws-native-cloudcontrol").token_bucket(token_bucket(configuration)).build(),
         );
-    if let Some(url) = configuration.endpoints.get("cloudcontrol") {
-        builder = builder.endpoint_url(url);
-    }
     aws_sdk_cloudcontrol::Client::from_conf(builder.build())
 }
 
 fn sts_client(shared: &SdkConfig, configuration: &Configuration) -> aws_sdk_sts::Client {
     let retries = retry::RetryPolicy::new(configuration);
-    let mut builder = aws_sdk_sts::config::Builder::from(shared)
+    let builder = aws_sdk_sts::config::Builder::from(&service_config(shared, configuration, "sts"))
         .interceptor(user_agent::UserAgent)
         .interceptor(retries.clone())
         .retry_classifier(retries)
         .retry_partition(RetryPartition::custom("aws-native-sts").token_bucket(token_bucket(configuration)).build());
-    if let Some(url) = configuration.endpoints.get("sts") {
-        builder = builder.endpoint_url(url);
-    }
     aws_sdk_sts::Client::from_conf(builder.build())
 }

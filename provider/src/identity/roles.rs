@@ -1,130 +1,91 @@
-//! Credentials of roles: assumed with other credentials, or had for a token of another party.
+//! The STS calls that assume a role, with other credentials or with a web identity token.
 
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime};
 
-use aws_credential_types::provider::error::CredentialsError;
-use aws_credential_types::provider::{ProvideCredentials, future};
+use aws_credential_types::provider::{self, error::CredentialsError};
 use aws_sdk_sts::error::{ProvideErrorMetadata, SdkError};
 use aws_sdk_sts::types::{PolicyDescriptorType, Tag};
 use uuid::Uuid;
+use value::{Map, Value};
 
 use super::account::{TRY_AGAIN, USE_ANOTHER_REGION};
 use super::codes::Kind;
+use super::http::unanswered;
 use super::lack::Lack;
-use super::transient::{failure, is_transient_call};
-use crate::advice::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
-use crate::config::{AssumeRole, NOT_SENDABLE, WebIdentity, WebToken, sendable};
+use super::transient::{failure, is_transient, is_transient_call};
+use crate::advice::{CHECK_NETWORK, CHECK_SIGNATURE, RENEW_CREDENTIALS};
+use crate::config::{AssumeRole, NOT_SENDABLE, Secret, WebIdentity, WebToken, sendable};
+use crate::redact::Secrets;
 
-/// Credentials of a role, fetched with the base credentials. The SDK's identity cache renews them before they expire.
-#[derive(Debug)]
-pub(super) struct AssumedRole {
-    sts: aws_sdk_sts::Client,
-    role: AssumeRole,
+/// STS also reports InvalidIdentityToken when it fails to fetch the issuer's keys, so that error is retried.
+const INVALID_TOKEN_DELAYS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(2)];
+
+/// Assumes `role` with the credentials of `sts`.
+pub(super) async fn assume(sts: &aws_sdk_sts::Client, role: &AssumeRole) -> provider::Result {
+    let external_id = role.external_id.as_ref().map(Secret::expose);
+    let mut request = sts
+        .assume_role()
+        .role_arn(&role.role_arn)
+        .role_session_name(session_name(role.session_name.as_ref()))
+        .duration_seconds(i32::try_from(role.duration.as_secs()).unwrap_or(i32::MAX))
+        .set_external_id(external_id.map(str::to_owned))
+        .set_policy(role.policy.clone())
+        .set_source_identity(role.source_identity.clone());
+    for arn in &role.policy_arns {
+        request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
+    }
+    for (key, value) in &role.tags {
+        let tag = Tag::builder().key(key).value(value).build().map_err(CredentialsError::invalid_configuration)?;
+        request = request.tags(tag);
+    }
+    for key in &role.transitive_tag_keys {
+        request = request.transitive_tag_keys(key);
+    }
+    let response =
+        request.send().await.map_err(|error| explain(&role.role_arn, Way::Credentials, external_id, &error))?;
+    credentials(response.credentials, "assumeRole")
 }
 
-/// Credentials of a role, fetched for a token.
-#[derive(Debug)]
-pub(super) struct WebIdentityRole {
-    sts: aws_sdk_sts::Client,
-    identity: WebIdentity,
-}
-
-impl AssumedRole {
-    pub(super) fn new(sts: aws_sdk_sts::Client, role: AssumeRole) -> Self {
-        Self { sts, role }
+/// Exchanges the token of `identity` for the credentials of its role.
+pub(super) async fn assume_with_web_identity(sts: &aws_sdk_sts::Client, identity: &WebIdentity) -> provider::Result {
+    let token = read_token(&identity.token).map_err(|lack| failure(lack, false))?;
+    let mut request = sts
+        .assume_role_with_web_identity()
+        .role_arn(&identity.role_arn)
+        .role_session_name(session_name(identity.session_name.as_ref()))
+        .duration_seconds(i32::try_from(identity.duration.as_secs()).unwrap_or(i32::MAX))
+        .web_identity_token(&token)
+        .set_policy(identity.policy.clone());
+    for arn in &identity.policy_arns {
+        request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
     }
-
-    async fn assume(&self) -> Result<aws_credential_types::Credentials, CredentialsError> {
-        let role = &self.role;
-        let mut request = self
-            .sts
-            .assume_role()
-            .role_arn(&role.role_arn)
-            .role_session_name(session_name(role.session_name.as_ref()))
-            .duration_seconds(i32::try_from(role.duration.as_secs()).unwrap_or(i32::MAX))
-            .set_external_id(role.external_id.as_ref().map(|id| id.expose().to_owned()))
-            .set_policy(role.policy.clone())
-            .set_source_identity(role.source_identity.clone());
-        for arn in &role.policy_arns {
-            request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
-        }
-        for (key, value) in &role.tags {
-            let tag = Tag::builder().key(key).value(value).build().map_err(CredentialsError::invalid_configuration)?;
-            request = request.tags(tag);
-        }
-        for key in &role.transitive_tag_keys {
-            request = request.transitive_tag_keys(key);
-        }
-        let answer = request.send().await.map_err(|error| refusal(&role.role_arn, Way::Credentials, error))?;
-        credentials(answer.credentials, "assumeRole")
-    }
-}
-
-impl WebIdentityRole {
-    pub(super) fn new(sts: aws_sdk_sts::Client, identity: WebIdentity) -> Self {
-        Self { sts, identity }
-    }
-
-    async fn assume(&self) -> Result<aws_credential_types::Credentials, CredentialsError> {
-        let identity = &self.identity;
-        let mut request = self
-            .sts
-            .assume_role_with_web_identity()
-            .role_arn(&identity.role_arn)
-            .role_session_name(session_name(identity.session_name.as_ref()))
-            .duration_seconds(i32::try_from(identity.duration.as_secs()).unwrap_or(i32::MAX))
-            .web_identity_token(self.token().await?)
-            .set_policy(identity.policy.clone());
-        for arn in &identity.policy_arns {
-            request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
-        }
-        let answer = request.send().await.map_err(|error| refusal(&identity.role_arn, Way::Token, error))?;
-        credentials(answer.credentials, "assumeRoleWithWebIdentity")
-    }
-
-    async fn token(&self) -> Result<String, CredentialsError> {
-        let token = match &self.identity.token {
-            WebToken::Text(token) => token.expose().to_owned(),
-            WebToken::File(path) => {
-                let read = {
-                    let path = path.clone();
-                    tokio::task::spawn_blocking(move || std::fs::read_to_string(path)).await
-                };
-                let text = read.map_err(CredentialsError::unhandled)?.map_err(|error| {
-                    CredentialsError::invalid_configuration(Lack {
-                        what: format!("webIdentityTokenFile {path} cannot be read: {error}"),
-                        next: "check that the file is there and may be read".to_owned(),
-                    })
-                })?;
-                text.trim().to_owned()
+    let mut delays = INVALID_TOKEN_DELAYS.into_iter();
+    loop {
+        match (request.clone().send().await, delays.next()) {
+            (Ok(response), _) => return credentials(response.credentials, "assumeRoleWithWebIdentity"),
+            (Err(error), Some(delay)) if error.code() == Some("InvalidIdentityToken") => {
+                tokio::time::sleep(delay).await
             }
-        };
-        match sendable(&token) && !token.is_empty() {
-            true => Ok(token),
-            false => Err(CredentialsError::invalid_configuration(Lack {
-                what: format!("the web identity token is empty, or {NOT_SENDABLE}"),
-                next: NEW_TOKEN.to_owned(),
-            })),
+            (Err(error), _) => return Err(explain(&identity.role_arn, Way::Token, Some(&token), &error)),
         }
     }
 }
 
-impl ProvideCredentials for AssumedRole {
-    fn provide_credentials<'a>(&'a self) -> future::ProvideCredentials<'a>
-    where
-        Self: 'a,
-    {
-        future::ProvideCredentials::new(self.assume())
+fn read_token(token: &WebToken) -> Result<String, Lack> {
+    let token = match token {
+        WebToken::Text(token) => token.expose().to_owned(),
+        WebToken::File(path) => {
+            let bytes = std::fs::read(path).map_err(|error| {
+                let what = format!("webIdentityTokenFile {path} cannot be read: {error}");
+                Lack::new(what, "check that the file is there and may be read")
+            })?;
+            super::resolve::decode(&bytes).trim().to_owned()
+        }
+    };
+    if token.is_empty() || !sendable(&token) {
+        return Err(Lack::new(format!("the web identity token is empty, or {NOT_SENDABLE}"), NEW_TOKEN));
     }
-}
-
-impl ProvideCredentials for WebIdentityRole {
-    fn provide_credentials<'a>(&'a self) -> future::ProvideCredentials<'a>
-    where
-        Self: 'a,
-    {
-        future::ProvideCredentials::new(self.assume())
-    }
+    Ok(token)
 }
 
 fn session_name(configured: Option<&String>) -> String {
@@ -147,21 +108,25 @@ fn credentials(
     ))
 }
 
-fn refusal<E>(role: &str, way: Way, error: SdkError<E>) -> CredentialsError
+/// Explains a failed call for `role`. Validation errors of STS quote request values, so `secret` is redacted.
+fn explain<E>(role: &str, way: Way, secret: Option<&str>, error: &SdkError<E>) -> CredentialsError
 where
-    E: ProvideErrorMetadata + std::error::Error + Send + Sync + 'static,
+    E: ProvideErrorMetadata + std::error::Error + 'static,
 {
-    match error.as_service_error() {
-        Some(service) => {
-            let (code, message) = (service.code().unwrap_or("Unknown"), service.message().unwrap_or("no reason given"));
-            let lack = Lack {
-                what: format!("the role {role} cannot be assumed: STS answered {code}: {message}"),
-                next: next_step(code, way).to_owned(),
-            };
-            failure(lack, is_transient_call(&error))
-        }
-        None => CredentialsError::provider_error(error),
+    if let Some(lack) = super::credentials::explain(error) {
+        return failure(lack, is_transient(error));
     }
+    let transient = is_transient_call(error);
+    let (reason, next) = match error.as_service_error() {
+        Some(service) => {
+            let secrets: Map = secret.map(|secret| (String::new(), Value::secret(secret))).into_iter().collect();
+            let message = Secrets::of([&secrets]).hide(service.message().unwrap_or("no reason given").to_owned());
+            let code = service.code().unwrap_or("Unknown");
+            (format!("STS answered {code}: {message}"), if transient { TRY_AGAIN } else { next_step(code, way) })
+        }
+        None => (unanswered(error), CHECK_NETWORK),
+    };
+    failure(Lack::new(format!("the role {role} cannot be assumed: {reason}"), next), transient)
 }
 
 /// By what a role is had.

@@ -19,7 +19,7 @@ struct Transient(#[source] Lack);
 
 /// Whether `error` was caused by a credential source that is unreachable, throttled or responding with 5xx.
 pub(crate) fn is_transient(error: &(dyn Error + 'static)) -> bool {
-    causes(error).any(|cause| cause.is::<Transient>() || (cause.is::<CredentialsError>() && is_outage(cause)))
+    causes(error).any(|cause| cause.is::<Transient>())
 }
 
 /// Wraps the explanation of a failed credential source so that [`is_transient`] returns `transient`.

@@ -11,7 +11,7 @@ use crate::aws::Services;
 use crate::cloud::failure::Location;
 use crate::cloud::sdk::SdkApi;
 use crate::cloud::tap::Tapped;
-use crate::config::{self, Configuration};
+use crate::config::{self, Configuration, Connection, region};
 use crate::identity;
 use crate::journal::{self, Journal, Place};
 
@@ -20,20 +20,29 @@ impl Provider {
         let news =
             decode::field(&request.news, decode::CONFIGURATION, "checkConfig failed because of malformed inputs")?;
         let failures: Vec<_> = config::check::failures(&news).into_iter().map(check_failure).collect();
-        self.warn(&request.urn, &config::warnings(&news)).await;
+        let mut warnings = config::warnings(&news);
+        warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
+        self.warn(&request.urn, &warnings).await;
         // The inputs go back as they came, so that what this version does not know survives.
         let inputs = failures.is_empty().then(|| request.news.clone().unwrap_or_default());
         Ok(pb::CheckResponse { inputs, failures })
     }
 
-    pub(super) fn diff_config(&self, request: &pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
+    pub(super) async fn diff_config(&self, request: &pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let olds = decode::field(&request.olds, decode::CONFIGURATION, "diffConfig failed because of malformed state")?;
         let news = decode::field(
             &request.news,
             decode::NEW_CONFIGURATION,
             "diffConfig failed because of malformed resource inputs",
         )?;
+        let warning = region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
+        self.warn(&request.urn, warning.as_slice()).await;
         Ok(diff::configuration(&config::diff(&olds, &news)))
+    }
+
+    fn fallback_region(&self, inputs: &value::Map) -> Option<(String, String)> {
+        let connection = Connection::read(inputs, &Default::default()).ok()?;
+        identity::Resolver::load(&connection, &self.variables).fallback_region()
     }
 
     pub(super) async fn set_configuration(
@@ -45,14 +54,19 @@ impl Provider {
         let variables = request.variables.iter().map(|(key, text)| (key.clone(), text.clone())).collect();
         let configuration =
             config::read(&args, &variables, &self.variables).map_err(|error| status::configuration(&error))?;
+        let connection = Connection::read(&args, &variables).map_err(|error| status::configuration(&error))?;
 
         // A preview does not know the id of a provider that is not in the state; then nothing that was begun is its own.
         let unknown = value::Unknown::String.sentinel();
         let provider = request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let _configuring = self.configured.configuring.lock().await;
         match self.configured.get() {
-            None => self.configured.set(self.configure_with(configuration, provider.clone()).await?),
-            Some(current) if current.configuration == configuration => current.journal.reopen(provider.clone()),
+            None => {
+                self.configured.set(Box::pin(self.configure_with(configuration, connection, provider.clone())).await?)
+            }
+            Some(current) if current.configuration == configuration && current.connection == connection => {
+                current.journal.reopen(provider.clone())
+            }
             Some(_) => {
                 return Err(Status::failed_precondition(
                     "the provider is configured already, with other values; start another provider process for these",
@@ -75,9 +89,13 @@ impl Provider {
     async fn configure_with(
         &self,
         configuration: Configuration,
+        connection: Connection,
         provider: Option<String>,
     ) -> Result<Configured, Status> {
-        let session = identity::connect(&configuration).await.map_err(|error| status::identity(&error))?;
+        let mut warnings = Vec::new();
+        let session = identity::connect_with(&configuration, &connection, &self.variables, &mut warnings)
+            .map_err(|error| status::identity(&error))?;
+        self.warn("", &warnings).await;
         // A list of accounts is a promise: it is kept even when validation is skipped, as SDKs do by default.
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {
             let account = tokio::select! {
@@ -105,8 +123,8 @@ impl Provider {
         let cloud = cloud.with_journal(journal.clone()).saying_once(self.once.clone());
         let cloud =
             cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.resource_by_cfn_type);
-        let services = Services::new(&session, &configuration, false);
-        Ok(Configured { configuration, cloud, session, services, tags, journal })
+        let services = Services::new(&session, &configuration, connection.s3_use_path_style);
+        Ok(Configured { configuration, connection, cloud, session, services, tags, journal })
     }
 
     /// The journal of creations that belongs to the program, the region and the endpoint.

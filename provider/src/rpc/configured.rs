@@ -4,7 +4,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use super::Cloud;
 use crate::aws::Services;
-use crate::config::Configuration;
+use crate::config::{Configuration, Connection};
 use crate::identity::Session;
 use crate::journal::Journal;
 use crate::tags::TagRules;
@@ -13,6 +13,8 @@ use crate::tags::TagRules;
 pub(super) struct Configured {
     /// What it was configured with.
     pub(super) configuration: Configuration,
+    /// The profile and TLS settings that it was configured with.
+    pub(super) connection: Connection,
     /// The way to the cloud.
     pub(super) cloud: Cloud,
     /// The region, account and credentials.

@@ -83,7 +83,7 @@ impl ResourceProvider for Provider {
     async fn diff_config(&self, request: Request<pb::DiffRequest>) -> Result<Response<pb::DiffResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        let handler = async |request: pb::DiffRequest| self.diff_config(&request);
+        let handler = async |request: pb::DiffRequest| self.diff_config(&request).await;
         self.answer("DiffConfig", &urn, request, handler).await
     }
 

@@ -15,7 +15,11 @@ async fn configurations() {
     let good = json!({"region": "eu-west-1", "version": "1.0.0"});
     let answer = provider.check_config(Request::new(news(good.clone()))).await.unwrap().into_inner();
     assert_eq!((plain(&answer.inputs), answer.failures.len()), (good, 0));
-    let answer = provider.check_config(Request::new(news(json!({"regoin": "x"})))).await.unwrap().into_inner();
+    let answer = provider
+        .check_config(Request::new(news(json!({"regoin": "x", "strictValidation": true}))))
+        .await
+        .unwrap()
+        .into_inner();
     assert_eq!(answer.failures[0].reason, "unknown configuration key \"regoin\"; did you mean \"region\"?");
     assert!(answer.inputs.is_none());
 

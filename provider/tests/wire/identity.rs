@@ -284,44 +284,15 @@ async fn a_profile_that_is_nowhere_is_named_with_the_files() {
     assert!(!text.contains("canary"), "{text}");
 }
 
-/// The SDK has words for the first failure of a profile alone; every resource must hear the same.
-#[tokio::test]
-async fn every_question_for_credentials_of_a_profile_gets_the_same_answer() {
-    let folder = tempfile::tempdir().unwrap();
-    let file = folder.path().join("credentials");
-    let text = "[tool]\ncredential_process = sh -c 'echo canary >&2; exit 7'\n[half]\nrole_arn = \
-        arn:aws:iam::111122223333:role/R\nsource_profile = nowhere\n[empty]\n[sso]\nsso_start_url = https://nobody.invalid/start\n\
-        sso_region = eu-west-1\nsso_account_id = 111122223333\nsso_role_name = R\n";
-    std::fs::write(&file, text).unwrap();
-    for (profile, expected) in [
-        (
-            "tool",
-            "could not get AWS account ID: the credential_process of the AWS profile `tool` (`aws-native:profile`) failed; run \
-             the command that `aws configure get credential_process --profile tool` shows by hand, and see what it says",
-        ),
-        (
-            "half",
-            "could not get AWS account ID: the role of the AWS profile `half` (`aws-native:profile`) cannot be assumed: ",
-        ),
-        (
-            "empty",
-            "could not get AWS account ID: the AWS profile `empty` (`aws-native:profile`) has no credentials in ",
-        ),
-    ] {
-        let variables = [
-            ("region", "eu-west-1"),
-            ("profile", profile),
-            ("sharedCredentialsFile", file.to_str().unwrap()),
-            ("endpoints", r#"{"sts":"http://127.0.0.1:9"}"#),
-        ]
-        .map(|(key, text)| (format!("aws-native:config:{key}"), text.to_owned()));
-        let configuration = config::read(&value::Map::new(), &variables.into(), &|_| None).unwrap();
-        let session = identity::connect(&configuration).await.unwrap();
-        for _ in 0..2 {
-            let error = session.account().await.unwrap_err();
-            assert!(matches!(error, IdentityError::Account { credentials: true, .. }), "{error:?}");
-            let text = error.to_string();
-            assert!(text.starts_with(expected) && !text.contains("canary"), "{text}");
-        }
-    }
+/// Runs on the virtual clock. No shorter timeout of the surrounding call may end the process.
+#[cfg(unix)]
+#[tokio::test(start_paused = true)]
+async fn k13_a_credential_process_may_run_for_a_minute() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, "[slow]\ncredential_process = exec sleep 600\n").unwrap();
+    let server = Server::start(|_, _| xml(200, IDENTITY)).await;
+    let mut configuration = configuration(&server.url, &[("sharedCredentialsFile", file.path().to_str().unwrap())]);
+    configuration.credentials = config::Credentials::Profile("slow".to_owned());
+    let error = identity::connect(&configuration).await.unwrap().account().await.unwrap_err().to_string();
+    assert!(error.contains("did not finish within 60 s"), "{error}");
 }

@@ -9,10 +9,10 @@ use tonic::Code;
 use crate::asked::{Asked, BUCKET, CANARY, assert_alive, assert_refused, settings, started};
 
 #[tokio::test]
-async fn unknown_configuration_keys() {
+async fn unknown_configuration_keys_fail_strict_validation() {
     let mut provider = started(&[]).await;
     for (key, reason) in [("regoin", "did you mean \"region\"?"), ("wat", "known keys are accessKey, ")] {
-        let news = Some(structure(&json!({"region": "us-east-1", key: "x"})));
+        let news = Some(structure(&json!({"region": "us-east-1", "strictValidation": true, key: "x"})));
         let urn = "urn:pulumi:dev::p::pulumi:providers:aws-native::default".to_owned();
         let request = rpc::CheckRequest { urn, news, ..Default::default() };
         let answer = provider.client.check_config(request).await.unwrap().into_inner();
@@ -30,7 +30,7 @@ async fn configuration_that_cannot_be_used() {
         ("region", json!({"a": 1}), &["region", "expected text, got an object"][..]),
         ("maxRetries", json!("many"), &["maxRetries", "many", "whole number"]),
         ("maxRetries", json!(1e308), &["maxRetries", "whole number"]),
-        ("skipCredentialsValidation", json!("maybe"), &["skipCredentialsValidation", "true or false"]),
+        ("insecure", json!("maybe"), &["insecure", "true or false"]),
         ("endpoints", json!("{"), &["endpoints"]),
         ("endpoints", json!(7), &["endpoints", "expected an object from service to URL"]),
         ("endpoints", json!(["http://x"]), &["endpoints", "expected a list of objects"]),

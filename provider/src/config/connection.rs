@@ -1,0 +1,50 @@
+//! Settings that apply to the connection whatever the source of credentials is.
+
+use std::collections::BTreeMap;
+
+use value::Map;
+
+use super::parse::{Reader, merge};
+use super::{ConfigError, Configuration, Credentials};
+
+/// The profile, the credentials file, certificate verification and S3 addressing.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Connection {
+    /// `profile`. Its region, endpoints and CA bundle also apply with configured keys.
+    pub(crate) profile: Option<String>,
+    /// `sharedCredentialsFile`.
+    pub(crate) credentials_file: Option<String>,
+    /// `insecure`: server certificates are not verified.
+    pub(crate) insecure: bool,
+    /// `s3UsePathStyle`.
+    pub(crate) s3_use_path_style: bool,
+}
+
+impl Connection {
+    /// Reads the settings from the same sources as [`super::read`].
+    pub(crate) fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
+        let values = merge(args, variables);
+        let reader = Reader::new(&values);
+        Ok(Self {
+            profile: reader.text("profile")?,
+            credentials_file: reader.text("sharedCredentialsFile")?,
+            insecure: reader.boolean("insecure")?.unwrap_or(false),
+            s3_use_path_style: reader.lenient_boolean("s3UsePathStyle")?.unwrap_or(false),
+        })
+    }
+}
+
+impl From<&Configuration> for Connection {
+    fn from(configuration: &Configuration) -> Self {
+        let profile = match &configuration.credentials {
+            Credentials::Profile(name) => Some(name.clone()),
+            Credentials::Static { .. } | Credentials::WebIdentity(_) | Credentials::Default => None,
+        };
+        Self {
+            profile,
+            credentials_file: configuration.shared_credentials_file.clone(),
+            insecure: false,
+            s3_use_path_style: false,
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! Resolves region, credential source, CA bundle, proxies and endpoints as the AWS SDK for Go v2 does.
+//!
+//! The Rust SDK orders the sources differently and ignores several settings, so its loader could select another account
+//! than the Go provider. This module reads the shared files and sends no request; [`super::sources`] fetches credentials.
+
+use super::{IdentityError, Lack};
+use crate::config::{self, ConfigError, Connection, Environment};
+use profiles::{Profile, Profiles};
+
+pub(super) use ini::decode;
+pub(super) use proxy::Proxies;
+
+mod chain;
+mod endpoints;
+mod ini;
+mod profiles;
+mod proxy;
+
+const PROFILE_SETTING: &str = "aws-native:profile";
+const PROFILE_VARIABLE: &str = "AWS_PROFILE";
+const DEFAULT_PROFILE_VARIABLE: &str = "AWS_DEFAULT_PROFILE";
+
+/// The environment and the shared files, with one profile selected.
+pub(crate) struct Resolver<'a> {
+    environment: Environment<'a>,
+    profiles: Profiles,
+    /// The setting that selects a profile, and the profile's name.
+    selection: Option<(&'static str, String)>,
+}
+
+impl<'a> Resolver<'a> {
+    /// Reads the shared files and selects the profile.
+    pub(crate) fn load(connection: &Connection, environment: Environment<'a>) -> Self {
+        let path = |configured: Option<String>, variable: &'static str, default: &str| {
+            let path = configured.or_else(|| Some(first_set(environment, &[variable])?.1));
+            let home = config::home_directory(environment).or_else(|| Some(std::env::home_dir()?.to_str()?.to_owned()));
+            config::expand_home(path.as_deref().unwrap_or(default), home.as_deref())
+        };
+        let profiles = Profiles::load(
+            &path(None, "AWS_CONFIG_FILE", "~/.aws/config"),
+            &path(connection.credentials_file.clone(), "AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials"),
+        );
+        let configured = connection.profile.clone().map(|name| (PROFILE_SETTING, name));
+        let selection = configured.or_else(|| first_set(environment, &[PROFILE_VARIABLE, DEFAULT_PROFILE_VARIABLE]));
+        Self { environment, profiles, selection }
+    }
+
+    /// The region that applies when none is configured, as `(origin, region)`.
+    pub(crate) fn fallback_region(&self) -> Option<(String, String)> {
+        let variable = |name: &str| Some((name.to_owned(), self.variable(name)?.trim().to_owned()));
+        let variables = ["AWS_REGION", "AWS_DEFAULT_REGION"].into_iter().filter_map(variable);
+        let profile = self.profile().and_then(|profile| Some((self.describe(profile), profile.owned("region")?)));
+        variables.chain(profile).find(|(_, region)| !region.is_empty())
+    }
+
+    /// The region in effect.
+    pub(super) fn region(&self, configured: Option<&str>) -> Result<String, IdentityError> {
+        match configured.map(str::to_owned).or_else(|| Some(self.fallback_region()?.1)) {
+            Some(region) => Ok(region),
+            None if self.profiles.problems.is_empty() => Err(ConfigError::MissingRegion.into()),
+            None => Err(IdentityError::Profile(Lack::new(
+                format!("found no region in {}", self.profiles.describe()),
+                "correct the file, or set `aws-native:region`",
+            ))),
+        }
+    }
+
+    /// The path of the PEM file that replaces the system's root certificates.
+    pub(super) fn ca_bundle(&self) -> Option<String> {
+        let home = config::home_directory(self.environment);
+        self.setting("ca_bundle").map(|path| config::expand_home(&path, home.as_deref()))
+    }
+
+    /// A boolean [`Self::setting`].
+    pub(super) fn is_enabled(&self, key: &str) -> bool {
+        self.setting(key).is_some_and(|value| value.eq_ignore_ascii_case("true"))
+    }
+
+    /// The variable `AWS_<KEY>`, or else `key` in the selected profile.
+    fn setting(&self, key: &str) -> Option<String> {
+        self.variable(&format!("AWS_{}", key.to_uppercase())).or_else(|| self.profile()?.owned(key))
+    }
+
+    fn variable(&self, name: &str) -> Option<String> {
+        first_set(self.environment, &[name]).map(|(_, value)| value)
+    }
+
+    fn profile(&self) -> Option<Profile<'_>> {
+        self.profiles.get(self.selection.as_ref().map_or("default", |(_, name)| name))
+    }
+
+    /// Names a profile in a message, with the setting that selected it.
+    fn describe(&self, profile: Profile<'_>) -> String {
+        match &self.selection {
+            Some((setting, name)) if name == profile.name => format!("the AWS profile `{name}` (`{setting}`)"),
+            _ => format!("the AWS profile `{}`", profile.name),
+        }
+    }
+}
+
+/// The name and value of the first variable that is set and not empty.
+fn first_set<'n>(environment: Environment<'_>, names: &[&'n str]) -> Option<(&'n str, String)> {
+    names.iter().find_map(|name| Some((*name, environment(name).filter(|value| !value.is_empty())?)))
+}

@@ -1,0 +1,122 @@
+//! Verification of server certificates: system roots, a CA bundle, or none.
+
+use std::sync::{Arc, LazyLock};
+
+use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
+use rustls::crypto::{WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature};
+use rustls::pki_types::pem::PemObject as _;
+use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
+use rustls::server::ParsedCertificate;
+use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
+
+use super::Lack;
+use super::resolve::decode;
+
+/// Read during the first handshake. `SSL_CERT_FILE` and `SSL_CERT_DIR` override the location.
+static SYSTEM_ROOTS: LazyLock<Roots> = LazyLock::new(|| Roots::new(rustls_native_certs::load_native_certs().certs));
+
+/// The certificates that are accepted.
+#[derive(Debug)]
+pub(super) enum Trust {
+    System,
+    Bundle(Roots),
+    /// The `insecure` setting: any certificate, for any name.
+    Any,
+}
+
+/// Trusted certificates.
+#[derive(Debug)]
+pub(super) struct Roots {
+    store: RootCertStore,
+    certificates: Vec<CertificateDer<'static>>,
+}
+
+impl Roots {
+    fn new(certificates: Vec<CertificateDer<'static>>) -> Self {
+        let mut store = RootCertStore::empty();
+        store.add_parsable_certificates(certificates.iter().cloned());
+        Self { store, certificates }
+    }
+}
+
+impl Trust {
+    /// Trusts only the certificates in a PEM file. Entries that do not parse are skipped.
+    pub(super) fn bundle(path: &str) -> Result<Self, Lack> {
+        let invalid = |reason: &str| {
+            let what = format!("failed to load the CA bundle {path}: {reason}");
+            Lack::new(what, "correct AWS_CA_BUNDLE, or ca_bundle in the profile")
+        };
+        let pem = decode(&std::fs::read(path).map_err(|error| invalid(&error.to_string()))?);
+        let entries = pem.split_inclusive("-----END CERTIFICATE-----");
+        let roots = Roots::new(entries.flat_map(|entry| CertificateDer::from_pem_slice(entry.as_bytes())).collect());
+        if roots.store.is_empty() { Err(invalid("it contains no PEM certificate")) } else { Ok(Self::Bundle(roots)) }
+    }
+
+    pub(super) fn into_client_config(self) -> ClientConfig {
+        let provider = ring::default_provider();
+        let verifier = Verifier { trust: self, algorithms: provider.signature_verification_algorithms };
+        ClientConfig::builder_with_provider(Arc::new(provider))
+            .with_safe_default_protocol_versions()
+            .expect("ring supports the default TLS versions")
+            .dangerous()
+            .with_custom_certificate_verifier(Arc::new(verifier))
+            .with_no_client_auth()
+    }
+}
+
+#[derive(Debug)]
+struct Verifier {
+    trust: Trust,
+    algorithms: WebPkiSupportedAlgorithms,
+}
+
+impl ServerCertVerifier for Verifier {
+    fn verify_server_cert(
+        &self,
+        end_entity: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        server_name: &ServerName<'_>,
+        _ocsp_response: &[u8],
+        now: UnixTime,
+    ) -> Result<ServerCertVerified, Error> {
+        let roots = match &self.trust {
+            Trust::System => &*SYSTEM_ROOTS,
+            Trust::Bundle(roots) => roots,
+            Trust::Any => return Ok(ServerCertVerified::assertion()),
+        };
+        let parsed = ParsedCertificate::try_from(end_entity)?;
+        match verify_server_cert_signed_by_trust_anchor(&parsed, &roots.store, intermediates, now, self.algorithms.all)
+        {
+            // Like Go, accept a server certificate that is itself trusted, even if its issuer is unknown or it is marked
+            // as a CA (the default of `openssl req -x509`). Expiry is checked first and has its own error.
+            Err(Error::InvalidCertificate(CertificateError::UnknownIssuer | CertificateError::Other(_)))
+                if roots.certificates.contains(end_entity) => {}
+            result => result?,
+        }
+        verify_server_name(&parsed, server_name)?;
+        Ok(ServerCertVerified::assertion())
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        verify_tls12_signature(message, certificate, signature, &self.algorithms)
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        verify_tls13_signature(message, certificate, signature, &self.algorithms)
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        self.algorithms.supported_schemes()
+    }
+}
