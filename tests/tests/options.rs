@@ -271,9 +271,8 @@ fn a_custom_timeout_ends_the_wait_and_the_next_refresh_goes_on() {
     assert!(!said.ok && text.contains("operation CREATE did not finish within 2 s"), "{text}");
     let token = cloud.accepted().unwrap()[0]["token"].as_str().unwrap().to_owned();
     assert!(text.contains(&token), "{text}");
-    // The service had named the role, so that the state has it until a refresh finds that the request was canceled.
-    let state = sandbox.state().unwrap();
-    assert_eq!(state.iter().map(|resource| &resource["id"]).collect::<Vec<_>>(), ["slow"]);
+    // The program chose the name, so an unfinished request does not prove that the role is ours.
+    assert!(sandbox.state().unwrap().is_empty() && text.contains("so it is not recorded"), "{text}");
     cloud.forget_rules().unwrap();
     sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
     assert!(sandbox.preview().unwrap().is_empty());
