@@ -113,18 +113,21 @@ impl<'a> Walk<'a> {
 
     /// Whether a rule takes the list here, which the schema does not call unordered, for a set.
     fn look_up_set(&mut self, branches: &[Branch<'_, 'a>]) {
-        let Some(rule) = self.semantics.sets.rule(&self.path) else { return };
+        if branches.is_empty() || branches.iter().any(|branch| branch.node.items.is_empty()) {
+            return;
+        }
         let is_list_of_texts = |branch: &Branch<'_, 'a>| {
             let node = &branch.node;
             let is_text = |item: &Node| {
                 let item = self.schema.resolve(item).unwrap_or(item);
                 item.types.contains(JsonType::String)
             };
-            !node.items.is_empty() && node.items.iter().all(is_text)
+            node.items.iter().all(is_text)
         };
-        if branches.is_empty() || !branches.iter().all(is_list_of_texts) {
+        let of_strings = branches.iter().all(is_list_of_texts);
+        let Some(rule) = self.semantics.sets.rule(self.schema.type_name.as_str(), &self.path, of_strings) else {
             return;
-        }
+        };
         match self.semantics.sets.exception(self.schema.type_name.as_str(), &self.path) {
             Some(exception) => {
                 self.found.effects.set_exceptions.insert(exception);

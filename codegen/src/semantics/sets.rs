@@ -5,7 +5,7 @@ use serde::Deserialize;
 
 use crate::yaml::Located;
 
-/// Which lists of texts are sets.
+/// Which lists are sets.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SetRules {
@@ -16,11 +16,11 @@ pub struct SetRules {
     pub exceptions: Vec<Located<SetException>>,
 }
 
-/// Lists of texts that are called so are sets, at any depth.
+/// Lists with these names are sets, at any depth.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SetRule {
-    /// CloudFormation names of properties, exactly.
+    /// `Name` for lists of strings in every type; `AWS::Service::Type/Name` for any list in one type.
     pub names: Vec<Located<String>>,
     /// Why order means nothing.
     pub reason: String,
@@ -45,10 +45,15 @@ pub struct SetException {
 
 impl SetRules {
     /// The rule, and the name within it, that takes a list at `path` for a set.
-    pub(crate) fn rule(&self, path: &str) -> Option<(usize, usize)> {
+    pub(crate) fn rule(&self, cfn_type: &str, path: &str, of_strings: bool) -> Option<(usize, usize)> {
         let name = path.rsplit('/').find(|segment| *segment != "*")?;
+        let applies = |known: &str| match known.strip_suffix(name) {
+            Some("") => of_strings,
+            Some(owner) => owner.strip_suffix('/') == Some(cfn_type),
+            None => false,
+        };
         self.rules.iter().enumerate().find_map(|(index, rule)| {
-            let position = rule.value.names.iter().position(|known| known.value == name)?;
+            let position = rule.value.names.iter().position(|known| applies(&known.value))?;
             Some((index, position))
         })
     }
