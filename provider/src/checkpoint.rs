@@ -19,6 +19,29 @@ pub const INPUTS: &str = "__inputs";
 /// Like every key that begins with two underscores, the engine hides it from people.
 pub const IMPORTED: &str = "__imported";
 
+/// Marks a checkpoint that an import read from AWS, until an update replaces it with a program's inputs.
+pub(crate) const UNCLAIMED: &str = "__unclaimed";
+
+/// Marks a resource whose create failed, until an update has sent its write-only values.
+pub(crate) const UNSENT: &str = "__unsent";
+
+/// The key of the record of [`crate::baseline::last_write`].
+pub(crate) const LAST_WRITE: &str = "__lastWrite";
+
+/// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
+pub(crate) fn is_envelope(key: &str) -> bool {
+    key == INPUTS || key == LAST_WRITE
+}
+
+pub(crate) fn has_flag(state: &Map, key: &str) -> bool {
+    state.get(key).is_some_and(|flag| flag.unsecret().as_bool() == Some(true))
+}
+
+/// Copies those of the flags that are set.
+pub(crate) fn copy_flags(keys: &[&str], from: &Map, to: &mut Map) {
+    to.extend(keys.iter().filter(|key| has_flag(from, key)).map(|key| ((*key).to_owned(), true.into())));
+}
+
 /// The checkpointed inputs, if the state has any.
 ///
 /// Every form heals: a bare object, a secret in a secret. A null or anything that is no object counts as absent.
@@ -28,7 +51,7 @@ pub fn inputs(state: &Map) -> Option<&Map> {
 
 /// Whether the state comes from an import that no update has followed.
 pub fn is_imported(state: &Map) -> bool {
-    state.get(IMPORTED).is_some_and(|flag| flag.unsecret().as_bool() == Some(true))
+    has_flag(state, IMPORTED)
 }
 
 /// Writes the checkpoint.
@@ -68,6 +91,26 @@ pub fn canonical<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
 /// nulls, and every scalar of the kind that the schema has.
 pub fn canonical_inputs<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
     Recording::Inputs.mend(members, object)
+}
+
+/// Adopts the engine's value of each create-only input that has a property transform.
+///
+/// The Go provider reports no difference for some edits of such inputs, so only the engine recorded them. Comparing with
+/// the older checkpoint would replace the resource under an unchanged program.
+pub(crate) fn with_suppressed_edits<'m>(mut state: Cow<'m, Map>, engine: Option<&Map>, object: Object) -> Cow<'m, Map> {
+    for (name, value) in engine.into_iter().flatten() {
+        let place = object.member(name).1;
+        if place.is_immutable()
+            && place.marks.rewrite().is_some()
+            && let Some(recorded) = inputs(&state)
+            && recorded.get(name).is_some_and(|old| !value::equality::equal_ignoring_secrets(old, value))
+        {
+            let mut recorded = recorded.clone();
+            recorded.insert(name.clone(), value.clone());
+            put(state.to_mut(), recorded);
+        }
+    }
+    state
 }
 
 /// What is mended.

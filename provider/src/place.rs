@@ -188,6 +188,11 @@ impl Place {
         self.marks.covered(Mark::WriteOnly)
     }
 
+    /// Whether changing a value here requires a replacement.
+    pub(crate) fn is_immutable(self) -> bool {
+        self.marks.covered(Mark::CreateOnly) || !self.marks.updatable()
+    }
+
     /// Whether a value here may mean the same as another one without having the same parts: a document, or what the
     /// service rewrites as one.
     pub fn is_document(self) -> bool {
@@ -240,7 +245,7 @@ impl Place {
 
 impl Shape {
     /// The place of a member by its name, or of an element whatever its name; `None` where there are no parts.
-    fn part(self, name: &str) -> Option<Place> {
+    pub(crate) fn part(self, name: &str) -> Option<Place> {
         match self {
             Self::Declared(object) => Some(object.member(name).1),
             Self::Entries(entries) => Some(entries.entry(name)),

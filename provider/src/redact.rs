@@ -63,7 +63,7 @@ impl Secrets {
         let mut found = BTreeSet::new();
         for map in maps {
             for (name, value) in map {
-                let value = if name == crate::checkpoint::INPUTS { value.unsecret() } else { value };
+                let value = if crate::checkpoint::is_envelope(name) { value.unsecret() } else { value };
                 collect(value, false, &mut found);
             }
         }
@@ -106,7 +106,11 @@ impl Secrets {
         if let Some(replaced) = self.echoes.as_ref().and_then(|echoes| echoes.replaced(&text, SHORTEST)) {
             text = replaced;
         }
-        for secret in self.scalars.iter().filter(|secret| secret.len() < SHORTEST) {
+        // Candidates come from the text, so that the cost does not depend on the number of secrets.
+        let starts = text.match_indices(['"', '\'', '`']).map(|(at, _)| at + 1);
+        let ranges = starts.flat_map(|start| (1..SHORTEST).map(move |length| start..start + length));
+        let short: BTreeSet<&String> = ranges.filter_map(|range| self.scalars.get(text.get(range)?)).collect();
+        for secret in short {
             for quote in QUOTES {
                 let quoted = format!("{quote}{secret}{quote}");
                 if text.contains(&quoted) {
@@ -139,7 +143,8 @@ fn leaves(text: &str) -> Vec<String> {
     found
 }
 
-fn collect(value: &Value, secret: bool, found: &mut BTreeSet<String>) {
+/// Adds the secret scalars of `value` to `found`; all of its scalars if `secret` is set.
+pub(crate) fn collect(value: &Value, secret: bool, found: &mut BTreeSet<String>) {
     match value {
         Value::Secret(inner) => collect(inner, true, found),
         Value::Array(items) => items.iter().for_each(|item| collect(item, secret, found)),

@@ -11,10 +11,18 @@ use provider::patch::{Update, patch};
 use serde_json::{Value as Json, json};
 use value::Map;
 
+#[path = "known/imports.rs"]
+mod imports;
+#[path = "known/last_write.rs"]
+mod last_write;
+#[path = "known/plans.rs"]
+mod plans;
 #[path = "known/reports.rs"]
 mod reports;
 #[path = "known/rewrites.rs"]
 mod rewrites;
+#[path = "known/stack.rs"]
+mod stack;
 #[path = "support/values.rs"]
 mod values;
 

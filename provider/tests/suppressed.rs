@@ -28,12 +28,10 @@ const CONSTANT: &str = "the rule is a constant, which neither value is";
 const HIDDEN: &str = "the schema calls it write-only, and yet it is returned";
 const MEANINGLESS: &str = "both values come to one meaningless text";
 const SIBLINGS: &str = "the rule's result does not depend on the value";
-const KIND: &str = "a value of another kind than the schema says";
 const CASE: &str = "a pattern that finds a value anywhere, and another letter case";
 
 /// What the published provider takes for equal and this one does not.
-const NOT_EXPLAINED: [(&str, &str); 27] = [
-    ("cognito:UserPool/transform-schema.*.name", KIND),
+const NOT_EXPLAINED: [(&str, &str); 26] = [
     ("directconnect:Connection/transform-location", CONSTANT),
     ("directconnect:Lag/transform-location", CONSTANT),
     ("dms:Endpoint/transform-extraConnectionAttributes", CASE),

@@ -16,7 +16,7 @@ const SHORTEST: usize = 12;
 const AROUND: [char; 6] = [' ', ',', ';', ':', '(', ')'];
 
 /// What is a part of sentences, or said to nobody.
-const PIECES: [&str; 20] = [
+const PIECES: [&str; 21] = [
     "an unknown time",
     "a list of text",
     "a whole number",
@@ -34,6 +34,8 @@ const PIECES: [&str; 20] = [
     "({} bytes that are no struct)",
     // What the tables of functions and of commands hold.
     "`pulumi up --replace '{}'`",
+    // An invariant that a unit test checks.
+    "the embedded replacement.yaml is checked by a test",
     // Only in a log.
     "the operation could not be stopped",
     // Words of the network and of Cloud Control, by which cases are told apart.

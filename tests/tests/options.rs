@@ -12,6 +12,8 @@ use tests::story::resources;
 mod explicit_provider;
 #[path = "options/import.rs"]
 mod import;
+#[path = "options/names.rs"]
+mod names;
 #[path = "options/unreadable.rs"]
 mod unreadable;
 

@@ -9,7 +9,7 @@ mod stems;
 
 use metadata::model::{NameForm, Separator};
 use metadata::view::{AutoName, SuffixRule};
-use value::{Map, Value};
+use value::{Map, Urn, Value};
 
 use crate::requests::{AutoNamingSettings, EngineNaming, EngineNamingMode};
 use crate::validate::Characters;
@@ -234,6 +234,12 @@ pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> boo
         1..RANDOM_LENGTH => is_limit(spec.max_length),
         _ => is_drawn_freely(random) || is_limit(spec.max_length) || is_limit(spec.min_length),
     })
+}
+
+/// Whether `inputs` have a name that looks generated for the resource.
+pub(crate) fn has_generated_name(spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
+    let name = inputs.get(spec.property).and_then(|name| name.unsecret().as_str());
+    name.is_some_and(|name| looks_generated_by(spec, urn.name(), name))
 }
 
 /// [`random_part`] for each of the stems that a name may have been made of.

@@ -4,12 +4,16 @@
 //! |---|---|
 //! | [`projection`] | inputs of an import: what the service holds and a program may write |
 //! | [`refresh`] | inputs of a refresh: what the user wrote, as the service holds it now |
+//! | `last_write` | AWS's form of the inputs, against which a refresh detects drift |
+//! | `adoption` | the part of imported inputs that a program takes over |
 //! | [`hidden`] | write-only values, carried into outputs from the inputs |
 //! | [`secrets`] | marks of secrecy, carried into outputs that echo the inputs |
 //! | [`unsure`] | what may be the user's after an update of which nobody knows how it ended |
 //! | [`partners`] | which element of a list is which, across a service that reorders |
 
+pub(crate) mod adoption;
 pub mod hidden;
+pub(crate) mod last_write;
 pub mod partners;
 pub mod projection;
 pub mod refresh;

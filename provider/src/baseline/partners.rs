@@ -83,6 +83,28 @@ pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at
     found
 }
 
+/// [`partners`] for two versions of one list. Positions count only if no element was added or removed.
+pub(crate) fn align(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
+    let guess = if first.len() == second.len() { Guess::ByIndex } else { Guess::ByName };
+    partners(first, second, element, guess, Written::NOWHERE)
+}
+
+/// For each of the `length` elements of the second list, its partner in the first.
+pub(crate) fn inverse(pairs: &[Option<usize>], length: usize) -> Vec<Option<usize>> {
+    let mut inverse = vec![None; length];
+    for (first, second) in pairs.iter().enumerate() {
+        if let Some(second) = second {
+            inverse[*second] = Some(first);
+        }
+    }
+    inverse
+}
+
+/// The indexes without a partner among the `length` elements of the second list.
+pub(crate) fn unmatched(pairs: &[Option<usize>], length: usize) -> Vec<usize> {
+    unpaired(pairs, length).1
+}
+
 /// Pairs the elements at the given indexes by what can be read of them.
 fn pair_rest(
     comparison: &Comparison,

@@ -1,9 +1,11 @@
 //! Inputs of an import: what the service holds and a program may write.
 
+use metadata::view::Type;
 use value::{Map, Value};
 
 use crate::equality::leaf;
 use crate::marks::Mark;
+use crate::patch::derived::is_redundant_encoding;
 use crate::place::{Object, Place, Shape};
 use crate::subject::Subject;
 
@@ -11,7 +13,7 @@ use crate::subject::Subject;
 ///
 /// Left out, at every depth: what only the service sets, what it does not return by its schema, AWS's own tags, and
 /// containers of which therefore nothing is left. Properties that are empty from the start are left out too; deeper
-/// down they stay, where an empty object can be a choice (`{"none": {}}`).
+/// down they stay, where an empty object can be a choice (`{"none": {}}`). Required properties always stay.
 pub fn project(live: &Map, object: Object) -> Map {
     members(live, object, |value| !is_empty(value))
 }
@@ -19,13 +21,45 @@ pub fn project(live: &Map, object: Object) -> Map {
 fn members(live: &Map, object: Object, wanted: impl Fn(&Value) -> bool) -> Map {
     let mut inputs = Map::new();
     for property in object.properties.iter().filter(|property| property.input()) {
-        if let Some(value) = live.get(property.name()).filter(|value| wanted(value))
-            && let Some(value) = project_value(value, object.place(property))
-        {
-            inputs.insert(property.name().to_owned(), value);
-        }
+        let (name, place) = (property.name(), object.place(property));
+        let Some(value) = live.get(name) else { continue };
+        let projected = if property.required() {
+            project_value(value, place).or_else(|| emptied(value, place))
+        } else if wanted(value) && !is_redundant_encoding(name, &Map::new(), live) {
+            project_value(value, place).filter(|value| !is_placeholder(value, place))
+        } else {
+            None
+        };
+        inputs.extend(projected.map(|value| (name.to_owned(), value)));
     }
     inputs
+}
+
+/// An empty container of the same kind, for a required property of which nothing else is left.
+fn emptied(value: &Value, place: Place) -> Option<Value> {
+    match value.unsecret() {
+        _ if place.hidden() || place.marks.covered(Mark::ReadOnly) => None,
+        Value::Object(_) => Some(Map::new().into()),
+        Value::Array(_) => Some(Vec::new().into()),
+        _ => None,
+    }
+}
+
+/// Whether AWS returned the value in place of nothing: a null, or an object that lacks a required property and contains
+/// no scalar.
+pub(super) fn is_placeholder(value: &Value, place: Place) -> bool {
+    let value = value.unsecret();
+    match (value, place.shape(value)) {
+        (Value::Null, _) => !matches!(place.ty, Type::Any),
+        (Value::Object(members), Shape::Declared(object)) if !value.any(&|part| leaf::as_text(part).is_some()) => {
+            let mut required = object.properties.iter().filter(|property| property.required());
+            required.any(|property| {
+                let place = object.place(property);
+                !place.hidden() && members.get(property.name()).is_none_or(|member| is_placeholder(member, place))
+            })
+        }
+        _ => false,
+    }
 }
 
 /// [`project`] for one value; `None` when nothing of it is left. What is empty from the start stays.
@@ -45,7 +79,7 @@ pub fn project_value(value: &Value, place: Place) -> Option<Value> {
         }
         (Value::Array(items), Shape::Items(element)) => items
             .iter()
-            .filter(|item| place.shows_item(item))
+            .filter(|item| place.shows_item(item) && !item.is_null() && !is_placeholder(item, element))
             // A list keeps its length, so that an element of which nothing is left stays.
             .map(|item| project_value(item, element).unwrap_or_else(|| Value::Object(Map::new())))
             .collect(),

@@ -7,8 +7,8 @@ use metadata::view::{Property, Type};
 use value::{Map, Value};
 
 use super::is_empty;
-use super::partners::{Guess, owned, partners};
-use super::projection::project_value;
+use super::partners::{Guess, inverse, owned, partners};
+use super::projection::{is_placeholder, project_value};
 use super::secrets::{loses_a_secret, mark_value};
 use crate::equality::rewrites::{Constants, Rewrites};
 use crate::equality::written::{At, Written};
@@ -72,7 +72,8 @@ fn value(input: &Value, seen: Seen<'_>, place: Place, property: Option<Property>
     if Comparison::live(Hidden::Assumed).matches_at(input, live, place, At::live(at)) {
         return Some(input.clone());
     }
-    if input.is_secret() {
+    // The service may still hold a former input that was secret.
+    if input.is_secret() || (live.is_secret() && !input.contains_secret()) {
         // Inner marks would be lost with the outer one on, so they are followed below it.
         return differing(input.unsecret(), live, seen.before.map(Value::unsecret), place, at).map(Value::secret);
     }
@@ -163,15 +164,11 @@ fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
 
 /// The service's elements, each as the user wrote it where the user did, in the user's order where order is free.
 fn list(items: &[Value], held: &[Value], before: &[Value], (place, element): (Place, Place), at: Written<'_>) -> Value {
-    let held = owned(held, place);
+    let mut held = owned(held, place);
+    held.retain(|item| !is_placeholder(item, element) || items.contains(item));
     let earlier = partners(items, before, element, Guess::ByIndex, at);
     let found = partners(items, &held, element, Guess::ByIndex, at);
-    let mut origins: Vec<Option<usize>> = vec![None; held.len()];
-    for (own, partner) in found.iter().enumerate() {
-        if let Some(partner) = partner {
-            origins[*partner] = Some(own);
-        }
-    }
+    let origins = inverse(&found, held.len());
     let mut order: Vec<usize> = (0..held.len()).collect();
     if place.is_set() {
         // The user's own first, as the user ordered them; strangers after them, as they come.

@@ -1,11 +1,14 @@
 //! Marks of secrecy, carried into values that echo secret inputs.
 
+use std::collections::BTreeSet;
+
 use value::{Map, Value};
 
 use super::partners::{Guess, partners};
-use crate::checkpoint;
+use crate::equality::leaf;
 use crate::equality::written::Written;
 use crate::place::{Object, Place, Shape, present};
+use crate::{checkpoint, redact};
 
 /// Marks in `live` whatever is secret in `inputs`, at the same path, once.
 ///
@@ -33,7 +36,7 @@ fn mark_strangers(inputs: &Map, live: &mut Map, may_move: impl Fn(&str) -> bool)
 /// Whether the inputs have a secret under a key that `live` does not have.
 pub(super) fn loses_a_secret(inputs: &Map, live: &Map) -> bool {
     // Recorded outputs have a checkpoint, which the service never has.
-    let mut inputs = inputs.iter().filter(|(key, _)| *key != checkpoint::INPUTS);
+    let mut inputs = inputs.iter().filter(|(key, _)| !checkpoint::is_envelope(key));
     inputs.any(|(key, input)| present(live.get(key)).is_none() && input.contains_secret())
 }
 
@@ -73,6 +76,33 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
         }
         _ => wrap(live),
     }
+}
+
+/// Marks the former secrets that a read after an update still returns, although the new inputs no longer have them.
+pub(crate) fn mark_former((old_inputs, old_outputs): (&Map, &Map), news: &Map, live: &mut Map) {
+    for (name, held) in live.iter_mut().filter(|(_, held)| !held.is_secret()) {
+        let (old, new) = (old_inputs.get(name), news.get(name));
+        let is_declassified =
+            old.zip(new).is_some_and(|(old, new)| old != new && value::equality::equal_ignoring_secrets(old, new));
+        let (mut former, mut current) = (BTreeSet::new(), BTreeSet::new());
+        old.into_iter().chain(old_outputs.get(name)).for_each(|old| redact::collect(old, false, &mut former));
+        if !former.is_empty() && !is_declassified {
+            new.into_iter().for_each(|new| redact::collect(new, true, &mut current));
+            mark_scalars(held, &(&former - &current));
+        }
+    }
+}
+
+fn mark_scalars(value: &mut Value, secrets: &BTreeSet<String>) {
+    match leaf::as_text(value) {
+        _ if value.is_secret() => {}
+        Some(text) if secrets.contains(text.as_ref()) => wrap(value),
+        _ => value.each_child_mut(|child| mark_scalars(child, secrets)),
+    }
+}
+
+pub(super) fn secret_if(secret: bool, value: Value) -> Value {
+    if secret { Value::secret(value) } else { value }
 }
 
 fn wrap(value: &mut Value) {

@@ -1,9 +1,9 @@
 //! Pairing the elements of two lists whose order carries no meaning.
 //!
-//! Elements that are plainly equal are paired by a hash, in time linear in their number. Only what is left is compared
-//! each with each, within a budget, and paired as a maximum bipartite matching, since an element that says little can
-//! fit several partners. Pairing equal elements first rarely costs a better matching; where it may have, all are matched
-//! again.
+//! Elements that are plainly equal are paired by a hash, in time linear in their number, and similar ones through an
+//! index of their scalars. Only what is left is compared each with each, within a budget, and paired as a maximum
+//! bipartite matching, since an element that says little can fit several partners. Pairing equal elements first rarely
+//! costs a better matching; where it may have, all are matched again.
 
 use std::cell::Cell;
 use std::collections::HashMap;
@@ -37,13 +37,14 @@ pub fn pair(
             *partner = Some(index);
         }
     }
-    let left: Vec<usize> =
+    let mut left: Vec<usize> =
         (0..first.len()).filter(|index| partners[*index].is_none() && known(&first[*index])).collect();
     let mut right: Vec<usize> = free.into_values().flatten().collect();
     right.sort_unstable();
     if left.is_empty() || right.is_empty() {
         return partners;
     }
+    super::candidates::pair((first, &mut left), (second, &mut right), &mut partners, &eq);
     complete(&mut partners, (&left, &right), budget, &eq);
     let found = partners.iter().flatten().count();
     if found < first.len().min(second.len()) {

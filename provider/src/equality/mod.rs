@@ -16,6 +16,7 @@
 //! | [`defaults`] | what is the same as nothing |
 
 pub mod arn;
+mod candidates;
 pub mod defaults;
 pub mod document;
 pub mod leaf;

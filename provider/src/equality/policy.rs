@@ -21,6 +21,15 @@ pub fn equivalent(one: &Value, other: &Value) -> Option<bool> {
     Some(partitions && one.form == other.form)
 }
 
+/// A string that is equal for statements with the same meaning; `None` for anything but a known object.
+pub(crate) fn statement_key(value: &Value) -> Option<String> {
+    let Json::Object(members) = json(value).filter(|_| !value.contains_unknown())? else { return None };
+    let mut partitions = BTreeSet::new();
+    let mut form = statement(members, &mut partitions);
+    form.sort_all_objects();
+    Some(format!("{form}{partitions:?}"))
+}
+
 /// A document in the form in which equal meanings are equal.
 struct Policy {
     form: Json,

@@ -8,7 +8,7 @@ use value::{Map, Value};
 use super::{CheckAnswer, CheckRequest, Code, Failure, Settings};
 use crate::autoname::Naming;
 use crate::subject::Subject;
-use crate::validate::{Given, Schema, Validation};
+use crate::validate::{Given, Schema, Validation, size};
 use crate::{regions, tags};
 
 /// What is known about a type beyond its metadata.
@@ -53,7 +53,8 @@ pub fn check_with(
     let CheckRequest { urn, olds, mut news, random_seed, naming } = request;
     remove_nulls(&mut news);
     let mut generated = None;
-    if let Some(spec) = subject.auto_name() {
+    // An existing resource without a name in its inputs stays so: a generated one would rename or replace it.
+    if let Some(spec) = subject.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property)) {
         generated = (!news.contains_key(spec.property)).then_some(spec.property);
         let seed = if random_seed.is_empty() { drawn_seed() } else { random_seed };
         let naming = Naming {
@@ -77,7 +78,9 @@ pub fn check_with(
     tags::defaults::merge(subject.resource, &settings.default_tags, &mut news)
         .map_err(|error| Failure::Refused { code: Code::InvalidArgument, message: error.to_string() })?;
     let given = Given { schema: facts.schema, generated };
-    let Validation { mut failures, doubts } = Validation::of(subject.resource, &news, given);
+    let Validation { mut failures, doubts } =
+        Validation::of(subject.resource, &news, given).tolerating(subject.resource, &olds);
+    warnings.extend(size::warning(&news));
     match settings.strict {
         true => failures.extend(doubts),
         false => warnings.extend(doubts.into_iter().map(|doubt| doubt.reason)),

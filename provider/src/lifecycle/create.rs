@@ -6,10 +6,11 @@ use value::Map;
 use super::unreadable::ReadFallback;
 use super::{CreateAnswer, CreateRequest, Failure, operation, unconvertible};
 use crate::advice;
-use crate::baseline::{self, unsure::Unsure};
+use crate::baseline::{self, last_write::LastWrite, unsure::Unsure};
 use crate::checkpoint;
 use crate::cloud::{CloudControl, CreateFailure, Model};
 use crate::convert;
+use crate::patch;
 use crate::place::Object;
 use crate::predict;
 use crate::redact::Secrets;
@@ -36,7 +37,10 @@ pub async fn create<C: CloudControl>(
     let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
     match ReadFallback::new(cloud, subject, Some(&properties)).create(&operation, &desired).await {
         Ok(created) => match baseline::outputs(subject, &created.model, &properties) {
-            Ok(outputs) => Ok(CreateAnswer { id: created.identifier, properties: outputs }),
+            Ok(mut outputs) => {
+                LastWrite::capture(subject, &properties, &outputs).store(subject, &mut outputs);
+                Ok(CreateAnswer { id: created.identifier, properties: outputs })
+            }
             // The resource exists, whatever its model looks like.
             Err(error) => {
                 let message = format!("creating resource: failed to convert value for {}: {error}", resource.token());
@@ -75,10 +79,14 @@ fn partial(
     {
         Unsure::of(&Map::new(), &inputs, Object::of(subject)).complete(outputs);
     }
-    let properties = outputs.unwrap_or_else(|| {
+    let mut properties = outputs.unwrap_or_else(|| {
         let mut properties = inputs.clone();
         checkpoint::put(&mut properties, inputs.clone());
         properties
     });
+    LastWrite::default().store(subject, &mut properties);
+    if patch::has_write_only_values(subject, &inputs) {
+        properties.insert(checkpoint::UNSENT.to_owned(), true.into());
+    }
     Failure::InitFailed { id, properties, inputs, message }
 }

@@ -1,13 +1,15 @@
 //! Diff: what an update would change.
 
+use std::collections::BTreeSet;
+
 use metadata::view::Resource;
 
+use super::sides::Sides;
 use super::{DiffAnswer, DiffRequest};
 use crate::advice;
 use crate::checkpoint;
 use crate::equality::rewrites::report;
-use crate::place::Object;
-use crate::plan::{Plan, Recorded, ignore, replacement};
+use crate::plan::{Plan, replacement};
 use crate::predict::stable::Stable;
 use crate::subject::Subject;
 
@@ -19,27 +21,29 @@ pub fn diff(subject: impl Into<Subject>, request: &DiffRequest) -> DiffAnswer {
     let subject = subject.into();
     let resource = subject.resource;
     // Most previews change nothing, and plainly equal inputs need no rules to tell.
-    if checkpoint::inputs(&request.olds) == Some(&request.news) {
+    if checkpoint::inputs(&request.olds) == Some(&request.news) && !request.olds.contains_key(checkpoint::UNSENT) {
         return DiffAnswer::default();
     }
-    let object = Object::of(subject);
-    let olds = checkpoint::canonical(&request.olds, object);
-    let old_inputs = request.old_inputs.as_ref().map(|inputs| checkpoint::canonical_inputs(inputs, object));
-    let recorded = recorded(&olds, old_inputs.as_deref());
-    let kept = recorded.inputs.unwrap_or(recorded.outputs);
-    let reset = ignore::reset(&request.ignore_changes, kept, &request.news);
-    let news = reset.as_ref().unwrap_or(&request.news);
-    let plan = Plan::new(subject, recorded, news);
-    let before = recorded.inputs.unwrap_or(&olds);
+    let state = (&request.olds, request.old_inputs.as_ref());
+    let sides = Sides::new(subject, &request.urn, state, &request.news, &request.ignore_changes);
+    let (olds, news, recorded) = (&*sides.olds, &*sides.news, sides.recorded());
+    let plan = sides.plan();
+    let before = recorded.inputs.unwrap_or(olds);
     // Also where nothing here replaces: the engine may make a replacement of any change (`replaceOnChanges`), and
     // asks for the order only then.
-    let deletes_first = !plan.is_empty() && replacement::deletes_first(resource, &request.urn, before, news);
+    let deletes_first = !plan.is_empty() && {
+        // The resource also holds the names and addresses that AWS chose for it.
+        let mut held = olds.clone();
+        held.extend(before.clone());
+        replacement::deletes_first(resource, &request.urn, &held, news)
+    };
     let stables = match plan.detailed.is_empty() || !plan.replaces.is_empty() {
         true => Vec::new(),
-        false => Stable::of(resource, recorded.inputs, news).names(&olds, before, news).map(str::to_owned).collect(),
+        false => Stable::of(resource, recorded.inputs, news).names(olds, before, news).map(str::to_owned).collect(),
     };
     let mut warnings = warnings(resource, &plan);
     warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
+    warnings.extend(unowned_values(&sides, &plan));
     let warnings_once = report::unreadable(resource, plan.unreadable);
     DiffAnswer {
         detailed: plan.detailed,
@@ -52,14 +56,30 @@ pub fn diff(subject: impl Into<Subject>, request: &DiffRequest) -> DiffAnswer {
     }
 }
 
-/// The recorded state as rules see it.
-pub(super) fn recorded<'a>(olds: &'a value::Map, old_inputs: Option<&'a value::Map>) -> Recorded<'a> {
-    let checkpoint = checkpoint::inputs(olds);
-    Recorded {
-        inputs: checkpoint.or(old_inputs.filter(|inputs| !inputs.is_empty())),
-        outputs: olds,
-        imported: checkpoint.is_none() || checkpoint::is_imported(olds),
+/// Warnings about values that no program wrote, which the plan does not show.
+fn unowned_values(sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
+    let mut warnings = Vec::new();
+    if plan.is_empty() || !plan.replaces.is_empty() {
+        return warnings;
     }
+    if let Some(adoption) = sides.adoption.as_ref().filter(|adoption| !adoption.unmanaged.is_empty()) {
+        let names = adoption.unmanaged.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
+        warnings.push(format!(
+            "imported values that the program does not set are left unchanged in AWS: {names}; to remove one, keep it in \
+             the program until the resource has been updated once"
+        ));
+    }
+    let last_write = sides.last_write();
+    let lists: BTreeSet<&str> = plan.detailed.keys().filter_map(|path| Some(path.split_once('[')?.0)).collect();
+    for name in lists.into_iter().filter(|name| plan.tags.as_deref() != Some(name)) {
+        if let count @ 1.. = last_write.extra_elements(name) {
+            warnings.push(format!(
+                "{name} is sent as a whole, so AWS may reset or remove the entries that the program does not list \
+                 ({count}); add those that must stay to the program"
+            ));
+        }
+    }
+    warnings
 }
 
 fn warnings(resource: Resource, plan: &Plan) -> Vec<String> {

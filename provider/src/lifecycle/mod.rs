@@ -11,6 +11,7 @@ mod delete;
 mod diff;
 pub(crate) mod list;
 mod read;
+mod sides;
 mod unreadable;
 mod update;
 

@@ -6,7 +6,7 @@ use value::Map;
 use super::unreadable::ReadFallback;
 use super::{Failure, ReadAnswer, ReadFound, ReadRequest, operation, unconvertible};
 use crate::advice;
-use crate::baseline::{self, projection, refresh, secrets};
+use crate::baseline::{self, last_write::LastWrite, projection, refresh, secrets};
 use crate::checkpoint;
 use crate::cloud::CloudControl;
 use crate::convert;
@@ -31,7 +31,8 @@ pub async fn read<C: CloudControl>(
     let resource = subject.resource;
     let ReadRequest { id, urn, properties, inputs, timeout } = request;
     let object = Object::of(subject);
-    let state = properties.map(|state| checkpoint::canonical(&state, object).into_owned()).unwrap_or_default();
+    let state = properties.unwrap_or_default();
+    let state = checkpoint::with_suppressed_edits(checkpoint::canonical(&state, object), inputs.as_ref(), object);
     let inputs = inputs.filter(|inputs| !inputs.is_empty());
     let inputs = inputs.map(|inputs| checkpoint::canonical_inputs(&inputs, object).into_owned());
     let owned = match (checkpoint::inputs(&state), inputs) {
@@ -60,9 +61,10 @@ pub async fn read<C: CloudControl>(
     };
     let mut live = convert::from_cfn(&model, resource.properties()).map_err(|error| unconvertible(resource, &error))?;
     secrets::mark(&state, &mut live, object);
+    let last_write = LastWrite::load(subject, &state).without_resolved(subject, &live);
     let (new_inputs, imported) = match &owned {
         Some(owned) => {
-            let refreshed = refresh::refresh(subject, owned, &live, &state);
+            let refreshed = refresh::refresh(subject, owned, &last_write.translate(subject, &live), &state);
             for warning in report::unreadable(resource, refreshed.unreadable) {
                 cloud.warn_once(urn.as_str(), &warning).await;
             }
@@ -84,6 +86,11 @@ pub async fn read<C: CloudControl>(
     if imported && !resource.write_only().is_empty() {
         outputs.insert(checkpoint::IMPORTED.to_owned(), true.into());
     }
+    if owned.is_none() {
+        outputs.insert(checkpoint::UNCLAIMED.to_owned(), true.into());
+    }
+    checkpoint::copy_flags(&[checkpoint::UNCLAIMED, checkpoint::UNSENT], &state, &mut outputs);
+    last_write.store(subject, &mut outputs);
     let inputs: Map = checkpoint::inputs(&outputs).cloned().unwrap_or_default();
     Ok(Some(ReadFound { id, properties: outputs, inputs }))
 }

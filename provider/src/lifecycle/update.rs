@@ -8,19 +8,19 @@ use tokio::time::Instant;
 use value::Map;
 
 use super::converge::{Calls, Sent, converge};
-use super::diff::recorded;
+use super::sides::Sides;
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, UpdateAnswer, UpdateRequest, operation, unconvertible};
 use crate::advice;
-use crate::baseline::{self, refresh, secrets, unsure::Unsure};
+use crate::baseline::{self, last_write::LastWrite, refresh, secrets, unsure::Unsure};
 use crate::checkpoint;
 use crate::cloud::{CloudControl, CloudError, Model, UpdateFailure};
 use crate::convert;
 use crate::equality::rewrites::report;
 use crate::patch::verify::Misfit;
-use crate::patch::{self, Update};
+use crate::patch::{self, Resend, Update};
 use crate::place::Object;
-use crate::plan::{Plan, ignore};
+use crate::plan::ignore;
 use crate::predict;
 use crate::redact::Secrets;
 use crate::subject::Subject;
@@ -43,14 +43,11 @@ pub async fn update<C: CloudControl>(
     let subject = subject.into();
     let resource = subject.resource;
     let object = Object::of(subject);
-    let olds = checkpoint::canonical(&request.olds, object);
-    let old_inputs = request.old_inputs.as_ref().map(|inputs| checkpoint::canonical_inputs(inputs, object));
-    let recorded = recorded(&olds, old_inputs.as_deref());
-    let kept = recorded.inputs.unwrap_or(recorded.outputs);
-    let reset = ignore::reset(&request.ignore_changes, kept, &request.news);
-    let news = reset.as_ref().unwrap_or(&request.news);
+    let state = (&request.olds, request.old_inputs.as_ref());
+    let sides = Sides::new(subject, &request.urn, state, &request.news, &request.ignore_changes);
+    let (olds, news, recorded) = (&*sides.olds, &*sides.news, sides.recorded());
     if request.preview {
-        return Ok(predict::update(subject, &olds, news));
+        return Ok(preview(subject, &sides));
     }
     advice::check_recorded_id(resource, &request.id)?;
     let secrets = Secrets::of([news, &request.olds].into_iter().chain(&request.old_inputs));
@@ -62,23 +59,25 @@ pub async fn update<C: CloudControl>(
         Ok(None) => return Err(gone(resource, &request.id)),
         Err(error) => return Err(unread(resource, &request.id, &error)),
     };
-    let outputs = |model: &Model, inputs: &Map| {
-        baseline::outputs(subject, model, inputs).map_err(|error| unconvertible(resource, &error))
+    let live = |model: &Model| {
+        convert::from_cfn(model, resource.properties()).map_err(|error| unconvertible(resource, &error))
     };
+    let before = live(&model)?;
     let unreadable = Mutex::new(BTreeSet::new());
-    let plan = Plan::new(subject, recorded, news);
-    // The engine asks for an update although nothing differs when a creation failed: to go on with it.
-    let unfinished = recorded.inputs.filter(|_| plan.is_empty());
+    let (plan, last_write) = (sides.plan(), sides.last_write());
+    let none = Map::new();
+    let old = recorded.inputs.unwrap_or(&none);
+    // After a failed create the engine requests an update even if nothing differs, in order to finish the create.
+    let applied = (plan.is_empty() || sides.has_unsent_values()).then(|| {
+        let applied = applied_inputs(subject, old, &last_write, &before);
+        ignore::reset(&request.ignore_changes, old, &applied).unwrap_or(applied)
+    });
+    let applied = applied.as_ref().unwrap_or(old);
+    let with_tags = last_write.with_unowned_tags(subject, (applied, news), &before);
+    let resend = if sides.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
     let patch = |model: &Model| {
-        let carried_out = match unfinished {
-            Some(inputs) => {
-                let live = carried_out(subject, inputs, model)?;
-                Some(ignore::reset(&request.ignore_changes, inputs, &live).unwrap_or(live))
-            }
-            None => None,
-        };
-        let update = Update { old: carried_out.as_ref().or(recorded.inputs), new: news, model };
-        let patch = patch::patch(subject, update).map_err(|error| unconvertible(resource, &error))?;
+        let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };
+        let patch = patch::patch_with(subject, update, resend).map_err(|error| unconvertible(resource, &error))?;
         unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
         if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
             // What an import could not read may be given; that is recorded, and there is nothing that could be sent.
@@ -97,7 +96,14 @@ pub async fn update<C: CloudControl>(
         cloud.warn_once(request.urn.as_str(), &warning).await;
     }
     match sent {
-        Sent::Nothing(model) | Sent::Updated(model) => outputs(&model, news),
+        Sent::Nothing(model) | Sent::Updated(model) => {
+            let mut outputs = baseline::outputs_of(subject, live(&model)?, news.clone());
+            secrets::mark_former((old, olds), news, &mut outputs);
+            let mut after = live(&model)?;
+            secrets::mark(&outputs, &mut after, object);
+            last_write.updated(subject, (applied, news), (&before, &after)).store(subject, &mut outputs);
+            Ok(outputs)
+        }
         Sent::Gone => Err(gone(resource, &request.id)),
         Sent::Unread(error) => Err(unread(resource, &request.id, &error)),
         Sent::Misfit(misfit) => Err(does_not_fit(resource, &misfit)),
@@ -107,12 +113,14 @@ pub async fn update<C: CloudControl>(
                 false => advice::update(resource, &plan, &request.urn, &error),
             };
             let message = format!("updating resource: {text}");
-            let old = recorded.inputs.cloned().unwrap_or_default();
+            let old = old.clone();
             // It may have set what only the new inputs keep secret.
             let left = |model: &Model, inputs: Map| {
                 let mut live = convert::from_cfn(model, resource.properties()).ok()?;
                 secrets::mark(news, &mut live, object);
-                Some(baseline::outputs_of(subject, live, inputs))
+                let mut outputs = baseline::outputs_of(subject, live, inputs);
+                secrets::mark_former((&old, olds), &old, &mut outputs);
+                Some(outputs)
             };
             let changed = after.filter(|after| *after != before);
             let properties = match (changed, unsettled) {
@@ -135,9 +143,8 @@ pub async fn update<C: CloudControl>(
             };
             match properties {
                 Some(mut properties) => {
-                    if checkpoint::is_imported(&olds) {
-                        properties.insert(checkpoint::IMPORTED.to_owned(), true.into());
-                    }
+                    checkpoint::copy_flags(&[checkpoint::IMPORTED, checkpoint::UNSENT], olds, &mut properties);
+                    last_write.store(subject, &mut properties);
                     Err(Failure::InitFailed { id: request.id.clone(), properties, inputs: old, message })
                 }
                 None => Err(advice::refused(&error, message)),
@@ -146,11 +153,19 @@ pub async fn update<C: CloudControl>(
     }
 }
 
-/// What of the inputs the service holds, in whatever form: the rest is still to be sent.
-fn carried_out(subject: Subject, inputs: &Map, model: &Model) -> Result<Map, Failure> {
-    let resource = subject.resource;
-    let live = convert::from_cfn(model, resource.properties()).map_err(|error| unconvertible(resource, &error))?;
-    Ok(refresh::refresh(subject, inputs, &live, inputs).inputs)
+fn preview(subject: Subject, sides: &Sides<'_>) -> Map {
+    // Taking over an imported resource changes nothing in AWS, so its dependents must not see unknown outputs.
+    if sides.adoption.is_some() && sides.plan().detailed.is_empty() {
+        let mut outputs = baseline::outputs_of(subject, Map::clone(&sides.olds), Map::clone(&sides.news));
+        outputs.retain(|name, _| !name.starts_with("__"));
+        return outputs;
+    }
+    predict::update(subject, &sides.olds, &sides.news)
+}
+
+/// The part of the inputs that the service holds, in whatever form. The rest is still to be sent.
+fn applied_inputs(subject: Subject, inputs: &Map, last_write: &LastWrite, live: &Map) -> Map {
+    refresh::refresh(subject, inputs, &last_write.translate(subject, live), inputs).inputs
 }
 
 fn gone(resource: Resource, id: &str) -> Failure {

@@ -15,6 +15,7 @@ pub struct Patch {
     operations: Vec<Json>,
     pointer: String,
     set: HashSet<String>,
+    removed: HashSet<String>,
     /// Rules of the schema that could not be read, so that nothing was compared by them.
     pub(super) unreadable: Vec<Rule>,
 }
@@ -71,6 +72,15 @@ impl Patch {
     /// Takes the value here, which the model has, away.
     pub(super) fn remove(&mut self) {
         self.operations.push(json!({ "op": "remove", "path": self.pointer }));
+        self.removed.insert(self.pointer.clone());
+    }
+
+    pub(super) fn is_removed(&self) -> bool {
+        self.removed.contains(&self.pointer)
+    }
+
+    pub(super) fn is_at_root(&self) -> bool {
+        self.pointer.is_empty()
     }
 
     /// Whether the value here has been set whole.

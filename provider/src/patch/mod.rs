@@ -4,7 +4,7 @@
 //!
 //! - objects are descended into and a map gets one operation for each key; a list is replaced whole;
 //! - `replace` and `remove` only for what the model has; what it lacks is added with its nearest absent ancestor;
-//! - `remove` only for what was the user's;
+//! - `remove` only for what was the user's, and for properties that AWS derives from the user's (`derived`);
 //! - create-only leaves are never sent with a value of ours; read-only ones only with a value that the user gives, since
 //!   schemas call some settings read-only that a program may well set;
 //! - whatever the update hides from the service, because it cannot be read, is sent again ([`resend`]).
@@ -12,6 +12,7 @@
 //! Values of lists, which can only be replaced whole, are made in [`whole`]; the document in [`document`]. Whether it fits
 //! the model is tried in [`verify`].
 
+pub(crate) mod derived;
 pub mod document;
 mod resend;
 pub mod verify;
@@ -52,7 +53,28 @@ impl fmt::Debug for Update<'_> {
 ///
 /// The model or an input has no form on the other side; see [`ConvertError`].
 pub fn patch(subject: impl Into<Subject>, update: Update<'_>) -> Result<document::Patch, ConvertError> {
-    let subject = subject.into();
+    patch_with(subject.into(), update, Resend::WithChanges)
+}
+
+/// When unchanged write-only values are sent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Resend {
+    WithChanges,
+    Always,
+}
+
+/// Whether the inputs have write-only values that an update can send.
+pub(crate) fn has_write_only_values(subject: Subject, inputs: &Map) -> bool {
+    let object = Object::of(subject);
+    object.marks().updatable() && inputs.iter().any(|(name, value)| resend::is_hidden(value, object.member(name).1))
+}
+
+/// [`patch`] with a choice of when write-only values are sent.
+pub(crate) fn patch_with(
+    subject: Subject,
+    update: Update<'_>,
+    resend: Resend,
+) -> Result<document::Patch, ConvertError> {
     let object = Object::of(subject);
     let live = convert::from_cfn(update.model, subject.properties())?;
     let none = Map::new();
@@ -63,8 +85,11 @@ pub fn patch(subject: impl Into<Subject>, update: Update<'_>) -> Result<document
     let held = walk::Held { model: update.model, live: &live };
     let mut patch = document::Patch::default();
     walk::members(&mut patch, object, (old, update.new), held, at)?;
-    if !patch.is_empty() {
+    if !patch.is_empty() || resend == Resend::Always {
         resend::members(&mut patch, object, update.new, held, at.second)?;
+    }
+    if !patch.is_empty() {
+        derived::remove_from_model(&mut patch, object, update.new, held);
     }
     patch.unreadable = [of_old.unreadable(), of_new.unreadable()].concat();
     Ok(patch)

@@ -81,7 +81,7 @@ fn value(
 }
 
 /// Whether the value holds something write-only that an update may send.
-fn is_hidden(value: &Value, place: Place) -> bool {
+pub(super) fn is_hidden(value: &Value, place: Place) -> bool {
     if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) || value.is_null() {
         return false;
     }

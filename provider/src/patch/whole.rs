@@ -7,7 +7,8 @@ use metadata::view::Type;
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
-use crate::baseline::partners::{Guess, partners};
+use super::derived::is_derived;
+use crate::baseline::partners::{Guess, inverse, partners};
 use crate::convert::to_cfn::empty_like;
 use crate::convert::{ConvertError, Select, value_to_cfn};
 use crate::equality::written::Written;
@@ -81,7 +82,8 @@ fn members(
             let marks = object.place(property).marks;
             let given = present(new.get(property.name())).is_some();
             let was_given = present(old.get(property.name())).is_some();
-            !marks.covered(Mark::CreateOnly) && (given || (was_given && !marks.covered(Mark::ReadOnly)))
+            !marks.covered(Mark::CreateOnly)
+                && (given || (was_given && !marks.covered(Mark::ReadOnly)) || is_derived(object, property, new, live))
         });
         if !own {
             merged.insert(cfn_name.clone(), held.clone());
@@ -148,8 +150,8 @@ fn list(
     let of_live = partners(&wanted, live, element, guess, at);
     let of_old = partners(&wanted, old, element, guess, Written::NOWHERE);
     // What the user wrote for the very element that is there now says what of it is the user's.
-    let written = partners(old, live, element, guess, Written::NOWHERE);
-    let was = |index: usize, partner: usize| written.iter().position(|live| *live == Some(partner)).or(of_old[index]);
+    let written = inverse(&partners(old, live, element, guess, Written::NOWHERE), live.len());
+    let was = |index: usize, partner: usize| written[partner].or(of_old[index]);
     let mut merged = Vec::with_capacity(wanted.len());
     for (index, item) in wanted.iter().enumerate() {
         let held = of_live[index].and_then(|partner| Some((partner, model.get(partner)?, live.get(partner)?)));

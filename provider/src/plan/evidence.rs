@@ -42,7 +42,7 @@ impl<'a> Live<'a> {
 /// Whether no read can ever return the value and no update can change it: all of it is write-only, and create-only or of
 /// a type that has no updates.
 pub(super) fn is_unreadable(value: &Value, place: Place) -> bool {
-    let is_fixed = place.marks.covered(Mark::CreateOnly) || !place.marks.updatable();
+    let is_fixed = place.is_immutable();
     if place.hidden() && is_fixed {
         return true;
     }
@@ -59,7 +59,7 @@ pub(super) fn shows_what_is_fixed(value: &Value, place: Place) -> bool {
     if place.hidden() || value.unsecret().is_null() {
         return false;
     }
-    let is_fixed = place.marks.covered(Mark::CreateOnly) || !place.marks.updatable();
+    let is_fixed = place.is_immutable();
     let mut parts = place.parts(value).peekable();
     match parts.peek() {
         Some(_) => parts.any(|(part, place)| shows_what_is_fixed(part, place)),

@@ -7,11 +7,13 @@
 //! | [`emit`] | what a change at a place demands, and how it is put into the plan |
 //! | [`sets`] | changes in lists whose order carries no meaning |
 //! | [`replacement`] | which of the two resources must go first |
+//! | `coexistence` | the data behind that decision |
 //! | [`ignore`] | `ignoreChanges` |
 //!
 //! The user's change is what counts: a value that the service answers differently from what the user wrote is no change
 //! until a refresh has recorded it in the inputs.
 
+mod coexistence;
 pub mod emit;
 pub mod evidence;
 pub mod ignore;

@@ -4,29 +4,35 @@ use metadata::model::ReplacementStrategy;
 use metadata::view::Resource;
 use value::{Map, Urn, Value};
 
+use super::coexistence;
 use crate::autoname;
 use crate::equality::{Comparison, Secrecy};
 use crate::place::{Object, lookup};
 
 /// Whether the old resource must be gone before the new one can come.
 ///
-/// That is so where the schema says it, and where the new resource would have the old one's identifier because the
-/// program fixes all of it. A generated name is drawn anew for a replacement, and a part that the service makes differs
-/// anyway.
+/// Creating first is chosen only where both resources are known to be able to coexist: the new one gets another name or
+/// the type has no unique name, and no exclusive value stays. Otherwise the order is the Go provider's.
 pub fn deletes_first(resource: Resource, urn: &Urn, olds: &Map, news: &Map) -> bool {
-    if resource.replacement_strategy() == Some(ReplacementStrategy::DeleteThenCreate) {
+    let stays = |path| stays(resource, path, urn, olds, news);
+    let identifier = resource.primary_identifier();
+    if resource.replacement_strategy() == Some(ReplacementStrategy::DeleteThenCreate)
+        || (!identifier.is_empty() && identifier.iter().all(stays))
+        || coexistence::conflict(resource, olds, news)
+    {
         return true;
     }
-    let parts = resource.primary_identifier();
-    !parts.is_empty() && parts.iter().all(|part| stays(resource, part, urn, olds, news))
+    // In a type without generated names, a single identifier that the program gives is the name.
+    let given_identifier = identifier.get(0).filter(|path| identifier.len() == 1 && lookup(news, path).is_some());
+    let name = resource.auto_name().map(|spec| spec.property).or(given_identifier);
+    !coexistence::is_unconstrained(resource) && name.is_none_or(stays)
 }
 
+/// Whether the replacement would have the same value at a path. A generated name is generated anew for it.
 fn stays(resource: Resource, part: &str, urn: &Urn, olds: &Map, news: &Map) -> bool {
     let Some(new) = lookup(news, part).map(Value::unsecret) else { return false };
     let spec = resource.auto_name().filter(|spec| spec.property == part);
-    let is_generated =
-        spec.zip(new.as_str()).is_some_and(|(spec, name)| autoname::looks_generated_by(spec, urn.name(), name));
-    if new.is_unknown() || is_generated {
+    if new.is_unknown() || spec.is_some_and(|spec| autoname::has_generated_name(spec, urn, news)) {
         return false;
     }
     lookup(olds, part).is_some_and(|old| match Object::of(resource).properties.get(part) {
@@ -80,9 +86,9 @@ mod tests {
         check(&["name"], Some(CreateThenDelete), named("mine"), named("mine"), true);
         check(&["name", "region"], None, named("mine"), named("mine"), true);
         check(&["name", "region"], None, named("thing-dd5306f"), named("thing-dd5306f"), false);
-        check(&["name", "id"], None, named("mine"), named("mine"), false);
+        check(&["name", "id"], None, named("mine"), named("mine"), true);
         check(&["spec/name"], None, json!({ "spec": named("mine") }), json!({ "spec": named("mine") }), true);
-        check(&[], None, named("mine"), named("mine"), false);
+        check(&[], None, named("mine"), named("mine"), true);
         // Only one property gets a name.
         check(&["region"], None, json!({ "region": "thing-dd5306f" }), json!({ "region": "thing-dd5306f" }), true);
 

@@ -4,7 +4,7 @@
 //! in the old list and an addition at its index in the new one, which is how the engine reads the paths. After an import
 //! an element's partner is what a read shows of it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use value::Value;
 
@@ -12,7 +12,7 @@ use super::emit::Change;
 use super::evidence::Live;
 use super::walk::Walk;
 use crate::equality::written::{At, Step};
-use crate::equality::{Comparison, Hidden, Item, Secrecy};
+use crate::equality::{Comparison, Hidden, Item, Secrecy, policy};
 use crate::place::Place;
 
 impl<'a> Walk<'a> {
@@ -22,6 +22,9 @@ impl<'a> Walk<'a> {
         olds.pair_off(&mut news, element, Secrecy::Counts, self.written());
         if olds.pair_off(&mut news, element, Secrecy::Ignored, self.written()) {
             self.record();
+        }
+        if self.in_policy {
+            olds.pair_statements(&mut news);
         }
         if self.imported {
             for (before, now) in olds.seen_as(&mut news, element, self.written()) {
@@ -70,9 +73,26 @@ impl<'a> Unpaired<'a> {
         let partners = Comparison::live(Hidden::Assumed).pair(&other.values(), &self.values(), element, at);
         let pairs = partners.iter().zip(&other.indexes);
         let pairs: Vec<_> = pairs.filter_map(|(partner, now)| Some((*self.indexes.get((*partner)?)?, *now))).collect();
-        self.indexes.retain(|index| pairs.iter().all(|(before, _)| before != index));
-        other.indexes.retain(|index| pairs.iter().all(|(_, now)| now != index));
+        self.remove_pairs(other, &pairs);
         pairs
+    }
+
+    /// Removes the policy statements that mean the same on both sides.
+    fn pair_statements(&mut self, other: &mut Self) {
+        let keyed = |(index, item)| Some((policy::statement_key(item)?, index));
+        let mut free: HashMap<String, Vec<usize>> = HashMap::new();
+        for (key, index) in self.values().into_iter().filter_map(keyed) {
+            free.entry(key).or_default().push(index);
+        }
+        let others = other.values().into_iter().filter_map(keyed);
+        let pairs: Vec<_> = others.filter_map(|(key, now)| Some((free.get_mut(&key)?.pop()?, now))).collect();
+        self.remove_pairs(other, &pairs);
+    }
+
+    fn remove_pairs(&mut self, other: &mut Self, pairs: &[(usize, usize)]) {
+        let (own, others): (BTreeSet<usize>, BTreeSet<usize>) = pairs.iter().copied().unzip();
+        self.indexes.retain(|index| !own.contains(index));
+        other.indexes.retain(|index| !others.contains(index));
     }
 
     /// Takes out what pairs up; true if anything did.

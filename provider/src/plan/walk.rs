@@ -24,6 +24,8 @@ pub(super) struct Walk<'a> {
     /// Every declared value counts as the user's: there are no recorded inputs.
     pub(super) unrecorded: bool,
     pub(super) imported: bool,
+    /// The walk is inside a policy document, where every list is a set.
+    pub(super) in_policy: bool,
     /// The tags property.
     pub(super) tags: Option<&'static str>,
     /// What the service makes of the recorded inputs, and of the new ones.
@@ -40,6 +42,7 @@ pub(super) fn plan(subject: Subject, recorded: Recorded<'_>, news: &Map) -> Plan
         plan: Plan::default(),
         unrecorded: recorded.inputs.is_none(),
         imported: recorded.imported || recorded.inputs.is_none(),
+        in_policy: false,
         tags: subject.tags().map(|tags| tags.property),
         rewrites: (&of_old, &of_new),
     };
@@ -101,11 +104,14 @@ impl<'a> Walk<'a> {
             }
             (Value::Object(one), Value::Object(other), Shape::Entries(entries)) => {
                 self.plan.record_only |= !marked_alike;
+                let outer = self.in_policy;
                 for key in keys(one, other).filter(|key| place.shows(key)) {
+                    self.in_policy = outer || (key == "Statement" && place.may_hold_policy());
                     self.at(Step::Key(key), |walk| {
                         walk.value(one.get(key), other.get(key), live.member(key), entries.entry(key), None);
                     });
                 }
+                self.in_policy = outer;
             }
             (Value::Array(one), Value::Array(other), Shape::Items(element)) => {
                 if self.is_same(old, new, place) {
@@ -129,7 +135,7 @@ impl<'a> Walk<'a> {
                     return;
                 }
                 self.plan.record_only |= !marked_alike;
-                match place.is_set() {
+                match place.is_set() || self.in_policy {
                     true => self.sets(one, other, place, element),
                     false => self.lists(one, other, element),
                 }
@@ -214,7 +220,7 @@ impl<'a> Walk<'a> {
                 return;
             }
         }
-        let is_fixed = place.marks.covered(Mark::CreateOnly) || !place.marks.updatable();
+        let is_fixed = place.is_immutable();
         let says_nothing = is_default(new, place, property) || is_empty_list(new);
         if is_fixed && matches!(live, Live::Absent) && property.is_some() && says_nothing {
             // Nothing was said at creation, so that it is what is said now.

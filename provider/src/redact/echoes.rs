@@ -7,17 +7,19 @@ use super::spellings::spellings;
 /// No text is shorter: replacing `on` or `42` everywhere would make texts unreadable and say where it stood.
 pub(crate) const SHORTEST: usize = 4;
 
-/// A text that is looked for, and what it becomes.
-struct Echo {
-    text: String,
-    becomes: String,
+/// A match: its length in bytes and its replacement.
+struct Echo<'a> {
+    length: usize,
+    becomes: &'a str,
 }
 
 /// What is looked for.
 #[derive(Default)]
 pub(crate) struct Echoes {
-    /// By their first bytes; longest first.
-    by_start: HashMap<[u8; SHORTEST], Vec<Echo>>,
+    /// The replacement of each string.
+    replacements: HashMap<Vec<u8>, String>,
+    /// The distinct lengths of the strings with the same first bytes, longest first.
+    by_start: HashMap<[u8; SHORTEST], Vec<usize>>,
     /// A bit for any two bytes with which one begins: most places in a text are passed by with this alone. Empty at first.
     begins: Vec<u64>,
 }
@@ -35,16 +37,14 @@ impl Echoes {
     /// Looks for `text` from now on, if it is long enough. A text that is looked for already stays what it becomes.
     fn add(&mut self, text: String, becomes: &str) {
         let Some(start) = text.as_bytes().first_chunk::<SHORTEST>() else { return };
-        let echoes = self.by_start.entry(*start).or_default();
-        let place = echoes.partition_point(|other| other.text.len() > text.len());
-        let mut as_long = echoes[place..].iter().take_while(|other| other.text.len() == text.len());
-        if as_long.any(|other| other.text == text) {
-            return;
+        let lengths = self.by_start.entry(*start).or_default();
+        if let Err(at) = lengths.binary_search_by(|other| text.len().cmp(other)) {
+            lengths.insert(at, text.len());
         }
         let (word, bit) = pair(start);
         self.begins.resize(PAIRS / 64, 0);
         self.begins[word] |= bit;
-        echoes.insert(place, Echo { text, becomes: becomes.to_owned() });
+        self.replacements.entry(text.into_bytes()).or_insert_with(|| becomes.to_owned());
     }
 
     /// `text` with its echoes of at least `shortest` bytes replaced from the left, at each place the longest; none when
@@ -59,12 +59,12 @@ impl Echoes {
             };
             let replaced = replaced.get_or_insert_default();
             replaced.push_str(&text[kept..at]);
-            replaced.push_str(&echo.becomes);
-            let mut end = at + echo.text.len();
+            replaced.push_str(echo.becomes);
+            let mut end = at + echo.length;
             at += 1;
             while at < end {
                 let other = self.longest(&text.as_bytes()[at..], shortest);
-                end = end.max(other.map_or(0, |other| at + other.text.len()));
+                end = end.max(other.map_or(0, |other| at + other.length));
                 at += 1;
             }
             kept = end;
@@ -73,9 +73,9 @@ impl Echoes {
     }
 
     /// The longest echo with which `rest` begins.
-    fn longest(&self, rest: &[u8], shortest: usize) -> Option<&Echo> {
-        let mut candidates = self.candidates(rest).iter().take_while(|echo| echo.text.len() >= shortest);
-        candidates.find(|echo| rest.starts_with(echo.text.as_bytes()))
+    fn longest(&self, rest: &[u8], shortest: usize) -> Option<Echo<'_>> {
+        let mut lengths = self.candidates(rest).iter().copied().take_while(|length| *length >= shortest);
+        lengths.find_map(|length| Some(Echo { length, becomes: self.replacements.get(rest.get(..length)?)? }))
     }
 
     fn may_begin(&self, start: &[u8; SHORTEST]) -> bool {
@@ -83,9 +83,9 @@ impl Echoes {
         self.begins.get(word).is_some_and(|word| word & bit != 0)
     }
 
-    /// What may begin here. A text begins and ends between characters, since no character's bytes begin like another's
+    /// The lengths to try here. A text begins and ends between characters, since no character's bytes begin like another's
     /// middle.
-    fn candidates(&self, rest: &[u8]) -> &[Echo] {
+    fn candidates(&self, rest: &[u8]) -> &[usize] {
         match rest.first_chunk::<SHORTEST>() {
             Some(start) if self.may_begin(start) => self.by_start.get(start).map_or(&[], Vec::as_slice),
             Some(_) | None => &[],
@@ -132,6 +132,14 @@ mod tests {
             assert_eq!(echoes.replaced(text, shortest).as_deref(), expected, "{text} {shortest}");
         }
         assert_eq!(Echoes::default().replaced("abcdef", 4), None);
+    }
+
+    #[test]
+    fn u18_secrets_with_a_common_prefix_cost_one_lookup_per_length() {
+        let texts: Vec<String> = (0..10_000).map(|n| format!("10.0.{}.{}/32", n / 256, n % 256)).collect();
+        let echoes = echoes(&texts.iter().map(String::as_str).collect::<Vec<_>>());
+        assert_eq!(echoes.candidates(b"10.0.").len(), 4);
+        assert_eq!(echoes.replaced("at 10.0.1.2/32.", 4).as_deref(), Some("at <258>."));
     }
 
     #[test]

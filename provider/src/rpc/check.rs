@@ -4,10 +4,11 @@ use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use protocol::pulumirpc::check_request::AutonamingOptions;
 use protocol::pulumirpc::check_request::autonaming_options::Mode;
 use tonic::Status;
-use value::{Map, Value};
+use value::Value;
 
 use super::catalog::Kind;
 use super::configuration::check_failure;
+use super::provenance::NameOrigin;
 use super::{Provider, decode, pb, status};
 use crate::assets;
 use crate::journal::names::Draw;
@@ -23,10 +24,10 @@ impl Provider {
         let kind = self.kind(urn.type_token(), "resource")?;
         let mut check = CheckRequest {
             urn,
-            // Old inputs only ever supply a generated name.
-            olds: match kind {
-                Kind::Standard(subject) if subject.auto_name().is_none() => Map::new(),
-                _ => decode::field(&request.olds, decode::RECORDED, "malformed old inputs")?,
+            olds: match (kind, decode::field(&request.olds, decode::RECORDED, "malformed old inputs")) {
+                // Old inputs are essential only where they supply a generated name.
+                (Kind::Standard(subject), olds) if subject.auto_name().is_none() => olds.unwrap_or_default(),
+                (_, olds) => olds?,
             },
             news: decode::field(&request.news, DecodeOptions::KEEP, "malformed resource inputs")?,
             random_seed: request.random_seed.to_vec(),
@@ -56,7 +57,10 @@ impl Provider {
         let region = configured.as_ref().map(|configured| configured.session.region.as_str());
         let offered_in = self.knowledge.elsewhere(*subject, region);
         let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
-        self.check_with(subject, check, Facts { schema: schema.as_deref(), absent })
+        let (urn, origin) = (check.urn.clone(), NameOrigin::of(subject, &check.news));
+        let checked = self.check_with(subject, check, Facts { schema: schema.as_deref(), absent })?;
+        self.provenance.checked(subject, &urn, origin, &checked.inputs);
+        Ok(checked)
     }
 
     /// Runs Check with the provider's settings, reusing the generated name of an interrupted Create.

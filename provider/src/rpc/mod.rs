@@ -37,6 +37,7 @@ mod inflight;
 mod knowledge;
 mod list;
 mod notices;
+mod provenance;
 mod record;
 mod resource;
 pub mod schema;
@@ -67,6 +68,7 @@ pub struct Provider {
     once: Arc<Once>,
     resource_by_cfn_type: fn(&str) -> Option<Resource>,
     list_sessions: Sessions,
+    provenance: provenance::Provenance,
 }
 
 impl Provider {
@@ -88,6 +90,7 @@ impl Provider {
             once: Arc::default(),
             resource_by_cfn_type: |_| None,
             list_sessions: Sessions::default(),
+            provenance: provenance::Provenance::default(),
         }
     }
 

@@ -18,7 +18,8 @@ impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
+        let Sides { mut olds, old_inputs, mut news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
+        self.provenance.apply(kind, &urn, &mut olds, &mut news);
         let configured = self.configured.get();
         if let Some(configured) = &configured {
             configured.journal.settle(&request.urn, &request.id);
@@ -26,7 +27,7 @@ impl Provider {
         }
         let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
         let answer = match kind {
-            Kind::Standard(subject) => Ok(lifecycle::diff(subject, &diff)),
+            Kind::Standard(subject) => Ok(self.provenance.ordered(subject, &diff, lifecycle::diff(subject, &diff))),
             Kind::Extension(extension) => extension.diff(&diff),
             Kind::Custom => custom::diff(&diff),
         };
@@ -81,6 +82,9 @@ impl Provider {
             inputs: decode::optional(&request.inputs, decode::RECORDED, "malformed recorded inputs")?,
             timeout: decode::timeout(request.timeout),
         };
+        if read.properties.as_ref().is_none_or(Map::is_empty) {
+            self.provenance.imported(&request.urn);
+        }
         let _entry = self.inflight.enter("Read", &request.urn);
         let answer = match kind {
             Kind::Standard(subject) => lifecycle::read(subject, read, &configured.cloud).await,
@@ -111,7 +115,8 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let configured = self.configured()?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
+        let Sides { mut olds, old_inputs, mut news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
+        self.provenance.apply(kind, &urn, &mut olds, &mut news);
         configured.journal.settle(&request.urn, &request.id);
         let update = UpdateRequest {
             id: request.id,
@@ -182,7 +187,7 @@ impl Provider {
 /// What Diff and Update compare.
 struct Sides {
     olds: Map,
-    /// The recorded inputs beside the state, which count only when the state has no checkpoint of its own.
+    /// The inputs that the engine recorded. They are essential only for a state without a checkpoint.
     old_inputs: Option<Map>,
     news: Map,
 }
@@ -193,7 +198,8 @@ impl Sides {
         let olds = decode::field(olds, decode::INPUTS, MALFORMED_STATE)?;
         let news = decode::field(news, decode::INPUTS, "failed to parse inputs for update")?;
         let old_inputs = match checkpoint::inputs(&olds) {
-            Some(_) => None,
+            Some(recorded) if *recorded == news => None,
+            Some(_) => decode::optional(old_inputs, decode::INPUTS, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, decode::INPUTS, MALFORMED_STATE)?,
         };
         Ok(Self { olds, old_inputs, news })

@@ -9,12 +9,15 @@
 //! | `combinations` | what it says about several: alternatives, groups, conditions; and whether a value fits a schema |
 //! | `forbidden` | what is said of a value that a schema rules out |
 //! | `walk` | the walk over values and schemas that reports |
+//! | `size` | the limit on the size of all inputs |
 //! | `texts` | the sentences |
 //! | `path` | where a value is |
 //!
 //! Schemas lag behind services: what they forbid is a warning, unless `strictValidation` asks for more. Secrets are
 //! looked through and never quoted; what is not known yet passes. `format` is not looked at, since services take more
 //! than it says. Decision 13 has the reasons.
+
+use std::collections::HashSet;
 
 use metadata::view::Resource;
 use value::Map;
@@ -30,6 +33,7 @@ mod kinds;
 mod path;
 mod rules;
 mod schema;
+pub(crate) mod size;
 mod texts;
 mod walk;
 
@@ -62,5 +66,18 @@ impl Validation {
             found.doubts.extend(walk::walk(resource, inputs, schema, given.generated));
         }
         found
+    }
+
+    /// Turns a missing nested property into a warning if the existing resource lacks it too. Imports produce such inputs
+    /// when a read omits what the schema requires, and the Go provider accepts them.
+    pub(crate) fn tolerating(mut self, resource: Resource, olds: &Map) -> Self {
+        if self.failures.is_empty() {
+            return self;
+        }
+        let known = kinds::validate(resource, olds, false).failures.into_iter();
+        let known = known.filter(|old| old.property.contains('.') && old.reason.starts_with("missing required"));
+        let known: HashSet<String> = known.map(|old| old.reason).collect();
+        self.doubts.extend(self.failures.extract_if(.., |failure| known.contains(&failure.reason)));
+        self
     }
 }

@@ -206,7 +206,8 @@ fn checked_inputs_come_out_of_check_again() {
         let once = run(resource, json!({ "tags": given })).unwrap();
         let request = CheckRequest {
             urn: urn("thing"),
-            olds: once.inputs.clone(),
+            // The engine records only inputs that passed Check.
+            olds: if once.failures.is_empty() { once.inputs.clone() } else { BTreeMap::new() },
             news: once.inputs.clone(),
             random_seed: vec![0; 32],
             naming: None,

@@ -139,14 +139,14 @@ fn c08_the_old_resource_goes_first_only_where_it_must() {
     check(repository(Some(DeleteThenCreate)), named("mine", "a"), named("other", "b"), true);
     check(repository(Some(CreateThenDelete)), named("mine", "a"), named("other", "b"), false);
     check(repository(Some(CreateThenDelete)), named("mine", "a"), named("mine", "b"), true);
-    // A part of the identifier that the service makes differs anyway.
+    // An identifier that the service generates does not prove that both resources can coexist.
     let route = resource(|model| {
         model.properties = vec![prop("apiId", Text), prop("fixed", Text), output("routeId", Text)];
         model.create_only = paths(&["apiId", "fixed"]);
         model.read_only = paths(&["routeId"]);
         model.primary_identifier = paths(&["apiId", "routeId"]);
     });
-    check(route, json!({ "apiId": "a", "fixed": "1" }), json!({ "apiId": "a", "fixed": "2" }), false);
+    check(route, json!({ "apiId": "a", "fixed": "1" }), json!({ "apiId": "a", "fixed": "2" }), true);
 }
 
 #[test]

@@ -101,7 +101,8 @@ async fn c11_what_a_failed_create_did_not_carry_out_is_still_to_be_done() {
             lifecycle::update(bucket(), update, &cloud).await.unwrap();
             assert_eq!(cloud.with(|script| script.model.clone()), Some(full.clone()), "{model} {reads_first}");
             let updates = cloud.requests().into_iter().filter(|(name, _)| *name == "update").count();
-            assert_eq!(updates, usize::from(!changes.is_empty()), "{model} {reads_first}");
+            // No read shows whether the password was set, so it is sent in every case.
+            assert_eq!(updates, 1, "{model} {reads_first}");
         }
     }
 }

@@ -71,3 +71,37 @@ fn an_import_by_half_an_identifier_says_the_form_of_it() {
     assert!(!said.ok && said.all().contains("RestApiId|ResourceId"), "{}", said.all());
     assert_eq!(order(&cloud), Vec::<String>::new());
 }
+
+#[test]
+fn l7_the_import_option_leaves_values_that_the_program_did_not_write() {
+    let (cloud, sandbox) = planned(
+        "  alerts:
+    type: aws-native:sns:Topic
+    properties: { topicName: alerts, displayName: Alerts }
+    options: { import: 'TOPIC' }
+",
+    );
+    let topic = json!({"TopicName": "alerts", "DisplayName": "Alerts", "FifoTopic": false, "TracingConfig": "Active"});
+    sandbox.edit("TOPIC", &cloud.make(REGION, "AWS::SNS::Topic", &topic).unwrap()).unwrap();
+    sandbox.succeed(&["up", "--yes"]).unwrap();
+    assert_eq!(order(&cloud), Vec::<String>::new());
+    assert!(sandbox.preview().unwrap().is_empty());
+    sandbox.edit(", displayName: Alerts", "").unwrap();
+    sandbox.up().unwrap();
+    assert_eq!(cloud.mutations().unwrap().iter().map(paths).collect::<Vec<_>>(), [["/DisplayName"]]);
+}
+
+#[test]
+fn an_entry_deleted_from_the_code_of_the_import_command_is_removed() {
+    let (cloud, sandbox) = planned("  logs:\n    type: aws-native:logs:LogGroup\n    properties: {}\n");
+    let tags = json!([{"Key": "a", "Value": "1"}, {"Key": "b", "Value": "2"}]);
+    cloud.make(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": "by-hand", "Tags": tags})).unwrap();
+    let options = ["--yes", "--skip-preview", "--protect=false", "--generate-code=false"];
+    sandbox.succeed(&[["import", "aws-native:logs:LogGroup", "logs", "by-hand"], options].concat()).unwrap();
+    let state = sandbox.state().unwrap();
+    let mut inputs = state.iter().find(|resource| resource["id"] == "by-hand").unwrap()["inputs"].clone();
+    inputs["tags"].as_array_mut().unwrap().pop();
+    sandbox.edit("{}", &inputs.to_string()).unwrap();
+    sandbox.up().unwrap();
+    assert_eq!(cloud.mutations().unwrap().iter().map(paths).collect::<Vec<_>>(), [["/Tags"]]);
+}

@@ -57,7 +57,7 @@ impl Known {
                 Some(content) => self.walk(content, true),
                 None => {
                     for (name, member) in members {
-                        let checkpoint = name == crate::checkpoint::INPUTS;
+                        let checkpoint = crate::checkpoint::is_envelope(name);
                         self.walk(if checkpoint { unwrapped(member) } else { member }, secret);
                     }
                 }
