@@ -48,17 +48,17 @@ impl Forms<'_> {
 impl LastWrite {
     /// Records `outputs` as AWS's form of `inputs`, for the properties that a refresh would otherwise report.
     pub(crate) fn capture(subject: Subject, inputs: &Map, outputs: &Map) -> Self {
-        Self::capture_where(subject, inputs, outputs, |_| true)
+        Self::capture_where(subject, inputs, outputs, |_, _| true)
     }
 
-    fn capture_where(subject: Subject, inputs: &Map, outputs: &Map, wanted: impl Fn(Place) -> bool) -> Self {
+    fn capture_where(subject: Subject, inputs: &Map, outputs: &Map, wanted: impl Fn(Forms<'_>, Place) -> bool) -> Self {
         let object = Object::of(subject);
         let mut refreshed = None;
         let mut record = Self::default();
         for (name, input) in inputs {
             let place = object.member(name).1;
             if let Some(output) = outputs.get(name)
-                && wanted(place)
+                && wanted(Forms { input, output }, place)
                 && !satisfies(input, output, place)
                 && refreshed.get_or_insert_with(|| refresh(subject, inputs, outputs, outputs).inputs).get(name)
                     != Some(input)
@@ -80,7 +80,11 @@ impl LastWrite {
     /// The record of a state that has none, such as one that the Go provider wrote. Its outputs may contain drift or a
     /// stale read, so they are trusted only for properties that cannot change after creation.
     fn implied(subject: Subject, state: &Map) -> Self {
-        let capture = |inputs| Self::capture_where(subject, inputs, state, Place::is_immutable);
+        // An input of another type than its output is damaged state, which a refresh must repair.
+        let is_trusted = |forms: Forms<'_>, place: Place| {
+            place.is_immutable() && forms.input.unsecret().type_name() == forms.output.unsecret().type_name()
+        };
+        let capture = |inputs| Self::capture_where(subject, inputs, state, is_trusted);
         checkpoint::inputs(state).map(capture).unwrap_or_default()
     }
 
