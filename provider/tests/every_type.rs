@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test fails by panicking")]
 #![allow(missing_docs, reason = "tests are named by what they show")]
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
 
 use cfn::bundle::Bundle;
 use metadata::model::TagsStyle;

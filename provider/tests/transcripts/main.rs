@@ -50,6 +50,7 @@ transcripts! {
     not_stabilized
     policy_refresh
     refresh_after_deletion
+    released_log
     throttled_create
     transform_refresh
     unordered

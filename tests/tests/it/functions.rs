@@ -47,7 +47,9 @@ async fn every_function_and_resource_of_the_package_has_a_working_handler() {
     let (cloud, provider) = Provider::on_emulator(json!({"endpoints": {"cloudcontrol": cloud_control.url()}})).await;
     put_parameter(&cloud, "a", "String", "value");
     put_parameter(&cloud, "list", "StringList", "a,b");
-    ureq::put(format!("{}/_emu/exports?region={REGION}", cloud.url())).send_json(json!({"a": "value"})).unwrap();
+    ureq::put(format!("{}/_emu/exports?account={ACCOUNT}&region={REGION}", cloud.url()))
+        .send_json(json!({"a": "value"}))
+        .unwrap();
 
     for (token, function) in package["functions"].as_object().unwrap() {
         let name = token.strip_prefix("aws-native:").unwrap();
@@ -127,7 +129,7 @@ async fn secure_strings_and_results_of_secret_arguments_are_secret() {
 async fn import_value_reads_every_page() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     let exports: Json = (0..250).map(|index| (format!("export-{index:03}"), format!(" <{index}> & "))).collect();
-    ureq::put(format!("{}/_emu/exports?region={REGION}", cloud.url())).send_json(exports).unwrap();
+    ureq::put(format!("{}/_emu/exports?account={ACCOUNT}&region={REGION}", cloud.url())).send_json(exports).unwrap();
     assert_eq!(
         provider.invoke("index:importValue", json!({"name": "export-249"})).await.unwrap()["value"],
         " <249> & "

@@ -1,8 +1,11 @@
 //! Opens files that release 1.85.0 wrote. The fixtures must never be regenerated.
 
+use std::time::Duration;
+
 use codegen::fetch::lock::Lock;
 use codegen::names::NameLock;
 use codegen::overlay::Overlays;
+use provider::journal::{Journal, Place};
 use serde_json::json;
 use tests::binaries::repository;
 use tests::cloud::Cloud;
@@ -51,7 +54,26 @@ fn released_schema_lock_keeps_both_pins() {
 #[test]
 fn released_overlay_applies() {
     let overlays = Overlays::parse([("overlay.yaml", read("overlay.yaml").as_str())]).unwrap();
-    let mut schema = json!({"properties": {"Size": {"type": ["string", "integer"]}, "Old": {}}});
+    let mut schema =
+        json!({"typeName": "AWS::Some::Thing", "properties": {"Size": {"type": ["string", "integer"]}, "Old": {}}});
     overlays.apply("AWS::Some::Thing", &mut schema).unwrap();
-    assert_eq!(schema, json!({"properties": {"Size": {"type": "integer"}, "Name": {"type": "string"}}}));
+    assert_eq!(
+        schema,
+        json!({"typeName": "AWS::Some::Thing", "properties": {"Size": {"type": "integer"}, "Name": {"type": "string"}}})
+    );
+}
+
+#[test]
+fn released_journal_resumes_its_create() {
+    const URN: &str = "urn:pulumi:dev::shop::aws-native:logs:LogGroup::lg";
+    let (folder, place) = (tempfile::tempdir().unwrap(), Place::default());
+    // The file name is part of the format: the hash of the place, then a unique part.
+    let name = format!("66687aadf862bd776c8fc18b-{}.jsonl", "0".repeat(32));
+    std::fs::write(folder.path().join(name), read("journal.jsonl")).unwrap();
+    let journal = Journal::open(Some(folder.path().to_owned()), &place, || Duration::from_secs(1_798_162_600));
+    let entry = journal.unfinished(URN).unwrap();
+    assert_eq!(entry.client_token, "b8344606-0fac-4e08-9302-1b9c4e0e0a58");
+    assert_eq!(entry.request_token.as_deref(), Some("6ff49fb6-bede-46b8-a6fc-704af33b7dc9"));
+    assert!(entry.is_of(r#"{"LogGroupName":"lg-53c8d9d","RetentionInDays":7}"#));
+    assert_eq!(journal.name(URN, "logGroupName").as_deref(), Some("lg-53c8d9d"));
 }
