@@ -35,7 +35,7 @@ use metadata::view::Resource;
 /// `version`.
 pub static PACKAGE_SCHEMA_ZST: &[u8] = include_bytes!("../schema.json.zst");
 
-/// The CloudFormation schemas of all types of the package, without what only people read. `cfn::bundle` reads it, one
+/// The CloudFormation schemas of the package's types and of those that lack handlers, without what only people read. `cfn::bundle` reads it, one
 /// type at a time; `zstd -dc` prints one schema per line.
 pub static RESOURCE_SCHEMAS_ZST: &[u8] = include_bytes!("../resource-schemas.zst");
 

@@ -12,7 +12,10 @@ use serde_json::Value;
 fn every_type_has_its_schema() {
     let bundle = Bundle::open(RESOURCE_SCHEMAS_ZST).unwrap();
     let expected: BTreeSet<&str> = resources().map(Resource::cfn_type).collect();
-    assert_eq!(bundle.type_names().collect::<BTreeSet<_>>(), expected);
+    for other in bundle.type_names().filter(|type_name| !expected.contains(type_name)) {
+        let schema = cfn::ResourceSchema::from_slice(bundle.read(other).unwrap().unwrap().as_bytes()).unwrap();
+        assert!(!schema.handlers.is_provisionable(), "{other} is bundled but has no metadata");
+    }
     for type_name in expected {
         let schema: Value = serde_json::from_str(&bundle.read(type_name).unwrap().unwrap()).unwrap();
         assert_eq!(schema["typeName"], type_name);

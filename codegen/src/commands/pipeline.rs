@@ -224,8 +224,14 @@ impl Run {
     ) -> Result<Vec<OutputFile>> {
         let Run { mut output, mut documents, .. } = self;
         output.claims.clear();
-        let is_generated: BTreeSet<&str> = output.resources.iter().map(|resource| resource.cfn_type.as_str()).collect();
-        documents.retain(|cfn_type, _| is_generated.contains(cfn_type.as_str()));
+        // The emulator also serves types that lack handlers, for programs that manage them with ExtensionResource.
+        let unprovisionable = output
+            .skips
+            .iter()
+            .filter(|skip| matches!(skip.reason, codegen::SkipReason::NotProvisionable { .. }));
+        let mut bundled: BTreeSet<&str> = unprovisionable.filter_map(|skip| skip.type_name.as_deref()).collect();
+        bundled.extend(output.resources.iter().map(|resource| resource.cfn_type.as_str()));
+        documents.retain(|cfn_type, _| bundled.contains(cfn_type.as_str()));
         let schemas = documents.into_iter().map(|(cfn_type, document)| (cfn_type, document.text));
         let input = emit::Input { types, ..emit::Input::of(&output, changes) };
         let busy = console.busy("printing");

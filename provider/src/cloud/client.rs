@@ -182,7 +182,7 @@ impl<A: Api> CloudControl for Client<A> {
         let outcome = self.create_or_resume(operation, desired).await;
         if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
             self.new_roles.record(operation.type_name, identifier, desired);
-            self.replacements.created(operation, identifier);
+            self.replacements.created(operation.urn, operation.type_name, identifier);
         }
         outcome
     }

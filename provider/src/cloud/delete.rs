@@ -56,7 +56,7 @@ impl<A: Api> Client<A> {
             ));
         }
         self.replacements
-            .retains(operation, identifier)
+            .retains(operation.type_name, identifier)
             .then(|| format!("{identifier} is not deleted: the resource that this run created has the same identifier"))
     }
 

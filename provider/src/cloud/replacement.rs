@@ -10,8 +10,6 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use uuid::Uuid;
 
-use super::Operation;
-
 /// The resources that the current run has compared and created.
 #[derive(Debug, Default)]
 pub(crate) struct Replacements(Mutex<Run>);
@@ -40,22 +38,22 @@ impl Replacements {
         }
     }
 
-    /// Records that a create returned this identifier.
-    pub(super) fn created(&self, operation: &Operation<'_>, identifier: &str) {
+    /// Records that a create returned this identifier, which is unique within `scope` (usually the type name).
+    pub(crate) fn created(&self, urn: &str, scope: &str, identifier: &str) {
         let mut run = self.run();
-        if run.is_deployment || run.existing.remove(&key(operation.urn, identifier)) {
-            run.protected.insert(key(operation.type_name, identifier));
+        if run.is_deployment || run.existing.remove(&key(urn, identifier)) {
+            run.protected.insert(key(scope, identifier));
         }
     }
 
     /// Records a deletion, after which the identifier is free.
-    pub(super) fn deleted(&self, urn: &str, identifier: &str) {
+    pub(crate) fn deleted(&self, urn: &str, identifier: &str) {
         self.run().existing.remove(&key(urn, identifier));
     }
 
     /// Whether this deletion must be skipped. Outside a deployment that applies once: the next one is for the new resource.
-    pub(super) fn retains(&self, operation: &Operation<'_>, identifier: &str) -> bool {
-        let (mut run, key) = (self.run(), key(operation.type_name, identifier));
+    pub(crate) fn retains(&self, scope: &str, identifier: &str) -> bool {
+        let (mut run, key) = (self.run(), key(scope, identifier));
         if run.is_deployment { run.protected.contains(&key) } else { run.protected.remove(&key) }
     }
 

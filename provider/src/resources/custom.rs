@@ -98,6 +98,8 @@ impl CustomResource<'_> {
         };
         let id = response.physical_id.clone().unwrap_or(request_id);
         let properties = state::from_response(&inputs, &id, &response, &call.secrets);
+        // Unrelated custom resources often share a constant physical id, so its scope is the URN.
+        self.cloud.replacements.created(request.urn.as_str(), request.urn.as_str(), &id);
         let has_physical_id = response.physical_id.is_some();
         match require_success(Ok(response), CONTEXT) {
             Ok(_) => Ok(CreateAnswer { id, properties }),
@@ -152,7 +154,16 @@ impl CustomResource<'_> {
         }
         let call = Call::new(self, &request.urn, request.timeout, secrets);
         delete_replaced(&call, &mut state::replaced(state), inputs).await?;
-        send_delete(&call, inputs, physical_id).await
+        if self.cloud.replacements.retains(request.urn.as_str(), physical_id) {
+            call.warn(format!(
+                "{physical_id} is not deleted: the resource that this run created has the same identifier"
+            ))
+            .await;
+            return Ok(());
+        }
+        send_delete(&call, inputs, physical_id).await?;
+        self.cloud.replacements.deleted(request.urn.as_str(), physical_id);
+        Ok(())
     }
 }
 

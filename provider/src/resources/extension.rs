@@ -7,7 +7,6 @@ use value::{Map, Unknown, Value};
 
 use super::inputs::{self, changes, field, is_unknown};
 use crate::aws::Services;
-use crate::checkpoint;
 use crate::cloud::AwsCloud;
 use crate::lifecycle::{
     self, ChangeKind, CheckAnswer, CheckRequest, CreateAnswer, CreateRequest, DeleteRequest, DiffAnswer, DiffRequest,
@@ -72,10 +71,7 @@ impl Extension {
             diff.detailed.insert(TYPE.to_owned(), ChangeKind::UpdateReplace);
             diff.replaces.push(TYPE.to_owned());
         }
-        // An import takes its settings from the schema, and engines may reject an import that differs from the program.
-        if !checkpoint::is_imported(&request.olds) {
-            diff.detailed.extend(changes(&SETTINGS, olds, news));
-        }
+        diff.detailed.extend(changes(&SETTINGS, olds, news));
         // Without a schema, nothing shows that the old and the new resource can coexist.
         diff.delete_before_replace = true;
         Ok(diff)

@@ -136,3 +136,16 @@ async fn invalid_extension_inputs_name_the_input() {
         assert_error(provider.resource(TOKEN).create(&inputs).await, error);
     }
 }
+
+#[tokio::test]
+async fn extension_manages_a_type_without_a_read_handler() {
+    let (cloud, provider) = Provider::on_emulator(json!({})).await;
+    let extension = provider.resource(TOKEN);
+    let mut inputs =
+        json!({"type": "AWS::SQS::QueuePolicy", "properties": {"Queues": ["a"], "PolicyDocument": {"Id": "p"}}});
+    let refreshed = extension.refresh(&extension.create(&inputs).await.unwrap()).await.unwrap();
+    assert_eq!(refreshed.state["outputs"], inputs["properties"]);
+    inputs["properties"]["Queues"] = json!(["b"]);
+    extension.update(&refreshed, &inputs).await.unwrap();
+    assert_eq!(last_patch(&cloud), json!([{"op": "replace", "path": "/Queues", "value": ["b"]}]));
+}

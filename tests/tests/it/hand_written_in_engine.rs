@@ -54,7 +54,7 @@ fn update_replace_and_destroy(cloud: &Cloud, sandbox: &Sandbox, events: &Receive
     sandbox.edit("\"LogGroupName\"", "\"TopicName\"").unwrap();
     sandbox.edit("RetentionInDays: 14, ", "").unwrap();
     sandbox.succeed(&["up", "--yes", "--skip-preview", "--replace", "**::custom"]).unwrap();
-    assert_eq!(received(), ["Delete second", "Create -"]);
+    assert_eq!(received(), ["Create -"], "the replacement has the same physical id, so nothing is deleted");
     assert_eq!(cloud.resources("AWS::Logs::LogGroup").unwrap(), []);
     assert!(cloud.resources("AWS::SNS::Topic").unwrap()[0].0.contains(":logs-"));
     assert_settled(sandbox);

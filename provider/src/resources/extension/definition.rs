@@ -71,7 +71,8 @@ impl Definition {
             read_only: self.read_only.clone(),
             tags: Some(self.tags.clone()),
             auto_name: self.auto_name.clone(),
-            handlers: Handlers { create: handler(), read: handler(), update: handler(), delete: handler(), list: None },
+            // The type may lack a read handler. Reads are still attempted, and fall back to the inputs if unsupported.
+            handlers: Handlers { create: handler(), read: None, update: handler(), delete: handler(), list: None },
             ..model::Resource::default()
         })
     }
