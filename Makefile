@@ -7,6 +7,8 @@ TARGET := $(or $(CARGO_TARGET_DIR),target)
 QUIET := $(shell test -t 2 || echo --quiet)
 # The services whose typed modules are tested. Their features stay out of the workspace's own build, hence a step apart.
 TYPED := dynamodb,iam,logs,s3,sqs
+# A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
+GRPC_PYTHON := $(TARGET)/replay/installed.txt
 GENERATE_FLAGS = $(if $(SOURCE),--source "$(SOURCE)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 
 .PHONY: help
@@ -82,13 +84,23 @@ parity: ## Compare with FACTS=FOLDER about the published provider; SNAPSHOT=FOLD
 	@python3 scripts/parity.py $(TARGET)/debug/pulumi-gen-aws-native "$(FACTS)" $(if $(SNAPSHOT),"$(SNAPSHOT)")
 
 .PHONY: replay
-replay: generate ## Send recorded requests to the provider, FACTS=FOLDER of the recording; GROUP=NAME for one group (docs/testing.md)
+replay: generate $(GRPC_PYTHON) ## Send recorded requests to the provider, FACTS=FOLDER of the recording; GROUP=NAME for one group (docs/testing.md)
 	@test -n "$(FACTS)" || { echo "replay: give FACTS=FOLDER, see scripts/replay.py" >&2; exit 1; }
 	@$(CARGO) build $(QUIET) -p provider --bins
-	@test -x $(TARGET)/replay/bin/python || { python3 -m venv $(TARGET)/replay && \
-		$(TARGET)/replay/bin/pip install --quiet --require-hashes --only-binary=:all: -r scripts/replay.txt; }
 	@FACTS="$(abspath $(FACTS))" $(CARGO) test $(QUIET) -p provider --test recorded -- --nocapture
 	@$(TARGET)/replay/bin/python scripts/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" $(if $(GROUP),--group $(GROUP))
+
+.PHONY: live-models
+live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS, FACTS=FOLDER of the recordings
+	@test -n "$(FACTS)" || { echo "live-models: give FACTS=FOLDER, see docs/testing.md" >&2; exit 1; }
+	@$(CARGO) build $(QUIET) -p provider --bins
+	@$(TARGET)/replay/bin/python "$(FACTS)/tools/live-models.py" $(TARGET)/debug/pulumi-resource-aws-native \
+		"$(FACTS)/reference/live-models.jsonl.gz" --at-least 99.5
+
+$(GRPC_PYTHON): scripts/replay.txt
+	@python3 -m venv $(@D)
+	@$(@D)/bin/pip install --quiet --disable-pip-version-check --require-hashes --only-binary=:all: -r $<
+	@cp $< $@
 
 .PHONY: fuzz
 fuzz: ## Every fuzz target of the provider for SECONDS (120); SEED=N for another search, KEEP=1 keeps what behaves in a new way
@@ -150,7 +162,8 @@ check-examples: generate ## The example of every resource bound as the Pulumi YA
 	@scripts/check-examples.sh
 
 .PHONY: lint
-lint: generate ## Formatting and clippy, warnings are errors
+lint: generate ## Formatting, clippy, shellcheck, ruff and mypy; warnings are errors
+	scripts/lint.sh
 	$(CARGO) fmt --all --check
 	$(CARGO) clippy --workspace --all-targets -- -D warnings
 	$(CARGO) clippy -p generated --features $(TYPED) --all-targets -- -D warnings

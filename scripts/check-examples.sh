@@ -14,4 +14,4 @@ schema=$(mktemp)
 trap 'rm -f "$schema"' EXIT
 "$generator" export schema -o "$schema"
 "$tool" --schema "$schema"
-(cd tools/check-examples && CGO_ENABLED=0 go test -count=1 .)
+(cd tools/check-examples && CGO_ENABLED=0 go test -trimpath -count=1 .)

@@ -57,10 +57,10 @@ run_python() {
 }
 
 type_check() { (cd "$work/nodejs" && node_modules/.bin/tsc --project .); }
-build_go() { (cd "$root/tools/check-sdk/go" && go build -o /dev/null .); }
+build_go() { (cd "$root/tools/check-sdk/go" && CGO_ENABLED=0 go build -trimpath -o /dev/null .); }
 prove() {
   (cd "$root/tools/gen-sdk" && CHECK_PYTHON=$work/python/bin/python CHECK_TSC=$work/nodejs/node_modules/.bin/tsc \
-    CHECK_NODE_MODULES=$work/nodejs/node_modules go test -count=1 ./...)
+    CHECK_NODE_MODULES=$work/nodejs/node_modules CGO_ENABLED=0 go test -trimpath -count=1 ./...)
 }
 
 step "Python's packages" prepare_python

@@ -1,0 +1,15 @@
+#!/usr/bin/env bash
+# Runs shellcheck, ruff and mypy on every script that scripts/lint-exempt.txt does not list.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+command -v shellcheck >/dev/null || { echo "lint: shellcheck not found; install it with your package manager" >&2; exit 1; }
+
+files() { git ls-files --cached --others --exclude-standard -- "$@" | grep -vxFf scripts/lint-exempt.txt; }
+
+venv=${CARGO_TARGET_DIR:-target}/lint
+[ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
+"$venv/bin/pip" install --quiet --disable-pip-version-check --no-compile --requirement scripts/lint.txt
+
+files '*.sh' .ci/run | xargs shellcheck
+files '*.py' | xargs "$venv/bin/ruff" check --no-cache
+files '*.py' ':!tests/' | xargs "$venv/bin/mypy" --strict --config-file scripts/mypy.ini --cache-dir "$venv/cache"
