@@ -5,6 +5,8 @@ CARGO ?= cargo
 TARGET := $(or $(CARGO_TARGET_DIR),target)
 # On a terminal cargo shows its progress; in a pipe only what goes wrong.
 QUIET := $(shell test -t 2 || echo --quiet)
+# Selecting the whole workspace gives every target the same dependency features, so that nothing compiles twice.
+BUILD = $(CARGO) build $(QUIET) --workspace
 # The services whose typed modules are tested. Their features stay out of the workspace's own build, hence a step apart.
 TYPED := dynamodb,iam,logs,s3,sqs
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
@@ -17,8 +19,8 @@ help: ## What can be made
 
 .PHONY: demo
 demo: tools generate ## Fresh machine to finished story: one stack with the real engine on the local Cloud Control; PROFILE=realistic|chaos|FILE SEED=N
-	@$(CARGO) build $(QUIET) -p provider -p emulator -p tests --bins
-	@$(CARGO) run --quiet -p tests --bin demo -- $(if $(PROFILE),--profile "$(PROFILE)") --seed $(or $(SEED),4)
+	@$(BUILD) --bins
+	@$(TARGET)/debug/demo $(if $(PROFILE),--profile "$(PROFILE)") --seed $(or $(SEED),4)
 
 .PHONY: test
 test: tools generate ## Everything that must pass
@@ -31,7 +33,7 @@ emulator-kill: generate ## Kill the local Cloud Control COUNT times (500) under 
 
 .PHONY: emulator-types
 emulator-types: generate ## Every type's whole life in the local Cloud Control: counts, slowest types, figures of validation
-	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) -p emulator --test every_type --test maximal -- --nocapture
+	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) -p emulator --test it -- every_type:: maximal:: --nocapture
 	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) -p emulator --lib figures -- --nocapture
 
 .PHONY: emulator-differential
@@ -43,8 +45,8 @@ emulator-differential: generate ## Hold the local Cloud Control's verdicts about
 
 .PHONY: emulator-soak
 emulator-soak: generate ## Eight clients on the local Cloud Control with profile chaos for SECONDS (600); SEED=N for other runs
-	@$(CARGO) build $(QUIET) -p emulator -p tests --bins
-	@$(CARGO) run --quiet -p tests --bin soak -- --seconds $(or $(SECONDS),600) --seed $(or $(SEED),1)
+	@$(BUILD) --bins
+	@$(TARGET)/debug/soak --seconds $(or $(SECONDS),600) --seed $(or $(SEED),1)
 
 .PHONY: emulator-fuzz
 emulator-fuzz: generate ## Every kind of input of the local Cloud Control made up at random, each for SECONDS (120)
@@ -52,48 +54,48 @@ emulator-fuzz: generate ## Every kind of input of the local Cloud Control made u
 
 .PHONY: kill
 kill: tools generate ## Kill the provider and the engine COUNT times (210) during creates, updates and deletes; SEED=N for other points
-	@$(CARGO) build $(QUIET) -p provider -p emulator -p tests --bins
-	@$(CARGO) run --quiet -p tests --bin kill -- --count $(or $(COUNT),210) --seed $(or $(SEED),1)
+	@$(BUILD) --bins
+	@$(TARGET)/debug/kill --count $(or $(COUNT),210) --seed $(or $(SEED),1)
 
 .PHONY: interop
 interop: tools generate ## Hand stacks from the published provider in PEER=FOLDER to this one and back; RECORD=1 writes down what `test` begins with
 	@test -n "$(PEER)" || { echo "interop: give PEER=FOLDER with the published provider's pulumi-resource-aws-native" >&2; exit 1; }
-	@$(CARGO) build $(QUIET) -p provider -p emulator -p tests --bins
-	@$(CARGO) run --quiet -p tests --bin interop -- --peer "$(PEER)" $(if $(RECORD),--record)
+	@$(BUILD) --bins
+	@$(TARGET)/debug/interop --peer "$(PEER)" $(if $(RECORD),--record)
 
 .PHONY: ministack
 ministack: tools generate ## The life of a stack on PyPI ministack, a double of AWS that others wrote; also in `test` where it can be installed
-	@$(CARGO) build $(QUIET) -p provider -p emulator -p tests --bins
-	@MINISTACK=required $(CARGO) test $(QUIET) -p tests --test ministack
+	@$(BUILD) --bins
+	@MINISTACK=required $(CARGO) test $(QUIET) --workspace --test it ministack::
 
 .PHONY: scale
 scale: build tools ## COUNT (1000) resources at once: time, CPU and memory; PEER=FOLDER for the published provider beside ours, PROFILE=realistic|FILE
-	@$(CARGO) build $(QUIET) -p emulator -p tests --bins
-	@$(CARGO) run --quiet -p tests --bin scale -- --provider bin/pulumi-resource-aws-native --count $(or $(COUNT),1000) \
+	@$(BUILD) --bins
+	@$(TARGET)/debug/scale --provider bin/pulumi-resource-aws-native --count $(or $(COUNT),1000) \
 		--profile "$(or $(PROFILE),test)" --seed $(or $(SEED),1) $(if $(PEER),--peer "$(PEER)")
 
 .PHONY: generate
 generate: ## Fetch the pinned schemas and regenerate; SOURCE=aws|FILE.zip|FOLDER for others, REGIONS=a,b with aws, STRICT=1 forbids skips
-	@$(CARGO) build $(QUIET) -p codegen --bins
-	@$(CARGO) run --quiet -p codegen --bin pulumi-gen-aws-native -- generate $(GENERATE_FLAGS)
+	@$(BUILD) --bin pulumi-gen-aws-native
+	@$(TARGET)/debug/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
 
 .PHONY: parity
 parity: ## Compare with FACTS=FOLDER about the published provider; SNAPSHOT=FOLDER of its schemas for the digests too
 	@test -n "$(FACTS)" || { echo "parity: give FACTS=FOLDER, see scripts/parity.py" >&2; exit 1; }
-	@$(CARGO) build $(QUIET) -p codegen --bins
+	@$(BUILD) --bin pulumi-gen-aws-native
 	@python3 scripts/parity.py $(TARGET)/debug/pulumi-gen-aws-native "$(FACTS)" $(if $(SNAPSHOT),"$(SNAPSHOT)")
 
 .PHONY: replay
 replay: generate $(GRPC_PYTHON) ## Send recorded requests to the provider, FACTS=FOLDER of the recording; GROUP=NAME for one group (docs/testing.md)
 	@test -n "$(FACTS)" || { echo "replay: give FACTS=FOLDER, see scripts/replay.py" >&2; exit 1; }
-	@$(CARGO) build $(QUIET) -p provider --bins
-	@FACTS="$(abspath $(FACTS))" $(CARGO) test $(QUIET) -p provider --test recorded -- --nocapture
+	@$(BUILD) --bin pulumi-resource-aws-native
+	@FACTS="$(abspath $(FACTS))" $(CARGO) test $(QUIET) --workspace --test it recorded:: -- --nocapture
 	@$(TARGET)/replay/bin/python scripts/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" $(if $(GROUP),--group $(GROUP))
 
 .PHONY: live-models
 live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS, FACTS=FOLDER of the recordings
 	@test -n "$(FACTS)" || { echo "live-models: give FACTS=FOLDER, see docs/testing.md" >&2; exit 1; }
-	@$(CARGO) build $(QUIET) -p provider --bins
+	@$(BUILD) --bin pulumi-resource-aws-native
 	@$(TARGET)/replay/bin/python "$(FACTS)/tools/live-models.py" $(TARGET)/debug/pulumi-resource-aws-native \
 		"$(FACTS)/reference/live-models.jsonl.gz" --at-least 99.5
 
@@ -108,12 +110,12 @@ fuzz: ## Every fuzz target of the provider for SECONDS (120); SEED=N for another
 
 .PHONY: accept
 accept: ## Accept the package schema as it is now: rewrite codegen/compat/digests.tsv
-	@$(CARGO) build $(QUIET) -p codegen --bins
-	@$(CARGO) run --quiet -p codegen --bin pulumi-gen-aws-native -- export token-digests -o codegen/compat/digests.tsv
+	@$(BUILD) --bin pulumi-gen-aws-native
+	@$(TARGET)/debug/pulumi-gen-aws-native export token-digests -o codegen/compat/digests.tsv
 
 .PHONY: check-changes
 check-changes: ## Fail on breaking changes for users since this branch left BASE=REVISION (origin/main when not given)
-	@$(CARGO) build $(QUIET) -p codegen --bins
+	@$(BUILD) --bin pulumi-gen-aws-native
 	@scripts/check-changes.sh "$(or $(BASE),origin/main)"
 
 .PHONY: check-types
@@ -154,7 +156,7 @@ check-sdk: generate ## All SDKs made, within budget, compiled, type-checked and 
 
 .PHONY: check-clients
 check-clients: generate ## The AWS SDK for Go against the local Cloud Control; boto3, the AWS CLI and the SDK for Rust are part of `test`
-	@$(CARGO) build $(QUIET) -p emulator --bins
+	@$(BUILD) --bin cloudcontrol-emulator
 	@scripts/go-client.sh
 
 .PHONY: check-examples

@@ -15,5 +15,5 @@ commit=$(git merge-base HEAD "$base") || {
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 git archive "$commit" cf-schemas/inventory cf-schemas/names.lock | tar -x -C "$folder"
-"$cargo" run --quiet -p codegen --bin pulumi-gen-aws-native -- \
+"$cargo" run --quiet --bin pulumi-gen-aws-native -- \
   report --against "$folder/cf-schemas/inventory" --fail-on breaking

@@ -8,7 +8,7 @@ usage: replay.py PROVIDER FACTS [--group NAME]... [--list N]
   --list    print the first N differences that are not allowed (default 40)
 
 Differences are allowed by provider/compat/differences.tsv: a regular expression, searched in the line
-"ID: KIND: PATH: THEIRS => OURS", and the reason. What no expression can say is shown by provider/tests/recorded.rs.
+"ID: KIND: PATH: THEIRS => OURS", and the reason. What no expression can say is shown by provider/tests/it/recorded.rs.
 Prints the counts by group and by kind. Exit status 0 only when every difference is allowed, nothing crashed and every
 entry for these groups has an effect.
 """

@@ -19,7 +19,7 @@ use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
 use protocol::schema::{SchemaText, WithSchema};
 use tonic::Status;
 
-#[path = "../tests/support/provider.rs"]
+#[path = "../tests/it/support/provider.rs"]
 mod provider;
 
 const FILE: &str = "MEASURED_SCHEMA";

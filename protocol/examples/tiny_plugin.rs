@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-#[path = "../tests/support/provider.rs"]
+#[path = "../tests/it/support/provider.rs"]
 mod provider;
 
 fn main() -> ExitCode {

@@ -1,6 +1,6 @@
 //! Which crate of this workspace may depend on which, and which crates must stay free of I/O and protobuf.
 //!
-//! The table is the one in ARCHITECTURE.md; `tests/architecture.rs` holds `cargo metadata` against it.
+//! The table is the one in ARCHITECTURE.md; `tests/it/architecture.rs` holds `cargo metadata` against it.
 
 /// Crate and the workspace crates that its ordinary dependencies may name.
 pub const ALLOWED: &[(&str, &[&str])] = &[

@@ -1,6 +1,6 @@
 //! Somebody interrupts a run whose create takes long: the wait ends, what is still running is named, and the next run
 //! brings the stack to its end without a second resource. That waits end within a second is shown on a virtual clock
-//! (`provider/tests/wire/waiting.rs`); here calls are counted.
+//! (`provider/tests/it/wire/waiting.rs`); here calls are counted.
 #![allow(clippy::unwrap_used, reason = "a test ends with its first surprise")]
 
 use std::sync::mpsc::{Receiver, channel};

@@ -225,10 +225,8 @@ impl Run {
         let Run { mut output, mut documents, .. } = self;
         output.claims.clear();
         // The emulator also serves types that lack handlers, for programs that manage them with ExtensionResource.
-        let unprovisionable = output
-            .skips
-            .iter()
-            .filter(|skip| matches!(skip.reason, codegen::SkipReason::NotProvisionable { .. }));
+        let unprovisionable =
+            output.skips.iter().filter(|skip| matches!(skip.reason, codegen::SkipReason::NotProvisionable { .. }));
         let mut bundled: BTreeSet<&str> = unprovisionable.filter_map(|skip| skip.type_name.as_deref()).collect();
         bundled.extend(output.resources.iter().map(|resource| resource.cfn_type.as_str()));
         documents.retain(|cfn_type, _| bundled.contains(cfn_type.as_str()));

@@ -4,7 +4,7 @@
 //! configuration says it, and tags that are not known yet stay as they are: they may hold anything. Types whose tags have
 //! another shape are left alone.
 //!
-//! Tested through Check: `tests/lifecycle/default_tags.rs`, and at random in `tests/invariants/random_tags.rs`.
+//! Tested through Check: `tests/it/lifecycle/default_tags.rs`, and at random in `tests/it/invariants/random_tags.rs`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! What a schema says about one value by itself. Tested as a whole: `tests/lifecycle/schema_rules.rs`, and on real types
+//! What a schema says about one value by itself. Tested as a whole: `tests/it/lifecycle/schema_rules.rs`, and on real types
 //! `tests/rules.rs`.
 
 use std::collections::HashMap;

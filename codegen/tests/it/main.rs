@@ -1,0 +1,32 @@
+//! Integration tests of the generator, in one binary so that they link once.
+#![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
+
+mod aws_archives;
+mod bad_input;
+mod bad_schemas;
+mod breaking_gate;
+mod cases;
+mod cases_tags;
+mod change_report;
+mod checkout;
+mod commands;
+mod common;
+mod create_only_marks;
+mod determinism;
+mod examples;
+mod explain;
+mod explain_command;
+mod fetching;
+mod goldens;
+mod interruption;
+mod json_schemas;
+mod name_lock;
+mod one_change;
+mod property_types;
+mod repeated;
+mod report_command;
+mod resource_facts;
+mod shared_tokens;
+mod sources;
+mod typed_modules;
+mod worked_example;

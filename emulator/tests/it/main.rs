@@ -1,0 +1,47 @@
+//! Integration tests of the emulator, in one binary so that they link once.
+#![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
+
+mod cancel;
+mod chaos;
+mod client_tokens;
+mod command;
+mod companions;
+mod custom_resource;
+mod denied;
+mod determinism;
+mod drift;
+mod every_type;
+mod example;
+mod faults;
+mod forms;
+mod handle;
+mod identifiers;
+mod json_schemas;
+mod life_cycle;
+mod list_inputs;
+mod listener;
+mod load_report;
+mod maximal;
+mod messages;
+mod never_updatable;
+mod no_read_handler;
+mod pages;
+mod paging;
+mod patches;
+mod persistence;
+mod private_types;
+mod profiles;
+mod queue;
+mod references;
+mod released_formats;
+mod rules;
+mod schema_sources;
+mod scopes;
+mod signatures;
+mod state_folder;
+mod support;
+mod switches;
+mod unsupported;
+mod visibility;
+mod well_known_values;
+mod wire;

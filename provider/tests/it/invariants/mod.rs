@@ -1,0 +1,15 @@
+//! Invariants over resource types and values made up at random, and over every real type.
+
+use crate::support::faithful_cloud;
+use crate::support::models;
+use crate::support::numbers;
+use crate::support::random;
+#[cfg(feature = "embedded")]
+use crate::support::samples;
+
+mod agreement;
+mod life;
+mod random_tags;
+mod random_types;
+#[cfg(feature = "embedded")]
+mod real_types;

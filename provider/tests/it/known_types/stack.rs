@@ -1,0 +1,160 @@
+//! One resource, driven as the engine drives it, against a cloud that returns the models that a test dictates.
+
+use std::sync::Mutex;
+
+use metadata::view::Resource;
+use provider::cloud::{
+    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
+};
+use provider::lifecycle::{
+    self, CheckAnswer, CheckRequest, CreateRequest, DiffAnswer, DiffRequest, Failure, ReadRequest, Settings,
+    UpdateRequest,
+};
+use serde_json::{Value as Json, json};
+use value::Map;
+
+use crate::known_types::resource;
+use crate::known_types::values::{members, urn};
+
+/// Has enough parts for every type.
+const ID: &str = "a|b|c";
+pub const NOTHING: [&str; 0] = [];
+
+struct StubCloud {
+    before: Json,
+    after: Json,
+    fails: bool,
+    patch: Mutex<Json>,
+}
+
+fn failure() -> CloudError {
+    CloudError::new(CloudErrorKind::Service { code: "NotStabilized".to_owned() }, "did not stabilize")
+}
+
+impl CloudControl for StubCloud {
+    async fn create(&self, _: &Operation<'_>, _: &Json) -> Result<Created, CreateFailure> {
+        let (identifier, model) = (ID.to_owned(), self.after.clone());
+        match self.fails {
+            true => Err(CreateFailure::Partial { identifier, model: Some(model), error: failure() }),
+            false => Ok(Created { identifier, model }),
+        }
+    }
+
+    async fn read(&self, _: &Operation<'_>, _: &str) -> Result<Option<Model>, CloudError> {
+        Ok(Some(self.before.clone()))
+    }
+
+    async fn update(&self, _: &Operation<'_>, _: &str, patch: &Json) -> Result<Model, UpdateFailure> {
+        *self.patch.lock().unwrap() = patch.clone();
+        match self.fails {
+            true => Err(UpdateFailure { model: Some(self.after.clone()), unsettled: false, error: failure() }),
+            false => Ok(self.after.clone()),
+        }
+    }
+
+    async fn delete(&self, _: &Operation<'_>, _: &str) -> Result<(), CloudError> {
+        panic!("no test deletes")
+    }
+
+    async fn warn(&self, _: &str, _: &str) {}
+}
+
+pub struct Stack {
+    resource: Resource,
+    pub state: Map,
+    /// What a read returns.
+    pub live: Json,
+    /// Whether the next write fails after it has taken effect.
+    pub fails: bool,
+}
+
+impl Stack {
+    pub fn new(token: &str, state: Map) -> Self {
+        Self { resource: resource(token), state, live: json!({}), fails: false }
+    }
+
+    pub async fn created(token: &str, program: &Json, live: &Json) -> Self {
+        let mut stack = Self::new(token, Map::new());
+        stack.create(program, live).await;
+        stack
+    }
+
+    pub async fn imported(token: &str, live: &Json) -> Self {
+        let mut stack = Self::new(token, Map::new());
+        stack.refresh(live).await;
+        stack
+    }
+
+    pub fn inputs(&self) -> Map {
+        provider::checkpoint::inputs(&self.state).cloned().unwrap_or_default()
+    }
+
+    pub fn check(&self, program: &Json) -> CheckAnswer {
+        let (olds, news) = (self.inputs(), members(program.clone()));
+        let request = CheckRequest { urn: urn("thing"), olds, news, random_seed: vec![1; 32], naming: None };
+        lifecycle::check(self.resource, request, &Settings::default()).unwrap()
+    }
+
+    pub async fn create(&mut self, program: &Json, after: &Json) {
+        let properties = members(program.clone());
+        let request = CreateRequest { urn: urn("thing"), properties, timeout: None, reads_first: true, preview: false };
+        let result = lifecycle::create(self.resource, request, &self.cloud(after)).await;
+        self.record(result.map(|created| created.properties));
+    }
+
+    pub async fn refresh(&mut self, live: &Json) -> &Self {
+        self.live = live.clone();
+        let (properties, inputs) = (Some(self.state.clone()), Some(self.inputs()));
+        let request = ReadRequest { id: ID.to_owned(), urn: urn("thing"), properties, inputs, timeout: None };
+        self.state = lifecycle::read(self.resource, request, &self.cloud(live)).await.unwrap().unwrap().properties;
+        self
+    }
+
+    pub fn diff(&self, program: &Json) -> DiffAnswer {
+        let request = DiffRequest {
+            id: ID.to_owned(),
+            urn: urn("thing"),
+            olds: self.state.clone(),
+            news: self.check(program).inputs,
+            old_inputs: Some(self.inputs()),
+            ignore_changes: Vec::new(),
+        };
+        lifecycle::diff(self.resource, &request)
+    }
+
+    /// The detailed diff, as in `Delete tags[1]`.
+    pub fn plan(&self, program: &Json) -> Vec<String> {
+        self.diff(program).detailed.iter().map(|(path, kind)| format!("{kind:?} {path}")).collect()
+    }
+
+    /// Updates the resource, which then reads as `after`. Returns the patch.
+    pub async fn update(&mut self, program: &Json, after: &Json) -> Json {
+        let request = UpdateRequest {
+            id: ID.to_owned(),
+            urn: urn("thing"),
+            olds: self.state.clone(),
+            news: self.check(program).inputs,
+            old_inputs: Some(self.inputs()),
+            ignore_changes: Vec::new(),
+            timeout: None,
+            reads_first: true,
+            preview: false,
+        };
+        let cloud = self.cloud(after);
+        let result = lifecycle::update(self.resource, request, &cloud).await;
+        self.record(result);
+        cloud.patch.into_inner().unwrap()
+    }
+
+    fn cloud(&mut self, after: &Json) -> StubCloud {
+        let before = std::mem::replace(&mut self.live, after.clone());
+        StubCloud { before, after: after.clone(), fails: self.fails, patch: Mutex::new(json!([])) }
+    }
+
+    fn record(&mut self, result: Result<Map, Failure>) {
+        self.state = match (result, std::mem::take(&mut self.fails)) {
+            (Ok(properties), false) | (Err(Failure::InitFailed { properties, .. }), true) => properties,
+            (other, _) => panic!("{other:?}"),
+        };
+    }
+}

@@ -1,0 +1,16 @@
+//! Integration tests of the provider library, in one binary so that they link once.
+#![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
+
+mod every_type;
+mod invariants;
+mod known_types;
+mod lifecycle;
+mod recorded;
+mod resolution;
+mod rules;
+mod settings;
+mod support;
+mod suppressed;
+mod transcripts;
+mod vectors;
+mod wire;

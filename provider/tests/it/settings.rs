@@ -1,0 +1,34 @@
+//! Provider settings: their documentation, their package schema, and how they resolve.
+
+use provider::config::keys::KEYS;
+
+#[test]
+fn every_key_has_its_row() {
+    let page = include_str!("../../../docs/settings.md");
+    let rows: Vec<&str> = page.lines().filter(|line| line.starts_with("| `")).collect();
+    for key in KEYS {
+        let count = rows.iter().filter(|row| row.split('|').nth(1).unwrap().contains(&format!("`{key}`"))).count();
+        assert_eq!(count, 1, "{key}");
+    }
+}
+
+#[cfg(feature = "embedded")]
+#[test]
+fn the_package_schema_has_every_key_that_the_provider_reads() {
+    use provider::config::{SERVICES, keys::PROPERTIES};
+    use serde_json::Value;
+
+    let package: Value = serde_json::from_slice(&zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap()).unwrap();
+    let names = |object: &Value| object.as_object().unwrap().keys().cloned().collect::<Vec<_>>();
+    for settings in [&package["config"]["variables"], &package["provider"]["inputProperties"]] {
+        assert_eq!(names(settings), KEYS);
+        let properties = |key: &str| {
+            let reference = settings[key].get("items").unwrap_or(&settings[key])["$ref"].as_str().unwrap();
+            names(&package["types"][reference.trim_start_matches("#/types/")]["properties"])
+        };
+        for (key, expected) in PROPERTIES {
+            assert_eq!(properties(key), *expected, "{key}");
+        }
+        assert_eq!(properties("endpoints"), SERVICES.map(|service| service.replace(' ', "")));
+    }
+}

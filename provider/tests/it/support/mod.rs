@@ -1,0 +1,12 @@
+//! Test doubles and sample data that the tests share.
+
+pub mod faithful_cloud;
+pub mod fake_cloud;
+pub mod models;
+pub mod numbers;
+pub mod random;
+pub mod recording;
+#[cfg(feature = "embedded")]
+pub mod samples;
+pub mod server;
+pub mod values;
