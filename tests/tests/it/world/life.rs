@@ -37,10 +37,8 @@ pub enum Found {
     Updated,
     /// Resources that were imported with inputs that preview empty.
     Imported,
-    /// Those of them for which something was to be recorded that no read returns.
+    /// Those of them whose program's inputs had to be recorded.
     Recorded,
-    /// Resources that were imported with more than their program says: the service had filled it in.
-    ImportedMore,
 }
 
 /// What came of a life.
@@ -154,28 +152,22 @@ impl One<'_> {
         Ok(second)
     }
 
-    /// An import has the inputs of the program, but for what no read returns, and for what the service filled in: that is
-    /// the imported resource's, and a program that takes it over has to say it.
+    /// After an import the program removes nothing and changes only write-only values. An update that merely records the
+    /// program's inputs is expected where they differ from the imported ones.
     async fn import(&self, id: &str, program: &Bytes, life: &mut Life) -> Result<(), String> {
         let imported = self.read(id, None).await?;
         let news = self.checked(&read(program), Some(&imported.inputs)).await?;
         let changes = self.changes(&imported, &news).await?;
-        let (mut more, mut recorded, mut otherwise) = (false, false, Vec::new());
+        let (mut recorded, mut otherwise) = (false, Vec::new());
         for (path, kind) in changes {
             let name = path.split(['.', '[']).next().unwrap_or(&path);
-            if kind.is_none() && !self.resource.write_only().is_empty() {
+            if kind.is_none() && !differences(&imported.inputs, &news).is_empty() {
                 recorded = true;
-            } else if matches!(kind, Some(Kind::Delete | Kind::DeleteReplace)) {
-                more = true;
-            } else if !self.is_hidden(name) {
+            } else if matches!(kind, Some(Kind::Delete | Kind::DeleteReplace)) || !self.is_hidden(name) {
                 otherwise.push(path);
             }
         }
-        let found = [
-            (Found::Imported, !more && otherwise.is_empty()),
-            (Found::Recorded, recorded),
-            (Found::ImportedMore, more),
-        ];
+        let found = [(Found::Imported, otherwise.is_empty()), (Found::Recorded, recorded)];
         found.into_iter().for_each(|(found, seen)| life.count(found, usize::from(seen)));
         life.problems.extend(otherwise.into_iter().map(|path| self.problem("after import", path)));
         Ok(())
