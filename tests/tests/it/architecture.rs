@@ -102,10 +102,11 @@ fn collect(folder: &Path, sources: &mut Vec<std::path::PathBuf>) {
 #[test]
 fn every_program_that_a_verb_runs_is_there() {
     let makefile = std::fs::read_to_string(repository().join("Makefile")).unwrap();
-    let names: Vec<&str> = makefile
-        .split("-p tests --bin ")
-        .skip(1)
+    let names: Vec<&str> = ["-p tests --bin ", "@$(TARGET)/debug/"]
+        .into_iter()
+        .flat_map(|prefix| makefile.split(prefix).skip(1))
         .map(|rest| rest.split_whitespace().next().unwrap_or_default())
+        .filter(|name| *name != "pulumi-gen-aws-native")
         .collect();
     assert!(names.contains(&"demo"), "{names:?}");
     for name in names {
