@@ -86,7 +86,7 @@ parity: ## Compare with FACTS=FOLDER about the published provider; SNAPSHOT=FOLD
 	@python3 scripts/parity.py $(TARGET)/debug/pulumi-gen-aws-native "$(FACTS)" $(if $(SNAPSHOT),"$(SNAPSHOT)")
 
 .PHONY: replay
-replay: generate $(GRPC_PYTHON) ## Send recorded requests to the provider, FACTS=FOLDER of the recording; GROUP=NAME for one group (docs/testing.md)
+replay: generate $(GRPC_PYTHON) ## Send recorded requests to the provider, FACTS=FOLDER of the recording; GROUP=NAME for one group (docs/dev/testing.md)
 	@test -n "$(FACTS)" || { echo "replay: give FACTS=FOLDER, see scripts/replay.py" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@FACTS="$(abspath $(FACTS))" $(CARGO) test $(QUIET) --workspace --test it recorded:: -- --nocapture
@@ -94,7 +94,7 @@ replay: generate $(GRPC_PYTHON) ## Send recorded requests to the provider, FACTS
 
 .PHONY: live-models
 live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS, FACTS=FOLDER of the recordings
-	@test -n "$(FACTS)" || { echo "live-models: give FACTS=FOLDER, see docs/testing.md" >&2; exit 1; }
+	@test -n "$(FACTS)" || { echo "live-models: give FACTS=FOLDER, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@$(TARGET)/replay/bin/python "$(FACTS)/tools/live-models.py" $(TARGET)/debug/pulumi-resource-aws-native \
 		"$(FACTS)/reference/live-models.jsonl.gz" --at-least 99.5
@@ -147,7 +147,7 @@ tools: ## The Pulumi CLI and the YAML host into bin/tools: from PATH, else built
 	@scripts/tools.sh
 
 .PHONY: sdk
-sdk: generate ## SDKs into sdk/ from the package schema, SDK=python|nodejs|go|all (docs/sdks.md)
+sdk: generate ## SDKs into sdk/ from the package schema, SDK=python|nodejs|go|all (docs/user/sdks.md)
 	@scripts/sdk.sh "$(or $(SDK),all)"
 
 .PHONY: check-sdk

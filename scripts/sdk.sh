@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 language=$1
 shift
-command -v go >/dev/null || { echo "sdk: no Go found; install Go 1.26, or use \`pulumi package gen-sdk\` (docs/sdks.md)" >&2; exit 1; }
+command -v go >/dev/null || { echo "sdk: no Go found; install Go 1.26, or use \`pulumi package gen-sdk\` (docs/user/sdks.md)" >&2; exit 1; }
 mkdir -p bin/tools
 tool=$PWD/bin/tools/gen-sdk
 # Go builds nothing when nothing has changed; only the first build deserves a word.

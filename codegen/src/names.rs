@@ -10,7 +10,7 @@
 //!
 //! A token belongs to the resource types that the lock names for it, so another one that would take it gets the next
 //! free name, which the lock remembers. What has gone stays in the lock, so that its name never means something else.
-//! What people do with it is in `docs/names.md`.
+//! What people do with it is in `docs/dev/names.md`.
 
 mod agree;
 mod claims;

@@ -13,7 +13,7 @@ use super::{inventory, names};
 
 /// What to do about damage.
 pub const RESTORE: &str = "restore both from version control (`git checkout -- cf-schemas/inventory cf-schemas/names.lock`); \
-                           docs/names.md says what to do after a merge, and how to start anew";
+                           docs/dev/names.md says what to do after a merge, and how to start anew";
 
 /// Fails unless the inventory can be read and has the same names as the lock, or neither is there.
 pub fn verify(workspace: &Workspace) -> Result<()> {

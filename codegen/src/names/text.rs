@@ -30,7 +30,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
 use std::fmt::Write as _;
 
-const HEADER: &str = "# Published names and whose they are, kept by `make generate`; see docs/names.md.\n";
+const HEADER: &str = "# Published names and whose they are, kept by `make generate`; see docs/dev/names.md.\n";
 
 /// Stands for an absent CloudFormation type or getter.
 const NONE: &str = "-";

@@ -27,7 +27,7 @@ pub struct NameLimit {
     #[serde(default)]
     pub published: Vec<Published>,
     /// Which lengths the pinned schemas state by now. They stay for older schemas, of which the published metadata must come
-    /// out as well (`docs/parity.md`).
+    /// out as well (`docs/dev/parity.md`).
     #[serde(default)]
     pub stated: Vec<Length>,
     /// The page of the service's documentation that states the limit.

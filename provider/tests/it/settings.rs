@@ -4,7 +4,7 @@ use provider::config::keys::KEYS;
 
 #[test]
 fn every_key_has_its_row() {
-    let page = include_str!("../../../docs/settings.md");
+    let page = include_str!("../../../docs/user/configuration.md");
     let rows: Vec<&str> = page.lines().filter(|line| line.starts_with("| `")).collect();
     for key in KEYS {
         let count = rows.iter().filter(|row| row.split('|').nth(1).unwrap().contains(&format!("`{key}`"))).count();

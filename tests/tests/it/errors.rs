@@ -1,4 +1,4 @@
-//! docs/errors.md says what the provider says.
+//! docs/user/errors.md says what the provider says.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use tests::binaries::repository;
 use tests::literals;
 use tests::table::rows;
 
-const PAGE: &str = "docs/errors.md";
+const PAGE: &str = "docs/user/errors.md";
 
 /// Shorter parts of a text say nothing about where it comes from.
 const SHORTEST: usize = 12;

@@ -312,10 +312,10 @@ fn what_is_refused_is_named_as_the_program_has_it() {
     }
 }
 
-/// The rows of docs/errors.md whose first cell names codes, as the rules have them.
+/// The rows of docs/user/errors.md whose first cell names codes, as the rules have them.
 #[test]
 fn every_answer_of_the_service_is_on_the_page_with_its_next_step() {
-    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/errors.md")).unwrap();
+    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/user/errors.md")).unwrap();
     let mut groups: Vec<(Answer, &str, Vec<&str>)> = Vec::new();
     for (code, answer) in Answer::known() {
         let repeated = repeated(if code == "GeneralService" { "GeneralServiceException" } else { code });
@@ -352,7 +352,7 @@ fn every_answer_of_the_service_is_on_the_page_with_its_next_step() {
             assert!(parts.into_iter().any(|part| next.contains(part.trim())), "{row} does not have: {next}");
         }
     }
-    assert!(missing.is_empty(), "not in docs/errors.md:\n{}", missing.join("\n"));
+    assert!(missing.is_empty(), "not in docs/user/errors.md:\n{}", missing.join("\n"));
 }
 
 /// What is told of an answer in every operation.

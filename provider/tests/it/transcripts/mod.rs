@@ -1,7 +1,7 @@
 //! Replays the transcripts in `tests/transcripts/`: requests to the provider in order, with the answers of AWS that were
 //! given meanwhile, and what must come out.
 //!
-//! A transcript is a log of RPCs (`PULUMI_AWS_NATIVE_RPC_LOG`) with the particulars taken out; `docs/transcripts.md` says how
+//! A transcript is a log of RPCs (`PULUMI_AWS_NATIVE_RPC_LOG`) with the particulars taken out; `docs/dev/transcripts.md` says how
 //! to make one. Each line is compared twice: with what the stub of AWS was really asked over HTTP, and with the line that
 //! the provider logs about the same request.
 #![cfg(feature = "embedded")]
