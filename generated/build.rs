@@ -1,8 +1,8 @@
-//! Says what to do when the generator has not run yet.
+//! Fails with a hint if the generator has not run yet.
 
 use std::path::Path;
 
-/// What `make generate` writes and `src/lib.rs` includes.
+/// Generated files that `src/lib.rs` includes.
 const OUTPUTS: [&str; 6] = [
     "src/index.rs",
     "src/regions.rs",
@@ -12,7 +12,7 @@ const OUTPUTS: [&str; 6] = [
     "resource-schemas.zst",
 ];
 
-#[allow(clippy::print_stdout, reason = "this is how a build script speaks to cargo")]
+#[allow(clippy::print_stdout, reason = "cargo reads directives from stdout")]
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     let missing: Vec<&str> = OUTPUTS.into_iter().filter(|path| !Path::new(path).exists()).collect();

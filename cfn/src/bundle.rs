@@ -1,20 +1,16 @@
-//! All resource type schemas in one file, made so that one of them is found and read without touching the rest.
+//! A compressed archive of all resource schemas, with random access by type name.
 //!
-//! The file is a valid zstd stream: `zstd -dc resource-schemas.zst` prints one compact schema per line, in order of
-//! type name. It starts with a skippable frame that holds the index, followed by ordinary frames of about
-//! [`FRAME_BYTES`] of text each. The index is text, one line per type in the same order, fields separated by tabs: type
-//! name, position of its frame in bytes after the index, length of that frame, position and length of the schema in
-//! the frame's text. [`write()`] makes a bundle, [`Bundle`] reads it, [`compact`] decides what a schema keeps.
-//!
-//! Deliberately elsewhere: what a schema means ([`crate::schema`]) and where the file lies.
+//! The file is a valid zstd stream: `zstd -dc resource-schemas.zst` prints one schema per line, sorted by type name. A
+//! skippable frame holds the index, followed by data frames of about [`FRAME_BYTES`] each. The index has one
+//! tab-separated line per type: type name, frame offset (from the end of the index), frame length, and the schema's
+//! offset and length in the decompressed frame.
 
 use std::io::Read;
 
 use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::Value;
 
-/// Text per frame: large enough to compress well, small enough that reading one schema takes a fraction of a
-/// millisecond.
+/// Uncompressed frame size: large enough to compress well, small enough to read a schema in under a millisecond.
 pub const FRAME_BYTES: usize = 256 << 10;
 
 /// zstd's magic number of a skippable frame.
@@ -22,56 +18,55 @@ const SKIPPABLE: [u8; 4] = 0x184D_2A50_u32.to_le_bytes();
 /// Magic number and length of the skippable frame.
 const HEADER_BYTES: usize = 8;
 
-/// Keywords for people only; they make up a third of the schemas.
-const FOR_PEOPLE: [&str; 9] =
+/// Documentation-only keywords, which account for a third of the schemas' size.
+const ANNOTATIONS: [&str; 9] =
     ["$comment", "$id", "$schema", "description", "documentationUrl", "examples", "resourceLink", "sourceUrl", "title"];
-/// Keywords whose value is a map from free names to schemas.
+/// Keywords whose value maps arbitrary names to schemas.
 const NAMED_SCHEMAS: [&str; 5] = ["$defs", "definitions", "dependentSchemas", "patternProperties", "properties"];
-/// Keywords whose value is data, in which every key counts.
+/// Keywords whose value is instance data, which is preserved verbatim.
 const DATA: [&str; 3] = ["const", "default", "enum"];
 
-/// Why a bundle could not be written or read.
+/// An error reading or writing a bundle.
 #[derive(Debug, thiserror::Error)]
 pub enum BundleError {
-    /// A type came twice, or before one that precedes it in the alphabet.
-    #[error("{type_name}: schemas must come in ascending order of type name, each type once")]
+    /// A type is duplicated or out of order.
+    #[error("{type_name}: schemas must be unique and sorted by type name")]
     NotSorted {
-        /// The type in the wrong place.
+        /// The offending type.
         type_name: String,
     },
-    /// The bytes are no bundle, or damaged.
+    /// The data is corrupt or is not a bundle.
     #[error("the resource schema bundle is damaged: {reason}")]
     Damaged {
-        /// What is wrong.
+        /// A description of the problem.
         reason: &'static str,
     },
-    /// zstd refused.
+    /// Compression or decompression failed.
     #[error("the resource schema bundle cannot be (de)compressed")]
     Compression {
-        /// What zstd or the reader of its output said.
+        /// The underlying error.
         #[source]
         source: std::io::Error,
     },
 }
 
-/// A schema as compact JSON text without what only people read: descriptions, titles, examples and links.
-///
-/// Everything else stays, also keywords that CloudFormation itself does not know. Keys are in the order of `schema`.
+/// Serializes a schema as compact JSON without descriptions, titles, examples and links. Unknown keywords are
+/// preserved.
 ///
 /// # Errors
 ///
-/// None that a JSON value can cause; the result is that of the JSON writer.
+/// Propagates serializer errors, which a JSON value cannot cause.
 pub fn compact(schema: &Value) -> serde_json::Result<String> {
     serde_json::to_string(&Compact::Schema(schema))
 }
 
-/// Packs schemas, given as type name and one line of JSON text, in ascending order of type name.
+/// Builds a bundle from `(type name, single-line JSON)` pairs sorted by type name.
 ///
-/// The same schemas always give the same bytes. `level` is zstd's, from 1 (fast) to 19 (small).
+/// The output is deterministic. `level` is the zstd level, from 1 (fast) to 19 (small).
 ///
 /// # Errors
 ///
-/// [`BundleError::NotSorted`]; [`BundleError::Compression`] when zstd runs out of memory.
+/// [`BundleError::NotSorted`], or [`BundleError::Compression`] if zstd runs out of memory.
 pub fn write<N, T>(schemas: impl IntoIterator<Item = (N, T)>, level: i32) -> Result<Vec<u8>, BundleError>
 where
     N: Into<String>,
@@ -90,7 +85,7 @@ where
     writer.finish()
 }
 
-/// A bundle that [`write()`] made, read in place.
+/// A borrowed view of a bundle built by [`write()`].
 #[derive(Debug, Clone, Copy)]
 pub struct Bundle<'a> {
     index: &'a str,
@@ -98,21 +93,21 @@ pub struct Bundle<'a> {
 }
 
 impl<'a> Bundle<'a> {
-    /// Looks at the header alone; costs next to nothing.
+    /// Opens a bundle without decompressing it.
     ///
     /// # Errors
     ///
-    /// [`BundleError::Damaged`] when the bytes do not start with an index.
+    /// [`BundleError::Damaged`] if the data does not start with an index.
     pub fn open(bytes: &'a [u8]) -> Result<Self, BundleError> {
         let damaged = |reason| BundleError::Damaged { reason };
-        let (magic, rest) = bytes.split_first_chunk::<4>().ok_or(damaged("it ends within its header"))?;
-        let (length, rest) = rest.split_first_chunk::<4>().ok_or(damaged("it ends within its header"))?;
+        let (magic, rest) = bytes.split_first_chunk::<4>().ok_or(damaged("truncated header"))?;
+        let (length, rest) = rest.split_first_chunk::<4>().ok_or(damaged("truncated header"))?;
         if *magic != SKIPPABLE {
-            return Err(damaged("it does not start with an index"));
+            return Err(damaged("missing index"));
         }
         let (index, frames) =
-            rest.split_at_checked(u32::from_le_bytes(*length) as usize).ok_or(damaged("it ends within its index"))?;
-        let index = std::str::from_utf8(index).map_err(|_| damaged("its index is no text"))?;
+            rest.split_at_checked(u32::from_le_bytes(*length) as usize).ok_or(damaged("truncated index"))?;
+        let index = std::str::from_utf8(index).map_err(|_| damaged("the index is not valid UTF-8"))?;
         Ok(Self { index, frames })
     }
 
@@ -121,38 +116,36 @@ impl<'a> Bundle<'a> {
         self.index.lines().map(type_name)
     }
 
-    /// The compact JSON text of a type's schema, or `None` when the bundle does not have the type.
-    ///
-    /// Decompresses one frame up to the end of the schema. Nothing is kept for the next call.
+    /// Returns a type's schema as JSON, or `None` for an unknown type. Each call decompresses part of one frame.
     ///
     /// # Errors
     ///
-    /// [`BundleError::Damaged`] and [`BundleError::Compression`] when the bytes are not what [`write()`] made.
+    /// [`BundleError::Damaged`] or [`BundleError::Compression`] if the bundle is corrupt.
     pub fn read(self, wanted: &str) -> Result<Option<String>, BundleError> {
         let Some(line) = self.find(wanted) else { return Ok(None) };
         let damaged = |reason| BundleError::Damaged { reason };
         let mut fields = line.split('\t').skip(1).map(str::parse::<usize>);
-        let mut field = || fields.next().and_then(Result::ok).ok_or(damaged("a line of its index has no such number"));
+        let mut field = || fields.next().and_then(Result::ok).ok_or(damaged("malformed index entry"));
         let (frame_start, frame_length, start, length) = (field()?, field()?, field()?, field()?);
         let frame = self
             .frames
             .get(frame_start..)
             .and_then(|rest| rest.get(..frame_length))
-            .ok_or(damaged("its index points behind its end"))?;
+            .ok_or(damaged("index entry out of bounds"))?;
 
         let compression = |source| BundleError::Compression { source };
         let mut text = Vec::new();
-        let end = start.checked_add(length).ok_or(damaged("its index points behind its end"))?;
+        let end = start.checked_add(length).ok_or(damaged("index entry out of bounds"))?;
         let decoder = zstd::stream::read::Decoder::with_buffer(frame).map_err(compression)?;
         decoder.take(end as u64).read_to_end(&mut text).map_err(compression)?;
         if text.len() != end {
-            return Err(damaged("a frame is shorter than its index says"));
+            return Err(damaged("truncated frame"));
         }
         text.drain(..start);
-        String::from_utf8(text).map(Some).map_err(|_| damaged("a schema is no text"))
+        String::from_utf8(text).map(Some).map_err(|_| damaged("a schema is not valid UTF-8"))
     }
 
-    /// The line of the index for this type, by binary search over the lines.
+    /// Finds a type's index line by binary search.
     fn find(self, wanted: &str) -> Option<&'a str> {
         let mut rest = self.index;
         while !rest.is_empty() {
@@ -170,18 +163,16 @@ impl<'a> Bundle<'a> {
     }
 }
 
-/// The first field of a line of the index.
 fn type_name(line: &str) -> &str {
     line.split('\t').next().unwrap_or("")
 }
 
-/// A bundle under construction.
 #[derive(Default)]
 struct Writer {
     level: i32,
     index: String,
     frames: Vec<u8>,
-    /// Text of the frame that is being filled.
+    /// Contents of the current frame.
     text: String,
     /// Type, position and length of the schemas in `text`.
     pending: Vec<(String, usize, usize)>,
@@ -225,13 +216,12 @@ impl Writer {
     }
 }
 
-/// A part of a schema, written without what is for people. What a key means depends on where it stands: a property
-/// may be called `description`.
+/// Serializes a schema without annotations. Context matters, because a property may be named `description`.
 #[derive(Clone, Copy)]
 enum Compact<'a> {
     /// A schema, or a list of schemas.
     Schema(&'a Value),
-    /// A map from free names to schemas.
+    /// A map from arbitrary names to schemas.
     Named(&'a Value),
 }
 
@@ -240,7 +230,7 @@ impl Serialize for Compact<'_> {
         match *self {
             Compact::Schema(Value::Object(members)) => {
                 let mut map = serializer.serialize_map(None)?;
-                for (key, value) in members.iter().filter(|(key, _)| !FOR_PEOPLE.contains(&key.as_str())) {
+                for (key, value) in members.iter().filter(|(key, _)| !ANNOTATIONS.contains(&key.as_str())) {
                     if DATA.contains(&key.as_str()) {
                         map.serialize_entry(key, value)?;
                     } else if NAMED_SCHEMAS.contains(&key.as_str()) {
@@ -272,7 +262,7 @@ impl Serialize for Compact<'_> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
 
     use super::*;
 
@@ -286,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn every_schema_comes_back() {
+    fn schemas_round_trip() {
         for count in [0, 1, 2, 3, 1_000] {
             let schemas = sample(count);
             let bytes = pack(&schemas);
@@ -302,37 +292,37 @@ mod tests {
     }
 
     #[test]
-    fn the_whole_is_a_zstd_stream_of_lines() {
+    fn bundle_is_a_valid_zstd_stream() {
         let schemas = sample(700);
         let text = zstd::stream::decode_all(pack(&schemas).as_slice()).unwrap();
         assert!(String::from_utf8(text).unwrap().lines().eq(schemas.iter().map(|(_, text)| text.as_str())));
     }
 
     #[test]
-    fn order_is_demanded() {
+    fn unsorted_input_is_rejected() {
         let error = write([("B", "{}"), ("A", "{}")], 3).unwrap_err();
-        assert_eq!(error.to_string(), "A: schemas must come in ascending order of type name, each type once");
+        assert_eq!(error.to_string(), "A: schemas must be unique and sorted by type name");
         assert!(write([("A", "{}"), ("A", "{}")], 3).is_err());
     }
 
     #[test]
-    fn damaged_bundles_are_errors() {
+    fn corrupt_bundle_is_an_error() {
         let schemas = sample(3);
         let bytes = pack(&schemas);
         for end in 0..bytes.len() {
             let read = Bundle::open(&bytes[..end]).and_then(|bundle| bundle.read(&schemas[2].0));
             assert!(read.is_err(), "cut after {end} bytes");
         }
-        for place in 0..bytes.len() {
+        for offset in 0..bytes.len() {
             let mut bytes = bytes.clone();
-            bytes[place] ^= 0x55;
-            // What comes out may be wrong, since the frames carry no checksum, but nothing panics.
+            bytes[offset] ^= 0x55;
+            // Frames have no checksum, so the result may be wrong, but reading must not panic.
             let _ = Bundle::open(&bytes).and_then(|bundle| bundle.read(&schemas[2].0));
         }
     }
 
     #[test]
-    fn compact_drops_what_is_for_people() {
+    fn compact_drops_annotations() {
         let schema = serde_json::json!({
             "title": "t", "description": "d", "$comment": "c", "typeName": "AWS::Some::Type",
             "properties": {

@@ -1,52 +1,52 @@
-//! Why a resource type schema could not be read.
+//! Schema parsing errors.
 
-/// A schema that cannot be used, with the place and the reason.
+/// An error parsing a resource schema.
 #[derive(Debug, thiserror::Error)]
 pub enum SchemaError {
-    /// The text is no JSON.
-    #[error("the schema is no JSON: {source}")]
+    /// The input is not valid JSON.
+    #[error("the schema is not valid JSON: {source}")]
     NotJson {
-        /// What the JSON reader found, with line and column.
+        /// The parser error, with line and column.
         #[source]
         source: serde_json::Error,
     },
-    /// Lists and objects of the document nest too deeply to be read.
-    #[error("the schema nests deeper than 127 levels at line {line} column {column}; published ones reach 13")]
+    /// The document exceeds the JSON parser's nesting limit.
+    #[error("the schema nests deeper than 127 levels at line {line} column {column}")]
     TooDeep {
-        /// Counted from 1.
+        /// 1-based line number.
         line: usize,
-        /// In bytes, counted from 1.
+        /// 1-based column, in bytes.
         column: usize,
     },
-    /// The document is JSON, but no object.
+    /// The document is not a JSON object.
     #[error("the schema is {found}, not an object")]
     NotAnObject {
-        /// The kind of value that stands there, with its article.
+        /// The actual JSON type, such as `an array`.
         found: &'static str,
     },
-    /// The document has no usable `typeName`, so nothing can be said about it.
+    /// `typeName` is missing or invalid.
     #[error(
         "the schema has no typeName of the form Organization::Service::Resource, each part of 2 to 64 letters and digits \
          (found {found})"
     )]
     TypeName {
-        /// The beginning of the value that stands there as JSON text, or `nothing`.
+        /// The actual value as truncated JSON, or `nothing`.
         found: String,
     },
-    /// A keyword has a value that the schema language does not allow.
+    /// A keyword has an invalid value.
     #[error("{type_name} at {pointer}: {reason}")]
     Keyword {
         /// The type the document describes.
         type_name: String,
         /// JSON pointer to the value, as a fragment (`#/properties/Name/type`).
         pointer: String,
-        /// What was expected and what stands there.
+        /// The expected and actual value.
         reason: String,
     },
 }
 
 impl SchemaError {
-    /// The CloudFormation type the document describes, once that much could be read.
+    /// The CloudFormation type name, if parsing got that far.
     pub fn type_name(&self) -> Option<&str> {
         match self {
             SchemaError::Keyword { type_name, .. } => Some(type_name),

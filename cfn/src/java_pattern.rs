@@ -1,18 +1,10 @@
-//! Regular expressions of schemas, ready to be searched for in texts.
+//! A matcher for Java regular expressions, the dialect of resource schemas.
 //!
-//! Schemas use Java's dialect, so this is Java's dialect: ASCII classes, nested and intersected classes, possessive
-//! repetition, look-around, ends before a final line break. Only whether an expression is found is of interest, never
-//! where: no place of an expression is tried twice at one place of the text, so that no expression backtracks without
-//! end. What takes too long in spite of that has no answer.
+//! Supports ASCII classes, nested and intersected classes, possessive quantifiers, lookaround, and `$` before a final
+//! line break. It only reports whether a match exists. Memoization prevents catastrophic backtracking, and a search
+//! that exceeds the work limit returns no result.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | compiling and searching |
-//! | `parse` | reading an expression |
-//! | `class` | sets of characters |
-//! | `program` | expressions as steps, and walking through them |
-//!
-//! Texts that fit an expression are made by [`crate::pattern`].
+//! [`crate::pattern`] generates matching strings.
 
 mod class;
 mod parse;
@@ -20,17 +12,17 @@ mod program;
 
 use program::Program;
 
-/// Texts of more characters are not searched.
+/// Maximum input length, in characters.
 pub const LONGEST_TEXT: usize = 16 * 1024;
 
-/// An expression, to be searched for in texts.
+/// A compiled regular expression.
 #[derive(Debug)]
 pub struct Pattern {
     program: Program,
 }
 
 impl Pattern {
-    /// Whether the expression is found in the text; `None` when that takes too long to tell.
+    /// Whether the pattern matches anywhere in `text`, or `None` if a size or work limit is exceeded.
     pub fn is_found(&self, text: &str) -> Option<bool> {
         let text: Vec<u32> = text.chars().take(LONGEST_TEXT + 1).map(u32::from).collect();
         if text.len() > LONGEST_TEXT {
@@ -40,9 +32,9 @@ impl Pattern {
     }
 }
 
-/// Makes an expression ready; `None` when it is none, or one with back-references or of a size that no schema needs.
+/// Compiles a pattern. Returns `None` if it is invalid, too large, or uses backreferences.
 pub fn compile(pattern: &str) -> Option<Pattern> {
-    // Some expressions were written for a dialect in which brackets do not nest.
+    // Some patterns were written for a dialect without nested classes.
     let tree = parse::parse(pattern, true).or_else(|| parse::parse(pattern, false))?;
     Some(Pattern { program: Program::of(&tree)? })
 }
@@ -52,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_are_found_as_in_java() {
+    fn matches_like_java() {
         for (pattern, text, expected) in [
             ("b", "abc", true),
             ("^b", "abc", false),
@@ -116,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn no_expression_backtracks_without_end() {
+    fn backtracking_is_bounded() {
         let long = "a".repeat(10_000);
         for pattern in ["^([0-9a-f]+)+!$", "^(a|a)*$!", "(a*)*b", "(.*)(.*)(.*)(.*)x", "^(([a-z])+.)+[A-Z]([a-z])+$"] {
             let found = compile(pattern).and_then(|found| found.is_found(&long));
@@ -127,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_expression_does_not_compile() {
+    fn invalid_patterns_do_not_compile() {
         let nested = "(".repeat(1_000);
         for pattern in
             ["(", ")", "[a-z", "a{3,2}", "*", "(a)\\1", "\\p{Klingon}", "[z-a]", "((a{999}){999}){999}", &nested]

@@ -1,22 +1,18 @@
-//! The CloudFormation resource schema model: reading, JSON pointers and property paths, naming.
+//! The CloudFormation resource schema model. This crate performs no I/O.
 //!
-//! | module | what is in it |
+//! | Module | Purpose |
 //! |---|---|
-//! | [`bundle`] | all schemas in one compressed file from which one can be read alone |
-//! | [`naming`] | CloudFormation names to SDK names and back, acronyms, enum member names |
-//! | [`type_name`] | `AWS::S3::Bucket` and its parts |
-//! | [`path`] | property paths: `/properties/Rules/*/Id` and `rules/*/id` |
-//! | [`pattern`] | texts that a regular expression finds |
-//! | [`java_pattern`] | regular expressions in the schemas' dialect, ready to be searched for |
-//! | [`schema`] | one resource type schema, read into [`schema::ResourceSchema`] and its [`schema::Node`]s |
-//! | [`error`] | why a schema could not be read |
-//!
-//! Pure: values in, values out. Fetching schemas, correcting them and deriving SDK types from them is the business of
-//! the generator; validating instances against them that of the provider's preview and of the emulator.
+//! | `error`, `location`, `json` | errors, JSON pointers, JSON nesting depth |
+//! | `naming`, `type_name` | conversion between CloudFormation and SDK names; type names |
+//! | `path` | property paths such as `/properties/Rules/*/Id` |
+//! | `java_pattern`, `pattern` | matching regular expressions; generating strings that match them |
+//! | `schema`, `list_inputs` | the parsed schema; inputs of list handlers |
+//! | `bundle` | a compressed archive of all schemas |
 
 pub mod bundle;
 pub mod error;
 pub mod java_pattern;
+pub mod json;
 pub mod list_inputs;
 pub mod naming;
 pub mod path;

@@ -1,11 +1,11 @@
 //! Resolves the inputs of a list handler, such as the key of a parent resource.
 
-use crate::{Node, ResourceSchema};
+use crate::schema::{Node, ResourceSchema};
 use serde::Serialize;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// The inputs of a list handler by CloudFormation name, as the published runtime metadata has them.
+/// The inputs of a list handler by CloudFormation name, in the Go provider's metadata format.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 pub struct ListHandlerSchema {
     /// The inputs.
@@ -19,7 +19,7 @@ pub struct ListHandlerSchema {
 /// One input of a list handler.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 pub struct ListProperty {
-    /// What it means.
+    /// The input's description.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
     /// Its JSON type, where one is known.
@@ -42,14 +42,14 @@ impl ListHandlerSchema {
             .and_then(Value::as_array)
             .map_or_else(Vec::new, |names| names.iter().filter_map(Value::as_str).map(str::to_owned).collect());
         let mut properties = BTreeMap::new();
-        for (name, member) in raw.get("properties").and_then(Value::as_object).into_iter().flatten() {
-            let Some(member) = member.as_object() else { continue };
-            let reference = member.get("$ref").and_then(Value::as_str);
-            let mut property = stated(member);
+        for (name, input) in raw.get("properties").and_then(Value::as_object).into_iter().flatten() {
+            let Some(input) = input.as_object() else { continue };
+            let reference = input.get("$ref").and_then(Value::as_str);
+            let mut property = from_inline(input);
             if property.is_unknown() {
-                // A member that says nothing about itself is the resource's property of that name.
+                // An input with no type or description inherits them from the resource property.
                 let node = reference.map_or_else(|| schema.properties.get(name), |reference| target(schema, reference));
-                property = node.map(|node| described(schema, node, clean)).unwrap_or_default();
+                property = node.map(|node| from_node(schema, node, clean)).unwrap_or_default();
             }
             let key = reference
                 .and_then(|reference| reference.strip_prefix("resource-schema.json#/properties/"))
@@ -60,19 +60,19 @@ impl ListHandlerSchema {
         for name in &required {
             if !properties.contains_key(name) {
                 let node = schema.properties.get(name);
-                properties.insert(name.clone(), node.map(|node| described(schema, node, clean)).unwrap_or_default());
+                properties.insert(name.clone(), node.map(|node| from_node(schema, node, clean)).unwrap_or_default());
             }
         }
         (!properties.is_empty()).then_some(Self { properties, required })
     }
 }
 
-fn stated(member: &Map<String, Value>) -> ListProperty {
-    let text = |key: &str| member.get(key).and_then(Value::as_str).filter(|text| !text.is_empty()).map(str::to_owned);
+fn from_inline(input: &Map<String, Value>) -> ListProperty {
+    let text = |key: &str| input.get(key).and_then(Value::as_str).filter(|text| !text.is_empty()).map(str::to_owned);
     ListProperty { description: text("description"), ty: text("type") }
 }
 
-/// What a reference inside a handler schema points to: a top-level property or a root definition.
+/// Resolves a handler schema's `$ref` to a top-level property or definition.
 fn target<'a>(schema: &'a ResourceSchema, reference: &str) -> Option<&'a Node> {
     if let Some((_, name)) = reference.split_once("/properties/") {
         return schema.properties.get(name);
@@ -81,7 +81,7 @@ fn target<'a>(schema: &'a ResourceSchema, reference: &str) -> Option<&'a Node> {
     schema.definitions.get(name)
 }
 
-fn described(schema: &ResourceSchema, node: &Node, clean: fn(&str) -> String) -> ListProperty {
+fn from_node(schema: &ResourceSchema, node: &Node, clean: fn(&str) -> String) -> ListProperty {
     let Some(node) = schema.resolve(node) else { return ListProperty::default() };
     ListProperty {
         description: node.description.as_deref().filter(|text| !text.is_empty()).map(clean),

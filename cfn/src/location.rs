@@ -1,12 +1,12 @@
-//! Where the reader is in a document, kept without allocation and spelled out only when an error needs it.
+//! JSON pointers. Locations are tracked on the stack and only formatted for errors.
 
 use crate::error::SchemaError;
 
 /// A chain of JSON pointer tokens from the current value up to the root.
 #[derive(Clone, Copy)]
-pub(crate) struct At<'a> {
+pub(crate) struct Location<'a> {
     type_name: &'a str,
-    step: Option<(&'a At<'a>, Token<'a>)>,
+    step: Option<(&'a Location<'a>, Token<'a>)>,
     /// Number of tokens.
     pub(crate) depth: usize,
 }
@@ -17,23 +17,20 @@ enum Token<'a> {
     Index(usize),
 }
 
-impl<'a> At<'a> {
-    /// The root of the document that describes `type_name`.
+impl<'a> Location<'a> {
     pub(crate) fn root(type_name: &'a str) -> Self {
-        At { type_name, step: None, depth: 0 }
+        Location { type_name, step: None, depth: 0 }
     }
 
-    /// The member `key` of the value here.
-    pub(crate) fn key(&'a self, key: &'a str) -> At<'a> {
-        At { type_name: self.type_name, step: Some((self, Token::Key(key))), depth: self.depth + 1 }
+    pub(crate) fn key(&'a self, key: &'a str) -> Location<'a> {
+        Location { type_name: self.type_name, step: Some((self, Token::Key(key))), depth: self.depth + 1 }
     }
 
-    /// The element `index` of the value here.
-    pub(crate) fn index(&'a self, index: usize) -> At<'a> {
-        At { type_name: self.type_name, step: Some((self, Token::Index(index))), depth: self.depth + 1 }
+    pub(crate) fn index(&'a self, index: usize) -> Location<'a> {
+        Location { type_name: self.type_name, step: Some((self, Token::Index(index))), depth: self.depth + 1 }
     }
 
-    /// An error about the value here.
+    /// Creates an error at this location.
     pub(crate) fn error(&self, reason: impl Into<String>) -> SchemaError {
         SchemaError::Keyword { type_name: self.type_name.to_owned(), pointer: self.pointer(), reason: reason.into() }
     }
@@ -57,12 +54,12 @@ impl<'a> At<'a> {
     }
 }
 
-/// One JSON pointer token, escaped (RFC 6901: `~` is `~0`, `/` is `~1`).
+/// Escapes a JSON pointer token (RFC 6901).
 pub fn escape_token(token: &str) -> String {
     token.replace('~', "~0").replace('/', "~1")
 }
 
-/// One JSON pointer token, unescaped.
+/// Unescapes a JSON pointer token.
 pub fn unescape_token(token: &str) -> String {
     token.replace("~1", "/").replace("~0", "~")
 }
@@ -72,8 +69,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_error_spells_out_the_pointer() {
-        let root = At::root("AWS::A::B");
+    fn error_includes_escaped_pointer() {
+        let root = Location::root("AWS::A::B");
         let definitions = root.key("definitions");
         let odd = definitions.key("a/b~c");
         let last = odd.index(2);

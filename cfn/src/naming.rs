@@ -1,8 +1,7 @@
-//! Names: CloudFormation to SDK and back, acronyms, enum members.
+//! Converts between CloudFormation and SDK names.
 //!
-//! The rules decide every published name, so they are kept to the letter, oddities included: digits count as capitals,
-//! adjacent acronyms fuse, and nothing is pluralized. The tables at the bottom are the specification.
-//! Which tokens are built from these names is decided by the generator.
+//! The rules match the Go provider's, quirks included: digits count as uppercase, adjacent acronyms merge, and nothing
+//! is pluralized. The test tables below are the specification.
 
 use std::borrow::Cow;
 use std::ops::Range;
@@ -12,8 +11,7 @@ fn upperish(byte: u8) -> bool {
     byte.is_ascii_uppercase() || byte.is_ascii_digit()
 }
 
-/// The first run of capitals and digits that is at least two long and ends inside the text, or else the run at its end,
-/// however short.
+/// Finds the first run of two or more capitals or digits, or a trailing run of any length.
 fn first_run(text: &[u8]) -> Option<Range<usize>> {
     let mut start = None;
     for (at, &byte) in text.iter().enumerate() {
@@ -36,18 +34,18 @@ fn isolated_s(rest: &[u8]) -> bool {
     }
 }
 
-/// The first run, less its last character where that one starts the next word.
+/// The first run, minus its last character if that starts the next word.
 fn first_acronym(text: &[u8]) -> Option<Range<usize>> {
     let run = first_run(text)?;
     let rest = text.get(run.end..).unwrap_or_default();
     if rest.is_empty() || isolated_s(rest) { Some(run) } else { Some(run.start..run.end - 1) }
 }
 
-/// Keeps the first letter of every acronym and lowers the rest: `VPCId` becomes `VpcId`.
+/// Lowercases all but the first letter of each acronym: `VPCId` becomes `VpcId`.
 pub fn lower_acronyms(name: &str) -> Cow<'_, str> {
     let mut lowered: Option<String> = None;
     let mut from = 0;
-    // Only ASCII bytes are ever rewritten, each by one ASCII byte, so positions stay valid in both texts.
+    // Only ASCII case changes, so offsets are valid in both strings.
     while let Some(acronym) = first_acronym(name.as_bytes().get(from..).unwrap_or_default()) {
         let (start, end) = (from + acronym.start + 1, from + acronym.end);
         if start < end {
@@ -73,7 +71,7 @@ pub fn has_acronym(name: &str) -> bool {
     false
 }
 
-/// The SDK name of a CloudFormation name: acronyms lowered, first letter lowered; other characters stay.
+/// Converts a CloudFormation name to its SDK name by lowercasing acronyms and the first letter.
 pub fn to_sdk(cfn_name: &str) -> String {
     let mut name = lower_acronyms(cfn_name).into_owned();
     if let Some(first) = name.get_mut(..1) {
@@ -82,9 +80,7 @@ pub fn to_sdk(cfn_name: &str) -> String {
     name
 }
 
-/// The CloudFormation name that an SDK name has when nothing is known about it: first letter raised.
-///
-/// Acronyms are not restored; exact names come from the metadata.
+/// Guesses a CloudFormation name by uppercasing the first letter. Exact names come from the metadata.
 pub fn to_cfn(sdk_name: &str) -> String {
     let mut name = sdk_name.to_owned();
     if let Some(first) = name.get_mut(..1) {
@@ -93,7 +89,7 @@ pub fn to_cfn(sdk_name: &str) -> String {
     name
 }
 
-/// Words of an enum value, joined with capitals: `us-east-1` becomes `UsEast1`; characters that no word holds are lost.
+/// Converts an enum value to PascalCase, dropping punctuation: `us-east-1` becomes `UsEast1`.
 pub fn upper_camel(value: &str) -> String {
     let lowered;
     let value = if value.to_uppercase() == value {
@@ -116,7 +112,7 @@ pub fn upper_camel(value: &str) -> String {
     name
 }
 
-/// The member name of an enum value; empty when no character of the value can stand in a name.
+/// The member name for an enum value. Empty if the value has no ASCII letters or digits.
 pub fn enum_member(value: &str) -> String {
     lower_acronyms(&upper_camel(value)).into_owned()
 }

@@ -1,30 +1,28 @@
-//! Property paths: the pointers that a schema uses to speak about properties.
+//! Property paths, as used in `readOnlyProperties` and similar lists.
 //!
-//! A [`PropertyPath`] keeps the pointer as the schema spells it, for the published naming rules that look at the text,
-//! and the segments that it means, for everything else. Pointers in the field are sloppy (dots for slashes, a
-//! `properties` or `items` token in the middle, a missing `*`); how they are understood with the schema at hand is in
-//! [`crate::schema`].
+//! A [`PropertyPath`] stores both the original pointer, which the Go provider's naming rules use, and its resolved
+//! segments. [`crate::schema`] resolves the malformed pointers that occur in real schemas.
 
 use crate::location::unescape_token;
 use crate::naming::to_sdk;
 use std::fmt;
 
-/// One step into a value.
+/// A path segment.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Segment {
-    /// Every element of an array or every value of a map, `*` in text.
+    /// `*`: every array element or map value.
     Each,
-    /// The member of an object, by its CloudFormation name.
+    /// An object property, by CloudFormation name.
     Name(String),
 }
 
 impl Segment {
-    /// The segment that a pointer token means when it is taken by itself.
+    /// Parses a pointer token without consulting a schema.
     pub fn from_token(token: &str) -> Segment {
         if token == "*" { Segment::Each } else { Segment::Name(unescape_token(token)) }
     }
 
-    /// The member name, `None` for [`Segment::Each`].
+    /// The property name, or `None` for [`Segment::Each`].
     pub fn name(&self) -> Option<&str> {
         match self {
             Segment::Name(name) => Some(name),
@@ -33,7 +31,7 @@ impl Segment {
     }
 }
 
-/// A path to a property or to what is in it.
+/// A path to a possibly nested property.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PropertyPath {
     pointer: String,
@@ -41,23 +39,22 @@ pub struct PropertyPath {
 }
 
 impl PropertyPath {
-    /// Takes a pointer by its tokens alone. Never fails: whatever stands there is a name.
+    /// Parses a pointer without consulting a schema. Every token other than `*` is a name.
     pub fn parse(pointer: &str) -> PropertyPath {
         let segments = tokens(pointer).map(Segment::from_token).collect();
         PropertyPath { pointer: pointer.to_owned(), segments }
     }
 
-    /// The same pointer with the segments that it means in a particular schema.
     pub(crate) fn with_segments(pointer: String, segments: Vec<Segment>) -> PropertyPath {
         PropertyPath { pointer, segments }
     }
 
-    /// The text in the schema, for example `/properties/Rules/*/Id`.
+    /// The original pointer, for example `/properties/Rules/*/Id`.
     pub fn pointer(&self) -> &str {
         &self.pointer
     }
 
-    /// The steps from the resource's root value.
+    /// The segments, starting at the resource root.
     pub fn segments(&self) -> &[Segment] {
         &self.segments
     }
@@ -75,12 +72,12 @@ impl PropertyPath {
         }
     }
 
-    /// The text in the schema without a leading `/properties/`.
+    /// The original pointer without a leading `/properties/`.
     pub fn stripped(&self) -> &str {
         strip(&self.pointer)
     }
 
-    /// The path in SDK names as the published metadata spells it: by the text, name by name, without regard to `awsId`.
+    /// The SDK path in the Go provider's metadata: converted token by token, without renaming `Id` to `awsId`.
     pub fn published_sdk_path(&self) -> String {
         published_sdk_path(self.stripped())
     }
@@ -107,7 +104,7 @@ impl PropertyPath {
     }
 }
 
-/// The segments as a schema pointer, `/properties/Rules/*/Id`; the spelling of [`PropertyPath::pointer`] may be another.
+/// Formats the normalized pointer, which may differ from [`PropertyPath::pointer`].
 impl fmt::Display for PropertyPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("/properties")?;
@@ -118,13 +115,13 @@ impl fmt::Display for PropertyPath {
     }
 }
 
-/// The SDK name of a top-level property. `Id` becomes `awsId`, because every Pulumi resource has an `id` of its own.
+/// The SDK name of a top-level property. `Id` becomes `awsId`, because Pulumi reserves `id`.
 pub fn top_level_sdk_name(cfn_name: &str) -> String {
     let name = to_sdk(cfn_name);
     if name == "id" { "awsId".to_owned() } else { name }
 }
 
-/// A pointer's text without the leading `/properties/`, if it has one.
+/// Removes a leading `/properties/`.
 pub fn strip(pointer: &str) -> &str {
     pointer.strip_prefix("/properties/").unwrap_or(pointer)
 }
@@ -134,7 +131,7 @@ pub fn published_sdk_path(stripped: &str) -> String {
     stripped.split('/').map(to_sdk).collect::<Vec<_>>().join("/")
 }
 
-/// The tokens of a pointer below the root's `properties`; `#` and empty tokens carry no meaning.
+/// Splits a pointer into tokens, ignoring `#`, the leading `properties` and empty tokens.
 pub(crate) fn tokens(pointer: &str) -> impl Iterator<Item = &str> {
     let pointer = pointer.strip_prefix('#').unwrap_or(pointer);
     let rest = match pointer.strip_prefix("/properties/") {
@@ -172,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_contains_what_is_below_it() {
+    fn path_contains_its_descendants() {
         let rules = PropertyPath::parse("/properties/Rules/*");
         assert!(rules.contains(PropertyPath::parse("/properties/Rules/*/Id").segments()));
         assert!(rules.contains(rules.segments()));

@@ -1,42 +1,41 @@
-//! Texts that a regular expression finds.
+//! Generates strings that match a regular expression.
 //!
-//! Understands literals, classes, groups, alternation and repetition. Look-around and back-references are passed over;
-//! callers check every text against the schema, so a text that such a part would refuse is simply not used.
+//! Lookaround is ignored, so callers must validate each candidate. The parser is separate from
+//! [`crate::java_pattern`]'s because seeded output depends on details that its tree discards, such as the order of
+//! class items and whether a literal was escaped.
 
 use std::iter::Peekable;
 use std::str::Chars;
 
 #[derive(Debug, Clone)]
-enum Piece {
+enum Node {
     Literal(char),
     Class(Vec<char>),
-    Sequence(Vec<Piece>),
-    Choice(Vec<Piece>),
-    Repeat { piece: Box<Piece>, least: usize, most: usize },
+    Sequence(Vec<Node>),
+    Choice(Vec<Node>),
+    Repeat { node: Box<Node>, min: usize, max: usize },
 }
 
-/// Repetitions beyond this are not written out.
-const LONGEST_REPEAT: usize = 512;
-/// A text has no more characters. Repetitions of repetitions end here.
-const LONGEST_TEXT: usize = 4096;
-/// A text takes no more steps to write, also where they write nothing.
-const MOST_STEPS: usize = 16 * LONGEST_TEXT;
-/// The deepest nesting of groups that is read.
-const DEPTH: usize = 32;
-/// What a negated class or `.` may become.
+const MAX_REPEAT: usize = 512;
+/// Maximum output length in characters, which bounds nested repetitions.
+const MAX_LENGTH: usize = 4096;
+/// Work limit, for repetitions that produce no output.
+const MAX_STEPS: usize = 16 * MAX_LENGTH;
+const MAX_DEPTH: usize = 32;
+/// Characters used for `.` and negated classes.
 const POOL: &str = "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ-_/.: ";
 
-/// Some texts for a pattern, shortest first; empty when the pattern is beyond this reader.
+/// Generates candidate strings, roughly shortest first. Returns none for invalid or unsupported patterns.
 ///
-/// `least` is a length that would be welcome. `draw` starts the draws of an attempt, which is given by its number; a draw
-/// is given a number of characters to choose from and returns the index of one.
-pub fn texts<D: FnMut(usize) -> usize>(pattern: &str, least: usize, draw: impl Fn(usize) -> D) -> Vec<String> {
-    let mut reader = Reader { rest: pattern.chars().peekable() };
-    let Some(piece) = reader.choice(0) else { return Vec::new() };
-    if reader.rest.next().is_some() {
+/// `min` is the preferred minimum length. `random` creates the random source for each numbered attempt; given `n`, the
+/// source returns an index below `n`.
+pub fn samples<D: FnMut(usize) -> usize>(pattern: &str, min: usize, random: impl Fn(usize) -> D) -> Vec<String> {
+    let mut parser = Parser { rest: pattern.chars().peekable() };
+    let Some(node) = parser.choice(0) else { return Vec::new() };
+    if parser.rest.next().is_some() {
         return Vec::new();
     }
-    // Several lengths for minLength, several alternatives for patterns that overlap with what is refused elsewhere.
+    // Vary the length and the alternative, since other constraints may reject some candidates.
     let attempts = [
         (0, 0),
         (1, 0),
@@ -47,30 +46,32 @@ pub fn texts<D: FnMut(usize) -> usize>(pattern: &str, least: usize, draw: impl F
         (12, 2),
         (20, 0),
         (36, 0),
-        (least, 0),
-        (least.saturating_sub(1), 0),
+        (min, 0),
+        (min.saturating_sub(1), 0),
     ];
-    let write = |(index, (extra, turn)): (usize, (usize, usize))| {
-        let mut writer = Writer { text: String::new(), characters: 0, steps: 0, turn, draw: draw(index) };
-        writer.write(&piece, extra);
+    let write = |(index, (extra, branch)): (usize, (usize, usize))| {
+        let mut writer = Writer { text: String::new(), characters: 0, steps: 0, branch, random: random(index) };
+        writer.write(&node, extra);
         writer.text
     };
     attempts.into_iter().enumerate().map(write).collect()
 }
 
-/// Writes one text.
+#[doc(hidden)]
+pub use samples as texts;
+
 struct Writer<D> {
     text: String,
     characters: usize,
     steps: usize,
-    /// Which alternative is taken.
-    turn: usize,
-    draw: D,
+    /// Index of the alternative to take.
+    branch: usize,
+    random: D,
 }
 
 impl<D: FnMut(usize) -> usize> Writer<D> {
     fn is_full(&self) -> bool {
-        self.characters >= LONGEST_TEXT || self.steps >= MOST_STEPS
+        self.characters >= MAX_LENGTH || self.steps >= MAX_STEPS
     }
 
     fn push(&mut self, character: char) {
@@ -78,88 +79,88 @@ impl<D: FnMut(usize) -> usize> Writer<D> {
         self.characters += 1;
     }
 
-    /// Writes what a piece stands for. A full text gets no more; callers see that it does not fit.
-    fn write(&mut self, piece: &Piece, extra: usize) {
+    /// Appends a match for `node`, truncating at the limits.
+    fn write(&mut self, node: &Node, extra: usize) {
         if self.is_full() {
             return;
         }
         self.steps += 1;
-        match piece {
-            Piece::Literal(literal) => self.push(*literal),
-            Piece::Class(members) => {
-                if let Some(member) = members.get((self.draw)(members.len())) {
-                    self.push(*member);
+        match node {
+            Node::Literal(literal) => self.push(*literal),
+            Node::Class(chars) => {
+                if let Some(character) = chars.get((self.random)(chars.len())) {
+                    self.push(*character);
                 }
             }
-            Piece::Sequence(pieces) => pieces.iter().for_each(|piece| self.write(piece, extra)),
-            Piece::Choice(pieces) => {
-                if let Some(piece) = pieces.get(self.turn.checked_rem(pieces.len()).unwrap_or_default()) {
-                    self.write(piece, extra);
+            Node::Sequence(nodes) => nodes.iter().for_each(|node| self.write(node, extra)),
+            Node::Choice(nodes) => {
+                if let Some(node) = nodes.get(self.branch.checked_rem(nodes.len()).unwrap_or_default()) {
+                    self.write(node, extra);
                 }
             }
-            Piece::Repeat { piece, least, most } => {
-                let times = least.saturating_add(extra).min(*most).min(LONGEST_REPEAT);
+            Node::Repeat { node, min, max } => {
+                let times = min.saturating_add(extra).min(*max).min(MAX_REPEAT);
                 for _ in 0..times {
                     if self.is_full() {
                         break;
                     }
-                    self.write(piece, 0);
+                    self.write(node, 0);
                 }
             }
         }
     }
 }
 
-struct Reader<'p> {
+struct Parser<'p> {
     rest: Peekable<Chars<'p>>,
 }
 
-impl Reader<'_> {
-    fn choice(&mut self, depth: usize) -> Option<Piece> {
-        if depth > DEPTH {
+impl Parser<'_> {
+    fn choice(&mut self, depth: usize) -> Option<Node> {
+        if depth > MAX_DEPTH {
             return None;
         }
         let mut branches = vec![self.sequence(depth)?];
         while self.rest.next_if_eq(&'|').is_some() {
             branches.push(self.sequence(depth)?);
         }
-        Some(if branches.len() == 1 { branches.remove(0) } else { Piece::Choice(branches) })
+        Some(if branches.len() == 1 { branches.remove(0) } else { Node::Choice(branches) })
     }
 
-    fn sequence(&mut self, depth: usize) -> Option<Piece> {
-        let mut pieces = Vec::new();
+    fn sequence(&mut self, depth: usize) -> Option<Node> {
+        let mut nodes = Vec::new();
         while let Some(&next) = self.rest.peek() {
             if next == '|' || next == ')' {
                 break;
             }
             self.rest.next();
-            let piece = match next {
+            let node = match next {
                 '^' | '$' => continue,
                 '(' => match self.group(depth)? {
-                    Some(piece) => piece,
+                    Some(node) => node,
                     None => continue,
                 },
-                '[' => Piece::Class(self.class()?),
-                '.' => Piece::Class(POOL.chars().take(36).collect()),
+                '[' => Node::Class(self.class()?),
+                '.' => Node::Class(POOL.chars().take(36).collect()),
                 '\\' => match self.escape()? {
-                    members if members.is_empty() => continue,
-                    members => Piece::Class(members),
+                    chars if chars.is_empty() => continue,
+                    chars => Node::Class(chars),
                 },
-                literal => Piece::Literal(literal),
+                literal => Node::Literal(literal),
             };
-            pieces.push(self.repeated(piece)?);
+            nodes.push(self.repeated(node)?);
         }
-        Some(Piece::Sequence(pieces))
+        Some(Node::Sequence(nodes))
     }
 
-    /// A group after its parenthesis; `Some(None)` for look-around.
-    fn group(&mut self, depth: usize) -> Option<Option<Piece>> {
+    /// Parses a group, starting after its `(`. Returns `Some(None)` for lookaround.
+    fn group(&mut self, depth: usize) -> Option<Option<Node>> {
         let mut is_look_around = false;
         if self.rest.next_if_eq(&'?').is_some() {
             match self.rest.next()? {
                 ':' => {}
                 '=' | '!' => is_look_around = true,
-                // A flag concerns how texts are compared, not what they look like.
+                // Inline flags do not affect generation.
                 'i' | 's' | 'm' => return self.rest.next_if_eq(&')').map(|_| None),
                 '<' => match self.rest.next()? {
                     '=' | '!' => is_look_around = true,
@@ -168,13 +169,13 @@ impl Reader<'_> {
                 _ => return None,
             }
         }
-        let piece = self.choice(depth + 1)?;
+        let node = self.choice(depth + 1)?;
         self.rest.next_if_eq(&')')?;
-        Some((!is_look_around).then_some(piece))
+        Some((!is_look_around).then_some(node))
     }
 
-    fn repeated(&mut self, piece: Piece) -> Option<Piece> {
-        let (least, most) = match self.rest.peek() {
+    fn repeated(&mut self, node: Node) -> Option<Node> {
+        let (min, max) = match self.rest.peek() {
             Some('*') => (0, usize::MAX),
             Some('+') => (1, usize::MAX),
             Some('?') => (0, 1),
@@ -187,25 +188,25 @@ impl Reader<'_> {
                         other => text.push(other),
                     }
                 }
-                let (least, most) = text.split_once(',').unwrap_or((&text, &text));
-                let least = least.trim().parse().unwrap_or(0);
+                let (min, max) = text.split_once(',').unwrap_or((&text, &text));
+                let min = min.trim().parse().unwrap_or(0);
                 self.skip_mode();
-                let most = most.trim().parse().unwrap_or(usize::MAX);
-                return Some(Piece::Repeat { piece: Box::new(piece), least, most });
+                let max = max.trim().parse().unwrap_or(usize::MAX);
+                return Some(Node::Repeat { node: Box::new(node), min, max });
             }
-            _ => return Some(piece),
+            _ => return Some(node),
         };
         self.rest.next();
         self.skip_mode();
-        Some(Piece::Repeat { piece: Box::new(piece), least, most })
+        Some(Node::Repeat { node: Box::new(node), min, max })
     }
 
-    /// Lazy and possessive marks change what is matched first, not what can be matched.
+    /// Skips lazy and possessive modifiers.
     fn skip_mode(&mut self) {
         while self.rest.next_if(|c| *c == '?' || *c == '+').is_some() {}
     }
 
-    /// The characters of an escape, none for one that matches a place.
+    /// The characters that an escape matches. Empty for an anchor.
     fn escape(&mut self) -> Option<Vec<char>> {
         Some(match self.rest.next()? {
             'd' => ('0'..='9').collect(),
@@ -238,7 +239,7 @@ impl Reader<'_> {
 
     fn class(&mut self) -> Option<Vec<char>> {
         let is_negated = self.rest.next_if_eq(&'^').is_some();
-        let mut members = Vec::new();
+        let mut chars = Vec::new();
         let mut is_first = true;
         loop {
             let next = self.rest.next()?;
@@ -247,7 +248,7 @@ impl Reader<'_> {
                 '\\' => {
                     let mut escaped = self.escape()?;
                     if escaped.len() != 1 {
-                        members.append(&mut escaped);
+                        chars.append(&mut escaped);
                         is_first = false;
                         continue;
                     }
@@ -263,22 +264,22 @@ impl Reader<'_> {
                     '\\' => self.escape()?.pop()?,
                     other => other,
                 };
-                members.extend((start..=end).take(256));
+                chars.extend((start..=end).take(256));
             } else {
-                members.push(start);
+                chars.push(start);
             }
         }
         let printable = |c: &char| c.is_ascii_graphic();
         let pool: Vec<char> = if is_negated {
-            POOL.chars().filter(|c| !members.contains(c)).collect()
-        } else if members.iter().any(|c| c.is_ascii_alphanumeric()) {
-            members.retain(|c| c.is_ascii_alphanumeric());
-            members
-        } else if members.iter().any(printable) {
-            members.retain(printable);
-            members
+            POOL.chars().filter(|c| !chars.contains(c)).collect()
+        } else if chars.iter().any(|c| c.is_ascii_alphanumeric()) {
+            chars.retain(|c| c.is_ascii_alphanumeric());
+            chars
+        } else if chars.iter().any(printable) {
+            chars.retain(printable);
+            chars
         } else {
-            members
+            chars
         };
         (!pool.is_empty()).then_some(pool)
     }
@@ -288,16 +289,16 @@ impl Reader<'_> {
 mod tests {
     use super::*;
 
-    fn draw(attempt: usize) -> impl FnMut(usize) -> usize {
-        let mut turn = attempt;
+    fn random(attempt: usize) -> impl FnMut(usize) -> usize {
+        let mut branch = attempt;
         move |limit| {
-            turn += 1;
-            turn.checked_rem(limit).unwrap_or_default()
+            branch += 1;
+            branch.checked_rem(limit).unwrap_or_default()
         }
     }
 
     #[test]
-    fn texts_are_found_by_their_pattern() {
+    fn generated_strings_match_their_pattern() {
         for pattern in [
             "^[a-z]{3}-[0-9]{12}$",
             "^arn:(aws|aws-cn):s3:[a-z0-9-]*:[0-9]{12}:bucket/.+$",
@@ -310,31 +311,31 @@ mod tests {
             "^fs-[0-9a-f]{8,17}$",
         ] {
             let compiled = crate::java_pattern::compile(pattern);
-            let texts = texts(pattern, 0, draw);
-            let fitting = texts
+            let samples = samples(pattern, 0, random);
+            let matching = samples
                 .iter()
                 .filter(|text| compiled.as_ref().and_then(|found| found.is_found(text)) == Some(true))
                 .count();
-            assert!(fitting >= texts.len().min(6), "{pattern}: {texts:?}");
-            assert!(!texts.is_empty(), "{pattern}");
+            assert!(matching >= samples.len().min(6), "{pattern}: {samples:?}");
+            assert!(!samples.is_empty(), "{pattern}");
         }
     }
 
     #[test]
-    fn repetitions_of_repetitions_come_to_an_end() {
+    fn nested_repetitions_are_bounded() {
         let nested = |inner: &str, depth: usize| format!("{}{inner}{}", "(".repeat(depth), "{512})".repeat(depth));
         for pattern in [nested("a", 3), nested("a", 30), nested("()", 30), nested("(a?)", 30), nested("(ü|b)", 4)] {
-            let texts = texts(&pattern, 500_000, draw);
-            assert!(texts.iter().all(|text| text.chars().count() <= LONGEST_TEXT), "{pattern}");
-            assert_eq!(texts.len(), 11, "{pattern}");
+            let samples = samples(&pattern, 500_000, random);
+            assert!(samples.iter().all(|text| text.chars().count() <= MAX_LENGTH), "{pattern}");
+            assert_eq!(samples.len(), 11, "{pattern}");
         }
-        assert_eq!(texts("(a{64}){64}", 0, draw).first().map(String::len), Some(LONGEST_TEXT));
+        assert_eq!(samples("(a{64}){64}", 0, random).first().map(String::len), Some(MAX_LENGTH));
     }
 
     #[test]
-    fn broken_and_hostile_patterns_give_nothing() {
+    fn invalid_patterns_generate_nothing() {
         for pattern in ["(", "[a", "a{2", "\\", "(a)\\1", &"(".repeat(10_000), "a)"] {
-            assert!(texts(pattern, 0, draw).is_empty(), "{pattern}");
+            assert!(samples(pattern, 0, random).is_empty(), "{pattern}");
         }
     }
 }

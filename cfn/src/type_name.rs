@@ -3,7 +3,7 @@
 use std::fmt;
 use std::ops::RangeInclusive;
 
-/// How many characters a part may have, by the `TypeName` pattern of the Cloud Control API.
+/// Allowed length of each part, from the Cloud Control API's `TypeName` pattern.
 const PART_LENGTH: RangeInclusive<usize> = 2..=64;
 
 /// A type name of exactly three parts, for example `AWS::S3::Bucket`.
@@ -15,9 +15,8 @@ pub struct TypeName {
 }
 
 impl TypeName {
-    /// Reads `Organization::Service::Resource`; `None` when a part is missing or surplus, or is anything but 2 to 64
-    /// ASCII letters and digits. That is the `TypeName` pattern of the Cloud Control API, so no other type can exist; it
-    /// also makes every part safe as part of a file name.
+    /// Parses `Organization::Service::Resource`. As in the Cloud Control API, each part must be 2 to 64 ASCII letters
+    /// or digits, so it is also safe in a file name.
     pub fn parse(text: &str) -> Option<TypeName> {
         let (organization, rest) = text.split_once("::")?;
         let (service, resource) = rest.split_once("::")?;

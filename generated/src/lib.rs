@@ -1,11 +1,9 @@
-//! What the generator made of the CloudFormation resource schemas: runtime metadata, the Pulumi package schema, and the
-//! schemas themselves.
+//! Generator output: runtime metadata, the Pulumi package schema and the CloudFormation schemas.
 //!
-//! This file, `typed/`, `build.rs` and `Cargo.toml` are written by hand, but for the list of features in the latter;
-//! everything else here is output, kept out of version control, and rewritten whole by `make generate`. Nothing is parsed, allocated or relocated at start: records are
-//! plain words that [`metadata::view`] reads in place, and a lookup by name is a hash and a comparison.
+//! This file, `typed/`, `build.rs` and `Cargo.toml` (except its features) are hand-written. `make generate` writes the
+//! rest, which is not checked in. Startup does no parsing or allocation: [`metadata::view`] reads records in place.
 //!
-//! With the feature of a service, `types` has its resources as structs.
+//! Enable a service's feature to get its resources as structs in `types`.
 
 #[rustfmt::skip] // Output, already formatted.
 mod index;
@@ -24,19 +22,16 @@ pub mod typed;
     unused_imports,
     clippy::all,
     rustdoc::all,
-    reason = "names and texts are those of the schemas, two resources may each have a type of one name, and schemas of \
-              another source may have services without a feature"
+    reason = "names and docs come from the schemas, type names can repeat, and other schema sources can add services"
 )]
 pub mod types;
 
 use metadata::view::Resource;
 
-/// The Pulumi package schema: one zstd frame, with the size of its content in the header, around compact JSON without
-/// `version`.
+/// The Pulumi package schema without `version`, as JSON in one zstd frame whose header includes the content size.
 pub static PACKAGE_SCHEMA_ZST: &[u8] = include_bytes!("../schema.json.zst");
 
-/// The CloudFormation schemas of the package's types and of those that lack handlers, without what only people read. `cfn::bundle` reads it, one
-/// type at a time; `zstd -dc` prints one schema per line.
+/// The CloudFormation schemas, including types without handlers, in the `cfn::bundle` format.
 pub static RESOURCE_SCHEMAS_ZST: &[u8] = include_bytes!("../resource-schemas.zst");
 
 /// The resource type with this Pulumi token, for example `aws-native:s3:Bucket`.
@@ -56,13 +51,13 @@ pub fn resources() -> impl ExactSizeIterator<Item = Resource> + DoubleEndedItera
     index::RECORDS.iter().map(|record| Resource::from(*record))
 }
 
-/// The regions that something is known about, in ascending order.
+/// All known regions, sorted.
 #[must_use]
 pub fn regions() -> &'static [&'static str] {
     regions::REGIONS.names()
 }
 
-/// Whether the region offers the type. `None` when the region or the type is newer than the data: then it may be offered.
+/// Whether the type is available in the region, or `None` if there is no data for either.
 #[must_use]
 pub fn is_offered_in(resource: Resource, region: &str) -> Option<bool> {
     regions::REGIONS.is_offered(position(resource)?, region)

@@ -1,13 +1,9 @@
-//! What all typed resources have in common: how they are read, how they are written, and what tells one from another.
+//! Serialization support for the generated structs in [`types`](crate::types).
 //!
-//! The structs themselves are output, in [`types`](crate::types), each with a table of its CloudFormation names; the
-//! macros in `typed/macros.rs` make the traits out of these tables.
-//!
-//! - Every member is optional: a model that a service returns lacks write-only members, and a desired state leaves out
-//!   what it does not care about. The documentation of a member says whether the service requires it.
-//! - Reading loses nothing: members and values that the schema does not know are kept (`other`, `Other`), whole numbers
-//!   stay whole, and a `null` where the schema has a value is kept in `other` too.
-//! - What has the wrong type is an error with its path, never dropped.
+//! - Every field is optional, because responses omit write-only properties. Field docs state which are required.
+//! - Deserialization is lossless. Unknown properties and unexpected nulls go to `other`, unknown enum values go to
+//!   `Other`, and integers stay integers.
+//! - A value of the wrong type is an error that includes its path.
 
 mod macros;
 mod read;
@@ -31,7 +27,7 @@ pub trait Resource: Serialize + DeserializeOwned {
     const TOKEN: &'static str;
 }
 
-/// What every generated module uses.
+/// Imports for the generated modules.
 #[allow(unused_imports, reason = "which of these are used depends on the services that are turned on")]
 pub(crate) mod prelude {
     pub(crate) use super::macros::{arms, common, members, resource, values};

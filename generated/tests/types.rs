@@ -1,5 +1,5 @@
-//! Typed resources become CloudFormation JSON and come back from it without a loss.
-#![allow(clippy::unwrap_used, clippy::panic, reason = "a test ends with its first surprise")]
+//! Typed resources round-trip through CloudFormation JSON.
+#![allow(clippy::unwrap_used, clippy::panic, reason = "tests panic on failure")]
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -17,7 +17,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Number, Value, json};
 
 #[test]
-fn what_is_built_has_the_names_of_cloudformation() {
+fn serializes_with_cloudformation_names() {
     let bucket = Bucket {
         bucket_name: Some("logs".into()),
         bucket_encryption: Some(BucketEncryption {
@@ -64,7 +64,7 @@ fn what_is_built_has_the_names_of_cloudformation() {
 }
 
 #[test]
-fn models_survive_reading_and_writing() {
+fn models_round_trip() {
     let policy = json!({
         "Version": "2012-10-17",
         "Statement": [{"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}],
@@ -104,7 +104,7 @@ fn models_survive_reading_and_writing() {
 }
 
 #[test]
-fn what_the_schema_does_not_know_is_kept() {
+fn unknown_properties_are_preserved() {
     let model = json!({
         "QueueName": "q",
         "NewSetting": {"Deep": [1, null]},
@@ -124,7 +124,7 @@ fn what_the_schema_does_not_know_is_kept() {
 }
 
 #[test]
-fn a_member_wins_over_what_is_kept_under_its_name() {
+fn field_overrides_other_entry() {
     let other = BTreeMap::from([("DelaySeconds".to_owned(), json!(9)), ("NewSetting".to_owned(), json!(1))]);
     let queue = Queue { delay_seconds: Some(5), other, ..Default::default() };
     assert_eq!(serde_json::to_string(&queue).unwrap(), r#"{"DelaySeconds":5,"NewSetting":1}"#);
@@ -143,19 +143,16 @@ fn enums_are_open() {
 }
 
 #[test]
-fn a_wrong_type_is_an_error_with_its_place() {
+fn type_mismatch_reports_its_path() {
     fn check<T: DeserializeOwned + Debug>(model: Value, expected: &str) {
         assert_eq!(serde_json::from_value::<T>(model).unwrap_err().to_string(), expected);
     }
     check::<Queue>(json!([]), "expected an object, found a list");
     check::<Queue>(json!({"QueueName": 5}), "/QueueName: expected a string, found the number 5");
-    check::<Queue>(
-        json!({"DelaySeconds": "secret"}),
-        "/DelaySeconds: expected a whole number of 64 bits, found a string",
-    );
+    check::<Queue>(json!({"DelaySeconds": "secret"}), "/DelaySeconds: expected a 64-bit integer, found a string");
     check::<Queue>(
         json!({"DelaySeconds": 1.5, "QueueName": 5}),
-        "/DelaySeconds: expected a whole number of 64 bits, found the number 1.5",
+        "/DelaySeconds: expected a 64-bit integer, found the number 1.5",
     );
     check::<Queue>(json!({"FifoQueue": {}}), "/FifoQueue: expected a boolean, found an object");
     check::<Queue>(
@@ -170,7 +167,7 @@ fn a_wrong_type_is_an_error_with_its_place() {
 }
 
 #[test]
-fn resources_say_what_they_are() {
+fn resources_expose_type_name_and_token() {
     fn check<T: Resource>(type_name: &str, token: &str) {
         assert_eq!((T::TYPE_NAME, T::TOKEN), (type_name, token));
         assert_eq!(generated::resource(T::TOKEN).unwrap().cfn_type(), type_name);
@@ -181,20 +178,20 @@ fn resources_say_what_they_are() {
 }
 
 #[test]
-fn numbers_are_as_written() {
+fn numbers_keep_their_precision() {
     let queue: Queue = serde_json::from_str(r#"{"DelaySeconds": 9223372036854775807}"#).unwrap();
     assert_eq!(queue.delay_seconds, Some(i64::MAX));
     assert_eq!(Number::from_f64(0.1).unwrap().to_string(), "0.1");
 }
 
 #[test]
-fn debug_shows_what_has_a_value() {
+fn debug_omits_unset_fields() {
     let queue = Queue { queue_name: Some("q".into()), ..Default::default() };
     assert_eq!(format!("{queue:?}"), r#"Queue {"QueueName":"q"}"#);
     assert_eq!(format!("{queue:#?}"), "Queue {\n  \"QueueName\": \"q\"\n}");
 }
 
-/// Reads `model`, and expects it back as it was, also after a second turn and through text.
+/// Asserts that `model` round-trips through `T`, as a value and as a string.
 #[track_caller]
 fn check<T: Typed>(model: Value) -> T {
     let value: T = serde_json::from_value(model.clone()).unwrap();

@@ -1,23 +1,20 @@
-//! Packs a [`model::Resource`](crate::model::Resource) into the words and the string of a record.
-//!
-//! The same model always gives the same words. The layout is described in `layout.rs`; reading it back is
-//! [`crate::view`]'s part.
+//! Encodes a [`model::Resource`](crate::model::Resource) deterministically. `layout.rs` describes the format.
 
 use std::collections::HashMap;
 
 use crate::{error::EncodeError, layout, model, view::Record};
 
-/// A packed resource: what a generated `static` holds.
+/// An encoded resource, ready to be emitted as a `static`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Encoded {
-    /// All texts of the resource, one after the other, each once.
+    /// The pool of deduplicated strings.
     pub strings: String,
     /// The structure; see `layout.rs`.
     pub words: Vec<u32>,
 }
 
 impl Encoded {
-    /// Makes a record that lives until the process ends, as the generated ones do. Meant for tests and tools.
+    /// Leaks the data to create a `'static` record.
     #[must_use]
     pub fn leak(self) -> &'static Record {
         Box::leak(Box::new(Record::new(self.strings.leak(), self.words.leak())))
@@ -36,7 +33,6 @@ pub fn encode(resource: &model::Resource) -> Result<Encoded, EncodeError> {
     encoder.finish()
 }
 
-/// The words so far, and what is already in the pool.
 struct Encoder<'m> {
     resource: &'m model::Resource,
     words: Vec<u32>,
@@ -130,7 +126,7 @@ impl<'m> Encoder<'m> {
             return Err(EncodeError::DuplicateCfnName { cfn_type, owner, name });
         }
 
-        let same_order = by_cfn_name.iter().enumerate().all(|(place, &index)| place == index);
+        let same_order = by_cfn_name.iter().enumerate().all(|(slot, &index)| slot == index);
         let mut block = Vec::with_capacity(1 + properties.len() * (layout::PROPERTY_WORDS + 1));
         block.push(truncated(properties.len()) << 1 | u32::from(same_order));
         for property in properties {
@@ -157,8 +153,8 @@ impl<'m> Encoder<'m> {
         Ok(self.append(&block))
     }
 
-    /// The word for `ty`; what it refers to is appended first. Nothing of a type is shared between properties, so that
-    /// a reader of the whole record never meets more types than there are words.
+    /// Encodes a type, children first. Types are never shared, so the word count bounds the number of types when
+    /// decoding.
     fn type_word(&mut self, site: Site<'m>, ty: &'m model::Type, depth: usize) -> Result<u32, EncodeError> {
         if depth > layout::MAX_TYPE_DEPTH {
             return Err(EncodeError::TooDeep {
@@ -263,7 +259,7 @@ impl<'m> Encoder<'m> {
         self.append(&block)
     }
 
-    /// The offset of `list`, which is written once however often it is used.
+    /// Interns a list and returns its offset.
     fn list(&mut self, list: &'m [String]) -> u32 {
         if list.is_empty() {
             return 0;
@@ -278,7 +274,7 @@ impl<'m> Encoder<'m> {
         offset
     }
 
-    /// The index of `text` in the string table.
+    /// Interns a string and returns its index.
     fn string(&mut self, text: &'m str) -> u32 {
         let next = truncated(self.starts.len());
         *self.known_strings.entry(text).or_insert_with(|| {
@@ -303,8 +299,7 @@ impl<'m> Encoder<'m> {
     }
 }
 
-/// `value` as a word. [`Encoder::finish`] refuses a record in which anything could have been cut off here: every offset
-/// and index is below the number of words or of bytes.
+/// Casts to a word. [`Encoder::finish`] rejects any record large enough for this to truncate.
 fn truncated(value: usize) -> u32 {
     value as u32
 }

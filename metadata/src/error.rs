@@ -1,16 +1,16 @@
-//! What can be wrong with a model.
+//! Encoding errors.
 
-/// Why a model cannot be packed. Each is a mistake of the generator.
+/// An error encoding a model, which indicates a generator bug.
 #[derive(Debug, thiserror::Error, PartialEq, Eq)]
 pub enum EncodeError {
-    /// Lookup by SDK name needs ascending names without repetition.
+    /// SDK names are unsorted or duplicated.
     #[error("{cfn_type}: properties of {owner} are not in strictly ascending order of SDK name at `{name}`")]
     NotSorted {
         /// CloudFormation type name.
         cfn_type: String,
         /// Token of the object type, or of the resource.
         owner: String,
-        /// The name that is not above the one before it.
+        /// The first name that is out of order.
         name: String,
     },
     /// Two properties of one type claim the same CloudFormation name.
@@ -34,7 +34,7 @@ pub enum EncodeError {
         name: String,
         /// The index that was given.
         index: u32,
-        /// How many object types there are.
+        /// The number of object types.
         count: usize,
     },
     /// A property's type nests lists, maps and unions too deeply.
@@ -46,7 +46,7 @@ pub enum EncodeError {
         owner: String,
         /// SDK name of the property.
         name: String,
-        /// The deepest nesting that is allowed.
+        /// The maximum depth.
         limit: usize,
     },
     /// The resource does not fit into the format's offsets.

@@ -1,27 +1,26 @@
-//! Finding a record by name: an open-addressing hash table whose slots are small numbers, so that it needs neither
-//! work nor memory at start.
+//! A static open-addressing hash table for looking up records by name.
 //!
-//! The generator makes the slots with [`slots`] and writes them down; the provider looks up with [`Index::find`]. Both
-//! use [`hash`], which is written down here and never changes with a compiler or a dependency.
+//! The generator builds it with [`slots`], and the provider queries it with [`Index::find`]. [`hash`] is defined here
+//! so that it is stable across compiler and dependency versions.
 
 use crate::view::{Record, Resource};
 
 /// A table from names to records.
 #[derive(Debug, Clone, Copy)]
 pub struct Index {
-    /// Position in `records` + 1, or 0 for a free slot; as many as a power of two.
+    /// 1-based index into `records`, or 0 if empty. The length is a power of two.
     slots: &'static [u16],
     records: &'static [&'static Record],
 }
 
 impl Index {
-    /// Makes a table of what [`slots`] returned for the names of `records`.
+    /// Creates a table from the output of [`slots`].
     #[must_use]
     pub const fn new(slots: &'static [u16], records: &'static [&'static Record]) -> Self {
         Self { slots, records }
     }
 
-    /// The resource whose `name` is `wanted`. `name` must be what the slots were made of.
+    /// Finds the resource named `wanted`. `name` must return the key that the table was built with.
     #[must_use]
     pub fn find(self, wanted: &str, name: impl Fn(Resource) -> &'static str) -> Option<Resource> {
         self.find_position(wanted, name).map(|(_, resource)| resource)
@@ -44,21 +43,20 @@ impl Index {
     }
 }
 
-/// The slots of a table for `names`, where the position of a name is the position of its record. At least half of them
-/// are free, so that a lookup, also of a name that is not there, looks at two or three.
+/// Builds the slots for `names`, given in record order. The load factor is at most 0.5.
 ///
-/// `None` when there are more names than a slot can count (65,535).
+/// Returns `None` for more than 65,535 names.
 #[must_use]
 pub fn slots<'a>(names: impl ExactSizeIterator<Item = &'a str>) -> Option<Vec<u16>> {
     u16::try_from(names.len()).ok()?;
     let len = (names.len() * 2).next_power_of_two();
     let mut slots = vec![0_u16; len];
     for (position, name) in (1..=u16::MAX).zip(names) {
-        let mut place = hash(name) as usize & (len - 1);
-        while slots[place] != 0 {
-            place = (place + 1) & (len - 1);
+        let mut slot = hash(name) as usize & (len - 1);
+        while slots[slot] != 0 {
+            slot = (slot + 1) & (len - 1);
         }
-        slots[place] = position;
+        slots[slot] = position;
     }
     Some(slots)
 }
@@ -78,7 +76,7 @@ pub const fn hash(text: &str) -> u32 {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
 
     use super::*;
     use crate::{encode, model};
@@ -92,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn every_name_is_found_and_no_other() {
+    fn finds_exactly_the_indexed_names() {
         for count in [0, 1, 2, 3, 100, 1_759] {
             let names: Vec<String> = (0..count).map(|number| format!("aws-native:service{number}:Name")).collect();
             let record = |token: &String| {
@@ -111,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn false_tables_find_nothing() {
+    fn corrupt_tables_find_nothing() {
         for slots in [&[][..], &[7], &[1, 1, 1]] {
             assert!(Index::new(slots, &[]).find("name", Resource::token).is_none());
         }

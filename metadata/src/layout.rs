@@ -1,8 +1,8 @@
-//! Where everything stands in a record's words. [`crate::encode()`] writes this layout, [`crate::view`] reads it.
+//! The binary layout of a record. [`crate::encode()`] writes this layout, [`crate::view`] reads it.
 //!
 //! A record is one string pool and one list of `u32` words. Words refer to each other by offset and to text by the
-//! index of a string, so a record holds no address and costs the loader nothing. Offset 0 is the header's own and
-//! therefore stands for "none" everywhere.
+//! index of a string, so a record holds no address and costs the loader nothing. Offset 0 is the header and
+//! therefore means "none" everywhere.
 //!
 //! | structure | words |
 //! |---|---|
@@ -15,17 +15,16 @@
 //! | object types | count, then token and offset of the properties for each |
 //! | handler | `timeout in minutes + 1` (0 = not stated), offset of the permissions |
 //! | tags | property, `style << 1 \| updatable` |
-//! | auto name | property, shortest, longest, offset of the suffix rule, `separator << 1 \| lower_case` |
+//! | auto name | property, minimum length, maximum length, offset of the suffix rule, `separator << 1 \| lower_case` |
 //! | suffix rule | field, value, suffix |
 //! | property transforms | count, then path and expression for each |
 //! | equality | count, then path and code of the hint for each |
 //! | getter | token, offset of the list of identifier names |
 
-/// Version of the layout. Generated code asserts it at compile time, so that output of an older generator is reported
-/// by the compiler and never misread.
+/// Layout version. Generated code asserts it at compile time, so stale output is never misread.
 pub const FORMAT: u32 = 2;
 
-/// Offset of the string table; it reaches to the end of the words.
+/// Offset of the string table, which extends to the end of the record.
 pub(crate) const STRING_TABLE: usize = 0;
 /// String: Pulumi token.
 pub(crate) const TOKEN: usize = 1;
@@ -61,47 +60,31 @@ pub(crate) const REPLACEMENT_STRATEGY: usize = 19;
 pub(crate) const GETTER: usize = 20;
 /// Offset: equality hints.
 pub(crate) const EQUALITY: usize = 21;
-/// Number of words in the header.
 pub(crate) const HEADER_WORDS: usize = 22;
 
-/// Words per property.
 pub(crate) const PROPERTY_WORDS: usize = 4;
-/// Words per object type.
 pub(crate) const OBJECT_TYPE_WORDS: usize = 2;
-/// Words per equality hint.
 pub(crate) const EQUALITY_WORDS: usize = 2;
-/// Words per property transform.
 pub(crate) const TRANSFORM_WORDS: usize = 2;
 
 /// Bits of a type word that hold the tag.
 pub(crate) const TAG_BITS: u32 = 4;
-/// Free-form JSON; also what an unknown tag reads as.
+/// Free-form JSON, and the fallback for unknown tags.
 pub(crate) const ANY: u32 = 0;
-/// A boolean.
 pub(crate) const BOOLEAN: u32 = 1;
-/// A whole number.
 pub(crate) const INTEGER: u32 = 2;
-/// A number.
 pub(crate) const NUMBER: u32 = 3;
-/// Text.
 pub(crate) const STRING: u32 = 4;
-/// Text from an open list.
 pub(crate) const ENUM: u32 = 5;
-/// A list.
 pub(crate) const ARRAY: u32 = 6;
-/// A map.
 pub(crate) const MAP: u32 = 7;
-/// An object type of this record.
 pub(crate) const OBJECT: u32 = 8;
-/// One of several types.
 pub(crate) const UNION: u32 = 9;
 
-/// The old resource goes first.
 pub(crate) const DELETE_THEN_CREATE: u32 = 1;
-/// The new resource comes first.
 pub(crate) const CREATE_THEN_DELETE: u32 = 2;
 
-/// How deeply lists, maps and unions may nest in one property's type. Published types stay below ten.
+/// Maximum nesting of lists, maps and unions in a property's type. AWS types stay below ten.
 pub(crate) const MAX_TYPE_DEPTH: usize = 64;
 
 /// The tag styles in the order of their codes.

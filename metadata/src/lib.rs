@@ -1,12 +1,8 @@
-//! The runtime metadata of a resource: owned model, compact encoding, zero-copy views.
+//! Runtime metadata of resource types: an owned model, a compact encoding and zero-copy views.
 //!
-//! The generator fills in a [`model::Resource`] and packs it with [`encode()`]; the words and the string become a `static`
-//! [`view::Record`] in the generated crate; the provider reads that record through the views in [`view`] without
-//! allocating and without any work at start. [`index`] finds a record by name,
-//! [`regions`] says where the service offers the type.
-//!
-//! Deliberately elsewhere: how a CloudFormation schema becomes a model (the generator) and what the provider does with
-//! it. This crate is pure data; it reads no file and knows no protocol.
+//! The generator builds a [`model::Resource`], encodes it with [`encode()`] and emits it as a `static`
+//! [`view::Record`]. The provider reads records through [`view`] without allocating. [`index`] looks up records by
+//! name, and [`regions`] stores regional availability. This crate performs no I/O.
 
 mod encode;
 mod error;

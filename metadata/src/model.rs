@@ -1,10 +1,10 @@
-//! The owned model of a resource's runtime metadata: what the generator fills in and [`crate::encode`] packs.
+//! The owned metadata model, which the generator builds and [`crate::encode`] encodes.
 //!
-//! Everything the provider must know about one resource type stands in one [`Resource`], nested types included, so that
-//! two resources whose published nested types share a token never see each other's properties.
+//! Each [`Resource`] has its own copy of its nested types, because two resources can share a type token yet define
+//! different properties.
 //!
-//! Paths are written in SDK names joined by `/`, with `*` for every array element or map value
-//! (`rules/*/expirationInDays`); a top-level CloudFormation `Id` is `awsId` in every path, as it is in `properties`.
+//! Paths are SDK names joined by `/`, with `*` for array elements and map values (`rules/*/expirationInDays`). A
+//! top-level `Id` is `awsId`.
 
 use serde::{Deserialize, Serialize};
 
@@ -31,24 +31,24 @@ pub struct Resource {
     pub unordered: Vec<String>,
     /// The SDK paths whose values, joined by `|`, form the Cloud Control identifier, in schema order.
     pub primary_identifier: Vec<String>,
-    /// Where and how tags are kept; `None` when the type has no tags property.
+    /// The tagging configuration; `None` when the type has no tags property.
     pub tags: Option<Tags>,
-    /// How a name is generated when the program gives none.
+    /// The auto-naming rule, if any.
     pub auto_name: Option<AutoName>,
-    /// Normalisations that the service applies: path and JSONata text, in ascending order of path.
+    /// Normalizations that the service applies: path and JSONata expression, sorted by path.
     pub property_transforms: Vec<(String, String)>,
-    /// Where two texts that differ mean the same, in ascending order of path; a path has one hint.
+    /// Equality hints, sorted by path. Each path has at most one.
     #[serde(default)]
     pub equality: Vec<(String, EqualityHint)>,
-    /// What the service can do with this type.
+    /// The supported operations.
     pub handlers: Handlers,
-    /// The order of a replacement, where the schema demands one.
+    /// The replacement order, if the schema specifies one.
     pub replacement_strategy: Option<ReplacementStrategy>,
     /// The getter function, for example `aws-native:s3:getBucket`, when there is one.
     pub getter: Option<Getter>,
 }
 
-/// A top-level property or a member of a nested object type.
+/// A top-level or nested property.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Default)]
 pub struct Property {
     /// SDK name, for example `bucketName`.
@@ -57,9 +57,9 @@ pub struct Property {
     pub cfn_name: String,
     /// Type of the value.
     pub ty: Type,
-    /// Top level only: a program may set it. Always true for members of nested types.
+    /// Whether a program may set it. Always true for nested properties.
     pub input: bool,
-    /// Required as an input (top level: after auto-naming took its property out).
+    /// Whether it is a required input. False for the auto-named property.
     pub required: bool,
     /// The schema's scalar `default` as JSON text, when there is one.
     pub default: Option<String>,
@@ -68,9 +68,9 @@ pub struct Property {
 /// A nested object type in one resource's view.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Default)]
 pub struct ObjectType {
-    /// Published token, for example `aws-native:s3:BucketRule`.
+    /// Pulumi token, for example `aws-native:s3:BucketRule`.
     pub token: String,
-    /// Members sorted by SDK name. Empty means free-form: keys and values pass unchanged.
+    /// Properties sorted by SDK name. Empty means free-form: keys and values pass unchanged.
     pub properties: Vec<Property>,
 }
 
@@ -82,21 +82,21 @@ pub enum Type {
     Any,
     /// A boolean.
     Boolean,
-    /// A whole number.
+    /// An integer.
     Integer,
     /// A number.
     Number,
-    /// Text.
+    /// A string.
     String,
-    /// Text from a list that is open: services accept values newer than the schema.
+    /// An open string enum: services accept values newer than the schema.
     Enum(Vec<String>),
     /// A list.
     Array(Box<Type>),
-    /// A map with free keys.
+    /// A map with arbitrary keys.
     Map(Box<Type>),
     /// The object type at this index of [`Resource::types`].
     Object(u32),
-    /// One of several types, in published order.
+    /// One of several types, in package schema order.
     Union(Vec<Type>),
 }
 
@@ -133,65 +133,65 @@ pub enum TagsStyle {
     NestedKeyValueArrayWithResourceType,
 }
 
-/// Generation of a physical name.
+/// An auto-naming rule.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AutoName {
     /// SDK name of the property that gets the name.
     pub property: String,
-    /// Shortest allowed name in bytes; 0 = no bound.
+    /// Minimum length in bytes; 0 = no bound.
     pub min_length: u32,
-    /// Longest allowed name in bytes; 0 = no bound.
+    /// Maximum length in bytes; 0 = no bound.
     pub max_length: u32,
-    /// A suffix that another input demands (`.fifo` for FIFO queues).
+    /// A suffix that another input requires (`.fifo` for FIFO queues).
     pub suffix_rule: Option<SuffixRule>,
-    /// What a name may be made of.
+    /// The name format.
     #[serde(default)]
     pub form: NameForm,
 }
 
-/// What a generated name may be made of.
+/// The format of a generated name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Default)]
 pub struct NameForm {
-    /// Whether the service refuses capitals.
+    /// Whether the service rejects uppercase letters.
     pub lower_case: bool,
-    /// What stands between the parts of a name, and in place of every dash.
+    /// Joins the parts of a name and replaces dashes.
     pub separator: Separator,
 }
 
-/// What joins the parts of a generated name.
+/// The separator in a generated name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Default)]
 #[serde(rename_all = "camelCase")]
 pub enum Separator {
     /// `-`, which most services allow.
     #[default]
     Dash,
-    /// `_`, where a dash is refused.
+    /// `_`, if dashes are not allowed.
     Underscore,
-    /// Nothing, where both are refused.
+    /// No separator, if neither is allowed.
     Nothing,
 }
 
-/// Why two different texts of a property may mean the same.
+/// A rule under which different values of a property are equivalent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum EqualityHint {
     /// The service takes a name or id and returns the ARN that ends in it, or the other way round.
     ArnOrId,
-    /// Capitals do not count.
+    /// Case is ignored.
     CaseInsensitive,
-    /// The text is a JSON document: its layout and the order of its members do not count.
+    /// A JSON string: whitespace and key order are ignored.
     JsonDocument,
-    /// The value is an IAM policy document: order within it does not count, and one value is a list of that value.
+    /// An IAM policy: order is ignored, and a scalar equals a single-element list.
     PolicyDocument,
-    /// A dot at the end of a domain name does not count.
+    /// A trailing dot in a domain name is ignored.
     TrailingDot,
-    /// The service returns a number as text or the other way round.
+    /// A number equals its string representation.
     NumberAsText,
-    /// The service completes a version: `8.0` stands for `8.0.35`.
+    /// The service expands a version: `8.0` matches `8.0.35`.
     VersionPrefix,
 }
 
-/// `suffix` is demanded when the boolean input `field` equals `equals`.
+/// `suffix` is required when the boolean input `field` equals `equals`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SuffixRule {
     /// SDK name of the deciding input.
@@ -226,13 +226,13 @@ pub struct Handler {
     pub permissions: Vec<String>,
 }
 
-/// Which of the two resources exists first in a replacement.
+/// The order of operations in a replacement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReplacementStrategy {
-    /// The old one goes first.
+    /// Delete the old resource first.
     DeleteThenCreate,
-    /// The new one comes first.
+    /// Create the new resource first.
     CreateThenDelete,
 }
 

@@ -1,43 +1,42 @@
-//! Which resource type is offered in which region.
+//! Regional availability of resource types.
 //!
-//! This stands beside the records, not in them: a region that opens changes one table and no record. Types that are
-//! offered in the same regions share one set, of which there are few hundred.
+//! Stored apart from the records, so that adding a region changes only this table. Types with the same availability
+//! share a bitset.
 
 /// For every record, the regions that offer its type.
 #[derive(Debug, Clone, Copy)]
 pub struct Regions {
-    /// All regions that something is known about, in ascending order.
+    /// All known regions, sorted.
     names: &'static [&'static str],
-    /// Sets of regions, one after the other: bit `n` of a set stands for the region at `n`.
+    /// Concatenated bitsets. Bit `n` corresponds to `names[n]`.
     sets: &'static [u64],
-    /// For every record the number of its set, counted from 1; 0 = unknown.
+    /// The 1-based set index of each record, or 0 if unknown.
     of_record: &'static [u16],
 }
 
-/// The tables that [`Regions`] is made of.
+/// The backing tables of [`Regions`].
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Packed {
-    /// Words of all sets.
+    /// Concatenated bitsets.
     pub sets: Vec<u64>,
-    /// Number of the set of each record.
+    /// The 1-based set index of each record, or 0 if unknown.
     pub of_record: Vec<u16>,
 }
 
 impl Regions {
-    /// Makes a table of the names of the regions, in ascending order, and of what [`pack`] returned.
+    /// Creates a table from sorted region names and the output of [`pack`].
     #[must_use]
     pub const fn new(names: &'static [&'static str], sets: &'static [u64], of_record: &'static [u16]) -> Self {
         Self { names, sets, of_record }
     }
 
-    /// All regions that something is known about, in ascending order.
+    /// All known regions, sorted.
     #[must_use]
     pub const fn names(self) -> &'static [&'static str] {
         self.names
     }
 
-    /// Whether the region offers the type of the record at `position`; `None` when either is unknown, which is not the
-    /// same as no.
+    /// Whether the record at `position` is available in `region`, or `None` if either is unknown.
     #[must_use]
     pub fn is_offered(self, position: usize, region: &str) -> Option<bool> {
         let index = self.names.binary_search(&region).ok()?;
@@ -52,7 +51,7 @@ impl Regions {
         Some(self.names.iter().enumerate().filter(move |(index, _)| offered(*index)).map(|(_, name)| *name))
     }
 
-    /// The number of the set of a record, counted from 0.
+    /// The 0-based set index of a record.
     fn set(self, position: usize) -> Option<usize> {
         usize::from(*self.of_record.get(position)?).checked_sub(1)
     }
@@ -63,18 +62,16 @@ impl Regions {
     }
 }
 
-/// Bits of a word.
 const BITS: usize = u64::BITS as usize;
 
-/// How many words a set has.
+/// The number of words per set.
 const fn words(regions: usize) -> usize {
     regions.div_ceil(BITS)
 }
 
-/// The tables for records whose types are offered as said: for every region in ascending order, whether it offers the
-/// type, or `None` where nothing is known. All lists have one entry per region.
+/// Builds the tables. Each record has one boolean per region, in sorted region order, or `None` if unknown.
 ///
-/// `None` when there are more different sets than a number can count (65,535).
+/// Returns `None` for more than 65,535 distinct sets.
 #[must_use]
 pub fn pack<'a>(regions: usize, records: impl IntoIterator<Item = Option<&'a [bool]>>) -> Option<Packed> {
     let mut packed = Packed::default();
@@ -105,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_packed_is_found_again() {
+    fn availability_round_trips() {
         // More regions than one word has bits.
         for count in [1, 3, 64, 65, 130] {
             let names: Vec<&'static str> = (0..count).map(|number| &*format!("r{number:03}").leak()).collect();
@@ -128,14 +125,14 @@ mod tests {
     }
 
     #[test]
-    fn equal_sets_are_kept_once() {
+    fn equal_sets_are_deduplicated() {
         let (one, other) = ([true, false], [true, true]);
         let packed = pack(2, [Some(&one[..]), Some(&other[..]), None, Some(&one[..])]);
         assert_eq!(packed, Some(Packed { sets: vec![1, 3], of_record: vec![1, 2, 0, 1] }));
     }
 
     #[test]
-    fn false_tables_say_nothing() {
+    fn corrupt_tables_return_none() {
         let check = |regions: Regions| {
             assert_eq!(regions.is_offered(0, "a"), None);
             assert!(regions.offering(0).is_none_or(|offering| offering.count() == 0));

@@ -1,8 +1,7 @@
-//! Zero-copy views of a record. Everything here is `Copy` and borrows from the `static` that the generator wrote.
+//! Zero-copy views of a `static` record, starting at [`Resource`].
 //!
-//! [`Resource`] is the entry. Reading never panics and never runs forever, whatever a record's words say: an offset
-//! that leads nowhere reads as an empty text, an empty list, or [`Type::Any`]. Records of the generator never do that;
-//! the tests of the generated crate compare each with its model.
+//! Reads always terminate and never panic, even on a corrupt record: an invalid offset yields an empty string, an empty
+//! list or [`Type::Any`].
 
 mod decode;
 mod properties;

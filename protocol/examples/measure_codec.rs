@@ -1,4 +1,4 @@
-//! Prints what reading and writing property values costs: `cargo run --release -p protocol --example measure_codec`.
+//! Benchmarks the codec: `cargo run --release -p protocol --example measure_codec`.
 #![allow(clippy::print_stdout, reason = "printing is what this program is for")]
 #![allow(clippy::expect_used, reason = "the input is made here")]
 
@@ -8,7 +8,7 @@ use std::time::Instant;
 use protocol::codec::{DecodeOptions, EncodeOptions, decode, encode};
 use value::{Map, Value};
 
-/// The recorded outputs of a storage bucket, as an example of a resource of usual size.
+/// The outputs of a typical S3 bucket.
 fn bucket() -> Map {
     let tag = |number: u32| {
         Value::object([
@@ -44,7 +44,7 @@ fn bucket() -> Map {
     outputs
 }
 
-/// The time of one call in nanoseconds: the best of some runs, since whatever else the machine does only adds.
+/// Nanoseconds per call. Takes the best of several runs to exclude noise.
 fn best_of(mut run: impl FnMut()) -> f64 {
     const CALLS: u32 = 2000;
     let round = |_| {

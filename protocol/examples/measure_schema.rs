@@ -1,8 +1,7 @@
-//! Prints what serving a package schema costs, streamed and whole:
+//! Benchmarks streamed and buffered `GetSchema`:
 //! `cargo run --release -p protocol --example measure_schema -- schema.json.zst`.
 //!
-//! The file is one zstd frame that says the size of its content. The server is a process of its own, so that its
-//! memory can be read.
+//! The file must be one zstd frame with a content size. The server is a child process, so its memory can be measured.
 #![allow(clippy::print_stdout, reason = "printing is what this program is for")]
 #![allow(clippy::disallowed_methods, reason = "a program that measures reads files and the environment")]
 

@@ -1,21 +1,17 @@
-//! Property values to and from the wire form of `google.protobuf.Struct`.
+//! Encodes and decodes property values as `google.protobuf.Struct`.
 //!
-//! The bytes are read straight into a [`Value`](value::Value) and written straight from one, without the tree of generated messages in
-//! between: that is faster, and generated code overflows the stack on deeply nested input. Depth is limited to
-//! [`value::MAX_DEPTH`] levels.
+//! The codec converts directly between bytes and [`Value`](value::Value). Generated message types are slower and
+//! overflow the stack on deeply nested input. Depth is limited to [`value::MAX_DEPTH`].
 //!
-//! Measured with `examples/measure_codec.rs`: a struct of 3 KB takes 10 µs to read, a good part of it for allocating and
-//! freeing, and 2.5 µs to write. Generated code takes 12 µs to read it, and a conversion to values comes on top.
-//!
-//! [`decode()`] and [`encode()`] are the entry points. What the special kinds of value look like on the wire is in
-//! the module `envelope`; which of them a field may hold is said by [`DecodeOptions`] and [`EncodeOptions`].
+//! In `examples/measure_codec.rs`, a 3 KB struct takes 10 µs to decode and 2.5 µs to encode. Generated code takes 12 µs
+//! to decode it, before conversion to values.
 
 mod decode;
 mod encode;
 mod envelope;
 mod error;
+mod location;
 mod options;
-mod trail;
 mod wire;
 
 pub use decode::{decode, decode_value};

@@ -1,4 +1,4 @@
-//! Messages to the user, by way of the engine.
+//! Logs messages to the user through the engine.
 
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
@@ -8,19 +8,17 @@ use tonic::transport::{Channel, Endpoint};
 use crate::pulumirpc::engine_client;
 use crate::pulumirpc::{LogRequest, LogSeverity};
 
-/// How long the engine may take over one message before it is given up.
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The engine that a plugin belongs to.
+/// A best-effort client for the engine's log service.
 ///
-/// Clones share the engine. It is connected to when the first message is sent, and any trouble with it is nobody's
-/// problem: messages are dropped while there is no engine, or none that answers.
+/// Clones share a lazily opened connection. Messages are dropped if the engine is absent or unresponsive.
 #[derive(Debug, Clone, Default)]
 pub struct EngineClient {
     engine: Arc<RwLock<Option<Arc<Engine>>>>,
 }
 
-/// One engine address. The channel needs a running runtime, hence it is not made before it is used.
+/// The channel is created lazily because it needs a Tokio runtime.
 #[derive(Debug)]
 struct Engine {
     address: String,
@@ -40,7 +38,7 @@ impl EngineClient {
         client
     }
 
-    /// Talks to the engine at `address` from now on.
+    /// Switches to the engine at `address`.
     pub fn attach(&self, address: &str) {
         let mut engine = self.engine.write().unwrap_or_else(PoisonError::into_inner);
         if engine.as_ref().is_none_or(|engine| engine.address != address) {
@@ -53,10 +51,9 @@ impl EngineClient {
         self.current().map(|engine| engine.address.clone())
     }
 
-    /// Sends a message about the resource `urn` (empty for none) and waits until the engine has it.
+    /// Logs a message about resource `urn`, which may be empty. An `ephemeral` message appears only in the status line.
     ///
-    /// An `ephemeral` message is shown in the status line only. Waiting keeps messages in order and before the answer
-    /// that they belong to; it ends after five seconds at most.
+    /// Waits up to five seconds for delivery, so that messages arrive in order and before the RPC's response.
     pub async fn log(&self, severity: LogSeverity, urn: &str, message: &str, ephemeral: bool) {
         let Some(channel) = self.current().and_then(|engine| engine.channel()) else {
             return;
@@ -69,30 +66,29 @@ impl EngineClient {
             ephemeral,
         };
         let mut client = engine_client::EngineClient::new(channel);
-        match tokio::time::timeout(PATIENCE, client.log(request)).await {
+        match tokio::time::timeout(TIMEOUT, client.log(request)).await {
             Ok(Ok(_)) => {}
-            // The message itself is not repeated: it may be long.
-            Ok(Err(status)) => tracing::debug!(code = ?status.code(), "the engine did not take a message"),
-            Err(_) => tracing::debug!("the engine did not take a message in time"),
+            Ok(Err(status)) => tracing::debug!(code = ?status.code(), "failed to log to the engine"),
+            Err(_) => tracing::debug!("timed out logging to the engine"),
         }
     }
 
-    /// Sends a message for people who look into a problem.
+    /// Logs a debug message.
     pub async fn debug(&self, urn: &str, message: &str) {
         self.log(LogSeverity::Debug, urn, message, false).await;
     }
 
-    /// Sends a message that the user should see.
+    /// Logs an informational message.
     pub async fn info(&self, urn: &str, message: &str) {
         self.log(LogSeverity::Info, urn, message, false).await;
     }
 
-    /// Sends a message that the user should act on.
+    /// Logs a warning.
     pub async fn warning(&self, urn: &str, message: &str) {
         self.log(LogSeverity::Warning, urn, message, false).await;
     }
 
-    /// Shows what is going on in the status line of the resource.
+    /// Updates the resource's status line.
     pub async fn status(&self, urn: &str, message: &str) {
         self.log(LogSeverity::Info, urn, message, true).await;
     }
@@ -108,10 +104,10 @@ impl Engine {
     }
 }
 
-/// The endpoint of an engine, or `None` when the address is none.
+/// Returns `None` for an invalid address.
 pub(crate) fn endpoint(address: &str) -> Option<Endpoint> {
     match Endpoint::from_shared(format!("http://{address}")) {
-        Ok(endpoint) => Some(endpoint.connect_timeout(PATIENCE).tcp_nodelay(true)),
+        Ok(endpoint) => Some(endpoint.connect_timeout(TIMEOUT).tcp_nodelay(true)),
         Err(_) => {
             tracing::warn!(address, "the engine address is not host:port; messages to the engine are dropped");
             None

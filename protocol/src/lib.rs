@@ -1,15 +1,13 @@
 //! The Pulumi wire protocol.
 //!
-//! | module | what is in it |
+//! | Module | Purpose |
 //! |---|---|
 //! | [`pulumirpc`] | the messages and services of a resource provider, generated from `proto/` |
-//! | [`codec`] | property values to and from their wire form |
-//! | [`plugin`] | what every plugin process does: arguments, listening, signals, the end |
-//! | [`engine`] | messages to the user by way of the engine |
-//! | [`schema`] | serving a package schema of many megabytes |
+//! | [`codec`] | property value encoding |
+//! | [`plugin`] | plugin startup and shutdown |
+//! | [`engine`] | logging through the engine |
+//! | [`schema`] | streaming a large package schema |
 //! | [`status`] | gRPC statuses with details that the engine understands |
-//!
-//! What a provider answers is not decided here.
 
 pub mod codec;
 pub mod engine;

@@ -1,16 +1,9 @@
-//! What every plugin process does.
+//! The lifecycle of a plugin process.
 //!
-//! A plugin is started with the address of its engine, binds a port, prints it on stdout as the first thing, serves, and
-//! ends when it is asked to. [`main`] is all of that; the parts are here for plugins and tests that need less:
+//! A plugin receives the engine's address ([`arguments`]), binds a port and prints it on stdout ([`listen`]), then runs
+//! [`serve()`] until [`shutdown`]. [`main`] combines these steps.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | [`arguments`] | the command line |
-//! | [`listen`] | the port and the line that announces it |
-//! | [`serve()`] | serving until shutdown |
-//! | [`shutdown`] | signals, and an engine that is gone |
-//!
-//! Answering `Cancel` does not end the process: the engine waits for the answer and then interrupts.
+//! `Cancel` does not end the process: the engine waits for the response and then sends an interrupt.
 
 pub mod arguments;
 mod error;

@@ -1,17 +1,14 @@
-//! Serving a package schema of many megabytes.
+//! Streams a large package schema.
 //!
-//! The straightforward way holds the whole text, copies it into a message and holds that until the peer has read it. For
-//! 30 MB that costs time and, worse, memory that the allocator keeps. [`WithSchema`] answers `GetSchema` beside the
-//! generated service: the text is produced chunk by chunk, as the peer reads it, and its length is sent in advance.
+//! Buffering a 30 MB response is slow, and the allocator retains the memory. [`WithSchema`] sends the length first,
+//! then produces chunks as the peer reads them.
 //!
 //! Measured with `examples/measure_schema.rs` on two busy cores, over loopback, for 7.3 MB from one zstd frame:
 //!
 //! | | first call | per MB, client included | server CPU per MB | peak memory of the server |
 //! |---|---|---|---|---|
-//! | whole | 39.9 ms | 2.58 ms | 2.14 ms | 19.2 MiB |
+//! | buffered | 39.9 ms | 2.58 ms | 2.14 ms | 19.2 MiB |
 //! | streamed | 14.6 ms | 1.31 ms | 0.95 ms | 10.0 MiB, most of it the decompressor's window |
-//!
-//! Nothing here knows where the text comes from.
 
 use std::convert::Infallible;
 use std::future::Future;
@@ -33,11 +30,11 @@ use crate::pulumirpc::GetSchemaRequest;
 
 const PATH: &str = "/pulumirpc.ResourceProvider/GetSchema";
 
-/// How much text is produced at once. Chunks of this size fit the caches, and are a few frames of HTTP/2 each.
+/// Fits in the CPU cache and spans a few HTTP/2 frames.
 const CHUNK_BYTES: usize = 64 * 1024;
 
-/// The largest request that is read; an honest one has a few dozen bytes.
-const REQUEST_BYTES: usize = 64 * 1024;
+/// A normal request is a few dozen bytes.
+const MAX_REQUEST_BYTES: usize = 64 * 1024;
 
 /// A package schema about to be sent.
 pub struct SchemaText {
@@ -46,23 +43,19 @@ pub struct SchemaText {
 }
 
 impl SchemaText {
-    /// The text that `reader` produces, which must be `length` bytes of UTF-8.
-    ///
-    /// The reader is read between frames, on the thread that serves: it may decompress, but must not wait.
+    /// Wraps a reader that yields exactly `length` bytes of UTF-8. It runs on the server thread and must not block.
     pub fn new(length: usize, reader: impl Read + Send + 'static) -> Self {
         Self { length, reader: Box::new(reader) }
     }
 }
 
-/// A service of a resource provider that answers `GetSchema` from a source of its own.
-///
-/// Every other call goes to the service inside.
+/// Middleware that streams `GetSchema` responses and forwards all other calls.
 pub struct WithSchema<S, F> {
     inner: S,
     source: Arc<F>,
 }
 
-// Derived, this would ask for a source that can be cloned.
+// Deriving would require `F: Clone`.
 impl<S: Clone, F> Clone for WithSchema<S, F> {
     fn clone(&self) -> Self {
         Self { inner: self.inner.clone(), source: Arc::clone(&self.source) }
@@ -73,7 +66,7 @@ impl<S, F> WithSchema<S, F>
 where
     F: Fn(GetSchemaRequest) -> Result<SchemaText, Status> + Send + Sync + 'static,
 {
-    /// Answers `GetSchema` with what `source` opens.
+    /// Wraps `inner`, calling `source` for each `GetSchema` request.
     pub fn new(inner: S, source: F) -> Self {
         Self { inner, source: Arc::new(source) }
     }
@@ -115,7 +108,7 @@ where
 
 fn read_request(request: http::Request<Body>) -> impl Future<Output = Result<GetSchemaRequest, Status>> {
     let decoder = ProstCodec::<(), GetSchemaRequest>::default().decoder();
-    let mut messages = Streaming::new_request(decoder, request.into_body(), None, Some(REQUEST_BYTES));
+    let mut messages = Streaming::new_request(decoder, request.into_body(), None, Some(MAX_REQUEST_BYTES));
     async move { messages.message().await?.ok_or_else(|| Status::internal("GetSchema has no request message")) }
 }
 
@@ -129,7 +122,7 @@ fn respond(text: SchemaText) -> http::Response<Body> {
 /// The response: the gRPC and protobuf headers, the text, and the status as trailers.
 struct SchemaBody {
     reader: Box<dyn Read + Send>,
-    left: usize,
+    remaining: usize,
     state: State,
 }
 
@@ -141,26 +134,28 @@ enum State {
 
 impl SchemaBody {
     fn new(text: SchemaText) -> Self {
-        Self { left: text.length, reader: text.reader, state: State::Header }
+        Self { remaining: text.length, reader: text.reader, state: State::Header }
     }
 
-    /// What comes before the text: flags and length of the gRPC message, tag and length of its only field.
+    /// The gRPC message prefix, followed by the tag and length of the schema field.
     fn header(&self) -> Result<Bytes, Status> {
         const SCHEMA_FIELD: u8 = 1 << 3 | 2;
-        let field_header = 1 + prost::length_delimiter_len(self.left);
-        let length = u32::try_from(field_header + self.left).map_err(|_| Status::internal("the schema is too long"))?;
+        let field_header = 1 + prost::length_delimiter_len(self.remaining);
+        let length =
+            u32::try_from(field_header + self.remaining).map_err(|_| Status::internal("the schema is too long"))?;
         let mut header = BytesMut::with_capacity(16);
         header.put_u8(0);
         header.put_u32(length);
         header.put_u8(SCHEMA_FIELD);
-        prost::encode_length_delimiter(self.left, &mut header).map_err(|error| Status::internal(error.to_string()))?;
+        prost::encode_length_delimiter(self.remaining, &mut header)
+            .map_err(|error| Status::internal(error.to_string()))?;
         Ok(header.freeze())
     }
 
     fn chunk(&mut self) -> io::Result<Bytes> {
-        let mut chunk = vec![0; CHUNK_BYTES.min(self.left)];
+        let mut chunk = vec![0; CHUNK_BYTES.min(self.remaining)];
         self.reader.read_exact(&mut chunk)?;
-        self.left -= chunk.len();
+        self.remaining -= chunk.len();
         Ok(chunk.into())
     }
 
@@ -173,7 +168,7 @@ impl SchemaBody {
                 }
                 Err(status) => self.end(&status),
             },
-            State::Text if self.left > 0 => match self.chunk() {
+            State::Text if self.remaining > 0 => match self.chunk() {
                 Ok(chunk) => Frame::data(chunk),
                 Err(error) => {
                     tracing::error!(%error, "the package schema is unreadable");
@@ -187,7 +182,7 @@ impl SchemaBody {
     fn end(&mut self, status: &Status) -> Frame<Bytes> {
         self.state = State::Done;
         let mut trailers = http::HeaderMap::new();
-        // A status of our own texts always makes a header; without one, clients report an unknown error.
+        // Our own statuses are always valid header values.
         let _ = status.add_header(&mut trailers);
         Frame::trailers(trailers)
     }

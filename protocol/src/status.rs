@@ -7,14 +7,14 @@ use tonic::{Code, Status};
 use crate::google_rpc;
 use crate::pulumirpc::{ConfigureErrorMissingKeys, ErrorResourceInitFailed, configure_error_missing_keys::MissingKey};
 
-/// The resource exists, but the operation on it did not complete: the engine records `detail` and fails the step.
+/// Reports a partial failure: the engine saves `detail` to the state and fails the step.
 ///
-/// The code is `Unknown`, as the reference provider has it; the engine looks at the detail alone.
+/// The code is `Unknown`, as in the Go provider; the engine only inspects the detail.
 pub fn resource_init_failed(message: impl Into<String>, detail: &ErrorResourceInitFailed) -> Status {
     with_detail(Code::Unknown, message, "pulumirpc.ErrorResourceInitFailed", detail)
 }
 
-/// Configuration keys that the user has to set; the engine shows an error for each. Pairs of key and description.
+/// Reports missing configuration as `(key, description)` pairs. The engine shows an error for each.
 pub fn missing_configuration_keys<'a>(
     message: impl Into<String>,
     keys: impl IntoIterator<Item = (&'a str, &'a str)>,
@@ -33,7 +33,7 @@ pub enum Detail {
     MissingKeys(ConfigureErrorMissingKeys),
 }
 
-/// The first detail of a status that is known here.
+/// Returns the first recognized detail of a status.
 pub fn detail(status: &Status) -> Option<Detail> {
     let inside = google_rpc::Status::decode(status.details()).ok()?;
     inside.details.iter().find_map(|any| {
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_codes_inside_and_outside_agree() {
+    fn detail_code_matches_status_code() {
         let detail = ErrorResourceInitFailed { id: "i".into(), reasons: vec!["r".into()], ..Default::default() };
         assert!(super::detail(&resource_init_failed("m", &detail)) == Some(Detail::InitFailed(detail.clone())));
         assert!(super::detail(&Status::unknown("m")).is_none());

@@ -1,10 +1,8 @@
-//! Assets and archives: file content inside property values.
-//!
-//! Reading the content is elsewhere: nothing here touches files or the network.
+//! Assets and archives: file content in property values.
 
 use std::collections::BTreeMap;
 
-/// The SHA-256 of no content, in lowercase hex: the hash of an asset of empty text.
+/// The hash of an empty asset.
 pub const EMPTY_ASSET_HASH: &str = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
 /// The hash of an archive without members.
@@ -15,11 +13,11 @@ pub const EMPTY_ARCHIVE_HASH: &str = "5f70bf18a086007016e948b04aed3b82103a36bea4
 pub struct Asset {
     /// The SHA-256 of the content in lowercase hex, when it has been computed.
     pub hash: Option<String>,
-    /// Where the content comes from.
+    /// The content source.
     pub source: AssetSource,
 }
 
-/// Where the content of an asset comes from.
+/// The source of an asset's content.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AssetSource {
     /// The content itself.
@@ -28,7 +26,7 @@ pub enum AssetSource {
     Path(String),
     /// A URI of scheme `http`, `https` or `file`.
     Uri(String),
-    /// The sender left the content out and sent the hash alone.
+    /// Only the hash was sent.
     Elided,
 }
 
@@ -37,11 +35,11 @@ pub enum AssetSource {
 pub struct Archive {
     /// The SHA-256 of the archive in lowercase hex, when it has been computed.
     pub hash: Option<String>,
-    /// Where the content comes from.
+    /// The content source.
     pub source: ArchiveSource,
 }
 
-/// Where the content of an archive comes from.
+/// The source of an archive's content.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ArchiveSource {
     /// An archive file or a directory.
@@ -50,7 +48,7 @@ pub enum ArchiveSource {
     Uri(String),
     /// Members by name.
     Members(BTreeMap<String, ArchiveMember>),
-    /// The sender left the content out and sent the hash alone.
+    /// Only the hash was sent.
     Elided,
 }
 

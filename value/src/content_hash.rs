@@ -1,8 +1,7 @@
-//! Hashes of assets and archives whose content is at hand, as every Pulumi SDK computes them: equality of assets is
-//! equality of hashes.
+//! Hashes in-memory assets and archives the way the Pulumi SDKs do.
 //!
-//! The hash of an asset is the SHA-256 of its bytes. The hash of an archive of members is the SHA-256 of an uncompressed
-//! tar with fixed metadata, which is never stored. Content behind paths and URIs is read elsewhere; here it has no hash.
+//! An asset's hash is the SHA-256 of its bytes. An archive's hash is the SHA-256 of an uncompressed tar file with fixed
+//! metadata. Paths and URIs are not read.
 
 use std::collections::BTreeSet;
 
@@ -11,10 +10,10 @@ use sha2::{Digest as _, Sha256};
 use crate::asset::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource};
 
 const BLOCK: usize = 512;
-/// The longest name that fits a header by itself; longer ones follow rules of their own.
-const LONGEST_NAME: usize = 100;
+/// The size of the name field in a ustar header.
+const MAX_NAME_BYTES: usize = 100;
 
-/// The lowercase hex SHA-256 of the asset's content: computed from text, else the hash that came along, if any.
+/// Returns the hex SHA-256 of a text asset, or the stored hash of any other asset.
 #[must_use]
 pub fn asset_hash(asset: &Asset) -> Option<String> {
     match &asset.source {
@@ -23,9 +22,9 @@ pub fn asset_hash(asset: &Asset) -> Option<String> {
     }
 }
 
-/// The lowercase hex hash of the archive: computed from members of text, else the hash that came along, if any.
+/// Returns the hex hash of an archive of text assets, or the stored hash of a path or URI archive.
 ///
-/// `None` also for members whose names the simple header cannot hold (over 100 bytes, or not ASCII).
+/// Returns `None` if a member is not text, or its name is non-ASCII or longer than 100 bytes.
 #[must_use]
 pub fn archive_hash(archive: &Archive) -> Option<String> {
     let ArchiveSource::Members(_) = &archive.source else { return archive.hash.clone() };
@@ -34,7 +33,7 @@ pub fn archive_hash(archive: &Archive) -> Option<String> {
     let mut tar = Sha256::new();
     let mut seen = BTreeSet::new();
     for (name, content) in files {
-        // Of two entries with one name the first counts.
+        // The first duplicate name wins.
         if seen.insert(name.clone()) {
             tar.update(header(&name, content.len())?);
             tar.update(content.as_bytes());
@@ -62,7 +61,7 @@ fn collect<'a>(archive: &'a Archive, prefix: &str, files: &mut Vec<(String, &'a 
 
 /// A ustar header: mode 0600, owner, group and time zero.
 fn header(name: &str, size: usize) -> Option<[u8; BLOCK]> {
-    if name.len() > LONGEST_NAME || !name.is_ascii() {
+    if name.len() > MAX_NAME_BYTES || !name.is_ascii() {
         return None;
     }
     let mut header = [0; BLOCK];
@@ -110,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn archives_of_text_hash_like_published_sdks() {
+    fn archive_hashes_match_pulumi_sdks() {
         let cases: [(&[(&str, &str)], &str); 3] = [
             (&[], EMPTY_ARCHIVE_HASH),
             (&[("foo", "a test asset")], "27ab4a14a617df10cff3e1cf4e30cf510302afe56bf4cc91f84041c9f7b62fd8"),
@@ -125,13 +124,13 @@ mod tests {
     }
 
     #[test]
-    fn a_nested_archive_is_its_files_under_the_member() {
+    fn nested_archives_are_flattened() {
         let nested = Archive::members([("a".to_owned(), ArchiveMember::Archive(archive(&[("b", "x")])))]);
         assert_eq!(archive_hash(&nested), archive_hash(&archive(&[("a/b", "x")])));
     }
 
     #[test]
-    fn content_that_is_elsewhere_has_no_hash_of_its_own() {
+    fn external_content_has_no_computed_hash() {
         assert_eq!(asset_hash(&Asset::path("f.txt")), None);
         let member = ("f".to_owned(), ArchiveMember::Asset(Asset::path("f.txt")));
         assert_eq!(archive_hash(&Archive::members([member])), None);

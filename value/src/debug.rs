@@ -1,4 +1,4 @@
-//! Printing for developers. What is secret is never printed, so that a value can go into a log line or a failed assertion.
+//! `Debug` implementations that redact secrets.
 
 use std::fmt;
 
@@ -14,7 +14,7 @@ impl fmt::Debug for Value {
             Self::Number(value) => value.fmt(f),
             Self::String(value) => value.fmt(f),
             Self::Array(items) => items.fmt(f),
-            Self::Object(members) => members.fmt(f),
+            Self::Object(properties) => properties.fmt(f),
             Self::Asset(asset) => asset.fmt(f),
             Self::Archive(archive) => archive.fmt(f),
             Self::Unknown(unknown) => write!(f, "[unknown {unknown:?}]"),

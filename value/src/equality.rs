@@ -1,8 +1,7 @@
-//! Equality as the resource model defines it.
+//! Equality in Pulumi's resource model.
 //!
-//! It differs from `==` in four ways: an absent member of an object equals a null; assets and archives with hashes are
-//! equal when their hashes are; references are compared without the version of their package; NaN equals itself,
-//! because a difference that no update can remove helps nobody.
+//! Unlike `==`, a missing property equals null, assets and archives compare by hash, references ignore the package
+//! version, and NaN equals itself (otherwise its diff would never go away).
 
 use std::cmp::Ordering;
 
@@ -11,29 +10,29 @@ use crate::{Map, Reference, Value};
 
 /// Whether two values are equal. A secret equals only a secret, an unknown only an unknown of the same kind.
 pub fn equal(left: &Value, right: &Value) -> bool {
-    compare(left, right, Secrecy::Counts)
+    compare(left, right, Secrecy::Significant)
 }
 
-/// Whether two values are equal when every mark of secrecy, at any depth, is disregarded.
+/// Like [`equal`], but ignores secret wrappers at any depth.
 pub fn equal_ignoring_secrets(left: &Value, right: &Value) -> bool {
     compare(left, right, Secrecy::Ignored)
 }
 
-/// [`equal`] for the members of two objects.
+/// [`equal`] for property maps.
 pub fn equal_maps(left: &Map, right: &Map) -> bool {
-    compare_maps(left, right, Secrecy::Counts)
+    compare_maps(left, right, Secrecy::Significant)
 }
 
 #[derive(Clone, Copy)]
 enum Secrecy {
-    Counts,
+    Significant,
     Ignored,
 }
 
 impl Secrecy {
     fn view(self, value: &Value) -> &Value {
         match self {
-            Self::Counts => value,
+            Self::Significant => value,
             Self::Ignored => value.unsecret(),
         }
     }
@@ -54,11 +53,11 @@ fn compare(left: &Value, right: &Value, secrecy: Secrecy) -> bool {
         (Value::Unknown(left), Value::Unknown(right)) => left == right,
         (Value::Secret(left), Value::Secret(right)) => compare(left.unsecret(), right.unsecret(), secrecy),
         (Value::Output(left), Value::Output(right)) => {
-            let secret_alike = match secrecy {
-                Secrecy::Counts => left.secret == right.secret,
+            let same_secrecy = match secrecy {
+                Secrecy::Significant => left.secret == right.secret,
                 Secrecy::Ignored => true,
             };
-            secret_alike
+            same_secrecy
                 && left.dependencies == right.dependencies
                 && compare_options(left.value.as_ref(), right.value.as_ref(), secrecy)
         }
@@ -89,12 +88,12 @@ fn compare_options(left: Option<&Value>, right: Option<&Value>, secrecy: Secrecy
     }
 }
 
-/// Walks both maps in key order at once; a member on one side alone must be null.
+/// Merges both maps in key order. A key present on only one side must be null.
 fn compare_maps(left: &Map, right: &Map, secrecy: Secrecy) -> bool {
     let mut left = left.iter().peekable();
     let mut right = right.iter().peekable();
     loop {
-        let (only, same) = match (left.peek(), right.peek()) {
+        let (only, order) = match (left.peek(), right.peek()) {
             (None, None) => return true,
             (Some((_, value)), None) => (*value, Ordering::Less),
             (None, Some((_, value))) => (*value, Ordering::Greater),
@@ -105,13 +104,13 @@ fn compare_maps(left: &Map, right: &Map, secrecy: Secrecy) -> bool {
                 Ordering::Equal => (*left_value, Ordering::Equal),
             },
         };
-        if same.is_ne() && !secrecy.view(only).is_null() {
+        if order.is_ne() && !secrecy.view(only).is_null() {
             return false;
         }
-        if same.is_le() {
+        if order.is_le() {
             left.next();
         }
-        if same.is_ge() {
+        if order.is_ge() {
             right.next();
         }
     }
@@ -141,8 +140,8 @@ mod tests {
     use crate::Unknown;
 
     #[test]
-    fn the_table() {
-        let object = |members: &[(&str, Value)]| Value::object(members.iter().cloned());
+    fn equality_with_and_without_secrets() {
+        let object = |properties: &[(&str, Value)]| Value::object(properties.iter().cloned());
         // left, right, equal, equal when secrets are ignored
         check(&Value::Null, &Value::Null, true, true);
         check(&1.into(), &1.0.into(), true, true);

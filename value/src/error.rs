@@ -1,40 +1,40 @@
-//! The one error type of this crate.
+//! The crate's error type.
 
-/// Why a value, a path or a URN could not be read, converted or changed.
+/// An error parsing, converting or modifying a value, path or URN.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// The text is no property path.
+    /// An invalid property path.
     #[error("malformed property path {text:?}: {reason}")]
     Path {
-        /// The text that was given, shortened if it is very long.
+        /// The input, truncated if long.
         text: String,
-        /// What is wrong with it.
+        /// A description of the problem.
         reason: &'static str,
     },
-    /// A property path does not fit the value that it is applied to.
+    /// A property path does not match the value's structure.
     #[error("cannot set {path}: {reason}")]
     PathMismatch {
-        /// The path up to the place that does not fit.
+        /// The path up to the mismatch.
         path: String,
-        /// What is there instead.
+        /// The expected and actual type.
         reason: String,
     },
-    /// The text is no URN.
+    /// An invalid URN.
     #[error("malformed URN {text:?}: expected urn:pulumi:STACK::PROJECT::TYPE::NAME")]
     Urn {
-        /// The text that was given, shortened if it is very long.
+        /// The input, truncated if long.
         text: String,
     },
-    /// The text is no reference to a provider resource.
+    /// An invalid provider reference.
     #[error("malformed provider reference {text:?}: expected the URN of a provider resource, then `::` and its id")]
     ProviderReference {
-        /// The text that was given, shortened if it is very long.
+        /// The input, truncated if long.
         text: String,
     },
-    /// The value has no form in ordinary JSON.
+    /// The value cannot be represented as JSON.
     #[error("{path}: {kind} cannot be written as JSON")]
     NoJsonForm {
-        /// Where the value is, or `value` for the outermost one.
+        /// The value's path, or `value` for the root.
         path: String,
         /// The kind of value.
         kind: &'static str,
@@ -42,7 +42,7 @@ pub enum Error {
     /// The text is not JSON, or is nested deeper than [`crate::MAX_DEPTH`].
     #[error("cannot read JSON: {reason}")]
     Json {
-        /// What the reader says, with line and column.
+        /// The parser error, with line and column.
         reason: String,
     },
 }

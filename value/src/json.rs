@@ -1,7 +1,6 @@
-//! Ordinary JSON in and out.
+//! Converts values to and from plain JSON.
 //!
-//! The plain projection: marks (secret, output) are taken off and unknowns become null. What needs those marks to
-//! survive goes through the codec of the crate `protocol` instead.
+//! Secrets and outputs are unwrapped, and unknowns become null. Use the codec in `protocol` to preserve them.
 
 use std::fmt;
 
@@ -12,36 +11,35 @@ use crate::asset::{Asset, AssetSource};
 use crate::path::{PropertyPath, Segment};
 use crate::{Error, MAX_DEPTH, Map, Value};
 
-/// The key that marks an object as a special kind of value, on the wire and in the projection of assets.
+/// The key that marks an object as a special value, such as an asset.
 pub const SIGNATURE_KEY: &str = "4dabf18193072939515e22adb298388d";
 
 /// The signature of an asset.
 pub const ASSET_SIGNATURE: &str = "c44067f5952c0a294b673a41bacd8c17";
 
-/// The plain projection of a value: secrets and known outputs are replaced with their contents, unknowns with null.
+/// Converts a value to plain JSON.
 ///
-/// Whole numbers are written without a fraction. An asset becomes an object of its signature, hash and source.
+/// Integers are written without a fraction. An asset becomes an object with its signature, hash and source.
 ///
 /// # Errors
 ///
-/// [`Error::NoJsonForm`] for an archive, a resource reference, and a number that is not finite.
+/// [`Error::NoJsonForm`] for an archive, a resource reference or a non-finite number.
 pub fn to_json(value: &Value) -> Result<serde_json::Value, Error> {
-    project(value).map_err(NoForm::into_error)
+    convert(value).map_err(Unrepresentable::into_error)
 }
 
-/// The plain projection of the members of an object; see [`to_json`].
+/// Converts a property map to plain JSON.
 ///
 /// # Errors
 ///
-/// As [`to_json`].
-pub fn map_to_json(members: &Map) -> Result<serde_json::Value, Error> {
-    project_members(members).map_err(NoForm::into_error)
+/// See [`to_json`].
+pub fn map_to_json(properties: &Map) -> Result<serde_json::Value, Error> {
+    convert_map(properties).map_err(Unrepresentable::into_error)
 }
 
-/// The value of a JSON document. Nothing in it is secret or unknown, whatever the text looks like.
+/// Converts JSON to a value, without interpreting signatures or unknown sentinels.
 ///
-/// Whole numbers beyond 2^53 are rounded to the nearest double. The document must not be nested deeper than
-/// [`MAX_DEPTH`]; [`parse`] checks that for text.
+/// Integers beyond 2^53 are rounded. Nesting must not exceed [`MAX_DEPTH`], which [`parse`] enforces.
 pub fn from_json(json: &serde_json::Value) -> Value {
     match json {
         serde_json::Value::Null => Value::Null,
@@ -49,8 +47,8 @@ pub fn from_json(json: &serde_json::Value) -> Value {
         serde_json::Value::Number(value) => Value::Number(value.as_f64().unwrap_or(f64::NAN)),
         serde_json::Value::String(value) => Value::String(value.clone()),
         serde_json::Value::Array(items) => items.iter().map(from_json).collect(),
-        serde_json::Value::Object(members) => {
-            Value::Object(members.iter().map(|(key, value)| (key.clone(), from_json(value))).collect())
+        serde_json::Value::Object(properties) => {
+            Value::Object(properties.iter().map(|(key, value)| (key.clone(), from_json(value))).collect())
         }
     }
 }
@@ -63,9 +61,9 @@ pub fn from_json(json: &serde_json::Value) -> Value {
 pub fn parse(text: &[u8]) -> Result<Value, Error> {
     let to_error = |error: serde_json::Error| Error::Json { reason: error.to_string() };
     let mut reader = serde_json::Deserializer::from_slice(text);
-    // The reader's own limit of 128 levels is too low; `Level` applies ours.
+    // Replace serde_json's limit of 128 levels with ours.
     reader.disable_recursion_limit();
-    let value = Level { left: MAX_DEPTH }.deserialize(&mut reader).map_err(to_error)?;
+    let value = DepthLimited { remaining: MAX_DEPTH }.deserialize(&mut reader).map_err(to_error)?;
     reader.end().map_err(to_error)?;
     Ok(value)
 }
@@ -74,7 +72,7 @@ pub fn parse(text: &[u8]) -> Result<Value, Error> {
 ///
 /// Returns `None` for NaN and the infinities, which JSON cannot express.
 pub fn number(value: f64) -> Option<Number> {
-    // Casts from float to integer saturate, so the limits themselves are left out: 2^63 would come back as 2^63 - 1.
+    // The bounds are exclusive because casts saturate: 2^63 would become 2^63 - 1.
     const LIMIT: f64 = 9_223_372_036_854_775_808.0;
     if value.fract() == 0.0 && value.abs() < LIMIT {
         Some(Number::from(value as i64))
@@ -85,13 +83,13 @@ pub fn number(value: f64) -> Option<Number> {
     }
 }
 
-/// A value without a JSON form; the path is collected from the inside out.
-struct NoForm {
+/// A conversion error. The path is collected in reverse.
+struct Unrepresentable {
     kind: &'static str,
     path: Vec<Segment>,
 }
 
-impl NoForm {
+impl Unrepresentable {
     fn at(kind: &'static str) -> Self {
         Self { kind, path: Vec::new() }
     }
@@ -111,40 +109,40 @@ impl NoForm {
     }
 }
 
-fn project(value: &Value) -> Result<serde_json::Value, NoForm> {
+fn convert(value: &Value) -> Result<serde_json::Value, Unrepresentable> {
     Ok(match value {
         Value::Null | Value::Unknown(_) => serde_json::Value::Null,
         Value::Bool(value) => serde_json::Value::Bool(*value),
         Value::Number(value) => {
-            serde_json::Value::Number(number(*value).ok_or(NoForm::at("a number that is not finite"))?)
+            serde_json::Value::Number(number(*value).ok_or(Unrepresentable::at("a number that is not finite"))?)
         }
         Value::String(value) => serde_json::Value::String(value.clone()),
         Value::Array(items) => {
-            let project_item = |(index, item)| project(item).map_err(|error| error.under(Segment::Index(index)));
-            serde_json::Value::Array(items.iter().enumerate().map(project_item).collect::<Result<_, _>>()?)
+            let convert_item = |(index, item)| convert(item).map_err(|error| error.under(Segment::Index(index)));
+            serde_json::Value::Array(items.iter().enumerate().map(convert_item).collect::<Result<_, _>>()?)
         }
-        Value::Object(members) => project_members(members)?,
-        Value::Secret(inner) => project(inner)?,
+        Value::Object(properties) => convert_map(properties)?,
+        Value::Secret(inner) => convert(inner)?,
         Value::Output(output) => match &output.value {
             None => serde_json::Value::Null,
-            Some(value) => project(value)?,
+            Some(value) => convert(value)?,
         },
-        Value::Asset(asset) => project_asset(asset),
-        Value::Archive(_) => return Err(NoForm::at("an archive")),
-        Value::Reference(_) => return Err(NoForm::at("a resource reference")),
+        Value::Asset(asset) => convert_asset(asset),
+        Value::Archive(_) => return Err(Unrepresentable::at("an archive")),
+        Value::Reference(_) => return Err(Unrepresentable::at("a resource reference")),
     })
 }
 
-fn project_members(members: &Map) -> Result<serde_json::Value, NoForm> {
+fn convert_map(properties: &Map) -> Result<serde_json::Value, Unrepresentable> {
     let mut object = serde_json::Map::new();
-    for (key, value) in members {
-        let value = project(value).map_err(|error| error.under(Segment::Key(key.clone())))?;
+    for (key, value) in properties {
+        let value = convert(value).map_err(|error| error.under(Segment::Key(key.clone())))?;
         object.insert(key.clone(), value);
     }
     Ok(serde_json::Value::Object(object))
 }
 
-fn project_asset(asset: &Asset) -> serde_json::Value {
+fn convert_asset(asset: &Asset) -> serde_json::Value {
     let mut object = serde_json::Map::new();
     object.insert(SIGNATURE_KEY.into(), ASSET_SIGNATURE.into());
     if let Some(hash) = &asset.hash {
@@ -159,22 +157,22 @@ fn project_asset(asset: &Asset) -> serde_json::Value {
     serde_json::Value::Object(object)
 }
 
-/// Reads one value and hands one level less to the values inside it.
+/// Deserializes a value with a depth limit.
 #[derive(Clone, Copy)]
-struct Level {
-    left: usize,
+struct DepthLimited {
+    remaining: usize,
 }
 
-impl Level {
+impl DepthLimited {
     fn inner<E: serde::de::Error>(self) -> Result<Self, E> {
-        match self.left.checked_sub(1) {
-            Some(left) => Ok(Self { left }),
+        match self.remaining.checked_sub(1) {
+            Some(remaining) => Ok(Self { remaining }),
             None => Err(E::custom(format_args!("nested deeper than {MAX_DEPTH} levels"))),
         }
     }
 }
 
-impl<'de> DeserializeSeed<'de> for Level {
+impl<'de> DeserializeSeed<'de> for DepthLimited {
     type Value = Value;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
@@ -182,7 +180,7 @@ impl<'de> DeserializeSeed<'de> for Level {
     }
 }
 
-impl<'de> Visitor<'de> for Level {
+impl<'de> Visitor<'de> for DepthLimited {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -228,11 +226,11 @@ impl<'de> Visitor<'de> for Level {
 
     fn visit_map<A: MapAccess<'de>>(self, mut access: A) -> Result<Value, A::Error> {
         let level = self.inner()?;
-        let mut members = Map::new();
+        let mut properties = Map::new();
         while let Some(key) = access.next_key::<String>()? {
-            members.insert(key, access.next_value_seed(level)?);
+            properties.insert(key, access.next_value_seed(level)?);
         }
-        Ok(Value::Object(members))
+        Ok(Value::Object(properties))
     }
 }
 
@@ -245,7 +243,7 @@ mod tests {
     use crate::{Archive, Output, Unknown};
 
     #[test]
-    fn projected() {
+    fn converts_to_plain_json() {
         check(
             Value::object([("a", Value::secret(Value::object([("b", 1.into())]))), ("c", Unknown::String.into())]),
             json!({"a": {"b": 1}, "c": null}),
@@ -263,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_print_as_people_write_them() {
+    fn integers_print_without_a_fraction() {
         check(3.0, "3");
         check(-0.0, "0");
         check(0.5, "0.5");
@@ -279,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_form_is_named_with_its_path() {
+    fn unrepresentable_value_reports_its_path() {
         let value = Value::object([("a", vec![Value::Null, Value::secret(Archive::path("x"))].into())]);
         assert_eq!(to_json(&value).unwrap_err().to_string(), "a[1]: an archive cannot be written as JSON");
         let error = to_json(&f64::NAN.into()).unwrap_err().to_string();
@@ -287,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn read_back() {
+    fn json_round_trips() {
         let json = json!({"a": [1, 2.5, null, true, "x"], "b": {}});
         let value = from_json(&json);
         assert_eq!(to_json(&value).unwrap(), json);

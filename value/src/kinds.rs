@@ -1,13 +1,11 @@
-//! The parts of the special kinds of value: unknowns, outputs and resource references.
+//! Unknowns, outputs and resource references.
 
 use crate::Value;
 
-/// A value that is not known yet, by the type that it is expected to have.
-///
-/// The type is a hint: senders that do not know better use [`Unknown::String`].
+/// A value that is not known yet. The variant is a hint about its eventual type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum Unknown {
-    /// A string, or a value of which not even the type is known.
+    /// A string, or a value of unknown type.
     #[default]
     String,
     /// A bool.
@@ -29,7 +27,7 @@ impl Unknown {
     pub const ALL: [Self; 7] =
         [Self::String, Self::Bool, Self::Number, Self::Array, Self::Object, Self::Asset, Self::Archive];
 
-    /// The text that stands for this unknown wherever only a string fits: on the wire and in resource ids.
+    /// The sentinel string that represents this unknown on the wire and in resource IDs.
     pub const fn sentinel(self) -> &'static str {
         match self {
             Self::String => "04da6b54-80e4-46f7-96ec-b56ff0331ba9",
@@ -42,9 +40,9 @@ impl Unknown {
         }
     }
 
-    /// The unknown that `text` stands for, or `None` for ordinary text.
+    /// Parses a sentinel string.
     pub fn from_sentinel(text: &str) -> Option<Self> {
-        // Nearly every string has another length, so that the seven comparisons are rare.
+        // Fast path: all sentinels are UUIDs.
         if text.len() != 36 {
             return None;
         }
@@ -65,9 +63,9 @@ impl Unknown {
     }
 }
 
-/// An output value: a value that may not be known yet, with what is known about it.
+/// A possibly unknown value with its secretness and dependencies.
 ///
-/// The codec flattens outputs when it reads them, so a provider never sees one.
+/// The codec flattens outputs when decoding, so a provider never sees one.
 #[derive(Clone, PartialEq, Default)]
 pub struct Output {
     /// The value; `None` when it is unknown.

@@ -1,24 +1,11 @@
-//! The property value of Pulumi's resource model, and the names that go with it.
+//! Pulumi property values ([`Value`]), property paths ([`PropertyPath`]) and resource names ([`Urn`]).
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | [`mod@value`] | [`Value`], its constructors and accessors |
-//! | [`kinds`] | the parts of the special kinds: [`Unknown`], [`Output`], [`Reference`] |
-//! | [`asset`] | [`Asset`] and [`Archive`] |
-//! | [`content_hash`] | hashes of assets and archives whose content is at hand |
-//! | [`equality`] | equality as the resource model defines it, with and without secrets |
-//! | [`json`] | ordinary JSON in and out |
-//! | [`path`] | [`PropertyPath`]: where a value sits inside another |
-//! | [`urn`] | [`Urn`]: the name of a resource |
-//! | [`provider_reference`] | [`ProviderReference`]: which provider manages a resource |
-//!
-//! Everything here is pure: no files, no network, no protobuf. The wire form is in the crate `protocol`.
+//! This crate performs no I/O. The wire encoding is in `protocol`.
 //!
 //! # Depth
 //!
-//! A value may be nested [`MAX_DEPTH`] levels deep. Cloning, comparing, printing and dropping recurse, and at that depth
-//! they fit a stack of 2 MiB in unoptimized builds. Whoever builds a value from outside data keeps to the limit: the
-//! codec and [`json::parse`] refuse what is deeper.
+//! Cloning, comparing, printing and dropping a value are recursive. At [`MAX_DEPTH`] they fit in a 2 MiB stack in debug
+//! builds. Code that builds values from external data must enforce that limit, as the codec and [`json::parse`] do.
 
 pub mod asset;
 pub mod content_hash;
@@ -41,5 +28,5 @@ pub use provider_reference::ProviderReference;
 pub use urn::Urn;
 pub use value::{Map, Value};
 
-/// The number of nested objects, arrays and wrappers that a value may have, the outermost one included.
+/// Maximum nesting of objects, arrays and wrappers, including the root.
 pub const MAX_DEPTH: usize = 512;

@@ -1,18 +1,14 @@
-//! Property paths: where a value sits inside another.
-//!
-//! The syntax is the one that users write in `ignoreChanges` and that a provider answers in a detailed diff:
-//! `root.list[0]["odd key"].leaf`. This module has the type and what it does to values; reading and printing it are in
-//! [`syntax`].
+//! Property paths, as used in `ignoreChanges` and detailed diffs: `root.list[0]["odd key"].leaf`.
 
 pub mod syntax;
 
 use crate::error::shorten;
 use crate::{Error, Map, Value};
 
-/// A step of a property path.
+/// A path segment.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Segment {
-    /// A member of an object; `*` is also the wildcard of [`PropertyPath::contains`].
+    /// An object key. [`PropertyPath::contains`] treats `*` as a wildcard.
     Key(String),
     /// An item of an array.
     Index(usize),
@@ -37,7 +33,7 @@ impl PropertyPath {
         syntax::parse(text, syntax::Dots::Loose).map(Self)
     }
 
-    /// Reads a path and refuses a dot before a bracket.
+    /// Reads a path and rejects a dot before a bracket.
     ///
     /// # Errors
     ///
@@ -46,7 +42,7 @@ impl PropertyPath {
         syntax::parse(text, syntax::Dots::Strict).map(Self)
     }
 
-    /// The steps, outermost first.
+    /// The segments, outermost first.
     pub fn segments(&self) -> &[Segment] {
         &self.0
     }
@@ -56,47 +52,43 @@ impl PropertyPath {
         self.0.is_empty()
     }
 
-    /// Adds a step at the end.
+    /// Appends a segment.
     pub fn push(&mut self, segment: impl Into<Segment>) {
         self.0.push(segment.into());
     }
 
-    /// Takes the last step off.
+    /// Removes the last segment.
     pub fn pop(&mut self) -> Option<Segment> {
         self.0.pop()
     }
 
-    /// This path with one more step.
+    /// Returns a copy with `segment` appended.
     pub fn join(&self, segment: impl Into<Segment>) -> Self {
         let mut path = self.clone();
         path.push(segment);
         path
     }
 
-    /// The value at this path, or `None` when a member or item on the way is missing or of another kind.
-    ///
-    /// Secrets are not looked through.
+    /// Returns the value at this path, if any. Does not descend into secrets.
     pub fn get<'v>(&self, value: &'v Value) -> Option<&'v Value> {
         descend(&self.0, value)
     }
 
     /// [`PropertyPath::get`] from the properties of a resource; `None` for the empty path.
-    pub fn get_in<'v>(&self, members: &'v Map) -> Option<&'v Value> {
+    pub fn get_in<'v>(&self, properties: &'v Map) -> Option<&'v Value> {
         match self.0.split_first()? {
-            (Segment::Key(key), rest) => descend(rest, members.get(key)?),
+            (Segment::Key(key), rest) => descend(rest, properties.get(key)?),
             (Segment::Index(_), _) => None,
         }
     }
 
-    /// Puts `new` at this path inside `value`.
+    /// Sets the value at this path.
     ///
-    /// Missing members on the way are created: an array where an index follows, else an object. An index may be one past
-    /// the end, which appends. Nulls on the way count as missing; secrets are not looked through.
+    /// Missing or null parents are created, and an index one past the end appends. Does not descend into secrets.
     ///
     /// # Errors
     ///
-    /// [`Error::PathMismatch`] when something on the way has another kind or an index is too large; `value` keeps all
-    /// that it held before.
+    /// [`Error::PathMismatch`] if a parent has the wrong type or an index is too large. No existing data is lost.
     pub fn set(&self, value: &mut Value, new: Value) -> Result<(), Error> {
         let mut slot = value;
         for (position, segment) in self.0.iter().enumerate() {
@@ -120,7 +112,7 @@ impl PropertyPath {
             };
         }
         match (slot, segment) {
-            (Value::Object(members), Segment::Key(key)) => Ok(members.entry(key.clone()).or_default()),
+            (Value::Object(properties), Segment::Key(key)) => Ok(properties.entry(key.clone()).or_default()),
             (Value::Array(items), Segment::Index(index)) => {
                 let length = items.len();
                 if *index == length {
@@ -133,26 +125,25 @@ impl PropertyPath {
         }
     }
 
-    /// Takes the value at this path out: a member is removed, an item of an array is set to null, so that later items
-    /// keep their places. Returns what was there.
+    /// Removes and returns the value at this path. An array item becomes null, so later items keep their indexes.
     pub fn delete(&self, value: &mut Value) -> Option<Value> {
         let (last, parents) = self.0.split_last()?;
         let mut slot = value;
         for segment in parents {
             slot = match (slot, segment) {
-                (Value::Object(members), Segment::Key(key)) => members.get_mut(key)?,
+                (Value::Object(properties), Segment::Key(key)) => properties.get_mut(key)?,
                 (Value::Array(items), Segment::Index(index)) => items.get_mut(*index)?,
                 _ => return None,
             };
         }
         match (slot, last) {
-            (Value::Object(members), Segment::Key(key)) => members.remove(key),
+            (Value::Object(properties), Segment::Key(key)) => properties.remove(key),
             (Value::Array(items), Segment::Index(index)) => items.get_mut(*index).map(std::mem::take),
             _ => None,
         }
     }
 
-    /// Whether this path is `other` or leads to a value that `other` lies in. A `*` stands for any one step.
+    /// Whether this path is a prefix of `other`. `*` matches any one segment.
     pub fn contains(&self, other: &Self) -> bool {
         let matches = |(own, other): (&Segment, &Segment)| match own {
             Segment::Key(key) if key == "*" => true,
@@ -166,7 +157,7 @@ fn descend<'v>(segments: &[Segment], value: &'v Value) -> Option<&'v Value> {
     let mut value = value;
     for segment in segments {
         value = match (value, segment) {
-            (Value::Object(members), Segment::Key(key)) => members.get(key)?,
+            (Value::Object(properties), Segment::Key(key)) => properties.get(key)?,
             (Value::Array(items), Segment::Index(index)) => items.get(*index)?,
             _ => return None,
         };
@@ -218,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn get_finds_members_and_items() {
+    fn get_finds_properties_and_items() {
         check("", Some(sample()));
         check("a[0].b", Some(1.into()));
         check("a[1]", Some(2.into()));
@@ -239,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn set_makes_what_is_missing() {
+    fn set_creates_missing_parents() {
         let mut value = Value::Null;
         path("a[0].b").set(&mut value, 1.into()).unwrap();
         path("a[1]").set(&mut value, 2.into()).unwrap();
@@ -251,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn set_names_the_place_that_does_not_fit() {
+    fn set_reports_the_mismatched_path() {
         check("a.b.c", "cannot set a.b: expected an object, found []");
         check("a[3].c", "cannot set a[3]: the array has 2 items");
         check("a[0].b[0]", "cannot set a[0].b[0]: expected an array, found number");
@@ -266,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn delete_removes_members_and_clears_items() {
+    fn delete_removes_properties_and_clears_items() {
         let mut value = sample();
         assert_eq!(path("a[1]").delete(&mut value), Some(2.into()));
         assert_eq!(path("a[0].b").delete(&mut value), Some(1.into()));
@@ -277,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn contains_goes_by_prefix_and_wildcard() {
+    fn contains_matches_prefixes_and_wildcards() {
         check("", "a", true);
         check("a", "a", true);
         check("a", "a.b[0]", true);

@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_reference_is_refused_by_name() {
+    fn invalid_reference_is_quoted_in_the_error() {
         for text in ["", "x::y", "urn:pulumi:dev::p::a:b:C::n::id", "urn:pulumi:dev::p::pulumi:providers:aws::id"] {
             let error = ProviderReference::parse(text).unwrap_err().to_string();
             assert!(error.contains(&format!("{text:?}")), "{error}");

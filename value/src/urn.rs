@@ -18,7 +18,7 @@ const PROVIDER_TYPE_PREFIX: &str = "pulumi:providers:";
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Urn {
     text: String,
-    /// Where each separator begins: after the stack, after the project, after the qualified type.
+    /// Offsets of the separators after the stack, project and qualified type.
     separators: [usize; 3],
 }
 
@@ -99,7 +99,7 @@ impl Urn {
         self.type_token().starts_with(PROVIDER_TYPE_PREFIX)
     }
 
-    /// Whether the resource is a provider that the engine made itself, because the program names none.
+    /// Whether the resource is a default provider created by the engine.
     pub fn is_default_provider(&self) -> bool {
         self.is_provider() && self.name().starts_with("default")
     }
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn odd_urns_have_parts_too() {
+    fn parses_empty_parts_and_extra_colons() {
         let empty = Urn::parse("urn:pulumi:::::::").unwrap();
         assert_eq!((empty.stack(), empty.project(), empty.type_token(), empty.name()), ("", "", "", ""));
         let colons = Urn::parse("urn:pulumi:s::p::t:::n").unwrap();
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_urn_is_refused_by_name() {
+    fn invalid_urn_is_quoted_in_the_error() {
         for text in ["", "urn", "urn:pulumi:", "urn:pulumi:a::b::c", "URN:pulumi:a::b::c::d", "urn:pulumi:a:b:c:d"] {
             let expected = format!("malformed URN {text:?}: expected urn:pulumi:STACK::PROJECT::TYPE::NAME");
             assert_eq!(Urn::parse(text).unwrap_err().to_string(), expected);
@@ -171,7 +171,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_text_has_an_answer(text in "(urn:pulumi:)?[a-zé:$]{0,20}") {
+        fn parts_reassemble_to_the_input(text in "(urn:pulumi:)?[a-zé:$]{0,20}") {
             if let Ok(urn) = Urn::parse(&text) {
                 let parts = [urn.stack(), urn.project(), urn.qualified_type(), urn.name()];
                 let joined = format!("{PREFIX}{}", parts.join(SEPARATOR));

@@ -5,15 +5,12 @@ use std::collections::BTreeMap;
 
 use crate::{Archive, Asset, Output, Reference, Unknown};
 
-/// The members of an object, or the properties of a resource.
+/// The properties of an object or resource.
 pub type Map = BTreeMap<String, Value>;
 
 /// A property value.
 ///
-/// `==` is strict: kinds, keys and contents must be the same. The equality of the resource model, in which an absent
-/// member equals a null, is [`crate::equality::equal`].
-///
-/// `Debug` output never holds what is secret.
+/// `==` is structural; [`crate::equality::equal`] implements Pulumi's equality. `Debug` redacts secrets.
 #[derive(Clone, PartialEq, Default)]
 pub enum Value {
     /// No value.
@@ -21,13 +18,13 @@ pub enum Value {
     Null,
     /// A bool.
     Bool(bool),
-    /// A number; whole numbers are exact up to 2^53.
+    /// A number. Integers are exact up to 2^53.
     Number(f64),
-    /// Text.
+    /// A string.
     String(String),
     /// A list.
     Array(Vec<Value>),
-    /// Members by name.
+    /// An object.
     Object(Map),
     /// A file.
     Asset(Box<Asset>),
@@ -35,7 +32,7 @@ pub enum Value {
     Archive(Box<Archive>),
     /// A value that is not known yet.
     Unknown(Unknown),
-    /// A value that must be neither shown nor stored in clear; build it with [`Value::secret`].
+    /// A value that must not be shown or stored in plaintext. Create it with [`Value::secret`].
     Secret(Box<Value>),
     /// An output value.
     Output(Box<Output>),
@@ -44,7 +41,7 @@ pub enum Value {
 }
 
 impl Value {
-    /// Marks a value secret. A value that is secret already stays as it is, so that layers never pile up.
+    /// Marks a value as secret, unless it already is.
     pub fn secret(value: impl Into<Self>) -> Self {
         match value.into() {
             secret @ Self::Secret(_) => secret,
@@ -52,9 +49,9 @@ impl Value {
         }
     }
 
-    /// An object of the given members; of members with the same name the last one stays.
-    pub fn object<K: Into<String>>(members: impl IntoIterator<Item = (K, Self)>) -> Self {
-        members.into_iter().collect()
+    /// Creates an object. The last duplicate key wins.
+    pub fn object<K: Into<String>>(properties: impl IntoIterator<Item = (K, Self)>) -> Self {
+        properties.into_iter().collect()
     }
 
     /// Whether this is [`Value::Null`].
@@ -71,7 +68,7 @@ impl Value {
         }
     }
 
-    /// Whether the value itself is unknown, in either form. A secret unknown is a secret: look at [`Value::unsecret`].
+    /// Whether this is an unknown or an unknown output. Does not look inside secrets; see [`Value::unsecret`].
     pub fn is_unknown(&self) -> bool {
         match self {
             Self::Unknown(_) => true,
@@ -80,7 +77,7 @@ impl Value {
         }
     }
 
-    /// The value below every layer of secrecy.
+    /// Returns the value inside any secret wrappers.
     pub fn unsecret(&self) -> &Self {
         let mut value = self;
         while let Self::Secret(inner) = value {
@@ -89,7 +86,7 @@ impl Value {
         value
     }
 
-    /// The value below every layer of secrecy, by value.
+    /// Removes any secret wrappers.
     pub fn into_unsecret(self) -> Self {
         let mut value = self;
         while let Self::Secret(inner) = value {
@@ -113,7 +110,7 @@ impl Value {
         test(self)
             || match self {
                 Self::Array(items) => items.iter().any(|item| item.any(test)),
-                Self::Object(members) => members.values().any(|member| member.any(test)),
+                Self::Object(properties) => properties.values().any(|property| property.any(test)),
                 Self::Secret(inner) => inner.any(test),
                 Self::Output(output) => output.value.as_ref().is_some_and(|value| value.any(test)),
                 Self::Reference(reference) => reference.id.as_ref().is_some_and(|id| id.any(test)),
@@ -127,13 +124,13 @@ impl Value {
             }
     }
 
-    /// Gives every value directly inside an array, an object or a secret to `change`.
+    /// Calls `change` on each direct child of an array, object or secret.
     ///
-    /// Outputs and references are left alone: the wire layer flattens them before anything is changed.
+    /// Outputs and references are skipped, because the codec has already flattened them.
     pub fn each_child_mut(&mut self, change: impl FnMut(&mut Self)) {
         match self {
             Self::Array(items) => items.iter_mut().for_each(change),
-            Self::Object(members) => members.values_mut().for_each(change),
+            Self::Object(properties) => properties.values_mut().for_each(change),
             Self::Secret(inner) => std::iter::once(&mut **inner).for_each(change),
             Self::Null
             | Self::Bool(_)
@@ -147,8 +144,7 @@ impl Value {
         }
     }
 
-    /// The name of the kind as messages to users spell it: `string`, `number`, `bool`, `[]`, `object`, `null`, `asset`,
-    /// `archive`, `output<string>` for an unknown (by its kind), `secret<…>` and `resourceReference`.
+    /// The type name used in messages, such as `string`, `[]`, `output<string>` or `secret<number>`.
     pub fn type_name(&self) -> Cow<'static, str> {
         match self {
             Self::Null => "null".into(),
@@ -170,7 +166,7 @@ impl Value {
     }
 }
 
-/// Accessors by kind. None of them looks through a secret.
+/// Typed accessors. They do not unwrap secrets.
 impl Value {
     /// The bool, if this is one.
     pub fn as_bool(&self) -> Option<bool> {
@@ -204,23 +200,23 @@ impl Value {
         }
     }
 
-    /// The members, if this is an object.
+    /// The properties, if this is an object.
     pub fn as_object(&self) -> Option<&Map> {
         match self {
-            Self::Object(members) => Some(members),
+            Self::Object(properties) => Some(properties),
             _ => None,
         }
     }
 
-    /// The members, if this is an object.
+    /// The properties, if this is an object.
     pub fn as_object_mut(&mut self) -> Option<&mut Map> {
         match self {
-            Self::Object(members) => Some(members),
+            Self::Object(properties) => Some(properties),
             _ => None,
         }
     }
 
-    /// The member `key`, if this is an object that has it.
+    /// The property `key`, if this is an object that has it.
     pub fn get(&self, key: &str) -> Option<&Self> {
         self.as_object()?.get(key)
     }
@@ -269,8 +265,8 @@ impl From<Vec<Value>> for Value {
 }
 
 impl From<Map> for Value {
-    fn from(members: Map) -> Self {
-        Self::Object(members)
+    fn from(properties: Map) -> Self {
+        Self::Object(properties)
     }
 }
 
@@ -299,8 +295,8 @@ impl FromIterator<Value> for Value {
 }
 
 impl<K: Into<String>> FromIterator<(K, Value)> for Value {
-    fn from_iter<I: IntoIterator<Item = (K, Self)>>(members: I) -> Self {
-        Self::Object(members.into_iter().map(|(key, value)| (key.into(), value)).collect())
+    fn from_iter<I: IntoIterator<Item = (K, Self)>>(properties: I) -> Self {
+        Self::Object(properties.into_iter().map(|(key, value)| (key.into(), value)).collect())
     }
 }
 

@@ -4,11 +4,11 @@ use value::{MAX_DEPTH, Value, equality, json};
 
 /// Runs `test` on a stack of 2 MiB, however the test runner is configured.
 fn on_a_default_stack(test: impl FnOnce() + Send + 'static) {
-    let thread = std::thread::Builder::new().stack_size(2 * 1024 * 1024).spawn(test).expect("threads can be made");
+    let thread = std::thread::Builder::new().stack_size(2 * 1024 * 1024).spawn(test).expect("failed to spawn a thread");
     assert!(thread.join().is_ok(), "the test failed");
 }
 
-/// A value of the given number of levels, made by `wrap`.
+/// Applies `wrap` `levels` times.
 fn nested(levels: usize, wrap: impl Fn(Value) -> Value) -> Value {
     (0..levels).fold(Value::from("leaf"), |value, _| wrap(value))
 }

@@ -1,8 +1,8 @@
-//! Sets of characters.
+//! Character classes.
 
 use regex_syntax::hir::{Class, HirKind};
 
-/// A set of code points: the members of every item, and of all sets that it is intersected with.
+/// A set of code points: the union of `ranges` and `nested`, intersected with each set in `and`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Set {
     pub(super) is_negated: bool,
@@ -16,19 +16,18 @@ impl Set {
         Set { is_negated, ranges: ranges.to_vec(), ..Set::default() }
     }
 
-    pub(super) fn has(&self, point: u32) -> bool {
+    pub(super) fn contains(&self, point: u32) -> bool {
         let is_member = self.ranges.iter().any(|(first, last)| (*first..=*last).contains(&point))
-            || self.nested.iter().any(|set| set.has(point));
-        (is_member && self.and.iter().all(|set| set.has(point))) != self.is_negated
+            || self.nested.iter().any(|set| set.contains(point));
+        (is_member && self.and.iter().all(|set| set.contains(point))) != self.is_negated
     }
 
-    /// The same without regard to case.
-    pub(super) fn has_any_case(&self, point: u32) -> bool {
-        cases(point).into_iter().any(|point| self.has(point))
+    pub(super) fn contains_ignore_case(&self, point: u32) -> bool {
+        cases(point).into_iter().any(|point| self.contains(point))
     }
 }
 
-/// A code point and its other cases; Java folds ASCII only unless told otherwise.
+/// A code point in both cases. By default Java folds only ASCII.
 fn cases(point: u32) -> [u32; 2] {
     let other = char::from_u32(point).map_or(point, |character| {
         u32::from(if character.is_ascii_lowercase() {
@@ -40,7 +39,6 @@ fn cases(point: u32) -> [u32; 2] {
     [point, other]
 }
 
-/// What ends a line.
 pub(super) fn ends_line(point: u32) -> bool {
     matches!(point, 0x0A | 0x0D | 0x85 | 0x2028 | 0x2029)
 }
@@ -69,8 +67,8 @@ const HORIZONTAL: &[(u32, u32)] = &[
 ];
 const VERTICAL: &[(u32, u32)] = &[(0x0A, 0x0D), (0x85, 0x85), (0x2028, 0x2029)];
 
-/// The set of an escape with one letter, upper case for its complement.
-pub(super) fn of_letter(letter: char) -> Option<Set> {
+/// The class of a shorthand escape such as `\d`. Uppercase negates it.
+pub(super) fn shorthand(letter: char) -> Option<Set> {
     let ranges = match letter.to_ascii_lowercase() {
         'd' => DIGIT,
         'w' => WORD,
@@ -82,7 +80,7 @@ pub(super) fn of_letter(letter: char) -> Option<Set> {
     Some(Set::of(ranges, letter.is_ascii_uppercase()))
 }
 
-/// The classes of POSIX, which are ASCII in Java.
+/// POSIX classes, which are ASCII-only in Java.
 const POSIX: [(&str, &[(u32, u32)]); 13] = [
     ("Lower", &[(0x61, 0x7A)]),
     ("Upper", &[(0x41, 0x5A)]),
@@ -99,12 +97,12 @@ const POSIX: [(&str, &[(u32, u32)]); 13] = [
     ("Space", SPACE),
 ];
 
-/// The set of a class with a name: POSIX, or a category, script or property of Unicode.
-pub(super) fn of_name(name: &str, is_negated: bool) -> Option<Set> {
+/// Looks up a POSIX class or a Unicode category, script or property.
+pub(super) fn by_name(name: &str, is_negated: bool) -> Option<Set> {
     if let Some((_, ranges)) = POSIX.iter().find(|(known, _)| *known == name) {
         return Some(Set::of(ranges, is_negated));
     }
-    // Nothing but a name may reach the tables, whose notation has more in it.
+    // Reject anything that `regex_syntax` would parse as more than a name.
     if name.is_empty() || !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_=-".contains(&byte)) {
         return None;
     }

@@ -1,17 +1,17 @@
-//! Reading an expression.
+//! Parses a Java regular expression.
 
 use super::class::{self, Set};
 use std::sync::Arc;
 
-/// The deepest nesting of groups and classes that is read.
-const DEPTH: usize = 64;
+/// Maximum nesting of groups and classes.
+const MAX_DEPTH: usize = 64;
 
-/// A part of an expression.
+/// A syntax tree node.
 #[derive(Debug, Clone)]
 pub(super) enum Node {
-    /// One character of a set; whether case matters not.
+    /// A character class, and whether it is case-insensitive.
     One(Arc<Set>, bool),
-    /// Any character; whether line ends too.
+    /// `.`, and whether it matches line terminators.
     Any(bool),
     Start,
     /// The end, or before a final line break.
@@ -22,11 +22,11 @@ pub(super) enum Node {
     Choice(Vec<Node>),
     Repeat {
         node: Box<Node>,
-        least: usize,
-        most: Option<usize>,
+        min: usize,
+        max: Option<usize>,
         is_lazy: bool,
     },
-    /// What is found first is kept.
+    /// An atomic group, which is never backtracked into.
     Atomic(Box<Node>),
     Look {
         node: Box<Node>,
@@ -35,12 +35,12 @@ pub(super) enum Node {
     },
 }
 
-/// Reads a whole expression; `None` when it is none, or beyond what schemas use.
+/// Returns `None` for invalid or unsupported syntax.
 pub(super) fn parse(pattern: &str, nests_classes: bool) -> Option<Node> {
     let characters: Vec<char> = pattern.chars().collect();
-    let mut reader = Reader { characters: &characters, at: 0, nests_classes, flags: Flags::default() };
-    let node = reader.choice(0)?;
-    (reader.at == characters.len()).then_some(node)
+    let mut parser = Parser { characters: &characters, at: 0, nests_classes, flags: Flags::default() };
+    let node = parser.choice(0)?;
+    (parser.at == characters.len()).then_some(node)
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -49,14 +49,14 @@ struct Flags {
     dot_is_all: bool,
 }
 
-struct Reader<'p> {
+struct Parser<'p> {
     characters: &'p [char],
     at: usize,
     nests_classes: bool,
     flags: Flags,
 }
 
-impl Reader<'_> {
+impl Parser<'_> {
     fn peek(&self) -> Option<char> {
         self.characters.get(self.at).copied()
     }
@@ -75,7 +75,7 @@ impl Reader<'_> {
         is_next
     }
 
-    /// Everything up to a text, which is passed over.
+    /// Consumes input through `end` and returns the part before it.
     fn until(&mut self, end: char) -> Option<String> {
         let length = self.characters.get(self.at..)?.iter().position(|next| *next == end)?;
         let text = self.characters.get(self.at..self.at + length)?.iter().collect();
@@ -84,7 +84,7 @@ impl Reader<'_> {
     }
 
     fn choice(&mut self, depth: usize) -> Option<Node> {
-        if depth > DEPTH {
+        if depth > MAX_DEPTH {
             return None;
         }
         let flags = self.flags;
@@ -138,7 +138,7 @@ impl Reader<'_> {
         nodes
     }
 
-    /// A group, `None` for one that only sets flags.
+    /// Parses a group. Returns `Some(None)` if it only sets flags.
     fn group(&mut self, depth: usize) -> Option<Option<Node>> {
         let flags = self.flags;
         let look = |is_ahead, is_negated| move |node| Node::Look { node: Box::new(node), is_ahead, is_negated };
@@ -167,7 +167,7 @@ impl Reader<'_> {
         self.eat(")").then_some(Some(node))
     }
 
-    /// Sets flags; the character that ends them.
+    /// Applies inline flags and returns their terminator, `)` or `:`.
     fn flags_of_group(&mut self) -> Option<char> {
         let mut is_on = true;
         loop {
@@ -182,16 +182,16 @@ impl Reader<'_> {
         }
     }
 
-    /// A node with the repetitions that follow it.
+    /// Wraps `node` in any quantifiers that follow.
     fn repeated(&mut self, node: Node) -> Option<Node> {
         let mut node = node;
-        while let Some((least, most)) = self.counts() {
-            if most.is_some_and(|most| most < least) {
+        while let Some((min, max)) = self.quantifier() {
+            if max.is_some_and(|max| max < min) {
                 return None;
             }
             let is_lazy = self.eat("?");
             let is_possessive = !is_lazy && self.eat("+");
-            node = Node::Repeat { node: Box::new(node), least, most, is_lazy };
+            node = Node::Repeat { node: Box::new(node), min, max, is_lazy };
             if is_possessive {
                 node = Node::Atomic(Box::new(node));
             }
@@ -199,9 +199,9 @@ impl Reader<'_> {
         Some(node)
     }
 
-    /// How often what stands before may stand; a brace that counts nothing is a literal.
-    fn counts(&mut self) -> Option<(usize, Option<usize>)> {
-        let counts = match self.peek()? {
+    /// Parses a quantifier's bounds. A brace without valid bounds is a literal.
+    fn quantifier(&mut self) -> Option<(usize, Option<usize>)> {
+        let quantifier = match self.peek()? {
             '*' => (0, None),
             '+' => (1, None),
             '?' => (0, Some(1)),
@@ -209,21 +209,21 @@ impl Reader<'_> {
             _ => return None,
         };
         self.at += 1;
-        Some(counts)
+        Some(quantifier)
     }
 
     fn braces(&mut self) -> Option<(usize, Option<usize>)> {
         let begin = self.at;
         self.at += 1;
-        let counts = self.until('}').and_then(|text| match text.split_once(',') {
+        let quantifier = self.until('}').and_then(|text| match text.split_once(',') {
             None => text.parse().ok().map(|times| (times, Some(times))),
-            Some((least, "")) => Some((least.parse().ok()?, None)),
-            Some((least, most)) => Some((least.parse().ok()?, Some(most.parse().ok()?))),
+            Some((min, "")) => Some((min.parse().ok()?, None)),
+            Some((min, max)) => Some((min.parse().ok()?, Some(max.parse().ok()?))),
         });
-        if counts.is_none() {
+        if quantifier.is_none() {
             self.at = begin;
         }
-        counts
+        quantifier
     }
 
     fn escaped(&mut self) -> Option<Node> {
@@ -234,7 +234,7 @@ impl Reader<'_> {
             'z' => Node::AbsoluteEnd,
             'b' => Node::WordBoundary(true),
             'B' => Node::WordBoundary(false),
-            // Back-references, and what only Java has and no schema uses.
+            // Backreferences, and Java extensions that no schema uses.
             '1'..='9' | 'k' | 'R' | 'X' | 'G' => return None,
             _ => match self.class_or_point(next)? {
                 Escape::Class(set) => Node::One(Arc::new(set), self.flags.ignores_case),
@@ -243,13 +243,13 @@ impl Reader<'_> {
         })
     }
 
-    /// What an escape stands for that may stand within brackets too.
+    /// Parses an escape that is also valid inside a class.
     fn class_or_point(&mut self, letter: char) -> Option<Escape> {
         if matches!(letter, 'p' | 'P') {
             let name = if self.eat("{") { self.until('}')? } else { self.next()?.to_string() };
-            return class::of_name(&name, letter == 'P').map(Escape::Class);
+            return class::by_name(&name, letter == 'P').map(Escape::Class);
         }
-        if let Some(set) = class::of_letter(letter) {
+        if let Some(set) = class::shorthand(letter) {
             return Some(Escape::Class(set));
         }
         Some(Escape::Point(match letter {
@@ -273,7 +273,7 @@ impl Reader<'_> {
         u32::from_str_radix(&digits, 16).ok()
     }
 
-    /// A code point in UTF-16; half of one stays alone, as in Java.
+    /// Parses a `\u` escape or surrogate pair. As in Java, a lone surrogate is allowed.
     fn utf16(&mut self) -> Option<u32> {
         let high = self.hex(4)?;
         let after = self.at;
@@ -287,30 +287,30 @@ impl Reader<'_> {
         Some(high)
     }
 
-    /// The set whose opening bracket was read.
+    /// Parses a class, starting after its `[`.
     fn set(&mut self, depth: usize) -> Option<Set> {
-        if depth > DEPTH {
+        if depth > MAX_DEPTH {
             return None;
         }
-        let mut whole = Set { is_negated: self.eat("^"), ..Set::default() };
+        let mut class = Set { is_negated: self.eat("^"), ..Set::default() };
         let begin = self.at;
         loop {
             match self.peek()? {
                 ']' if self.at > begin => {
                     self.at += 1;
-                    return Some(whole);
+                    return Some(class);
                 }
                 '[' if self.nests_classes => {
                     self.at += 1;
-                    whole.nested.push(self.set(depth + 1)?);
+                    class.nested.push(self.set(depth + 1)?);
                 }
                 '&' if self.nests_classes && self.eat("&&") => {
-                    // What follows up to the end of this set is intersected with it.
+                    // The rest of the class is the right operand.
                     let rest = self.set_without_negation(depth + 1)?;
-                    whole.and.push(rest);
-                    return Some(whole);
+                    class.and.push(rest);
+                    return Some(class);
                 }
-                _ => self.range(&mut whole)?,
+                _ => self.range(&mut class)?,
             }
         }
     }
@@ -322,10 +322,10 @@ impl Reader<'_> {
     }
 
     /// One character, class or range of characters.
-    fn range(&mut self, whole: &mut Set) -> Option<()> {
+    fn range(&mut self, class: &mut Set) -> Option<()> {
         let first = match self.member()? {
             Escape::Class(set) => {
-                whole.nested.push(set);
+                class.nested.push(set);
                 return Some(());
             }
             Escape::Point(first) => first,
@@ -336,17 +336,17 @@ impl Reader<'_> {
                 .get(self.at + 1)
                 .is_some_and(|next| *next != ']' && !(*next == '[' && self.nests_classes));
         if !is_range {
-            whole.ranges.push((first, first));
+            class.ranges.push((first, first));
             return Some(());
         }
         self.at += 1;
         match self.member()? {
-            // A class ends no range, so that the hyphen stands for itself.
+            // A class cannot end a range, so the hyphen is a literal.
             Escape::Class(set) => {
-                whole.ranges.extend([(first, first), (0x2D, 0x2D)]);
-                whole.nested.push(set);
+                class.ranges.extend([(first, first), (0x2D, 0x2D)]);
+                class.nested.push(set);
             }
-            Escape::Point(last) if last >= first => whole.ranges.push((first, last)),
+            Escape::Point(last) if last >= first => class.ranges.push((first, last)),
             Escape::Point(_) => return None,
         }
         Some(())
@@ -363,7 +363,6 @@ impl Reader<'_> {
     }
 }
 
-/// What an escape stands for.
 enum Escape {
     Class(Set),
     Point(u32),

@@ -1,41 +1,38 @@
-//! Expressions as steps, and walking through them.
+//! A memoizing backtracking matcher.
 //!
-//! A step that failed at a place of the text fails there again, so that it is never taken a second time: the work is
-//! bounded by steps times places.
+//! Each instruction is tried at most once per input position, so work is bounded by program size times input length.
 
 use super::class::{self, Set};
 use super::parse::Node;
 use std::collections::HashSet;
 use std::sync::Arc;
 
-/// The most steps of an expression.
-const MOST_STEPS: usize = 1 << 18;
-/// The most steps that one search takes.
-const LONGEST_WALK: usize = 8_000_000;
-/// The most places to remember.
-const MOST_PLACES: usize = 1 << 26;
-/// Repetitions of one character up to this are written out.
-const WRITTEN_OUT: usize = 4;
+const MAX_INSTRUCTIONS: usize = 1 << 18;
+/// Work limit of one search.
+const MAX_WORK: usize = 8_000_000;
+/// Maximum number of memoized (instruction, position) pairs.
+const MAX_STATES: usize = 1 << 26;
+/// Single-character repetitions up to this count are unrolled.
+const MAX_UNROLL: usize = 4;
 
 #[derive(Debug)]
-enum Step {
-    /// One character.
-    One(Single),
-    /// So many of one character, at most `most`; the most first unless it is lazy.
+enum Inst {
+    One(CharMatcher),
+    /// A counted repetition of one character.
     Many {
-        one: Single,
-        least: usize,
-        most: usize,
+        one: CharMatcher,
+        min: usize,
+        max: usize,
         is_lazy: bool,
     },
-    /// The first way, else the second.
-    Either(usize, usize),
-    Go(usize),
+    /// Tries the first target, then the second.
+    Split(usize, usize),
+    Jump(usize),
     Start,
     End,
     AbsoluteEnd,
     WordBoundary(bool),
-    /// What is found from `begin` on is kept; goes on at the given step.
+    /// Commits to the first match from `begin`, then continues at `next`.
     Atomic {
         begin: usize,
         next: usize,
@@ -46,136 +43,135 @@ enum Step {
         is_ahead: bool,
         is_negated: bool,
     },
-    Found,
+    Match,
 }
 
-/// What one character may be.
 #[derive(Debug, Clone)]
-enum Single {
+enum CharMatcher {
     Of(Arc<Set>),
     OfAnyCase(Arc<Set>),
     Any,
     AnyInLine,
 }
 
-impl Single {
-    fn of(node: &Node) -> Option<Single> {
+impl CharMatcher {
+    fn of(node: &Node) -> Option<CharMatcher> {
         match node {
-            Node::One(set, false) => Some(Single::Of(Arc::clone(set))),
-            Node::One(set, true) => Some(Single::OfAnyCase(Arc::clone(set))),
-            Node::Any(true) => Some(Single::Any),
-            Node::Any(false) => Some(Single::AnyInLine),
+            Node::One(set, false) => Some(CharMatcher::Of(Arc::clone(set))),
+            Node::One(set, true) => Some(CharMatcher::OfAnyCase(Arc::clone(set))),
+            Node::Any(true) => Some(CharMatcher::Any),
+            Node::Any(false) => Some(CharMatcher::AnyInLine),
             _ => None,
         }
     }
 
-    fn has(&self, point: u32) -> bool {
+    fn contains(&self, point: u32) -> bool {
         match self {
-            Single::Of(set) => set.has(point),
-            Single::OfAnyCase(set) => set.has_any_case(point),
-            Single::Any => true,
-            Single::AnyInLine => !class::ends_line(point),
+            CharMatcher::Of(set) => set.contains(point),
+            CharMatcher::OfAnyCase(set) => set.contains_ignore_case(point),
+            CharMatcher::Any => true,
+            CharMatcher::AnyInLine => !class::ends_line(point),
         }
     }
 }
 
-/// An expression, ready to be searched for.
+/// A compiled pattern.
 #[derive(Debug)]
 pub(super) struct Program {
-    steps: Vec<Step>,
+    insts: Vec<Inst>,
     begin: usize,
 }
 
 impl Program {
     pub(super) fn of(tree: &Node) -> Option<Program> {
-        let mut program = Program { steps: vec![Step::Found], begin: 0 };
+        let mut program = Program { insts: vec![Inst::Match], begin: 0 };
         program.begin = program.add(tree, 0)?;
         Some(program)
     }
 
-    fn push(&mut self, step: Step) -> Option<usize> {
-        (self.steps.len() < MOST_STEPS).then(|| {
-            self.steps.push(step);
-            self.steps.len() - 1
+    fn push(&mut self, inst: Inst) -> Option<usize> {
+        (self.insts.len() < MAX_INSTRUCTIONS).then(|| {
+            self.insts.push(inst);
+            self.insts.len() - 1
         })
     }
 
-    /// Adds the steps of a node that go on at `next`; where they begin.
+    /// Compiles `node` to continue at `next`, and returns its entry point.
     fn add(&mut self, node: &Node, next: usize) -> Option<usize> {
-        let mark = |program: &mut Program, step: Step| {
-            // What asserts something goes on at the step that was added before it.
-            let go = program.push(Step::Go(next))?;
-            let at = program.push(step)?;
-            debug_assert_eq!(at, go + 1);
+        let emit = |program: &mut Program, inst: Inst| {
+            // An instruction without a target falls through to the preceding index.
+            let jump = program.push(Inst::Jump(next))?;
+            let at = program.push(inst)?;
+            debug_assert_eq!(at, jump + 1);
             Some(at)
         };
         match node {
             Node::Sequence(nodes) => nodes.iter().rev().try_fold(next, |next, node| self.add(node, next)),
             Node::Choice(nodes) => {
-                let mut ways = Vec::with_capacity(nodes.len());
+                let mut branches = Vec::with_capacity(nodes.len());
                 for node in nodes {
-                    ways.push(self.add(node, next)?);
+                    branches.push(self.add(node, next)?);
                 }
-                let last = ways.pop()?;
-                ways.into_iter().rev().try_fold(last, |second, first| self.push(Step::Either(first, second)))
+                let last = branches.pop()?;
+                branches.into_iter().rev().try_fold(last, |second, first| self.push(Inst::Split(first, second)))
             }
-            Node::Repeat { node, least, most, is_lazy } => self.repeat(node, *least, *most, *is_lazy, next),
+            Node::Repeat { node, min, max, is_lazy } => self.repeat(node, *min, *max, *is_lazy, next),
             Node::Atomic(node) => {
                 let begin = self.add(node, 0)?;
-                self.push(Step::Atomic { begin, next })
+                self.push(Inst::Atomic { begin, next })
             }
             Node::Look { node, is_ahead, is_negated } => {
                 let begin = self.add(node, 0)?;
-                self.push(Step::Look { begin, next, is_ahead: *is_ahead, is_negated: *is_negated })
+                self.push(Inst::Look { begin, next, is_ahead: *is_ahead, is_negated: *is_negated })
             }
-            Node::Start => mark(self, Step::Start),
-            Node::End => mark(self, Step::End),
-            Node::AbsoluteEnd => mark(self, Step::AbsoluteEnd),
-            Node::WordBoundary(is_wanted) => mark(self, Step::WordBoundary(*is_wanted)),
+            Node::Start => emit(self, Inst::Start),
+            Node::End => emit(self, Inst::End),
+            Node::AbsoluteEnd => emit(self, Inst::AbsoluteEnd),
+            Node::WordBoundary(is_wanted) => emit(self, Inst::WordBoundary(*is_wanted)),
             Node::One(..) | Node::Any(_) => {
-                let one = Single::of(node)?;
-                mark(self, Step::One(one))
+                let one = CharMatcher::of(node)?;
+                emit(self, Inst::One(one))
             }
         }
     }
 
-    fn repeat(&mut self, node: &Node, least: usize, most: Option<usize>, is_lazy: bool, next: usize) -> Option<usize> {
-        let either = |once: usize, end: usize| if is_lazy { Step::Either(end, once) } else { Step::Either(once, end) };
-        if let (Some(one), Some(most)) = (Single::of(node), most.filter(|most| *most > WRITTEN_OUT)) {
-            self.push(Step::Go(next))?;
-            return self.push(Step::Many { one, least, most, is_lazy });
+    fn repeat(&mut self, node: &Node, min: usize, max: Option<usize>, is_lazy: bool, next: usize) -> Option<usize> {
+        let split = |once: usize, end: usize| if is_lazy { Inst::Split(end, once) } else { Inst::Split(once, end) };
+        if let (Some(one), Some(max)) = (CharMatcher::of(node), max.filter(|max| *max > MAX_UNROLL)) {
+            self.push(Inst::Jump(next))?;
+            return self.push(Inst::Many { one, min, max, is_lazy });
         }
         let mut begin = next;
-        match most {
+        match max {
             None => {
-                let turn = self.push(Step::Go(next))?;
-                let once = self.add(node, turn)?;
-                *self.steps.get_mut(turn)? = either(once, next);
-                begin = turn;
+                let head = self.push(Inst::Jump(next))?;
+                let once = self.add(node, head)?;
+                *self.insts.get_mut(head)? = split(once, next);
+                begin = head;
             }
-            Some(most) => {
-                for _ in least..most {
+            Some(max) => {
+                for _ in min..max {
                     let once = self.add(node, begin)?;
-                    begin = self.push(either(once, next))?;
+                    begin = self.push(split(once, next))?;
                 }
             }
         }
-        match (Single::of(node), least > WRITTEN_OUT) {
+        match (CharMatcher::of(node), min > MAX_UNROLL) {
             (Some(one), true) => {
-                self.push(Step::Go(begin))?;
-                self.push(Step::Many { one, least, most: least, is_lazy })
+                self.push(Inst::Jump(begin))?;
+                self.push(Inst::Many { one, min, max: min, is_lazy })
             }
-            _ => (0..least).try_fold(begin, |begin, _| self.add(node, begin)),
+            _ => (0..min).try_fold(begin, |begin, _| self.add(node, begin)),
         }
     }
 
-    /// Whether the expression is found; `None` when that takes too long to tell.
+    /// Returns `None` if a limit is exceeded.
     pub(super) fn is_found(&self, text: &[u32]) -> Option<bool> {
-        let places = self.steps.len().checked_mul(text.len() + 1).filter(|places| *places <= MOST_PLACES)?;
-        let mut walk = Walk { steps: &self.steps, text, taken: 0 };
-        let mut seen = Seen::Bits(vec![0; places / 64 + 1]);
+        let states = self.insts.len().checked_mul(text.len() + 1).filter(|states| *states <= MAX_STATES)?;
+        let mut matcher = Matcher { insts: &self.insts, text, work: 0 };
+        let mut visited = Visited::Dense(vec![0; states / 64 + 1]);
         for start in 0..=text.len() {
-            if walk.from(self.begin, start, &mut seen, None)?.is_some() {
+            if matcher.run(self.begin, start, &mut visited, None)?.is_some() {
                 return Some(true);
             }
         }
@@ -183,77 +179,77 @@ impl Program {
     }
 }
 
-/// Steps that were taken at places of the text.
-enum Seen {
-    Bits(Vec<u64>),
-    Few(HashSet<usize>),
+/// The (instruction, position) pairs already tried.
+enum Visited {
+    Dense(Vec<u64>),
+    Sparse(HashSet<usize>),
 }
 
-impl Seen {
-    /// Whether this is the first time.
-    fn add(&mut self, place: usize) -> bool {
+impl Visited {
+    /// Returns whether the state is new.
+    fn add(&mut self, state: usize) -> bool {
         match self {
-            Seen::Bits(bits) => bits.get_mut(place / 64).is_some_and(|word| {
-                let is_new = *word & (1 << (place % 64)) == 0;
-                *word |= 1 << (place % 64);
+            Visited::Dense(bits) => bits.get_mut(state / 64).is_some_and(|word| {
+                let is_new = *word & (1 << (state % 64)) == 0;
+                *word |= 1 << (state % 64);
                 is_new
             }),
-            Seen::Few(places) => places.insert(place),
+            Visited::Sparse(states) => states.insert(state),
         }
     }
 }
 
-struct Walk<'w> {
-    steps: &'w [Step],
+struct Matcher<'w> {
+    insts: &'w [Inst],
     text: &'w [u32],
-    taken: usize,
+    work: usize,
 }
 
-impl Walk<'_> {
-    /// Walks from a step and a place to the end of the expression: where that was, `Some(None)` when it is not reached,
-    /// `None` when it takes too long. With `end`, only an end there counts.
-    fn from(&mut self, begin: usize, start: usize, seen: &mut Seen, end: Option<usize>) -> Option<Option<usize>> {
-        let mut ways = vec![(begin, start)];
-        while let Some((step, at)) = ways.pop() {
-            self.taken += 1;
-            if self.taken > LONGEST_WALK {
+impl Matcher<'_> {
+    /// Runs from instruction `begin` at position `start` and returns the end of the match, which must equal `end` if
+    /// given. Returns `Some(None)` if there is no match, and `None` if the work limit is exceeded.
+    fn run(&mut self, begin: usize, start: usize, visited: &mut Visited, end: Option<usize>) -> Option<Option<usize>> {
+        let mut branches = vec![(begin, start)];
+        while let Some((inst, at)) = branches.pop() {
+            self.work += 1;
+            if self.work > MAX_WORK {
                 return None;
             }
-            if !seen.add(step * (self.text.len() + 1) + at) {
+            if !visited.add(inst * (self.text.len() + 1) + at) {
                 continue;
             }
-            let one = |one: &Single| self.text.get(at).is_some_and(|point| one.has(*point));
-            match self.steps.get(step)? {
-                Step::Found if end.is_none_or(|end| end == at) => return Some(Some(at)),
-                Step::Found => {}
-                Step::Go(next) => ways.push((*next, at)),
-                Step::Either(first, second) => ways.extend([(*second, at), (*first, at)]),
-                Step::One(single) if one(single) => ways.push((step - 1, at + 1)),
-                Step::One(_) => {}
-                Step::Many { one, least, most, is_lazy } => {
-                    let rest = self.text.get(at..).unwrap_or_default().iter().take(*most);
-                    let count = rest.take_while(|point| one.has(**point)).count();
-                    self.taken += count;
-                    let reached = (*least..=count).map(|count| (step - 1, at + count));
-                    if *is_lazy { ways.extend(reached.rev()) } else { ways.extend(reached) }
+            let one = |one: &CharMatcher| self.text.get(at).is_some_and(|point| one.contains(*point));
+            match self.insts.get(inst)? {
+                Inst::Match if end.is_none_or(|end| end == at) => return Some(Some(at)),
+                Inst::Match => {}
+                Inst::Jump(next) => branches.push((*next, at)),
+                Inst::Split(first, second) => branches.extend([(*second, at), (*first, at)]),
+                Inst::One(single) if one(single) => branches.push((inst - 1, at + 1)),
+                Inst::One(_) => {}
+                Inst::Many { one, min, max, is_lazy } => {
+                    let rest = self.text.get(at..).unwrap_or_default().iter().take(*max);
+                    let count = rest.take_while(|point| one.contains(**point)).count();
+                    self.work += count;
+                    let reached = (*min..=count).map(|count| (inst - 1, at + count));
+                    if *is_lazy { branches.extend(reached.rev()) } else { branches.extend(reached) }
                 }
-                Step::Start if at == 0 => ways.push((step - 1, at)),
-                Step::End if self.is_end(at) => ways.push((step - 1, at)),
-                Step::AbsoluteEnd if at == self.text.len() => ways.push((step - 1, at)),
-                Step::WordBoundary(is_wanted) if self.is_boundary(at) == *is_wanted => ways.push((step - 1, at)),
-                Step::Start | Step::End | Step::AbsoluteEnd | Step::WordBoundary(_) => {}
-                Step::Atomic { begin, next } => {
-                    let found = self.from(*begin, at, &mut Seen::Few(HashSet::new()), None)?;
-                    ways.extend(found.map(|end| (*next, end)));
+                Inst::Start if at == 0 => branches.push((inst - 1, at)),
+                Inst::End if self.is_end(at) => branches.push((inst - 1, at)),
+                Inst::AbsoluteEnd if at == self.text.len() => branches.push((inst - 1, at)),
+                Inst::WordBoundary(is_wanted) if self.is_boundary(at) == *is_wanted => branches.push((inst - 1, at)),
+                Inst::Start | Inst::End | Inst::AbsoluteEnd | Inst::WordBoundary(_) => {}
+                Inst::Atomic { begin, next } => {
+                    let found = self.run(*begin, at, &mut Visited::Sparse(HashSet::new()), None)?;
+                    branches.extend(found.map(|end| (*next, end)));
                 }
-                Step::Look { begin, next, is_ahead, is_negated } => {
+                Inst::Look { begin, next, is_ahead, is_negated } => {
                     let is_found = if *is_ahead {
-                        self.from(*begin, at, &mut Seen::Few(HashSet::new()), None)?.is_some()
+                        self.run(*begin, at, &mut Visited::Sparse(HashSet::new()), None)?.is_some()
                     } else {
-                        self.is_before(*begin, at)?
+                        self.matches_behind(*begin, at)?
                     };
                     if is_found != *is_negated {
-                        ways.push((*next, at));
+                        branches.push((*next, at));
                     }
                 }
             }
@@ -261,11 +257,11 @@ impl Walk<'_> {
         Some(None)
     }
 
-    /// Whether something stands right before a place.
-    fn is_before(&mut self, begin: usize, at: usize) -> Option<bool> {
-        let mut seen = Seen::Few(HashSet::new());
+    /// Evaluates a lookbehind.
+    fn matches_behind(&mut self, begin: usize, at: usize) -> Option<bool> {
+        let mut visited = Visited::Sparse(HashSet::new());
         for start in (0..=at).rev() {
-            if self.from(begin, start, &mut seen, Some(at))?.is_some() {
+            if self.run(begin, start, &mut visited, Some(at))?.is_some() {
                 return Some(true);
             }
         }

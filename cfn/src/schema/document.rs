@@ -1,4 +1,4 @@
-//! A schema document from its text: JSON, and the keys that stand in it twice, which a JSON value no longer shows.
+//! Parses schema JSON and detects duplicate keys.
 
 use super::Fault;
 use crate::error::SchemaError;
@@ -7,23 +7,21 @@ use serde::de::{DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Number, Value};
 use std::fmt;
 
-/// What some editors put in front of a text in UTF-8. It is passed over.
 const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
-/// Reads a document. Of a key that stands twice in an object the last one counts, as for every other reader of such
-/// documents, and a fault says so.
+/// Parses a document, ignoring a BOM. The last duplicate key wins, and each duplicate is reported as a [`Fault`].
 ///
 /// # Errors
 ///
-/// [`SchemaError::NotJson`], and [`SchemaError::TooDeep`] where lists and objects nest deeper than the JSON reader goes.
+/// [`SchemaError::NotJson`] or [`SchemaError::TooDeep`].
 pub fn document(text: &[u8]) -> Result<(Value, Vec<Fault>), SchemaError> {
     let mut faults = Vec::new();
     let mut deserializer = serde_json::Deserializer::from_slice(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text));
-    let reader = Reader { place: &Place::Root, faults: &mut faults };
-    let read = reader.deserialize(&mut deserializer).and_then(|value| deserializer.end().map(|()| value));
-    match read {
+    let reader = Reader { location: &Location::Root, faults: &mut faults };
+    let parsed = reader.deserialize(&mut deserializer).and_then(|value| deserializer.end().map(|()| value));
+    match parsed {
         Ok(value) => Ok((value, faults)),
-        // The reader has no other sign of it.
+        // serde_json exposes this condition only through its message.
         Err(error) if error.to_string().starts_with("recursion limit exceeded") => {
             Err(SchemaError::TooDeep { line: error.line(), column: error.column() })
         }
@@ -31,26 +29,24 @@ pub fn document(text: &[u8]) -> Result<(Value, Vec<Fault>), SchemaError> {
     }
 }
 
-/// A place in the document, known by the way to it.
-enum Place<'p> {
+enum Location<'p> {
     Root,
-    Key(&'p Place<'p>, &'p str),
-    Index(&'p Place<'p>, usize),
+    Key(&'p Location<'p>, &'p str),
+    Index(&'p Location<'p>, usize),
 }
 
-impl Place<'_> {
+impl Location<'_> {
     fn pointer(&self) -> String {
         match self {
-            Place::Root => "#".to_owned(),
-            Place::Key(parent, key) => format!("{}/{}", parent.pointer(), escape_token(key)),
-            Place::Index(parent, index) => format!("{}/{index}", parent.pointer()),
+            Location::Root => "#".to_owned(),
+            Location::Key(parent, key) => format!("{}/{}", parent.pointer(), escape_token(key)),
+            Location::Index(parent, index) => format!("{}/{index}", parent.pointer()),
         }
     }
 }
 
-/// Reads the value at a place.
 struct Reader<'p, 'f> {
-    place: &'p Place<'p>,
+    location: &'p Location<'p>,
     faults: &'f mut Vec<Fault>,
 }
 
@@ -98,40 +94,40 @@ impl<'de> Visitor<'de> for Reader<'_, '_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut elements: A) -> Result<Value, A::Error> {
-        let mut read = Vec::new();
+        let mut parsed = Vec::new();
         loop {
-            let place = Place::Index(self.place, read.len());
-            match elements.next_element_seed(Reader { place: &place, faults: &mut *self.faults })? {
-                Some(element) => read.push(element),
-                None => return Ok(Value::Array(read)),
+            let location = Location::Index(self.location, parsed.len());
+            match elements.next_element_seed(Reader { location: &location, faults: &mut *self.faults })? {
+                Some(element) => parsed.push(element),
+                None => return Ok(Value::Array(parsed)),
             }
         }
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<Value, A::Error> {
-        let mut read = Map::new();
-        while let Some(key) = members.next_key::<String>()? {
-            let place = Place::Key(self.place, &key);
-            if read.contains_key(&key) {
-                let what = "stands more than once in its object, and the last one counts; remove the others at the \
+    fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<Value, A::Error> {
+        let mut parsed = Map::new();
+        while let Some(key) = entries.next_key::<String>()? {
+            let location = Location::Key(self.location, &key);
+            if parsed.contains_key(&key) {
+                let what = "duplicate key, using the last value; remove the others at the \
                             schema's source";
-                self.faults.push(Fault { pointer: place.pointer(), what: what.to_owned() });
+                self.faults.push(Fault { pointer: location.pointer(), what: what.to_owned() });
             }
-            let value = members.next_value_seed(Reader { place: &place, faults: &mut *self.faults })?;
-            read.insert(key, value);
+            let value = entries.next_value_seed(Reader { location: &location, faults: &mut *self.faults })?;
+            parsed.insert(key, value);
         }
-        Ok(Value::Object(read))
+        Ok(Value::Object(parsed))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
 
     use super::*;
 
     #[test]
-    fn documents_are_what_any_json_reader_makes_of_them() {
+    fn parses_like_serde_json() {
         for text in [
             "null",
             " [1, -2, 3.5, 1e400, 18446744073709551615, true, \"a\\u0041\\n\"]".replace("1e400", "1e40").as_str(),
@@ -145,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_that_stand_twice_are_named() {
+    fn duplicate_keys_are_reported() {
         let text = r#"{"a": {"x/y": 1, "x/y": 2}, "b": [0, {"c": 1, "d": 2, "c": 3}], "a": {"x/y": 4}}"#;
         let (value, faults) = document(text.as_bytes()).unwrap();
         assert_eq!(value, serde_json::json!({"a": {"x/y": 4}, "b": [0, {"c": 3, "d": 2}]}));
@@ -154,13 +150,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_document_is_said() {
+    fn invalid_json_is_an_error() {
         let deep = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
         for (text, expected) in [
-            (deep.as_bytes(), "the schema nests deeper than 127 levels at line 1 column 128; published ones reach 13"),
-            (b"{", "the schema is no JSON: EOF while parsing an object at line 1 column 1"),
-            (b"{} {}", "the schema is no JSON: trailing characters at line 1 column 4"),
-            (b"\xff\xfe{}", "the schema is no JSON: expected value at line 1 column 1"),
+            (deep.as_bytes(), "the schema nests deeper than 127 levels at line 1 column 128"),
+            (b"{", "the schema is not valid JSON: EOF while parsing an object at line 1 column 1"),
+            (b"{} {}", "the schema is not valid JSON: trailing characters at line 1 column 4"),
+            (b"\xff\xfe{}", "the schema is not valid JSON: expected value at line 1 column 1"),
         ] {
             assert_eq!(document(text).unwrap_err().to_string(), expected);
         }

@@ -1,26 +1,25 @@
-//! What looks wrong in a document that can be read all the same: an unknown language, references to nowhere, and keywords
-//! that nothing knows, which are most often misspelled.
+//! Lints a schema for an unknown `$schema`, dangling references and unknown keywords.
 //!
-//! Looked for in the JSON document, since a [`Node`](super::Node) keeps only what it understands.
+//! Works on the JSON document, because [`Node`](super::Node) discards unknown keywords.
 
 use crate::location::escape_token;
 use serde_json::{Map, Value};
 
 use super::MAX_DEPTH;
 
-/// One thing that looks wrong.
+/// A non-fatal problem in a schema.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fault {
     /// JSON pointer to it, as a fragment (`#/properties/Name/maxLenght`).
     pub pointer: String,
-    /// What is wrong, what is done about it, and what to do.
+    /// The problem, its effect and the suggested fix.
     pub what: String,
 }
 
-/// What every address of the language of resource types contains.
-const LANGUAGE: &str = "provider.definition.schema";
+/// A substring of every URL of the resource provider meta-schema.
+const META_SCHEMA: &str = "provider.definition.schema";
 
-/// Keywords of the root alone.
+/// Keywords valid only at the root.
 #[rustfmt::skip] // A list.
 const ROOT: &[&str] = &[
     "$schema", "additionalIdentifiers", "conditionalCreateOnlyProperties", "createOnlyProperties", "definitions",
@@ -29,7 +28,7 @@ const ROOT: &[&str] = &[
     "taggable", "tagging", "typeConfiguration", "typeName", "writeOnlyProperties",
 ];
 
-/// Keywords of every schema: JSON Schema's, those of resource types, and those that the pinned source adds.
+/// Keywords valid in any subschema, including extensions from CloudFormation and the pinned source.
 #[rustfmt::skip] // A list.
 const SCHEMA: &[&str] = &[
     "$comment", "$id", "$ref", "additionalItems", "additionalProperties", "allOf", "anyOf", "arrayType", "const", "contains",
@@ -41,49 +40,47 @@ const SCHEMA: &[&str] = &[
     "uniqueItems", "uniqueKeys", "writeOnly",
 ];
 
-/// Everything that looks wrong in a schema document, in the order of the document.
+/// Returns all lint findings, in document order.
 pub fn faults(document: &Value) -> Vec<Fault> {
-    let mut search = Search { document, faults: Vec::new(), pointer: "#".to_owned() };
+    let mut linter = Linter { document, faults: Vec::new(), pointer: "#".to_owned() };
     let Value::Object(root) = document else { return Vec::new() };
-    if let Some(language) = root.get("$schema").filter(|language| !is_known_language(language)) {
+    if let Some(meta_schema) = root.get("$schema").filter(|meta_schema| !is_known_meta_schema(meta_schema)) {
         let what = format!(
-            "{language} is not the language of resource types; the schema is read as one all the same; make sure that the \
-             file is a resource type schema"
+            "{meta_schema} is not the resource provider meta-schema; check that the file is a resource type schema"
         );
-        search.fault("$schema", what);
+        linter.fault("$schema", what);
     }
-    search.schema(root, ROOT, 0);
+    linter.schema(root, ROOT, 0);
     if let Some(Value::Object(definitions)) = root.get("definitions") {
-        search.within("definitions", |search| search.each(definitions, 0));
+        linter.within("definitions", |linter| linter.each(definitions, 0));
     }
-    search.faults
+    linter.faults
 }
 
-fn is_known_language(language: &Value) -> bool {
-    language.as_str().is_some_and(|language| language.contains(LANGUAGE))
+fn is_known_meta_schema(meta_schema: &Value) -> bool {
+    meta_schema.as_str().is_some_and(|meta_schema| meta_schema.contains(META_SCHEMA))
 }
 
-struct Search<'d> {
+struct Linter<'d> {
     document: &'d Value,
     faults: Vec<Fault>,
     pointer: String,
 }
 
-impl Search<'_> {
+impl Linter<'_> {
     fn fault(&mut self, key: &str, what: String) {
         self.faults.push(Fault { pointer: format!("{}/{}", self.pointer, escape_token(key)), what });
     }
 
-    fn within(&mut self, key: &str, search: impl FnOnce(&mut Self)) {
+    fn within(&mut self, key: &str, linter: impl FnOnce(&mut Self)) {
         let length = self.pointer.len();
         self.pointer.push('/');
         self.pointer.push_str(&escape_token(key));
-        search(self);
+        linter(self);
         self.pointer.truncate(length);
     }
 
-    /// Looks into a schema; reading refuses what is nested deeper than this looks.
-    fn schema(&mut self, schema: &Map<String, Value>, more: &[&str], depth: usize) {
+    fn schema(&mut self, schema: &Map<String, Value>, extra_keywords: &[&str], depth: usize) {
         if depth > MAX_DEPTH {
             return;
         }
@@ -91,29 +88,29 @@ impl Search<'_> {
             let key = key.as_str();
             match (key, value) {
                 ("$ref", Value::String(target)) => self.reference(target),
-                ("properties" | "patternProperties", Value::Object(members)) => {
-                    self.within(key, |search| search.each(members, depth + 1));
+                ("properties" | "patternProperties", Value::Object(schemas)) => {
+                    self.within(key, |linter| linter.each(schemas, depth + 1));
                 }
                 ("items" | "additionalProperties" | "not", Value::Object(inner)) => {
-                    self.within(key, |search| search.schema(inner, &[], depth + 1));
+                    self.within(key, |linter| linter.schema(inner, &[], depth + 1));
                 }
-                ("items" | "anyOf" | "oneOf" | "allOf", Value::Array(inner)) => self.within(key, |search| {
+                ("items" | "anyOf" | "oneOf" | "allOf", Value::Array(inner)) => self.within(key, |linter| {
                     for (index, inner) in inner.iter().enumerate() {
                         if let Value::Object(inner) = inner {
-                            search.within(&index.to_string(), |search| search.schema(inner, &[], depth + 1));
+                            linter.within(&index.to_string(), |linter| linter.schema(inner, &[], depth + 1));
                         }
                     }
                 }),
-                _ if SCHEMA.contains(&key) || more.contains(&key) => {}
-                _ => self.fault(key, "unknown keyword, passed over; correct its spelling, or remove it".to_owned()),
+                _ if SCHEMA.contains(&key) || extra_keywords.contains(&key) => {}
+                _ => self.fault(key, "unknown keyword ignored; correct its spelling, or remove it".to_owned()),
             }
         }
     }
 
-    fn each(&mut self, members: &Map<String, Value>, depth: usize) {
-        for (name, member) in members {
-            if let Value::Object(member) = member {
-                self.within(name, |search| search.schema(member, &[], depth));
+    fn each(&mut self, schemas: &Map<String, Value>, depth: usize) {
+        for (name, schema) in schemas {
+            if let Value::Object(schema) = schema {
+                self.within(name, |linter| linter.schema(schema, &[], depth));
             }
         }
     }
@@ -122,7 +119,7 @@ impl Search<'_> {
         let exists = target.strip_prefix('#').is_some_and(|pointer| self.document.pointer(pointer).is_some());
         if !exists {
             let what = format!(
-                "{target} leads nowhere, so any value is accepted; add the definition, or correct the reference, at the \
+                "{target} is undefined, so any value is accepted; add the definition, or correct the reference, at the \
                  schema's source or by an overlay"
             );
             self.fault("$ref", what);
@@ -136,7 +133,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn what_looks_wrong_is_named_with_its_place() {
+    fn findings_include_their_location() {
         let check = |document: Value, expected: &[(&str, &str)]| {
             let faults = faults(&document);
             let short: Vec<_> = faults.iter().map(|fault| (fault.pointer.as_str(), first_words(&fault.what))).collect();
@@ -146,19 +143,19 @@ mod tests {
         let draft = "http://json-schema.org/draft-07/schema#";
         check(json!({"$schema": draft}), &[("#/$schema", "\"http://json-schema.org/draft-07/schema#\" is not")]);
         check(json!({"$schema": 7}), &[("#/$schema", "7 is not")]);
-        check(json!({"propertys": {}}), &[("#/propertys", "unknown keyword, passed")]);
+        check(json!({"propertys": {}}), &[("#/propertys", "unknown keyword ignored;")]);
         check(
             json!({"properties": {"A/B": {"items": {"maxLenght": 1}}, "typeName": {"typeName": "x"}}}),
             &[
-                ("#/properties/A~1B/items/maxLenght", "unknown keyword, passed"),
-                ("#/properties/typeName/typeName", "unknown keyword, passed"),
+                ("#/properties/A~1B/items/maxLenght", "unknown keyword ignored;"),
+                ("#/properties/typeName/typeName", "unknown keyword ignored;"),
             ],
         );
         check(
             json!({"definitions": {"D": {"oneOf": [{}, {"$ref": "#/definitions/Gone"}]}}, "properties": {"A": {"$ref": "#/definitions/D"}, "B": {"$ref": "other.json"}}}),
             &[
-                ("#/properties/B/$ref", "other.json leads nowhere,"),
-                ("#/definitions/D/oneOf/1/$ref", "#/definitions/Gone leads nowhere,"),
+                ("#/properties/B/$ref", "other.json is undefined,"),
+                ("#/definitions/D/oneOf/1/$ref", "#/definitions/Gone is undefined,"),
             ],
         );
         check(json!([]), &[]);

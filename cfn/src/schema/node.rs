@@ -1,9 +1,9 @@
-//! One schema: the keywords that give a value its type, and those that bound it.
+//! A subschema: its type keywords and constraints.
 
 use super::node_map::NodeMap;
 use serde_json::{Number, Value};
 
-/// A JSON type as the keyword `type` names it.
+/// A value of the `type` keyword.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum JsonType {
     /// `null`
@@ -47,7 +47,7 @@ impl JsonType {
         }
     }
 
-    /// The type of that name.
+    /// Parses a type name.
     pub fn parse(name: &str) -> Option<JsonType> {
         JsonType::ALL.into_iter().find(|ty| ty.as_str() == name)
     }
@@ -56,12 +56,11 @@ impl JsonType {
 /// The value of `type`: distinct types in the order in which they are written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct TypeList {
-    // Seven types exist and each stands at most once.
     items: [Option<JsonType>; 7],
 }
 
 impl TypeList {
-    /// A list of one.
+    /// Creates a single-element list.
     pub fn one(ty: JsonType) -> TypeList {
         let mut list = TypeList::default();
         list.push(ty);
@@ -119,16 +118,16 @@ impl TypeList {
 /// The value of `additionalProperties`.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub enum AdditionalProperties {
-    /// Missing or `true`: other members may have any value.
+    /// Absent or `true`: any additional property is allowed.
     #[default]
     Any,
-    /// `false`: no other members.
+    /// `false`: no additional properties.
     None,
-    /// Other members have this schema.
+    /// Additional properties must match this schema.
     Schema(Box<Node>),
 }
 
-/// One schema.
+/// A subschema.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Node {
     /// `$ref`, verbatim; its siblings are kept.
@@ -149,7 +148,7 @@ pub struct Node {
     pub items: Vec<Node>,
     /// `enum`
     pub enumeration: Vec<Value>,
-    /// Whether there is `enumCaseInsensitive`, which lists texts that are taken in any letter case.
+    /// Whether `enumCaseInsensitive` is present.
     pub ignores_case: bool,
     /// `anyOf`
     pub any_of: Vec<Node>,
@@ -159,11 +158,11 @@ pub struct Node {
     pub all_of: Vec<Node>,
     /// `insertionOrder`; missing means `true`.
     pub insertion_order: Option<bool>,
-    /// Everything that bounds a value without giving it its type; most nodes have some or nothing of it.
+    /// Validation keywords, boxed because many nodes have none.
     pub constraints: Option<Box<Constraints>>,
 }
 
-/// The keywords of a [`Node`] that are rare or only bound values.
+/// The validation keywords and rare annotations of a [`Node`].
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Constraints {
     /// `title`
@@ -194,9 +193,9 @@ pub struct Constraints {
     pub minimum: Option<Number>,
     /// `maximum`, unless it is exclusive.
     pub maximum: Option<Number>,
-    /// The exclusive lower bound, whichever of its two spellings the schema uses.
+    /// The exclusive lower bound, from draft 4 or draft 6 syntax.
     pub exclusive_minimum: Option<Number>,
-    /// The exclusive upper bound, whichever of its two spellings the schema uses.
+    /// The exclusive upper bound, from draft 4 or draft 6 syntax.
     pub exclusive_maximum: Option<Number>,
     /// `multipleOf`
     pub multiple_of: Option<Number>,
@@ -204,11 +203,11 @@ pub struct Constraints {
     pub not: Option<Box<Node>>,
     /// `dependencies`, verbatim.
     pub dependencies: Option<Value>,
-    /// `requiredXor`: members of which exactly one must be there.
+    /// `requiredXor`: exactly one of these properties is required.
     pub required_xor: Vec<String>,
-    /// `requiredOr`: members of which at least one must be there.
+    /// `requiredOr`: at least one of these properties is required.
     pub required_or: Vec<String>,
-    /// `dependentRequired`: a member, and those that must be there when it is. In ascending order.
+    /// `dependentRequired`: each property with those it requires, sorted by name.
     pub dependent_required: Vec<(String, Vec<String>)>,
 }
 
@@ -218,7 +217,7 @@ impl Node {
         !self.any_of.is_empty() || !self.one_of.is_empty()
     }
 
-    /// The type list with what the other keywords imply: `items` means array; properties and patterns mean object.
+    /// The declared types plus implied ones: `items` implies array; `properties` and `patternProperties` imply object.
     pub fn completed_types(&self) -> TypeList {
         let mut types = self.types;
         if !self.items.is_empty() {
@@ -249,22 +248,22 @@ impl Node {
         Some(reference.strip_prefix("#/definitions/").unwrap_or(reference))
     }
 
-    /// `minLength`, when the node states one.
+    /// `minLength`, if present.
     pub fn min_length(&self) -> Option<u64> {
         self.constraints.as_ref().and_then(|c| c.min_length)
     }
 
-    /// `maxLength`, when the node states one.
+    /// `maxLength`, if present.
     pub fn max_length(&self) -> Option<u64> {
         self.constraints.as_ref().and_then(|c| c.max_length)
     }
 
-    /// `default`, when the node states one.
+    /// `default`, if present.
     pub fn default_value(&self) -> Option<&Value> {
         self.constraints.as_ref().and_then(|c| c.default.as_ref())
     }
 
-    /// The bounds, created when the node has none yet.
+    /// Returns the constraints, creating them if absent.
     pub fn constraints_mut(&mut self) -> &mut Constraints {
         self.constraints.get_or_insert_default()
     }

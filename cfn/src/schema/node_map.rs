@@ -1,4 +1,4 @@
-//! Named nodes in ascending order of name.
+//! A sorted map of subschemas.
 
 use super::node::Node;
 
@@ -11,13 +11,13 @@ pub struct NodeMap {
 }
 
 impl NodeMap {
-    /// The node of that name.
+    /// Looks up a node by name.
     pub fn get(&self, name: &str) -> Option<&Node> {
         let index = self.position(name).ok()?;
         self.entries.get(index).map(|(_, node)| node)
     }
 
-    /// The node of that name with the map's own copy of the name.
+    /// Returns the stored name and its node.
     pub fn entry(&self, name: &str) -> Option<(&str, &Node)> {
         let index = self.position(name).ok()?;
         self.entries.get(index).map(|(name, node)| (name.as_str(), node))
@@ -28,7 +28,7 @@ impl NodeMap {
         self.position(name).is_ok()
     }
 
-    /// Adds a node or replaces the one that has the name.
+    /// Inserts or replaces a node.
     pub fn insert(&mut self, name: String, node: Node) {
         match self.position(&name) {
             Ok(index) => {
@@ -45,7 +45,7 @@ impl NodeMap {
         self.entries.iter().map(|(name, node)| (name.as_str(), node))
     }
 
-    /// Names and nodes in ascending order of name, the nodes to be changed.
+    /// Like [`Self::iter`], with mutable nodes.
     pub fn iter_mut(&mut self) -> impl ExactSizeIterator<Item = (&str, &mut Node)> {
         self.entries.iter_mut().map(|(name, node)| (name.as_str(), node))
     }
@@ -81,7 +81,7 @@ impl FromIterator<(String, Node)> for NodeMap {
         let mut map = NodeMap::default();
         for (name, node) in entries {
             match map.entries.last() {
-                // Readers hand entries over in order, which makes this a plain append.
+                // Fast path for sorted input.
                 Some((last, _)) if *last < name => map.entries.push((name, node)),
                 None => map.entries.push((name, node)),
                 Some(_) => map.insert(name, node),

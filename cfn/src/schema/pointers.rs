@@ -1,8 +1,8 @@
-//! Understanding the pointers of a schema with its properties at hand.
+//! Resolves property pointers against a schema.
 //!
-//! Published pointers are sloppy: `EncryptionConfiguration.KeyArn` (a dot for a slash), `Rules/Id` (no `*` for the
-//! array between), `Rules/items/properties/Id` (a pointer into the schema, not into the value). Each token is taken by
-//! what the schema has at that place; a token that fits nothing is kept as a name, and so is everything after it.
+//! AWS schemas contain malformed pointers: `EncryptionConfiguration.KeyArn` (dot for slash), `Rules/Id` (missing `*`)
+//! and `Rules/items/properties/Id` (a schema path). Each token is interpreted using the subschema at that point. From
+//! the first token that cannot be resolved, tokens are treated as names.
 
 use super::node::{AdditionalProperties, Node};
 use super::node_map::NodeMap;
@@ -10,86 +10,84 @@ use crate::location::unescape_token;
 use crate::path::{PropertyPath, Segment, tokens};
 use std::collections::VecDeque;
 
-/// Reads `pointer` in the light of a schema.
-pub(crate) fn understand(pointer: String, properties: &NodeMap, definitions: &NodeMap) -> PropertyPath {
+pub(crate) fn resolve(pointer: String, properties: &NodeMap, definitions: &NodeMap) -> PropertyPath {
     let mut queue: VecDeque<String> = tokens(&pointer).map(unescape_token).collect();
-    // `/definitions/Name/…` speaks about every place that uses the definition; it is kept as written, because no
-    // single path says the same.
+    // `/definitions/Name/…` applies to every use of the definition, so it has no single equivalent path.
     if queue.front().is_some_and(|first| first == "definitions") && !properties.contains("definitions") {
         return PropertyPath::parse(&pointer);
     }
     let mut segments = Vec::with_capacity(queue.len());
-    let mut place = Place::Root(properties);
+    let mut cursor = Cursor::Root(properties);
     while let Some(token) = queue.pop_front() {
         if token == "*" {
-            place = Place::Values(place.each(definitions));
+            cursor = Cursor::Values(cursor.each(definitions));
             segments.push(Segment::Each);
             continue;
         }
-        let mut members = place.member(&token, definitions);
-        if !members.is_empty() {
-            place = Place::Values(members);
+        let mut matches = cursor.property(&token, definitions);
+        if !matches.is_empty() {
+            cursor = Cursor::Values(matches);
             segments.push(Segment::Name(token));
             continue;
         }
-        // A token of the schema language where the value has no such member.
+        // A schema keyword rather than a property name.
         if token == "properties" {
             continue;
         }
-        let elements = place.each(definitions);
+        let elements = cursor.each(definitions);
         if token == "items" && !elements.is_empty() {
-            place = Place::Values(elements);
+            cursor = Cursor::Values(elements);
             segments.push(Segment::Each);
             continue;
         }
-        // The elements are meant although nothing says so.
+        // Try an implicit `*`.
         if !elements.is_empty() {
-            members = Place::Values(elements).member(&token, definitions);
-            if !members.is_empty() {
-                place = Place::Values(members);
+            matches = Cursor::Values(elements).property(&token, definitions);
+            if !matches.is_empty() {
+                cursor = Cursor::Values(matches);
                 segments.extend([Segment::Each, Segment::Name(token)]);
                 continue;
             }
         }
         if let Some((first, rest)) = token.split_once('.')
-            && !place.member(first, definitions).is_empty()
+            && !cursor.property(first, definitions).is_empty()
         {
             queue.push_front(rest.to_owned());
             queue.push_front(first.to_owned());
             continue;
         }
         segments.push(Segment::Name(token));
-        place = Place::Values(Vec::new());
+        cursor = Cursor::Values(Vec::new());
     }
     PropertyPath::with_segments(pointer, segments)
 }
 
 /// All nodes that describe the value at the end of `segments`.
 pub(crate) fn nodes_at<'a>(segments: &[Segment], properties: &'a NodeMap, definitions: &'a NodeMap) -> Vec<&'a Node> {
-    let mut place = Place::Root(properties);
+    let mut cursor = Cursor::Root(properties);
     for segment in segments {
-        place = Place::Values(match segment {
-            Segment::Each => place.each(definitions),
-            Segment::Name(name) => place.member(name, definitions),
+        cursor = Cursor::Values(match segment {
+            Segment::Each => cursor.each(definitions),
+            Segment::Name(name) => cursor.property(name, definitions),
         });
     }
-    match place {
-        Place::Root(_) => Vec::new(),
-        Place::Values(nodes) => expand(nodes, definitions),
+    match cursor {
+        Cursor::Root(_) => Vec::new(),
+        Cursor::Values(nodes) => expand(nodes, definitions),
     }
 }
 
-/// Where a walk stands: at the resource itself, or at a value that any of some nodes describe.
-enum Place<'a> {
+/// The current position: the resource root, or a value described by any of several nodes.
+enum Cursor<'a> {
     Root(&'a NodeMap),
     Values(Vec<&'a Node>),
 }
 
-impl<'a> Place<'a> {
-    fn member(&self, name: &str, definitions: &'a NodeMap) -> Vec<&'a Node> {
+impl<'a> Cursor<'a> {
+    fn property(&self, name: &str, definitions: &'a NodeMap) -> Vec<&'a Node> {
         match self {
-            Place::Root(properties) => properties.get(name).into_iter().collect(),
-            Place::Values(nodes) => {
+            Cursor::Root(properties) => properties.get(name).into_iter().collect(),
+            Cursor::Values(nodes) => {
                 let nodes = expand(nodes.clone(), definitions);
                 nodes.iter().filter_map(|node| node.properties.get(name)).collect()
             }
@@ -98,7 +96,7 @@ impl<'a> Place<'a> {
 
     /// Element and map value schemas.
     fn each(&self, definitions: &'a NodeMap) -> Vec<&'a Node> {
-        let Place::Values(nodes) = self else { return Vec::new() };
+        let Cursor::Values(nodes) = self else { return Vec::new() };
         let mut each = Vec::new();
         for node in expand(nodes.clone(), definitions) {
             each.extend(&node.items);
@@ -111,20 +109,20 @@ impl<'a> Place<'a> {
     }
 }
 
-/// The nodes with everything that references and combinations add to them, each once.
+/// Expands `$ref`, `allOf`, `anyOf` and `oneOf`, visiting each node once.
 fn expand<'a>(nodes: Vec<&'a Node>, definitions: &'a NodeMap) -> Vec<&'a Node> {
     let mut found: Vec<&Node> = Vec::new();
-    let mut open = nodes;
-    open.reverse();
-    while let Some(node) = open.pop() {
-        // Identity, not equality: a definition that refers to itself comes by again as the same node.
+    let mut pending = nodes;
+    pending.reverse();
+    while let Some(node) = pending.pop() {
+        // Compare by address to stop at recursive definitions.
         if found.iter().any(|other| std::ptr::eq(*other, node)) {
             continue;
         }
         found.push(node);
         let branches = node.all_of.iter().chain(&node.any_of).chain(&node.one_of);
-        open.extend(branches.rev());
-        open.extend(node.definition().and_then(|name| definitions.get(name)));
+        pending.extend(branches.rev());
+        pending.extend(node.definition().and_then(|name| definitions.get(name)));
     }
     found
 }

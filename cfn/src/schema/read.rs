@@ -1,15 +1,15 @@
-//! Reading one node from JSON, with the place of whatever is wrong.
+//! Parses a [`Node`] from JSON.
 
 use super::MAX_DEPTH;
-use super::lists::{array, count, flag, kind, object, text, texts};
 use super::node::{AdditionalProperties, JsonType, Node, TypeList};
 use super::node_map::NodeMap;
+use super::primitives::{array, boolean, count, kind, object, strings, text};
 use crate::error::SchemaError;
-use crate::location::At;
+use crate::location::Location;
 use serde_json::{Number, Value};
 
-/// Reads the schema `value`. The boolean schemas are nodes without keywords.
-pub(crate) fn node(at: &At<'_>, value: Value) -> Result<Node, SchemaError> {
+/// Parses a subschema. Boolean schemas become empty nodes.
+pub(crate) fn node(at: &Location<'_>, value: Value) -> Result<Node, SchemaError> {
     if at.depth > MAX_DEPTH {
         return Err(at.error(format!("nested deeper than {MAX_DEPTH} levels")));
     }
@@ -25,8 +25,7 @@ pub(crate) fn node(at: &At<'_>, value: Value) -> Result<Node, SchemaError> {
     Ok(node)
 }
 
-/// Named schemas.
-pub(crate) fn node_map(at: &At<'_>, value: Value) -> Result<NodeMap, SchemaError> {
+pub(crate) fn node_map(at: &Location<'_>, value: Value) -> Result<NodeMap, SchemaError> {
     object(at, value)?
         .into_iter()
         .map(|(name, value)| {
@@ -36,11 +35,17 @@ pub(crate) fn node_map(at: &At<'_>, value: Value) -> Result<NodeMap, SchemaError
         .collect()
 }
 
-fn nodes(at: &At<'_>, value: Value) -> Result<Vec<Node>, SchemaError> {
+fn nodes(at: &Location<'_>, value: Value) -> Result<Vec<Node>, SchemaError> {
     array(at, value)?.into_iter().enumerate().map(|(index, value)| node(&at.index(index), value)).collect()
 }
 
-fn keyword(node: &mut Node, bounds: &mut Bounds, at: &At<'_>, key: &str, value: Value) -> Result<(), SchemaError> {
+fn keyword(
+    node: &mut Node,
+    bounds: &mut Bounds,
+    at: &Location<'_>,
+    key: &str,
+    value: Value,
+) -> Result<(), SchemaError> {
     match key {
         "$ref" => node.reference = Some(text(at, value)?),
         "type" => node.types = types(at, value)?,
@@ -48,15 +53,13 @@ fn keyword(node: &mut Node, bounds: &mut Bounds, at: &At<'_>, key: &str, value: 
         "properties" => node.properties = node_map(at, value)?,
         "patternProperties" => node.pattern_properties = node_map(at, value)?,
         "additionalProperties" => node.additional_properties = additional_properties(at, value)?,
-        "required" => node.required = texts(at, value)?,
+        "required" => node.required = strings(at, value)?,
         "items" => node.items = items(at, value)?,
         "enum" => node.enumeration = array(at, value)?,
-        // What is no list bounds nothing.
         "enumCaseInsensitive" => node.ignores_case = value.is_array(),
         "anyOf" => node.any_of = nodes(at, value)?,
         "oneOf" => node.one_of = nodes(at, value)?,
         "allOf" => node.all_of = nodes(at, value)?,
-        // Only the boolean has a meaning; other values are as good as none.
         "insertionOrder" => node.insertion_order = value.as_bool(),
         "title" => node.constraints_mut().title = Some(text(at, value)?),
         "format" => node.constraints_mut().format = Some(text(at, value)?),
@@ -67,14 +70,14 @@ fn keyword(node: &mut Node, bounds: &mut Bounds, at: &At<'_>, key: &str, value: 
         "maxLength" => node.constraints_mut().max_length = Some(count(at, &value)?),
         "minItems" => node.constraints_mut().min_items = Some(count(at, &value)?),
         "maxItems" => node.constraints_mut().max_items = Some(count(at, &value)?),
-        "uniqueItems" => node.constraints_mut().unique_items = Some(flag(at, &value)?),
+        "uniqueItems" => node.constraints_mut().unique_items = Some(boolean(at, &value)?),
         "minProperties" => node.constraints_mut().min_properties = Some(count(at, &value)?),
         "maxProperties" => node.constraints_mut().max_properties = Some(count(at, &value)?),
         "multipleOf" => node.constraints_mut().multiple_of = Some(number(at, value)?),
         "dependencies" => node.constraints_mut().dependencies = Some(value),
-        // Groups of members only bound values; what is no list of names bounds nothing.
-        "requiredXor" => node.constraints_mut().required_xor = texts(at, value).unwrap_or_default(),
-        "requiredOr" => node.constraints_mut().required_or = texts(at, value).unwrap_or_default(),
+        // These extensions do not affect types, so malformed values are ignored.
+        "requiredXor" => node.constraints_mut().required_xor = strings(at, value).unwrap_or_default(),
+        "requiredOr" => node.constraints_mut().required_or = strings(at, value).unwrap_or_default(),
         "dependentRequired" => node.constraints_mut().dependent_required = dependents(at, value),
         "not" => node.constraints_mut().not = Some(Box::new(self::node(at, value)?)),
         "minimum" => bounds.minimum = Some(number(at, value)?),
@@ -86,14 +89,14 @@ fn keyword(node: &mut Node, bounds: &mut Bounds, at: &At<'_>, key: &str, value: 
     Ok(())
 }
 
-fn dependents(at: &At<'_>, value: Value) -> Vec<(String, Vec<String>)> {
+fn dependents(at: &Location<'_>, value: Value) -> Vec<(String, Vec<String>)> {
     let members = object(at, value).unwrap_or_default().into_iter();
-    members.filter_map(|(name, more)| texts(&at.key(&name), more).ok().map(|more| (name, more))).collect()
+    members.filter_map(|(name, more)| strings(&at.key(&name), more).ok().map(|more| (name, more))).collect()
 }
 
-fn types(at: &At<'_>, value: Value) -> Result<TypeList, SchemaError> {
+fn types(at: &Location<'_>, value: Value) -> Result<TypeList, SchemaError> {
     let mut types = TypeList::default();
-    for name in texts(at, value)? {
+    for name in strings(at, value)? {
         match JsonType::parse(&name) {
             Some(ty) => types.push(ty),
             None => return Err(at.error(format!("unknown type {name:?}"))),
@@ -102,7 +105,7 @@ fn types(at: &At<'_>, value: Value) -> Result<TypeList, SchemaError> {
     Ok(types)
 }
 
-fn additional_properties(at: &At<'_>, value: Value) -> Result<AdditionalProperties, SchemaError> {
+fn additional_properties(at: &Location<'_>, value: Value) -> Result<AdditionalProperties, SchemaError> {
     match value {
         Value::Bool(true) => Ok(AdditionalProperties::Any),
         Value::Bool(false) => Ok(AdditionalProperties::None),
@@ -110,35 +113,35 @@ fn additional_properties(at: &At<'_>, value: Value) -> Result<AdditionalProperti
     }
 }
 
-fn items(at: &At<'_>, value: Value) -> Result<Vec<Node>, SchemaError> {
+fn items(at: &Location<'_>, value: Value) -> Result<Vec<Node>, SchemaError> {
     match value {
         Value::Array(_) => nodes(at, value),
         one => Ok(vec![node(at, one)?]),
     }
 }
 
-fn number(at: &At<'_>, value: Value) -> Result<Number, SchemaError> {
+fn number(at: &Location<'_>, value: Value) -> Result<Number, SchemaError> {
     match value {
         Value::Number(number) => Ok(number),
         other => Err(at.error(format!("expected a number, found {}", kind(&other)))),
     }
 }
 
-/// `exclusiveMinimum` and its sibling: a flag on the bound beside it (draft 4) or a bound of its own (draft 6).
+/// `exclusiveMinimum` or `exclusiveMaximum`: a boolean (draft 4) or a number (draft 6).
 enum Exclusive {
     Flag(bool),
     Bound(Number),
 }
 
-fn exclusive(at: &At<'_>, value: Value) -> Result<Exclusive, SchemaError> {
+fn exclusive(at: &Location<'_>, value: Value) -> Result<Exclusive, SchemaError> {
     match value {
-        Value::Bool(flag) => Ok(Exclusive::Flag(flag)),
+        Value::Bool(boolean) => Ok(Exclusive::Flag(boolean)),
         Value::Number(bound) => Ok(Exclusive::Bound(bound)),
         other => Err(at.error(format!("expected a boolean or a number, found {}", kind(&other)))),
     }
 }
 
-/// The four bound keywords of a node; which of them bounds what shows only when all are read.
+/// The four bound keywords, which can only be interpreted together.
 #[derive(Default)]
 struct Bounds {
     minimum: Option<Number>,

@@ -1,16 +1,16 @@
 //! The root of a resource type schema.
 
-use super::lists::{array, flag, kind, object, text, texts};
 use super::node::Node;
 use super::node_map::NodeMap;
+use super::primitives::{array, boolean, kind, object, strings, text};
 use super::{pointers, read};
 use crate::error::SchemaError;
-use crate::location::At;
+use crate::location::Location;
 use crate::path::PropertyPath;
 use crate::type_name::TypeName;
 use serde_json::{Map, Value};
 
-/// Keywords of the root that say which properties belong together.
+/// Root keywords that constrain combinations of properties.
 const RULES: &[&str] = &[
     "allOf",
     "anyOf",
@@ -23,8 +23,8 @@ const RULES: &[&str] = &[
     "requiredXor",
 ];
 
-/// How many characters of a value that is no type name a message shows.
-const SHOWN: usize = 210;
+/// Maximum length of an invalid type name in an error message.
+const MAX_QUOTED_CHARS: usize = 210;
 
 /// The schema of one resource type.
 #[derive(Debug, Clone, PartialEq)]
@@ -39,8 +39,7 @@ pub struct ResourceSchema {
     pub definitions: NodeMap,
     /// `required`
     pub required: Vec<String>,
-    /// What else the root says about which properties belong together: alternatives, groups, numbers of properties. It
-    /// bounds values and gives no property its type, so what cannot be read of it is left out.
+    /// Root-level constraints such as `oneOf`. They do not affect types, so they are dropped if malformed.
     pub rules: Box<Node>,
     /// `readOnlyProperties`: set by the service.
     pub read_only: Vec<PropertyPath>,
@@ -58,16 +57,15 @@ pub struct ResourceSchema {
     pub additional_identifiers: Vec<Vec<PropertyPath>>,
     /// `handlers`
     pub handlers: Handlers,
-    /// `tagging`, or what the older root keyword `taggable` says.
+    /// `tagging`, or the legacy `taggable` keyword.
     pub tagging: Option<Tagging>,
-    /// `propertyTransform`: pointer and JSONata text as written, in ascending order of pointer; entries that are no
-    /// text are left out.
+    /// `propertyTransform`: pointers and JSONata expressions, sorted by pointer. Non-string entries are skipped.
     pub property_transforms: Vec<(String, String)>,
     /// `replacementStrategy`
     pub replacement_strategy: Option<ReplacementStrategy>,
 }
 
-/// What the service can do with resources of the type; `None` = the operation is not offered.
+/// The type's handlers. `None` means that the operation is unsupported.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Handlers {
     /// `create`
@@ -83,7 +81,7 @@ pub struct Handlers {
 }
 
 impl Handlers {
-    /// Whether resources of the type can be made, read and removed, which is what a Pulumi resource needs.
+    /// Whether the type supports create, read and delete, as a Pulumi resource must.
     pub fn is_provisionable(&self) -> bool {
         self.create.is_some() && self.read.is_some() && self.delete.is_some()
     }
@@ -100,22 +98,22 @@ pub struct Handler {
     pub handler_schema: Option<Value>,
 }
 
-/// How a type is tagged.
+/// The type's tagging configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Tagging {
-    /// `taggable`, true where it is missing.
+    /// `taggable`; defaults to true.
     pub taggable: bool,
     /// `tagProperty` as written, usually `/properties/Tags`.
     pub tag_property: Option<String>,
-    /// `tagOnCreate`, true where it is missing.
+    /// `tagOnCreate`; defaults to true.
     pub tag_on_create: bool,
-    /// `tagUpdatable`, true where it is missing.
+    /// `tagUpdatable`; defaults to true.
     pub tag_updatable: bool,
-    /// `cloudFormationSystemTags`, true where it is missing.
+    /// `cloudFormationSystemTags`; defaults to true.
     pub cloudformation_system_tags: bool,
 }
 
-/// The order of a replacement, where a schema demands one.
+/// The order of operations in a replacement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReplacementStrategy {
     /// `create_then_delete`
@@ -125,53 +123,52 @@ pub enum ReplacementStrategy {
 }
 
 impl ResourceSchema {
-    /// Reads a schema from its text.
+    /// Parses a schema from JSON text.
     ///
     /// # Errors
     ///
-    /// Those of [`ResourceSchema::from_value`] and of [`super::document()`].
+    /// See [`ResourceSchema::from_value`] and [`super::document()`].
     pub fn from_slice(text: &[u8]) -> Result<ResourceSchema, SchemaError> {
         ResourceSchema::from_value(super::document(text)?.0)
     }
 
-    /// Reads a schema from a document without giving the document up; see [`ResourceSchema::from_value`].
+    /// Parses a schema from a borrowed document.
     ///
     /// # Errors
     ///
-    /// Those of [`ResourceSchema::from_value`].
+    /// See [`ResourceSchema::from_value`].
     pub fn parse(document: &Value) -> Result<ResourceSchema, SchemaError> {
         ResourceSchema::from_value(document.clone())
     }
 
-    /// Reads a schema from a document. Texts move from the document into the schema.
+    /// Parses a schema, consuming the document.
     ///
     /// # Errors
     ///
-    /// - [`SchemaError::NotAnObject`] and [`SchemaError::TypeName`] when the document is no resource schema at all;
-    /// - [`SchemaError::Keyword`] when a keyword that is read has a value of the wrong kind, when `type` names an
-    ///   unknown type, or when the document is nested too deeply.
+    /// - [`SchemaError::NotAnObject`] or [`SchemaError::TypeName`] if the document is not a resource schema.
+    /// - [`SchemaError::Keyword`] if a known keyword has an invalid value or nesting is too deep.
     pub fn from_value(document: Value) -> Result<ResourceSchema, SchemaError> {
         let Value::Object(mut root) = document else {
             return Err(SchemaError::NotAnObject { found: kind(&document) });
         };
         let type_name = type_name(&root)?;
         let owned_name = type_name.as_str().to_owned();
-        let at = At::root(&owned_name);
+        let at = Location::root(&owned_name);
         let mut take = |key: &str| root.remove(key);
 
         let properties = optional(&at, "properties", &mut take, read::node_map)?;
         let definitions = optional(&at, "definitions", &mut take, read::node_map)?;
         let paths = |key: &'static str, value: Option<Value>| -> Result<Vec<PropertyPath>, SchemaError> {
             let Some(value) = value else { return Ok(Vec::new()) };
-            let pointers = texts(&at.key(key), value)?;
-            Ok(pointers.into_iter().map(|p| pointers::understand(p, &properties, &definitions)).collect())
+            let pointers = strings(&at.key(key), value)?;
+            Ok(pointers.into_iter().map(|p| pointers::resolve(p, &properties, &definitions)).collect())
         };
         let rules = RULES.iter().filter_map(|key| Some(((*key).to_owned(), take(key)?)));
         let rules = read::node(&at, Value::Object(rules.collect())).unwrap_or_default();
         Ok(ResourceSchema {
             rules: Box::new(rules),
             description: take("description").map(|value| text(&at.key("description"), value)).transpose()?,
-            required: optional(&at, "required", &mut take, texts)?,
+            required: optional(&at, "required", &mut take, strings)?,
             read_only: paths("readOnlyProperties", take("readOnlyProperties"))?,
             write_only: paths("writeOnlyProperties", take("writeOnlyProperties"))?,
             create_only: paths("createOnlyProperties", take("createOnlyProperties"))?,
@@ -195,16 +192,12 @@ impl ResourceSchema {
         })
     }
 
-    /// The definition that `node` refers to.
-    ///
-    /// Only root definitions are ever meant; a reference to anything else has no definition.
+    /// The root definition that `node` refers to, if any.
     pub fn definition_of(&self, node: &Node) -> Option<&Node> {
         self.definitions.get(node.definition()?)
     }
 
-    /// Follows references until a node without one; the node itself when nothing is to be followed.
-    ///
-    /// `None` when a reference leads nowhere or in a circle.
+    /// Follows a chain of `$ref`s. Returns `None` for a dangling or circular reference.
     pub fn resolve<'a>(&'a self, node: &'a Node) -> Option<&'a Node> {
         let mut node = node;
         // A chain longer than the number of definitions visits one of them twice.
@@ -217,14 +210,12 @@ impl ResourceSchema {
         None
     }
 
-    /// Reads a pointer as the schema's own lists are read: with dots, missing `*`, `properties` and `items` tokens
-    /// understood as far as the properties allow.
+    /// Resolves a pointer against this schema, tolerating dots, a missing `*`, and `properties` or `items` tokens.
     pub fn understand(&self, pointer: &str) -> PropertyPath {
-        pointers::understand(pointer.to_owned(), &self.properties, &self.definitions)
+        pointers::resolve(pointer.to_owned(), &self.properties, &self.definitions)
     }
 
-    /// All nodes that describe the value at `path`, references followed and union branches included; empty when the
-    /// path leads nowhere.
+    /// All nodes that describe the value at `path`, including references and union branches. Empty for an unknown path.
     pub fn nodes_at<'a>(&'a self, path: &PropertyPath) -> Vec<&'a Node> {
         pointers::nodes_at(path.segments(), &self.properties, &self.definitions)
     }
@@ -234,32 +225,31 @@ fn type_name(root: &Map<String, Value>) -> Result<TypeName, SchemaError> {
     let value = root.get("typeName");
     value.and_then(Value::as_str).and_then(TypeName::parse).ok_or_else(|| SchemaError::TypeName {
         found: match value {
-            Some(value) => beginning(&value.to_string(), SHOWN),
+            Some(value) => truncate(&value.to_string(), MAX_QUOTED_CHARS),
             None => "nothing".to_owned(),
         },
     })
 }
 
-/// The text, cut with dots when it has more than `most` characters.
-fn beginning(text: &str, most: usize) -> String {
-    match text.char_indices().nth(most) {
+fn truncate(text: &str, max_chars: usize) -> String {
+    match text.char_indices().nth(max_chars) {
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
         None => text.to_owned(),
     }
 }
 
 fn optional<T: Default>(
-    at: &At<'_>,
+    at: &Location<'_>,
     key: &str,
     take: &mut impl FnMut(&str) -> Option<Value>,
-    read: impl FnOnce(&At<'_>, Value) -> Result<T, SchemaError>,
+    read: impl FnOnce(&Location<'_>, Value) -> Result<T, SchemaError>,
 ) -> Result<T, SchemaError> {
     take(key).map_or_else(|| Ok(T::default()), |value| read(&at.key(key), value))
 }
 
-fn handlers(at: &At<'_>, value: Value) -> Result<Handlers, SchemaError> {
-    let mut members = object(at, value)?;
-    let mut take = |key: &str| members.remove(key).map(|value| handler(&at.key(key), value)).transpose();
+fn handlers(at: &Location<'_>, value: Value) -> Result<Handlers, SchemaError> {
+    let mut fields = object(at, value)?;
+    let mut take = |key: &str| fields.remove(key).map(|value| handler(&at.key(key), value)).transpose();
     Ok(Handlers {
         create: take("create")?,
         read: take("read")?,
@@ -269,25 +259,25 @@ fn handlers(at: &At<'_>, value: Value) -> Result<Handlers, SchemaError> {
     })
 }
 
-fn handler(at: &At<'_>, value: Value) -> Result<Handler, SchemaError> {
-    let mut members = object(at, value)?;
-    let timeout = members.get("timeoutInMinutes").and_then(Value::as_u64);
+fn handler(at: &Location<'_>, value: Value) -> Result<Handler, SchemaError> {
+    let mut fields = object(at, value)?;
+    let timeout = fields.get("timeoutInMinutes").and_then(Value::as_u64);
     Ok(Handler {
-        permissions: members
+        permissions: fields
             .remove("permissions")
-            .map_or_else(|| Ok(Vec::new()), |value| texts(&at.key("permissions"), value))?,
+            .map_or_else(|| Ok(Vec::new()), |value| strings(&at.key("permissions"), value))?,
         timeout_minutes: timeout.and_then(|minutes| u32::try_from(minutes).ok()),
-        handler_schema: members.remove("handlerSchema"),
+        handler_schema: fields.remove("handlerSchema"),
     })
 }
 
-fn tagging(at: &At<'_>, block: Option<Value>, taggable: Option<Value>) -> Result<Option<Tagging>, SchemaError> {
+fn tagging(at: &Location<'_>, block: Option<Value>, taggable: Option<Value>) -> Result<Option<Tagging>, SchemaError> {
     if block.is_none() && taggable.is_none() {
         return Ok(None);
     }
     let mut block = block.map_or_else(|| Ok(Map::new()), |value| object(&at.key("tagging"), value))?;
     let at = at.key("tagging");
-    let switch = |key: &str, value: Option<Value>| value.map_or(Ok(true), |value| flag(&at.key(key), &value));
+    let switch = |key: &str, value: Option<Value>| value.map_or(Ok(true), |value| boolean(&at.key(key), &value));
     Ok(Some(Tagging {
         taggable: switch("taggable", block.remove("taggable").or(taggable))?,
         tag_on_create: switch("tagOnCreate", block.remove("tagOnCreate"))?,
@@ -300,7 +290,7 @@ fn tagging(at: &At<'_>, block: Option<Value>, taggable: Option<Value>) -> Result
     }))
 }
 
-fn transforms(at: &At<'_>, value: Value) -> Result<Vec<(String, String)>, SchemaError> {
+fn transforms(at: &Location<'_>, value: Value) -> Result<Vec<(String, String)>, SchemaError> {
     let entries = object(at, value)?.into_iter().filter_map(|(pointer, expression)| match expression {
         Value::String(expression) => Some((pointer, expression)),
         _ => None,

@@ -1,21 +1,17 @@
-//! Every pattern of the pinned schemas against an independent engine.
+//! Compares our matcher with an independent engine on every pattern in the pinned schemas.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test stops at the first surprise and prints its counts"
-)]
+#![allow(clippy::unwrap_used, clippy::print_stderr, reason = "the test panics on failure and prints counts")]
 
 use cfn::java_pattern;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Patterns that are not checked: one with back-references.
+/// One pattern uses backreferences and does not compile.
 const SKIPPED: usize = 1;
 
 #[test]
-fn every_pattern_finds_what_another_engine_finds() {
+fn matches_agree_with_an_independent_engine() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../cf-schemas/download/resources");
     let files = std::fs::read_dir(&folder).expect("run `make generate` first");
     let mut patterns = BTreeSet::new();
@@ -28,7 +24,7 @@ fn every_pattern_finds_what_another_engine_finds() {
     let mut compared = 0;
     let mut differences = Vec::new();
     for pattern in &patterns {
-        // What ECMAScript has no word for, or another meaning of, has tests of its own.
+        // Unit tests cover syntax that ECMAScript lacks or interprets differently.
         if [
             "\\p", "\\P", "(?i)", "(?s)", "(?i:", "\\A", "\\Z", "\\z", "\\h", "++", "*+", "?+", "}+", "&&", "\\uD",
             "\\ud",
@@ -39,31 +35,31 @@ fn every_pattern_finds_what_another_engine_finds() {
             continue;
         }
         let (Some(ours), Ok(theirs)) = (java_pattern::compile(pattern), regress::Regex::new(pattern)) else { continue };
-        for text in texts(pattern) {
+        for text in samples(pattern) {
             compared += 1;
             if ours.is_found(&text) != Some(theirs.find(&text).is_some()) {
                 differences.push(format!("{pattern}  {text:?}: {:?}", ours.is_found(&text)));
             }
         }
     }
-    eprintln!("{} patterns, {} not checked, {compared} texts compared", patterns.len(), skipped.len());
+    eprintln!("{} patterns, {} not checked, {compared} strings compared", patterns.len(), skipped.len());
     assert!(differences.is_empty(), "{} of {compared}:\n{}", differences.len(), differences.join("\n"));
-    assert!(compared > 10_000, "only {compared} texts were compared");
+    assert!(compared > 10_000, "only {compared} strings were compared");
 }
 
-/// Texts made for the pattern, and each with small faults.
-fn texts(pattern: &str) -> Vec<String> {
+/// Generated matches and near misses.
+fn samples(pattern: &str) -> Vec<String> {
     let mut all = vec![String::new(), "a".to_owned(), "A-b_1".to_owned(), "arn:aws:s3:::x".to_owned(), "é".to_owned()];
-    let made = cfn::pattern::texts(pattern, 3, |attempt| {
+    let generated = cfn::pattern::samples(pattern, 3, |attempt| {
         let mut turn = attempt;
         move |limit: usize| {
             turn += 7;
             turn.checked_rem(limit).unwrap_or_default()
         }
     });
-    // Long texts take an engine without a limit too long, above all where repetitions are repeated.
-    let longest = if [")+", ")*", "){"].iter().any(|end| pattern.contains(end)) { 14 } else { 40 };
-    for text in made.into_iter().filter(|text| text.chars().count() <= longest) {
+    // The reference engine backtracks exponentially on long inputs with nested repetitions.
+    let max_length = if [")+", ")*", "){"].iter().any(|end| pattern.contains(end)) { 14 } else { 40 };
+    for text in generated.into_iter().filter(|text| text.chars().count() <= max_length) {
         let mut shorter = text.clone();
         shorter.pop();
         all.extend([format!("{text}!"), format!(" {text}"), text.to_uppercase(), shorter, text]);

@@ -1,4 +1,4 @@
-//! Reading whole schemas: what is understood, what is tolerated, what is refused.
+//! Parsing valid, irregular and invalid schemas.
 
 use cfn::schema::{AdditionalProperties, JsonType, ReplacementStrategy};
 use cfn::{ResourceSchema, SchemaError};
@@ -10,7 +10,7 @@ fn schema(mut document: Value) -> ResourceSchema {
 }
 
 #[test]
-fn the_root_is_understood() {
+fn parses_root_keywords() {
     let cage = schema(json!({
         "description": "A cage.",
         "properties": {"Id": {"type": "string"}, "Tags": {"type": "array", "items": {"type": "object"}}},
@@ -43,7 +43,7 @@ fn the_root_is_understood() {
 }
 
 #[test]
-fn both_forms_of_exclusive_bounds_mean_the_same() {
+fn draft_4_and_draft_6_exclusive_bounds_are_equivalent() {
     let cage = schema(json!({"properties": {
         "New": {"type": "number", "exclusiveMinimum": 1, "exclusiveMaximum": 9.5},
         "Old": {"type": "number", "minimum": 1, "exclusiveMinimum": true, "maximum": 9.5, "exclusiveMaximum": true},
@@ -55,7 +55,7 @@ fn both_forms_of_exclusive_bounds_mean_the_same() {
 }
 
 #[test]
-fn shapes_that_schemas_vary_are_tolerated() {
+fn accepts_alternative_keyword_syntax() {
     let cage = schema(json!({"properties": {
         "Pair": {"items": [{"type": "string"}, {"type": "integer"}]},
         "Either": {"type": ["string", "object"], "required": "A"},
@@ -76,9 +76,9 @@ fn shapes_that_schemas_vary_are_tolerated() {
 }
 
 #[test]
-fn what_is_wrong_is_named_with_its_place() {
+fn errors_include_their_location() {
     for (document, text) in [
-        ("nonsense", "the schema is no JSON: expected ident at line 1 column 2"),
+        ("nonsense", "the schema is not valid JSON: expected ident at line 1 column 2"),
         ("[]", "the schema is an array, not an object"),
         (
             "{}",
@@ -112,7 +112,7 @@ fn what_is_wrong_is_named_with_its_place() {
 }
 
 #[test]
-fn a_document_nested_without_end_is_refused() {
+fn excessive_nesting_is_rejected() {
     let mut node = json!({});
     for _ in 0..150 {
         node = json!({"items": node});
@@ -123,7 +123,7 @@ fn a_document_nested_without_end_is_refused() {
 }
 
 #[test]
-fn sloppy_pointers_are_understood() {
+fn resolves_malformed_pointers() {
     let cage = schema(json!({
         "definitions": {
             "Rule": {"type": "object", "properties": {"Id": {"type": "string"}, "Next": {"$ref": "#/definitions/Rule"}}},
@@ -157,7 +157,7 @@ fn sloppy_pointers_are_understood() {
 }
 
 #[test]
-fn references_are_followed_but_not_in_circles() {
+fn resolves_references_and_detects_cycles() {
     let cage = schema(json!({
         "definitions": {
             "A": {"$ref": "#/definitions/B"}, "B": {"type": "string"},

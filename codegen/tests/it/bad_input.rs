@@ -23,15 +23,23 @@ fn one_bad_file_in_a_folder_keeps_no_other_from_coming_out() {
         (
             "text",
             b"no json",
-            "left out x.json: the schema is no JSON: expected ident at line 1 column 2; get the file again or correct it, ",
+            "left out x.json: the schema is not valid JSON: expected ident at line 1 column 2; get the file again or correct it, ",
         ),
-        ("cut", br#"{"typeName": "AWS::Cut::Thing","#, "left out x.json: the schema is no JSON: EOF while parsing"),
-        ("no text", b"\xff\xfe{}", "left out x.json: the schema is no JSON: expected value at line 1 column 1; "),
-        ("empty", b"", "left out x.json: the schema is no JSON: EOF while parsing a value at line 1 column 0; "),
+        (
+            "cut",
+            br#"{"typeName": "AWS::Cut::Thing","#,
+            "left out x.json: the schema is not valid JSON: EOF while parsing",
+        ),
+        (
+            "no text",
+            b"\xff\xfe{}",
+            "left out x.json: the schema is not valid JSON: expected value at line 1 column 1; ",
+        ),
+        ("empty", b"", "left out x.json: the schema is not valid JSON: EOF while parsing a value at line 1 column 0; "),
         (
             "deep",
             deep.as_bytes(),
-            "left out x.json: the schema nests deeper than 127 levels at line 1 column 128; published ones reach 13; correct it",
+            "left out x.json: the schema nests deeper than 127 levels at line 1 column 128; correct it",
         ),
         ("huge", huge.as_bytes(), "left out x.json: schemas/x.json is larger than 16777216 bytes, "),
         (

@@ -18,7 +18,7 @@ fn unreadable_schemas_are_named_with_their_reason() {
         (
             "{".to_owned(),
             None,
-            "the schema is no JSON: EOF while parsing an object at line 1 column 1; get the file again or correct it, as JSON in UTF-8, or remove it",
+            "the schema is not valid JSON: EOF while parsing an object at line 1 column 1; get the file again or correct it, as JSON in UTF-8, or remove it",
         ),
         (
             "{}".to_owned(),
@@ -151,8 +151,7 @@ fn keys_that_stand_twice_are_warnings() {
     let output = generate(Input::new(vec![Source::from_slice("zoo.json", text.as_bytes())]));
     assert_eq!(output_type(&output, "a"), "integer");
     let warnings = &output.report.warnings["aws-native:zoo:Cage"];
-    let message =
-        "AWS::Zoo::Cage (zoo.json) at #/properties/A: stands more than once in its object, and the last one counts; ";
+    let message = "AWS::Zoo::Cage (zoo.json) at #/properties/A: duplicate key, using the last value; ";
     assert!(warnings[0].starts_with(message) && warnings.len() == 1, "{warnings:?}");
 }
 
@@ -177,18 +176,17 @@ fn what_looks_wrong_is_a_warning() {
     check(
         "$schema",
         json!("http://json-schema.org/draft-07/schema#"),
-        "#/$schema: \"http://json-schema.org/draft-07/schema#\" is not the language of resource types; the schema is read as \
-         one all the same; make sure that the file is a resource type schema",
+        "#/$schema: \"http://json-schema.org/draft-07/schema#\" is not the resource provider meta-schema; check that the file is a resource type schema",
     );
     check(
         "properties",
         json!({"A": {"$ref": "#/definitions/Gone"}}),
-        "#/properties/A/$ref: #/definitions/Gone leads nowhere, so any value is accepted; add the definition, or correct the \
+        "#/properties/A/$ref: #/definitions/Gone is undefined, so any value is accepted; add the definition, or correct the \
          reference, at the schema's source or by an overlay",
     );
     check(
         "properties",
         json!({"A": {"type": "string", "maxLenght": 3}}),
-        "#/properties/A/maxLenght: unknown keyword, passed over; correct its spelling, or remove it",
+        "#/properties/A/maxLenght: unknown keyword ignored; correct its spelling, or remove it",
     );
 }

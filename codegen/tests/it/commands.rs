@@ -43,7 +43,7 @@ fn defects_are_named_and_strict_forbids_them() {
     let checkout = checkout();
     fs::write(checkout.path().join("schemas/d.json"), "{").unwrap();
     let (success, _, error) = run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
-    assert!(success && error.starts_with("left out d.json: the schema is no JSON: "), "{error}");
+    assert!(success && error.starts_with("left out d.json: the schema is not valid JSON: "), "{error}");
     let left_out =
         "; 2 schemas left out (1 not managed by Cloud Control, 1 defective; named in generated/report/skips.json); ";
     assert!(error.contains(left_out), "{error}");

@@ -1,7 +1,7 @@
-//! The traits of generated types, made from tables of names.
+//! Macros that implement traits for generated types from name tables.
 //!
-//! Derived serde code for all services together takes many times as long to compile: these impls are one call per
-//! member, and none of them is compiled before a program uses it.
+//! These compile many times faster than serde derives: each field is one call, and `#[inline]` defers code generation
+//! until a type is used.
 
 /// A struct: `members!(Queue; queue_name = "QueueName", …);`
 macro_rules! members {
@@ -37,7 +37,7 @@ macro_rules! members {
 macro_rules! values {
     ($ty:ident; $($variant:ident = $value:literal,)*) => {
         impl $ty {
-            /// The value as the service has it.
+            /// The CloudFormation value.
             #[inline]
             #[must_use]
             pub fn as_str(&self) -> &str {
@@ -124,7 +124,7 @@ macro_rules! arms {
     };
 }
 
-/// What every type has: `Deserialize` by way of a JSON value, and `Debug` as that value.
+/// Implements `Deserialize` and `Debug` through JSON.
 macro_rules! common {
     ($ty:ident) => {
         impl<'de> ::serde::Deserialize<'de> for $ty {

@@ -1,4 +1,4 @@
-//! Reading typed values from JSON.
+//! Deserializes typed values from JSON.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -6,12 +6,12 @@ use std::fmt;
 use serde::de::{Deserialize, Deserializer, Error as _};
 use serde_json::{Map, Number, Value};
 
-/// What happens to what the schema does not know.
+/// Handling of properties and values that are not in the schema.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
-    /// It is kept.
+    /// Preserve them.
     Keep,
-    /// It is an error: how the alternatives of a union are told apart.
+    /// Reject them. Used to select a union variant.
     Refuse,
 }
 
@@ -42,18 +42,18 @@ pub trait Read: Sized {
     ///
     /// # Errors
     ///
-    /// [`Mismatch`] when the value is of another type, or in [`Mode::Refuse`] when the schema does not know it.
+    /// [`Mismatch`] for a wrong type or, in [`Mode::Refuse`], for data that is not in the schema.
     fn read(value: Value, mode: Mode) -> Result<Self, Mismatch>;
 }
 
-/// A value that does not have the type of its place.
+/// A type mismatch.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mismatch {
-    /// JSON pointer to the value; empty for the whole.
+    /// JSON pointer to the value; empty for the root.
     pub pointer: String,
-    /// What would be right.
+    /// The expected type.
     pub expected: &'static str,
-    /// What is there.
+    /// A description of the actual value.
     pub found: String,
 }
 
@@ -63,7 +63,7 @@ impl Mismatch {
             Value::Null => "null".to_owned(),
             Value::Bool(value) => format!("the boolean {value}"),
             Value::Number(value) => format!("the number {value}"),
-            // The text itself may be a secret.
+            // The string may be a secret.
             Value::String(_) => "a string".to_owned(),
             Value::Array(_) => "a list".to_owned(),
             Value::Object(_) => "an object".to_owned(),
@@ -71,7 +71,7 @@ impl Mismatch {
         Self { pointer: String::new(), expected, found }
     }
 
-    /// The same, seen from outside the member or element `segment`.
+    /// Prepends `segment` to the pointer.
     fn within(mut self, segment: impl fmt::Display) -> Self {
         let segment = segment.to_string().replace('~', "~0").replace('/', "~1");
         self.pointer = format!("/{segment}{}", self.pointer);
@@ -97,14 +97,14 @@ pub fn deserialize<'de, T: Read, D: Deserializer<'de>>(deserializer: D) -> Resul
     T::read(Value::deserialize(deserializer)?, Mode::Keep).map_err(D::Error::custom)
 }
 
-/// Reads an alternative of a union, if the value fits without a rest.
+/// Reads a union variant if the value matches it exactly.
 #[doc(hidden)]
 #[inline]
 pub fn arm<T: Read>(value: &Value) -> Option<T> {
     T::read(value.clone(), Mode::Refuse).ok()
 }
 
-/// The members of an object, taken out one by one.
+/// The properties of an object being deserialized.
 #[doc(hidden)]
 #[derive(Debug)]
 pub struct Members {
@@ -114,30 +114,30 @@ pub struct Members {
 }
 
 impl Members {
-    /// The members of `value`, of which the schema knows `names`.
+    /// Starts reading `value`, whose known properties are `names`.
     pub fn new(value: Value, mode: Mode, names: &[&str]) -> Result<Self, Mismatch> {
         let Value::Object(rest) = value else { return Err(Mismatch::new("an object", &value)) };
         if mode == Mode::Refuse
             && let Some((name, value)) = rest.iter().find(|(name, _)| !names.contains(&name.as_str()))
         {
-            return Err(Mismatch::new("no such member", value).within(name));
+            return Err(Mismatch::new("a known property", value).within(name));
         }
         Ok(Self { rest, mode, failed: None })
     }
 
-    /// Reads the member `name` into `place`, if it is there. What fails first is told at the end, so that generated code
-    /// has no way out per member.
+    /// Reads property `name` into `field`, if present. Errors are deferred to `finish`, which keeps generated code
+    /// small.
     #[inline]
-    pub fn read<T: Read>(&mut self, name: &str, place: &mut Option<T>) {
+    pub fn read<T: Read>(&mut self, name: &str, field: &mut Option<T>) {
         if let Some(value) = self.take(name, T::TAKES_NULL) {
             match T::read(value, self.mode) {
-                Ok(value) => *place = Some(value),
+                Ok(value) => *field = Some(value),
                 Err(mismatch) => self.fail(name, mismatch),
             }
         }
     }
 
-    /// The members that nobody took.
+    /// Returns the unread properties, or the first error.
     pub fn finish(self) -> Result<BTreeMap<String, Value>, Mismatch> {
         match self.failed {
             Some(failed) => Err(failed),
@@ -173,7 +173,7 @@ impl Read for bool {
 
 impl Read for i64 {
     fn read(value: Value, _: Mode) -> Result<Self, Mismatch> {
-        value.as_i64().ok_or_else(|| Mismatch::new("a whole number of 64 bits", &value))
+        value.as_i64().ok_or_else(|| Mismatch::new("a 64-bit integer", &value))
     }
 }
 
@@ -224,7 +224,7 @@ impl<T: Read> Read for BTreeMap<String, T> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
 
     use super::*;
     use crate::typed::prelude::*;
@@ -241,7 +241,7 @@ mod tests {
     }
     members!(Statement; not = "Not", all = "All", target = "Target", mode = "Mode",);
 
-    /// An alternative with a member that the other one has too.
+    /// A variant that shares a property with `Statement`.
     #[derive(Clone, Default, PartialEq)]
     struct Named {
         name: Option<String>,
@@ -269,7 +269,7 @@ mod tests {
     values!(Mode2; On = "ON",);
 
     #[test]
-    fn the_first_alternative_that_leaves_no_rest_is_read() {
+    fn first_exactly_matching_variant_wins() {
         let named = |name: Option<&str>| Named { name: name.map(str::to_owned), ..Named::default() };
         let statement = |statement: Statement| Target::Statement(Box::new(statement));
         let not = Statement { not: Some(Box::default()), ..Statement::default() };
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn types_may_contain_themselves() {
+    fn recursive_types_round_trip() {
         for depth in [0, 1, 100] {
             let mut value = json!({"Mode": "NEW", "New": [{}]});
             for _ in 0..depth {
@@ -309,8 +309,8 @@ mod tests {
     }
 
     #[test]
-    fn alternatives_are_told_apart_level_by_level() {
-        // Every level has two alternatives; trying both at each would take until the end of time.
+    fn nested_union_selection_is_not_exponential() {
+        // Trying both variants at each level would take 2^60 steps.
         let mut value = json!("NEW");
         for _ in 0..60 {
             value = json!({"Target": value});
@@ -320,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_is_a_json_pointer() {
+    fn errors_include_a_json_pointer() {
         let read = |value| serde_json::from_value::<Statement>(value).unwrap_err().to_string();
         assert_eq!(
             read(json!({"All": [{}, {"Not": {"Mode": 1}}]})),

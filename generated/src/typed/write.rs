@@ -1,4 +1,4 @@
-//! Writing typed values.
+//! Serializes typed values.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -6,12 +6,12 @@ use std::fmt;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::Value;
 
-/// Writes the members of an object that have a value.
+/// Serializes the fields of a struct, skipping `None`.
 #[doc(hidden)]
 pub struct Writer<'o, M: SerializeMap> {
     map: M,
     other: &'o BTreeMap<String, Value>,
-    /// Names in `other` that a member of the struct has written already.
+    /// Keys of `other` that a field overrides.
     shadowed: Vec<&'static str>,
     failed: Option<M::Error>,
 }
@@ -26,10 +26,10 @@ impl<'o, M: SerializeMap> Writer<'o, M> {
         Ok(Self { map: serializer.serialize_map(None)?, other, shadowed: Vec::new(), failed: None })
     }
 
-    /// Writes a member, if it has a value. What fails first is told at the end.
+    /// Writes a field if it is set. Errors are deferred to `finish`.
     #[inline]
-    pub fn write<T: Serialize>(&mut self, name: &'static str, member: &Option<T>) {
-        if let (Some(value), None) = (member, &self.failed) {
+    pub fn write<T: Serialize>(&mut self, name: &'static str, field: &Option<T>) {
+        if let (Some(value), None) = (field, &self.failed) {
             self.failed = self.map.serialize_entry(name, value).err();
             if self.other.contains_key(name) {
                 self.shadowed.push(name);
@@ -37,7 +37,7 @@ impl<'o, M: SerializeMap> Writer<'o, M> {
         }
     }
 
-    /// Writes the other members, less those that the struct itself has a value for.
+    /// Writes the remaining entries of `other` and ends the object.
     #[inline]
     pub fn finish(mut self) -> Result<M::Ok, M::Error> {
         if let Some(error) = self.failed {
@@ -52,7 +52,7 @@ impl<'o, M: SerializeMap> Writer<'o, M> {
     }
 }
 
-/// `Name {"Member":"value"}`: what has a value, with the names that the service has for it.
+/// Formats a value as its type name followed by its CloudFormation JSON.
 #[doc(hidden)]
 #[inline]
 pub fn debug<T: Serialize>(name: &str, value: &T, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

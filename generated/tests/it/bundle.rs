@@ -1,4 +1,4 @@
-//! The schema files belong to the same set of types as the records.
+//! The schema bundle, package schema and metadata cover the same types.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ fn every_type_has_its_schema() {
 }
 
 #[test]
-fn every_resource_stands_in_the_package_schema() {
+fn every_resource_is_in_the_package_schema() {
     let text = zstd::stream::decode_all(PACKAGE_SCHEMA_ZST).unwrap();
     let size = zstd::zstd_safe::get_frame_content_size(PACKAGE_SCHEMA_ZST).unwrap();
     assert_eq!(size, Some(text.len() as u64));

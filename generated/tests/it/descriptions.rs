@@ -1,4 +1,4 @@
-//! What people read in SDKs and on documentation pages, over every resource of the package.
+//! Checks the SDK documentation of every resource.
 
 use std::path::Path;
 
@@ -21,19 +21,19 @@ fn object(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
 fn c82_docs_every_property_has_text_without_typographic_quotes() {
     let package = package();
     let tokens: Vec<&str> = resources().map(|resource| resource.token()).collect();
-    let mut texts: Vec<(String, &str)> = Vec::new();
+    let mut descriptions: Vec<(String, &str)> = Vec::new();
     for token in &tokens {
         let resource = &package["resources"][token];
-        texts.push(((*token).to_owned(), description(resource)));
-        for members in ["inputProperties", "properties"] {
-            let properties = object(&resource[members]);
-            texts.extend(properties.map(|(name, property)| (format!("{token}.{name}"), description(property))));
+        descriptions.push(((*token).to_owned(), description(resource)));
+        for section in ["inputProperties", "properties"] {
+            let properties = object(&resource[section]);
+            descriptions.extend(properties.map(|(name, property)| (format!("{token}.{name}"), description(property))));
         }
     }
     for (token, ty) in
         object(&package["types"]).filter(|(token, _)| !token.contains(":index:") && !token.contains(":config:"))
     {
-        texts.extend(
+        descriptions.extend(
             object(&ty["properties"]).map(|(name, property)| (format!("{token}.{name}"), description(property))),
         );
     }
@@ -46,8 +46,8 @@ fn c82_docs_every_property_has_text_without_typographic_quotes() {
             || text.contains("\n\n\n")
             || text.lines().any(|line| line.ends_with(' '))
     };
-    let bad: Vec<&String> = texts.iter().filter(|(_, text)| bad(text)).map(|(place, _)| place).collect();
-    assert!(bad.is_empty(), "{} of {}: {:?}", bad.len(), texts.len(), &bad[..bad.len().min(20)]);
+    let bad: Vec<&String> = descriptions.iter().filter(|(_, text)| bad(text)).map(|(path, _)| path).collect();
+    assert!(bad.is_empty(), "{} of {}: {:?}", bad.len(), descriptions.len(), &bad[..bad.len().min(20)]);
 }
 
 #[test]
@@ -91,15 +91,18 @@ fn c25_docs_keep_the_case_of_policy_keys() {
     assert!(role.contains("        Version: \"2012-10-17\"\n"), "{role}");
 }
 
-/// Holds where the pinned documentation was there; without it the schemas' own texts are all that there is.
+/// The threshold is lower if the pinned documentation was unavailable during generation.
 #[test]
-fn nineteen_of_twenty_properties_are_described() {
+fn description_coverage_meets_threshold() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("report/descriptions.json");
     let report: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
-    let least = if report["source"].as_str().unwrap().starts_with('@') { 95 } else { 60 };
-    for what in ["inputs", "nested"] {
-        let total = report[what]["total"].as_u64().unwrap();
-        let undescribed = report[what]["undescribed"].as_array().unwrap().len() as u64;
-        assert!((total - undescribed) * 100 >= total * least, "{what}: {undescribed} of {total} have no description");
+    let min_percent = if report["source"].as_str().unwrap().starts_with('@') { 95 } else { 60 };
+    for section in ["inputs", "nested"] {
+        let total = report[section]["total"].as_u64().unwrap();
+        let undescribed = report[section]["undescribed"].as_array().unwrap().len() as u64;
+        assert!(
+            (total - undescribed) * 100 >= total * min_percent,
+            "{section}: {undescribed} of {total} have no description"
+        );
     }
 }

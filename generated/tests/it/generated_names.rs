@@ -1,8 +1,7 @@
-//! Names are made so that the service takes them, also where a schema's pattern has no anchors.
+//! Reviews auto-naming for name patterns without anchors.
 //!
-//! By the letter such a pattern is satisfied by any text that contains a match. Services that state it nearly always check
-//! the whole name, but some patterns are imprecise. So each one that does not fit a name as published, capitals and dash
-//! included, is decided on here: names of another form, or names as published.
+//! Such a pattern formally accepts any string that contains a match. Most services match the whole name, but some
+//! patterns are just imprecise. Each pattern that does not fully match the default name format must be listed here.
 
 use std::collections::BTreeMap;
 
@@ -11,11 +10,11 @@ use cfn::{Node, ResourceSchema, java_pattern};
 use generated::{RESOURCE_SCHEMAS_ZST, resources};
 use metadata::model::{NameForm, Separator};
 
-/// A name as published, long enough for every type.
-const PUBLISHED: &str = "MyName-0a1b2c3";
+/// A name in the Go provider's format, long enough for every type.
+const DEFAULT_NAME: &str = "MyName-0a1b2c3";
 
-/// What names are made of, and the types whose names are so.
-const DECIDED: &[(NameForm, &[&str])] = &[
+/// Reviewed types, grouped by name format.
+const REVIEWED: &[(NameForm, &[&str])] = &[
     (
         NameForm { lower_case: false, separator: Separator::Underscore },
         &[
@@ -47,8 +46,8 @@ const DECIDED: &[(NameForm, &[&str])] = &[
         &["AWS::Omics::AnnotationStore", "AWS::Omics::VariantStore"],
     ),
     (NameForm { lower_case: false, separator: Separator::Nothing }, &["AWS::SageMaker::PartnerApp"]),
-    // As published. An empty pattern, and one of a single character, say nothing; `custom-`, with which a location begins, is
-    // the user's to write; of the others name-limits.yaml says that the service takes dashes.
+    // These use the default format. Empty and single-character patterns are uninformative, the user must supply a
+    // location's `custom-` prefix, and name-limits.yaml records that the other services accept dashes.
     (
         NameForm { lower_case: false, separator: Separator::Dash },
         &[
@@ -72,7 +71,7 @@ const DECIDED: &[(NameForm, &[&str])] = &[
 ];
 
 #[test]
-fn every_pattern_without_anchors_is_decided_on() {
+fn every_unanchored_pattern_is_reviewed() {
     let bundle = Bundle::open(RESOURCE_SCHEMAS_ZST).unwrap();
     let mut found: BTreeMap<String, (NameForm, String)> = BTreeMap::new();
     for resource in resources() {
@@ -83,24 +82,24 @@ fn every_pattern_without_anchors_is_decided_on() {
         let Some(pattern) = pattern(&schema, property.cfn_name()) else { continue };
         let is_anchored = pattern.starts_with('^') && pattern.ends_with('$');
         let whole = java_pattern::compile(&format!("^(?:{pattern})$"));
-        let takes_published = whole.is_some_and(|whole| whole.is_found(PUBLISHED) == Some(true));
-        if !is_anchored && !takes_published {
+        let accepts_default = whole.is_some_and(|whole| whole.is_found(DEFAULT_NAME) == Some(true));
+        if !is_anchored && !accepts_default {
             found.insert(resource.cfn_type().to_owned(), (rule.form, pattern));
         }
     }
-    let mut decided: BTreeMap<&str, NameForm> = BTreeMap::new();
-    for (form, names) in DECIDED {
-        decided.extend(names.iter().map(|name| (*name, *form)));
+    let mut reviewed: BTreeMap<&str, NameForm> = BTreeMap::new();
+    for (form, names) in REVIEWED {
+        reviewed.extend(names.iter().map(|name| (*name, *form)));
     }
     for (name, (form, pattern)) in &found {
         assert_eq!(
-            decided.remove(name.as_str()),
+            reviewed.remove(name.as_str()),
             Some(*form),
-            "{name} has names of the form {form:?}, and the pattern {pattern:?}; look up whether the service takes {PUBLISHED}, \
-             write what is wrong of it into cf-schemas/semantics/name-limits.yaml, and list the type here"
+            "{name} has names of the form {form:?}, and the pattern {pattern:?}; look up whether the service takes {DEFAULT_NAME}, \
+             record any correction in cf-schemas/semantics/name-limits.yaml, and list the type here"
         );
     }
-    assert!(decided.is_empty(), "listed for nothing: {decided:?}");
+    assert!(reviewed.is_empty(), "stale entries: {reviewed:?}");
 }
 
 /// The pattern of a property, or of the definition that it refers to.

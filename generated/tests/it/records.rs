@@ -1,4 +1,4 @@
-//! Every record of the generated crate reads back as the model it was made of, and is found by all its names.
+//! Round-trips and lookups for every generated record.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use metadata::model::Property;
 use metadata::view::{Properties, Resource};
 
 #[test]
-fn records_survive_decoding_and_encoding() {
+fn records_round_trip() {
     for view in resources() {
         let encoded = metadata::encode(&view.to_model()).unwrap();
         assert_eq!(encoded.strings, view.record().strings(), "{}", view.token());
@@ -58,7 +58,7 @@ fn check_lookups(owner: &str, model: &[Property], view: Properties) {
 }
 
 #[test]
-fn order_is_that_of_tokens() {
+fn resources_are_sorted_by_token() {
     let tokens: Vec<&str> = resources().map(Resource::token).collect();
     assert!(tokens.is_sorted());
     assert_eq!(tokens.iter().collect::<BTreeSet<_>>().len(), tokens.len());

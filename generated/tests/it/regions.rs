@@ -1,16 +1,16 @@
-//! The table of regions belongs to the records, and says for each what the single questions say.
+//! Regional availability lookups.
 
 use generated::{is_offered_in, regions, regions_offering, resource, resources};
 
 #[test]
-fn lists_and_answers_agree() {
+fn region_lists_agree_with_single_lookups() {
     assert!(regions().is_sorted() && regions().len() > 30, "{:?}", regions());
     let mut everywhere = 0;
     for resource in resources() {
         let listed: Vec<&str> = regions_offering(resource).into_iter().flatten().collect();
         for region in regions() {
-            let answer = is_offered_in(resource, region);
-            assert_eq!(answer, answer.map(|_| listed.contains(region)), "{} in {region}", resource.token());
+            let offered = is_offered_in(resource, region);
+            assert_eq!(offered, offered.map(|_| listed.contains(region)), "{} in {region}", resource.token());
         }
         everywhere += usize::from(listed.len() == regions().len());
     }
@@ -18,7 +18,7 @@ fn lists_and_answers_agree() {
 }
 
 #[test]
-fn well_known_places() {
+fn well_known_availability() {
     let check = |token: &str, region: &str, expected: Option<bool>| {
         let resource = resource(token).expect("the type is in the package");
         assert_eq!(is_offered_in(resource, region), expected, "{token} in {region}");

@@ -1,14 +1,13 @@
-//! From a record back to the owned model: for tests, for `show`, and for tools that want plain structs.
+//! Decodes a record into the owned model.
 
 use super::{AutoName, Getter, Handler, Operation, Properties, Resource, Tags, Type};
 use crate::{layout::MAX_TYPE_DEPTH, model};
 
 impl Resource {
-    /// The model that this record was made of.
+    /// Decodes this record.
     #[must_use]
     pub fn to_model(self) -> model::Resource {
-        // The generator shares no type word, so that a record has fewer types than words. Other words could claim
-        // endlessly many; the budget ends that.
+        // A valid record has fewer types than words. The budget stops cycles in a corrupt one.
         let mut budget = self.record.words().len();
         model::Resource {
             token: self.token().to_owned(),

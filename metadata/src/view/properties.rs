@@ -1,4 +1,4 @@
-//! Properties of a resource or of an object type, found by either of their names.
+//! Property lookup by SDK or CloudFormation name.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -25,16 +25,16 @@ impl Properties {
             return Self { record, start: 0, len: 0, same_order: true };
         }
         let (head, start) = (record.word(offset), offset + 1);
-        Self { record, start, len: record.fitting(head >> 1, start, PROPERTY_WORDS), same_order: head & 1 == 1 }
+        Self { record, start, len: record.clamp_count(head >> 1, start, PROPERTY_WORDS), same_order: head & 1 == 1 }
     }
 
-    /// How many properties there are.
+    /// The number of properties.
     #[must_use]
     pub fn len(self) -> usize {
         self.len as usize
     }
 
-    /// True when there is none; an object type without properties is free-form.
+    /// Whether it is empty; an object type without properties is free-form.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.len == 0
@@ -48,19 +48,19 @@ impl Properties {
     /// The property with this SDK name. Binary search.
     #[must_use]
     pub fn get(self, sdk_name: &str) -> Option<Property> {
-        self.search(|place| (place, self.property(place).name().cmp(sdk_name)))
+        self.search(|slot| (slot, self.property(slot).name().cmp(sdk_name)))
     }
 
     /// The property with this CloudFormation name. Binary search.
     #[must_use]
     pub fn get_cfn(self, cfn_name: &str) -> Option<Property> {
-        self.search(|place| {
-            let index = self.index_by_cfn_name(place);
+        self.search(|slot| {
+            let index = self.index_by_cfn_name(slot);
             (index, self.property(index).cfn_name().cmp(cfn_name))
         })
     }
 
-    /// Binary search over the places that `probe` maps to a property index and its order against what is wanted.
+    /// Binary search. `probe` maps a position to a property index and its ordering relative to the target.
     #[inline]
     fn search(self, probe: impl Fn(usize) -> (usize, Ordering)) -> Option<Property> {
         let (mut low, mut high) = (0, self.len());
@@ -75,14 +75,14 @@ impl Properties {
         None
     }
 
-    /// The index of the property at this place in the order of CloudFormation names.
+    /// Maps a position in CloudFormation name order to a property index.
     #[inline]
-    fn index_by_cfn_name(self, place: usize) -> usize {
+    fn index_by_cfn_name(self, slot: usize) -> usize {
         match self.same_order {
-            true => place,
+            true => slot,
             false => {
                 let last = self.len().saturating_sub(1);
-                self.record.offset(self.start + self.len() * PROPERTY_WORDS + place).min(last)
+                self.record.offset(self.start + self.len() * PROPERTY_WORDS + slot).min(last)
             }
         }
     }
@@ -99,7 +99,7 @@ impl fmt::Debug for Properties {
     }
 }
 
-/// A top-level property or a member of an object type.
+/// A top-level or nested property.
 #[derive(Clone, Copy)]
 pub struct Property {
     record: &'static Record,
@@ -128,14 +128,14 @@ impl Property {
         Type::read(self.record, self.record.word(self.start + 2))
     }
 
-    /// True when a program may set it. Members of object types always may.
+    /// Whether a program may set it. Always true for nested properties.
     #[inline]
     #[must_use]
     pub fn input(self) -> bool {
         self.flags() & 1 == 1
     }
 
-    /// True when it is required as an input (top level: after auto-naming took its property out).
+    /// Whether it is a required input. False for the auto-named property.
     #[inline]
     #[must_use]
     pub fn required(self) -> bool {

@@ -1,4 +1,4 @@
-//! The record itself, and total access to its words and texts.
+//! Bounds-checked access to a record's words and strings.
 
 use std::fmt;
 
@@ -12,25 +12,25 @@ pub struct Record {
 }
 
 impl Record {
-    /// Makes a record of what [`crate::encode()`] returned.
+    /// Creates a record from the output of [`crate::encode()`].
     #[must_use]
     pub const fn new(strings: &'static str, words: &'static [u32]) -> Self {
         Self { strings, words }
     }
 
-    /// The string pool, as [`crate::encode()`] made it.
+    /// The string pool.
     #[must_use]
     pub const fn strings(&self) -> &'static str {
         self.strings
     }
 
-    /// The words, as [`crate::encode()`] made them.
+    /// The encoded words.
     #[must_use]
     pub const fn words(&self) -> &'static [u32] {
         self.words
     }
 
-    /// The word at `offset`, or 0 where there is none.
+    /// The word at `offset`, or 0 if out of bounds.
     #[inline]
     pub(super) fn word(&self, offset: usize) -> u32 {
         self.words.get(offset).copied().unwrap_or(0)
@@ -42,7 +42,7 @@ impl Record {
         self.word(offset) as usize
     }
 
-    /// The string with this index, or an empty text where there is none.
+    /// The string at `index`, or `""` if out of bounds.
     #[inline]
     pub(super) fn text(&self, index: u32) -> &'static str {
         let entry = self.offset(layout::STRING_TABLE).saturating_add(index as usize);
@@ -56,9 +56,9 @@ impl Record {
         self.text(self.word(offset))
     }
 
-    /// `count` items of `stride` words from `offset` on, cut to what the words can hold.
+    /// Clamps `count` to the number of `stride`-word items that fit after `offset`.
     #[inline]
-    pub(super) fn fitting(&self, count: u32, offset: usize, stride: usize) -> u32 {
+    pub(super) fn clamp_count(&self, count: u32, offset: usize, stride: usize) -> u32 {
         let room = self.words.len().saturating_sub(offset) / stride;
         count.min(u32::try_from(room).unwrap_or(u32::MAX))
     }
@@ -68,19 +68,19 @@ impl Record {
     pub(super) fn list(&'static self, offset: usize) -> StrList {
         match offset {
             0 => StrList { record: self, start: 0, len: 0 },
-            _ => StrList { record: self, start: offset + 1, len: self.fitting(self.word(offset), offset + 1, 1) },
+            _ => StrList { record: self, start: offset + 1, len: self.clamp_count(self.word(offset), offset + 1, 1) },
         }
     }
 }
 
-/// The sizes alone: the contents are long and unreadable.
+/// Prints only the sizes.
 impl fmt::Debug for Record {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Record").field("string_bytes", &self.strings.len()).field("words", &self.words.len()).finish()
     }
 }
 
-/// A list of texts.
+/// A list of strings.
 #[derive(Clone, Copy)]
 pub struct StrList {
     record: &'static Record,
@@ -89,36 +89,36 @@ pub struct StrList {
 }
 
 impl StrList {
-    /// How many texts there are.
+    /// The number of strings.
     #[must_use]
     pub fn len(self) -> usize {
         self.len as usize
     }
 
-    /// True when there is none.
+    /// Whether it is empty.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.len == 0
     }
 
-    /// The text at `index`, counted from 0.
+    /// The string at `index`.
     #[must_use]
     pub fn get(self, index: usize) -> Option<&'static str> {
         (index < self.len()).then(|| self.record.text_at(self.start + index))
     }
 
-    /// True when one of the texts is `text`. Compares each in turn.
+    /// Whether the list contains `text`. Linear search.
     #[must_use]
     pub fn contains(self, text: &str) -> bool {
         self.iter().any(|entry| entry == text)
     }
 
-    /// The texts in order.
+    /// Iterates over the strings.
     pub fn iter(self) -> impl ExactSizeIterator<Item = &'static str> + DoubleEndedIterator + Clone {
         (0..self.len()).map(move |index| self.record.text_at(self.start + index))
     }
 
-    /// The texts as owned strings.
+    /// Copies the strings into a vector.
     #[must_use]
     pub fn to_vec(self) -> Vec<String> {
         self.iter().map(str::to_owned).collect()

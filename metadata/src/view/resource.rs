@@ -1,4 +1,4 @@
-//! One resource type, as the provider reads it.
+//! The view of a resource type.
 
 use std::fmt;
 
@@ -17,7 +17,7 @@ impl From<&'static Record> for Resource {
     }
 }
 
-/// What a handler does.
+/// A Cloud Control operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Operation {
     /// CreateResource.
@@ -48,22 +48,22 @@ pub struct Tags {
     pub updatable: bool,
 }
 
-/// Generation of a physical name.
+/// An auto-naming rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AutoName {
     /// SDK name of the property that gets the name.
     pub property: &'static str,
-    /// Shortest allowed name in bytes; 0 = no bound.
+    /// Minimum length in bytes; 0 = no bound.
     pub min_length: u32,
-    /// Longest allowed name in bytes; 0 = no bound.
+    /// Maximum length in bytes; 0 = no bound.
     pub max_length: u32,
-    /// A suffix that another input demands (`.fifo` for FIFO queues).
+    /// A suffix that another input requires (`.fifo` for FIFO queues).
     pub suffix_rule: Option<SuffixRule>,
-    /// What a name may be made of.
+    /// The name format.
     pub form: model::NameForm,
 }
 
-/// `suffix` is demanded when the boolean input `field` equals `equals`.
+/// `suffix` is required when the boolean input `field` equals `equals`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SuffixRule {
     /// SDK name of the deciding input.
@@ -159,7 +159,7 @@ impl Resource {
         self.list(layout::PRIMARY_IDENTIFIER)
     }
 
-    /// Where and how tags are kept; `None` when the type has no tags property.
+    /// The tagging configuration; `None` when the type has no tags property.
     #[must_use]
     pub fn tags(self) -> Option<Tags> {
         let offset = self.present(layout::TAGS)?;
@@ -171,7 +171,7 @@ impl Resource {
         })
     }
 
-    /// How a name is generated when the program gives none.
+    /// The auto-naming rule, if any.
     #[must_use]
     pub fn auto_name(self) -> Option<AutoName> {
         let offset = self.present(layout::AUTO_NAME)?;
@@ -191,12 +191,12 @@ impl Resource {
         })
     }
 
-    /// Normalizations that the service applies: path and JSONata text, in ascending order of path.
+    /// Normalizations that the service applies: path and JSONata expression, sorted by path.
     pub fn property_transforms(self) -> impl ExactSizeIterator<Item = (&'static str, &'static str)> + Clone {
         let record = self.record;
         let (start, len) = match self.present(layout::PROPERTY_TRANSFORMS) {
             None => (0, 0),
-            Some(offset) => (offset + 1, record.fitting(record.word(offset), offset + 1, layout::TRANSFORM_WORDS)),
+            Some(offset) => (offset + 1, record.clamp_count(record.word(offset), offset + 1, layout::TRANSFORM_WORDS)),
         };
         (0..len as usize).map(move |index| {
             let entry = start + index * layout::TRANSFORM_WORDS;
@@ -204,12 +204,12 @@ impl Resource {
         })
     }
 
-    /// Where two texts that differ mean the same: path and hint, in ascending order of path.
+    /// Equality hints, sorted by path.
     pub fn equality(self) -> impl Iterator<Item = (&'static str, model::EqualityHint)> + Clone {
         let record = self.record;
         let (start, len) = match self.present(layout::EQUALITY) {
             None => (0, 0),
-            Some(offset) => (offset + 1, record.fitting(record.word(offset), offset + 1, layout::EQUALITY_WORDS)),
+            Some(offset) => (offset + 1, record.clamp_count(record.word(offset), offset + 1, layout::EQUALITY_WORDS)),
         };
         (0..len as usize).filter_map(move |index| {
             let entry = start + index * layout::EQUALITY_WORDS;
@@ -231,7 +231,7 @@ impl Resource {
         Some(Handler { timeout_minutes: self.record.word(offset).checked_sub(1), permissions: self.list(offset + 1) })
     }
 
-    /// The order of a replacement, where the schema demands one.
+    /// The replacement order, if the schema specifies one.
     #[must_use]
     pub fn replacement_strategy(self) -> Option<model::ReplacementStrategy> {
         match self.record.word(layout::REPLACEMENT_STRATEGY) {
@@ -248,12 +248,12 @@ impl Resource {
         Some(Getter { token: self.record.text_at(offset), ids: self.list(offset + 1) })
     }
 
-    /// The list whose offset stands at `slot`.
+    /// The list whose offset is stored at `slot`.
     fn list(self, slot: usize) -> StrList {
         self.record.list(self.record.offset(slot))
     }
 
-    /// The offset that stands at `slot`, unless it says that there is nothing.
+    /// The offset stored at `slot`, or `None` if it is 0.
     fn present(self, slot: usize) -> Option<usize> {
         Some(self.record.offset(slot)).filter(|offset| *offset != 0)
     }

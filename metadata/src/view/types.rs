@@ -1,4 +1,4 @@
-//! Types of values. Nested types are read when asked for, so that walking a type costs only what is looked at.
+//! Views of value types. Nested types are decoded lazily.
 
 use std::fmt;
 
@@ -12,21 +12,21 @@ pub enum Type {
     Any,
     /// A boolean.
     Boolean,
-    /// A whole number.
+    /// An integer.
     Integer,
     /// A number.
     Number,
-    /// Text.
+    /// A string.
     String,
-    /// Text from a list that is open: services accept values newer than the schema.
+    /// An open string enum: services accept values newer than the schema.
     Enum(StrList),
     /// A list of values of the given type.
     Array(TypeRef),
-    /// A map with free keys and values of the given type.
+    /// A map with arbitrary keys and values of the given type.
     Map(TypeRef),
     /// An object.
     Object(ObjectType),
-    /// One of several types, in published order.
+    /// One of several types, in package schema order.
     Union(TypeList),
 }
 
@@ -48,7 +48,7 @@ impl Type {
             layout::UNION => Self::Union(TypeList {
                 record,
                 start: offset + 1,
-                len: record.fitting(record.word(offset), offset + 1, 1),
+                len: record.clamp_count(record.word(offset), offset + 1, 1),
             }),
             // `layout::ANY`, and tags that no generator writes.
             _ => Self::Any,
@@ -72,7 +72,7 @@ impl TypeRef {
     }
 }
 
-/// Shows that something is nested here, not what: in a record that no generator made, the nesting may have no end.
+/// Does not recurse, because a corrupt record may be cyclic.
 impl fmt::Debug for TypeRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("..")
@@ -88,25 +88,25 @@ pub struct TypeList {
 }
 
 impl TypeList {
-    /// How many arms there are.
+    /// The number of arms.
     #[must_use]
     pub fn len(self) -> usize {
         self.len as usize
     }
 
-    /// True when there is none.
+    /// Whether it is empty.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.len == 0
     }
 
-    /// The arms in published order.
+    /// The arms in package schema order.
     pub fn iter(self) -> impl ExactSizeIterator<Item = Type> + DoubleEndedIterator + Clone {
         (0..self.len()).map(move |index| Type::read(self.record, self.record.word(self.start + index)))
     }
 }
 
-/// The number of arms alone, for the reason given at [`TypeRef`].
+/// Prints only the count, because a corrupt record may be cyclic.
 impl fmt::Debug for TypeList {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} arms", self.len)
@@ -121,13 +121,13 @@ pub struct ObjectType {
 }
 
 impl ObjectType {
-    /// Published token, for example `aws-native:s3:BucketRule`.
+    /// Pulumi token, for example `aws-native:s3:BucketRule`.
     #[must_use]
     pub fn token(self) -> &'static str {
         self.entry().map_or("", |entry| self.record.text_at(entry))
     }
 
-    /// Members in order of SDK name. Empty means free-form: keys and values pass unchanged.
+    /// Properties in order of SDK name. Empty means free-form: keys and values pass unchanged.
     #[inline]
     #[must_use]
     pub fn properties(self) -> Properties {
@@ -169,18 +169,18 @@ impl ObjectTypes {
             0 => Self { record, start: 0, len: 0 },
             offset => {
                 let start = offset + 1;
-                Self { record, start, len: record.fitting(record.word(offset), start, OBJECT_TYPE_WORDS) }
+                Self { record, start, len: record.clamp_count(record.word(offset), start, OBJECT_TYPE_WORDS) }
             }
         }
     }
 
-    /// How many object types there are.
+    /// The number of object types.
     #[must_use]
     pub fn len(self) -> usize {
         self.len as usize
     }
 
-    /// True when there is none.
+    /// Whether it is empty.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.len == 0

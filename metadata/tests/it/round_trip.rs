@@ -1,4 +1,4 @@
-//! A model comes back from its record unchanged, and every property is found by both of its names.
+//! Property tests of encoding, decoding and lookup.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ use proptest::prelude::*;
 
 proptest! {
     #[test]
-    fn model_survives(model in resource()) {
+    fn model_round_trips(model in resource()) {
         let first = encode(&model).unwrap();
         let view = view::Resource::from(first.clone().leak());
         prop_assert_eq!(&view.to_model(), &model);
@@ -31,7 +31,7 @@ proptest! {
     }
 }
 
-/// Every name leads to its own property; names made longer or shorter lead to another property or to none.
+/// Checks lookups of exact names and near misses.
 fn check_lookups(properties: &[Property], view: Properties) {
     assert_eq!(view.len(), properties.len());
     let sdk_names: BTreeSet<&str> = properties.iter().map(|property| property.name.as_str()).collect();
@@ -46,13 +46,13 @@ fn check_lookups(properties: &[Property], view: Properties) {
     }
 }
 
-/// Short texts from few letters, so that texts and beginnings of texts repeat; some are not ASCII.
-fn text() -> impl Strategy<Value = String> {
+/// A small alphabet, so that duplicates and shared prefixes are common.
+fn string() -> impl Strategy<Value = String> {
     "[aAbBé/*]{0,4}"
 }
 
-fn texts() -> impl Strategy<Value = Vec<String>> {
-    vec(text(), 0..4)
+fn strings() -> impl Strategy<Value = Vec<String>> {
+    vec(string(), 0..4)
 }
 
 fn ty(object_types: u32) -> impl Strategy<Value = Type> {
@@ -62,7 +62,7 @@ fn ty(object_types: u32) -> impl Strategy<Value = Type> {
         Just(Type::Integer),
         Just(Type::Number),
         Just(Type::String),
-        texts().prop_map(Type::Enum),
+        strings().prop_map(Type::Enum),
     ];
     let leaf = match object_types {
         0 => scalar.boxed(),
@@ -79,8 +79,8 @@ fn ty(object_types: u32) -> impl Strategy<Value = Type> {
 
 /// Properties in ascending order of SDK name whose CloudFormation names are unique and in any order.
 fn properties(object_types: u32) -> impl Strategy<Value = Vec<Property>> {
-    let rest = (text(), ty(object_types), any::<bool>(), any::<bool>(), option::of(text()));
-    btree_map(text(), rest, 0..6).prop_map(|properties: BTreeMap<_, _>| {
+    let rest = (string(), ty(object_types), any::<bool>(), any::<bool>(), option::of(string()));
+    btree_map(string(), rest, 0..6).prop_map(|properties: BTreeMap<_, _>| {
         let with_number = |(number, (name, (cfn_name, ty, input, required, default)))| Property {
             name,
             cfn_name: format!("{cfn_name}{number}"),
@@ -94,7 +94,7 @@ fn properties(object_types: u32) -> impl Strategy<Value = Vec<Property>> {
 }
 
 fn types(count: u32) -> impl Strategy<Value = Vec<ObjectType>> {
-    let one = (text(), properties(count)).prop_map(|(token, properties)| ObjectType { token, properties });
+    let one = (string(), properties(count)).prop_map(|(token, properties)| ObjectType { token, properties });
     vec(one, count as usize)
 }
 
@@ -109,14 +109,15 @@ fn tags() -> impl Strategy<Value = Tags> {
         Just(TagsStyle::KeyValueArrayWithAlternateType),
         Just(TagsStyle::NestedKeyValueArrayWithResourceType),
     ];
-    (text(), style, any::<bool>()).prop_map(|(property, style, updatable)| Tags { property, style, updatable })
+    (string(), style, any::<bool>()).prop_map(|(property, style, updatable)| Tags { property, style, updatable })
 }
 
 fn auto_name() -> impl Strategy<Value = AutoName> {
-    let rule = (text(), any::<bool>(), text()).prop_map(|(field, equals, suffix)| SuffixRule { field, equals, suffix });
+    let rule =
+        (string(), any::<bool>(), string()).prop_map(|(field, equals, suffix)| SuffixRule { field, equals, suffix });
     let separator = prop_oneof![Just(Separator::Dash), Just(Separator::Underscore), Just(Separator::Nothing)];
     let form = (any::<bool>(), separator).prop_map(|(lower_case, separator)| NameForm { lower_case, separator });
-    (text(), any::<u32>(), any::<u32>(), option::of(rule), form).prop_map(
+    (string(), any::<u32>(), any::<u32>(), option::of(rule), form).prop_map(
         |(property, min_length, max_length, suffix_rule, form)| AutoName {
             property,
             min_length,
@@ -129,7 +130,7 @@ fn auto_name() -> impl Strategy<Value = AutoName> {
 
 fn handlers() -> impl Strategy<Value = Handlers> {
     let one = || {
-        let handler = (option::of(0..u32::MAX), texts());
+        let handler = (option::of(0..u32::MAX), strings());
         option::of(handler.prop_map(|(timeout_minutes, permissions)| Handler { timeout_minutes, permissions }))
     };
     (one(), one(), one(), one(), one()).prop_map(|(create, read, update, delete, list)| Handlers {
@@ -155,19 +156,19 @@ fn equality() -> impl Strategy<Value = Vec<(String, EqualityHint)>> {
         Just(EqualityHint::NumberAsText),
         Just(EqualityHint::VersionPrefix),
     ];
-    vec((text(), hint), 0..3)
+    vec((string(), hint), 0..3)
 }
 
 fn getter() -> impl Strategy<Value = Getter> {
-    (text(), texts()).prop_map(|(token, ids)| Getter { token, ids })
+    (string(), strings()).prop_map(|(token, ids)| Getter { token, ids })
 }
 
 fn resource() -> impl Strategy<Value = Resource> {
     (0_u32..4).prop_flat_map(|count| (properties(count), types(count))).prop_flat_map(move |(properties, types)| {
-        let lists = (texts(), texts(), texts(), texts(), texts(), texts());
+        let lists = (strings(), strings(), strings(), strings(), strings(), strings());
         let options =
             (option::of(tags()), option::of(auto_name()), option::of(replacement_strategy()), option::of(getter()));
-        (text(), text(), lists, options, vec((text(), text()), 0..3), equality(), handlers()).prop_map(
+        (string(), string(), lists, options, vec((string(), string()), 0..3), equality(), handlers()).prop_map(
             move |(token, cfn_type, lists, options, property_transforms, equality, handlers)| Resource {
                 token,
                 cfn_type,

@@ -1,25 +1,25 @@
-//! From the wire form to values.
+//! Decodes protobuf bytes into values.
 
 use value::{MAX_DEPTH, Map, Unknown, Value};
 
 use super::envelope::{self, SIGNATURE_KEY};
 use super::error::CodecError;
+use super::location::{Location, Step};
 use super::options::{DecodeOptions, Nulls, Unknowns};
-use super::trail::{Step, Trail};
 use super::wire::{Reader, Reason, WireType, tag};
 
-/// Reads a `google.protobuf.Struct`.
+/// Decodes a `google.protobuf.Struct`.
 ///
-/// Of members with the same name the last one stays; fields that `Struct` does not define are skipped. Outputs are
-/// flattened to their values and resource references to their ids.
+/// The last duplicate key wins, and unknown fields are skipped. Outputs are flattened to their values and resource
+/// references to their IDs.
 ///
 /// # Errors
 ///
-/// Any [`CodecError`]; nothing that a peer sends can do worse.
+/// [`CodecError`] for malformed or disallowed input.
 pub fn decode(bytes: &[u8], options: DecodeOptions) -> Result<Map, CodecError> {
-    // The outermost object is a set of properties and no value, so that a signature in it means nothing.
+    // The root is a property map, not a value, so a signature key in it has no special meaning.
     match read_struct(bytes, options, None) {
-        Ok(Members { members, .. }) => Ok(members),
+        Ok(Object { fields, .. }) => Ok(fields),
         Err(error) => Err(*error),
     }
 }
@@ -30,43 +30,43 @@ pub fn decode(bytes: &[u8], options: DecodeOptions) -> Result<Map, CodecError> {
 ///
 /// As [`decode`].
 pub fn decode_value(bytes: &[u8], options: DecodeOptions) -> Result<Value, CodecError> {
-    read_value(bytes, options, &Trail::root("value")).map_err(|error| *error)
+    read_value(bytes, options, &Location::root("value")).map_err(|error| *error)
 }
 
-/// An error on its way out. Results are passed up by value at every level, and boxed an error does not make them larger.
+/// Boxed to keep the `Result` small during recursion.
 type Failure = Box<CodecError>;
 
-/// The members of an object, none left out yet if they make an envelope.
-struct Members {
-    members: Map,
+/// A decoded object. The fields of an envelope are not filtered.
+struct Object {
+    fields: Map,
     is_envelope: bool,
 }
 
-/// Reads the members of an object; `None` is the way to the outermost one.
-fn read_struct(bytes: &[u8], options: DecodeOptions, trail: Option<&Trail<'_>>) -> Result<Members, Failure> {
-    let mut members = Map::new();
+/// Decodes an object. `location` is `None` for the root.
+fn read_struct(bytes: &[u8], options: DecodeOptions, location: Option<&Location<'_>>) -> Result<Object, Failure> {
+    let mut fields = Map::new();
     let mut is_envelope = false;
-    let mut any_to_leave_out = false;
+    let mut has_omitted = false;
     let mut reader = Reader::new(bytes);
-    while let Some(entry) = next_of(&mut reader, tag::FIELDS).map_err(|reason| malformed(reason, trail))? {
-        let (key, bytes) = read_entry(entry, trail)?;
-        let step = match trail {
-            Some(trail) => trail.to(Step::Key(key)),
-            None => Trail::root(key),
+    while let Some(entry) = next_of(&mut reader, tag::FIELDS).map_err(|reason| malformed(reason, location))? {
+        let (key, bytes) = read_entry(entry, location)?;
+        let step = match location {
+            Some(location) => location.to(Step::Key(key)),
+            None => Location::root(key),
         };
         let value = read_value(bytes.ok_or_else(|| CodecError::NoKind { path: step.path() })?, options, &step)?;
-        is_envelope |= key == SIGNATURE_KEY && trail.is_some();
-        any_to_leave_out |= is_left_out(&value, options);
-        members.insert(key.to_owned(), value);
+        is_envelope |= key == SIGNATURE_KEY && location.is_some();
+        has_omitted |= is_omitted(&value, options);
+        fields.insert(key.to_owned(), value);
     }
-    // Only now is it known whether this is an envelope, of which every member counts.
-    if any_to_leave_out && !is_envelope {
-        members.retain(|_, value| !is_left_out(value, options));
+    // Filter last, because the signature can appear anywhere and envelopes need all their fields.
+    if has_omitted && !is_envelope {
+        fields.retain(|_, value| !is_omitted(value, options));
     }
-    Ok(Members { members, is_envelope })
+    Ok(Object { fields, is_envelope })
 }
 
-fn is_left_out(value: &Value, options: DecodeOptions) -> bool {
+fn is_omitted(value: &Value, options: DecodeOptions) -> bool {
     match value {
         Value::Null => options.nulls == Nulls::Skip,
         Value::Unknown(_) => options.unknowns == Unknowns::Drop,
@@ -74,9 +74,8 @@ fn is_left_out(value: &Value, options: DecodeOptions) -> bool {
     }
 }
 
-/// Splits an entry of `Struct.fields` into its key and the bytes of its value. Both may come in any order; an absent
-/// key is empty, an absent value is an error of the caller's.
-fn read_entry<'a>(bytes: &'a [u8], trail: Option<&Trail<'_>>) -> Result<(&'a str, Option<&'a [u8]>), Failure> {
+/// Splits a `Struct.fields` entry into key and value, which may come in either order. A missing key is empty.
+fn read_entry<'a>(bytes: &'a [u8], location: Option<&Location<'_>>) -> Result<(&'a str, Option<&'a [u8]>), Failure> {
     let mut key: &[u8] = &[];
     let mut value = None;
     let mut reader = Reader::new(bytes);
@@ -95,15 +94,15 @@ fn read_entry<'a>(bytes: &'a [u8], trail: Option<&Trail<'_>>) -> Result<(&'a str
             }
             Ok(())
         };
-        read().map_err(|reason| malformed(reason, trail))?;
+        read().map_err(|reason| malformed(reason, location))?;
     }
     match std::str::from_utf8(key) {
         Ok(key) => Ok((key, value)),
-        Err(_) => Err(CodecError::InvalidUtf8 { path: path_of(trail), what: "a property name" }.into()),
+        Err(_) => Err(CodecError::InvalidUtf8 { path: path_of(location), what: "a property name" }.into()),
     }
 }
 
-/// The kind of a value, before what is inside it is read.
+/// A value whose contents are not yet decoded.
 enum Kind<'a> {
     Null,
     Bool(bool),
@@ -113,40 +112,40 @@ enum Kind<'a> {
     List(&'a [u8]),
 }
 
-fn read_value(bytes: &[u8], options: DecodeOptions, trail: &Trail<'_>) -> Result<Value, Failure> {
-    let kind = read_kind(bytes).map_err(|reason| malformed(reason, Some(trail)))?;
-    match kind.ok_or_else(|| CodecError::NoKind { path: trail.path() })? {
+fn read_value(bytes: &[u8], options: DecodeOptions, location: &Location<'_>) -> Result<Value, Failure> {
+    let kind = read_kind(bytes).map_err(|reason| malformed(reason, Some(location)))?;
+    match kind.ok_or_else(|| CodecError::NoKind { path: location.path() })? {
         Kind::Null => Ok(Value::Null),
         Kind::Bool(value) => Ok(Value::Bool(value)),
         Kind::Number(value) => Ok(Value::Number(value)),
         Kind::String(bytes) => match std::str::from_utf8(bytes) {
-            Err(_) => Err(CodecError::InvalidUtf8 { path: trail.path(), what: "a string" }.into()),
+            Err(_) => Err(CodecError::InvalidUtf8 { path: location.path(), what: "a string" }.into()),
             Ok(text) => Ok(match Unknown::from_sentinel(text) {
                 Some(unknown) => Value::Unknown(unknown),
                 None => Value::String(text.to_owned()),
             }),
         },
-        Kind::Struct(_) | Kind::List(_) if trail.depth() > MAX_DEPTH => {
-            Err(CodecError::TooDeep { path: trail.path() }.into())
+        Kind::Struct(_) | Kind::List(_) if location.depth() > MAX_DEPTH => {
+            Err(CodecError::TooDeep { path: location.path() }.into())
         }
         Kind::Struct(bytes) => {
-            let Members { members, is_envelope } = read_struct(bytes, options, Some(trail))?;
+            let Object { fields, is_envelope } = read_struct(bytes, options, Some(location))?;
             match is_envelope {
-                true => envelope::open(members, options, trail).map_err(Failure::from),
-                false => Ok(Value::Object(members)),
+                true => envelope::open(fields, options, location).map_err(Failure::from),
+                false => Ok(Value::Object(fields)),
             }
         }
-        Kind::List(bytes) => read_list(bytes, options, trail),
+        Kind::List(bytes) => read_list(bytes, options, location),
     }
 }
 
-fn read_list(bytes: &[u8], options: DecodeOptions, trail: &Trail<'_>) -> Result<Value, Failure> {
+fn read_list(bytes: &[u8], options: DecodeOptions, location: &Location<'_>) -> Result<Value, Failure> {
     let mut items = Vec::new();
     let mut reader = Reader::new(bytes);
-    while let Some(item) = next_of(&mut reader, tag::VALUES).map_err(|reason| malformed(reason, Some(trail)))? {
-        let item = read_value(item, options, &trail.to(Step::Index(items.len())))?;
+    while let Some(item) = next_of(&mut reader, tag::VALUES).map_err(|reason| malformed(reason, Some(location)))? {
+        let item = read_value(item, options, &location.to(Step::Index(items.len())))?;
         items.push(match (&item, options.unknowns) {
-            // Items are positional: what is dropped leaves a null.
+            // Use null so that later items keep their indexes.
             (Value::Unknown(_), Unknowns::Drop) => Value::Null,
             _ => item,
         });
@@ -154,7 +153,7 @@ fn read_list(bytes: &[u8], options: DecodeOptions, trail: &Trail<'_>) -> Result<
     Ok(Value::Array(items))
 }
 
-/// Reads the one field that a `Value` has. Of several the last one counts.
+/// Reads the `kind` oneof. The last field wins.
 fn read_kind(bytes: &[u8]) -> Result<Option<Kind<'_>>, Reason> {
     let mut reader = Reader::new(bytes);
     let mut kind = reader.short_field(tag::STRING).map(Kind::String);
@@ -179,7 +178,7 @@ fn read_kind(bytes: &[u8]) -> Result<Option<Kind<'_>>, Reason> {
     Ok(kind)
 }
 
-/// The next field `wanted`, a repeated message; others are skipped.
+/// Returns the next element of the repeated field `wanted`, skipping other fields.
 fn next_of<'a>(reader: &mut Reader<'a>, wanted: u8) -> Result<Option<&'a [u8]>, Reason> {
     if let Some(field) = reader.short_field(wanted) {
         return Ok(Some(field));
@@ -196,10 +195,10 @@ fn next_of<'a>(reader: &mut Reader<'a>, wanted: u8) -> Result<Option<&'a [u8]>, 
     Ok(None)
 }
 
-fn malformed(reason: Reason, trail: Option<&Trail<'_>>) -> Failure {
-    CodecError::Malformed { path: path_of(trail), reason }.into()
+fn malformed(reason: Reason, location: Option<&Location<'_>>) -> Failure {
+    CodecError::Malformed { path: path_of(location), reason }.into()
 }
 
-fn path_of(trail: Option<&Trail<'_>>) -> String {
-    trail.map_or_else(|| "properties".to_owned(), Trail::path)
+fn path_of(location: Option<&Location<'_>>) -> String {
+    location.map_or_else(|| "properties".to_owned(), Location::path)
 }

@@ -1,6 +1,4 @@
-//! From values to the wire form.
-//!
-//! Every function writes its part before what is already written; see [`Writer`]. Hence the last member comes first.
+//! Encodes values as protobuf bytes. [`Writer`] prepends, so everything is written in reverse order.
 
 use bytes::Bytes;
 use value::asset::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource};
@@ -12,51 +10,47 @@ use super::envelope::{
 use super::options::{EncodeOptions, Nulls, Secrets, Unknowns};
 use super::wire::{Writer, tag};
 
-/// Writes a `google.protobuf.Struct`: members in order of their names, every value with a kind, every secret once.
+/// Encodes a `google.protobuf.Struct`, with sorted keys and without nested secret wrappers.
 ///
-/// The result is `Some` in the message field even when it has no bytes: an empty struct is not an absent one.
+/// Send the result as `Some` even if it is empty: an empty struct differs from an absent one.
 pub fn encode(members: &Map, options: EncodeOptions) -> Bytes {
     let mut writer = Writer::new();
-    write_members(&mut writer, members, options);
+    write_entries(&mut writer, members, options);
     writer.finish()
 }
 
-/// Writes a `google.protobuf.Value`. A value that the options leave out becomes null.
+/// Encodes a `google.protobuf.Value`. A value that the options omit becomes null.
 pub fn encode_value(value: &Value, options: EncodeOptions) -> Bytes {
     let mut writer = Writer::new();
     write_item(&mut writer, value, options);
     writer.finish()
 }
 
-fn write_members(writer: &mut Writer, members: &Map, options: EncodeOptions) {
+fn write_entries(writer: &mut Writer, members: &Map, options: EncodeOptions) {
     for (key, value) in members.iter().rev() {
-        if !is_left_out(value, options) {
-            write_member(writer, key, |writer| write_value(writer, value, options));
+        if !is_omitted(value, options) {
+            write_entry(writer, key, |writer| write_value(writer, value, options));
         }
     }
 }
 
-fn is_left_out(value: &Value, options: EncodeOptions) -> bool {
+fn is_omitted(value: &Value, options: EncodeOptions) -> bool {
     match value {
         Value::Null => options.nulls == Nulls::Skip,
         Value::Unknown(_) => options.unknowns == Unknowns::Drop,
         Value::Output(output) => output.value.is_none() && options.unknowns == Unknowns::Drop,
-        // A secret keeps its null, which is a content; without its mark it is a null like any other.
+        // A secret null is only skipped if secrets are unwrapped.
         Value::Secret(inner) => match inner.unsecret() {
             Value::Null => options.nulls == Nulls::Skip && options.secrets == Secrets::Unwrap,
-            inner => is_unknown(inner) && options.unknowns == Unknowns::Drop,
+            inner => inner.is_unknown() && options.unknowns == Unknowns::Drop,
         },
         _ => false,
     }
 }
 
-fn is_unknown(value: &Value) -> bool {
-    value.is_unknown()
-}
-
-/// Writes an item of an array, which keeps its place even if it is left out.
+/// Writes an array item, using null for an omitted value.
 fn write_item(writer: &mut Writer, value: &Value, options: EncodeOptions) {
-    match options.unknowns == Unknowns::Drop && is_unknown(value.unsecret()) {
+    match options.unknowns == Unknowns::Drop && value.unsecret().is_unknown() {
         true => write_null(writer),
         false => write_value(writer, value, options),
     }
@@ -70,7 +64,7 @@ fn write_value(writer: &mut Writer, value: &Value, options: EncodeOptions) {
             writer.prepend(&value.to_le_bytes());
             writer.prepend(&[tag::NUMBER]);
         }
-        Value::String(text) => write_text(writer, text),
+        Value::String(text) => write_string(writer, text),
         Value::Array(items) => {
             let end = writer.len();
             for item in items.iter().rev() {
@@ -82,14 +76,14 @@ fn write_value(writer: &mut Writer, value: &Value, options: EncodeOptions) {
         }
         Value::Object(members) => {
             let end = writer.len();
-            write_members(writer, members, options);
+            write_entries(writer, members, options);
             writer.close_field(tag::STRUCT, end);
         }
-        Value::Unknown(unknown) => write_text(writer, unknown.sentinel()),
+        Value::Unknown(unknown) => write_string(writer, unknown.sentinel()),
         Value::Secret(inner) => match options.secrets {
             Secrets::Unwrap => write_value(writer, inner.unsecret(), options),
             Secrets::Keep => write_envelope(writer, SECRET_SIGNATURE, |writer| {
-                write_member(writer, "value", |writer| write_value(writer, inner.unsecret(), options));
+                write_entry(writer, "value", |writer| write_value(writer, inner.unsecret(), options));
             }),
         },
         Value::Asset(asset) => write_asset(writer, asset),
@@ -102,25 +96,25 @@ fn write_value(writer: &mut Writer, value: &Value, options: EncodeOptions) {
 fn write_asset(writer: &mut Writer, asset: &Asset) {
     write_envelope(writer, ASSET_SIGNATURE, |writer| {
         match &asset.source {
-            AssetSource::Text(text) => write_text_member(writer, "text", text),
-            AssetSource::Path(path) => write_text_member(writer, "path", path),
-            AssetSource::Uri(uri) => write_text_member(writer, "uri", uri),
+            AssetSource::Text(text) => write_string_entry(writer, "text", text),
+            AssetSource::Path(path) => write_string_entry(writer, "path", path),
+            AssetSource::Uri(uri) => write_string_entry(writer, "uri", uri),
             AssetSource::Elided => {}
         }
-        write_text_member(writer, "hash", asset.hash.as_deref().unwrap_or_default());
+        write_string_entry(writer, "hash", asset.hash.as_deref().unwrap_or_default());
     });
 }
 
 fn write_archive(writer: &mut Writer, archive: &Archive) {
     write_envelope(writer, ARCHIVE_SIGNATURE, |writer| {
         match &archive.source {
-            ArchiveSource::Path(path) => write_text_member(writer, "path", path),
-            ArchiveSource::Uri(uri) => write_text_member(writer, "uri", uri),
+            ArchiveSource::Path(path) => write_string_entry(writer, "path", path),
+            ArchiveSource::Uri(uri) => write_string_entry(writer, "uri", uri),
             ArchiveSource::Elided => {}
-            ArchiveSource::Members(members) => write_member(writer, "assets", |writer| {
+            ArchiveSource::Members(members) => write_entry(writer, "assets", |writer| {
                 let end = writer.len();
                 for (name, member) in members.iter().rev() {
-                    write_member(writer, name, |writer| match member {
+                    write_entry(writer, name, |writer| match member {
                         ArchiveMember::Asset(asset) => write_asset(writer, asset),
                         ArchiveMember::Archive(archive) => write_archive(writer, archive),
                     });
@@ -128,24 +122,24 @@ fn write_archive(writer: &mut Writer, archive: &Archive) {
                 writer.close_field(tag::STRUCT, end);
             }),
         }
-        write_text_member(writer, "hash", archive.hash.as_deref().unwrap_or_default());
+        write_string_entry(writer, "hash", archive.hash.as_deref().unwrap_or_default());
     });
 }
 
 fn write_output(writer: &mut Writer, output: &Output, options: EncodeOptions) {
     write_envelope(writer, OUTPUT_SIGNATURE, |writer| {
         if let Some(value) = &output.value {
-            write_member(writer, "value", |writer| write_item(writer, value, options));
+            write_entry(writer, "value", |writer| write_item(writer, value, options));
         }
         if output.secret && options.secrets == Secrets::Keep {
-            write_member(writer, "secret", |writer| write_bool(writer, true));
+            write_entry(writer, "secret", |writer| write_bool(writer, true));
         }
         if !output.dependencies.is_empty() {
-            write_member(writer, "dependencies", |writer| {
+            write_entry(writer, "dependencies", |writer| {
                 let end = writer.len();
                 for urn in output.dependencies.iter().rev() {
                     let end = writer.len();
-                    write_text(writer, urn);
+                    write_string(writer, urn);
                     writer.close_field(tag::VALUES, end);
                 }
                 writer.close_field(tag::LIST, end);
@@ -156,27 +150,26 @@ fn write_output(writer: &mut Writer, output: &Output, options: EncodeOptions) {
 
 fn write_reference(writer: &mut Writer, reference: &Reference, options: EncodeOptions) {
     write_envelope(writer, REFERENCE_SIGNATURE, |writer| {
-        write_text_member(writer, "packageVersion", reference.package_version.as_deref().unwrap_or_default());
+        write_string_entry(writer, "packageVersion", reference.package_version.as_deref().unwrap_or_default());
         match &reference.id {
             None => {}
-            // An empty id stands for an unknown one, in every language.
-            Some(Value::Unknown(Unknown::String)) => write_member(writer, "id", |writer| write_text(writer, "")),
-            Some(id) => write_member(writer, "id", |writer| write_item(writer, id, options)),
+            // All SDKs encode an unknown ID as an empty string.
+            Some(Value::Unknown(Unknown::String)) => write_entry(writer, "id", |writer| write_string(writer, "")),
+            Some(id) => write_entry(writer, "id", |writer| write_item(writer, id, options)),
         }
-        write_member(writer, "urn", |writer| write_text(writer, &reference.urn));
+        write_entry(writer, "urn", |writer| write_string(writer, &reference.urn));
     });
 }
 
-/// Writes an object of a signature and what `members` writes.
+/// Writes an object with a signature and the fields that `members` writes.
 fn write_envelope(writer: &mut Writer, signature: &str, members: impl FnOnce(&mut Writer)) {
     let end = writer.len();
     members(writer);
-    write_member(writer, SIGNATURE_KEY, |writer| write_text(writer, signature));
+    write_entry(writer, SIGNATURE_KEY, |writer| write_string(writer, signature));
     writer.close_field(tag::STRUCT, end);
 }
 
-/// Writes a member of an object; `value` writes its value.
-fn write_member(writer: &mut Writer, key: &str, value: impl FnOnce(&mut Writer)) {
+fn write_entry(writer: &mut Writer, key: &str, value: impl FnOnce(&mut Writer)) {
     let entry_end = writer.len();
     value(writer);
     writer.close_field(tag::VALUE, entry_end);
@@ -184,14 +177,14 @@ fn write_member(writer: &mut Writer, key: &str, value: impl FnOnce(&mut Writer))
     writer.close_field(tag::FIELDS, entry_end);
 }
 
-/// Writes a member that is left out when it is empty.
-fn write_text_member(writer: &mut Writer, key: &str, text: &str) {
+/// Writes a string entry unless it is empty.
+fn write_string_entry(writer: &mut Writer, key: &str, text: &str) {
     if !text.is_empty() {
-        write_member(writer, key, |writer| write_text(writer, text));
+        write_entry(writer, key, |writer| write_string(writer, text));
     }
 }
 
-fn write_text(writer: &mut Writer, text: &str) {
+fn write_string(writer: &mut Writer, text: &str) {
     writer.prepend_field(tag::STRING, text.as_bytes());
 }
 

@@ -1,7 +1,6 @@
-//! What the special kinds of value look like on the wire: objects with a signature under a reserved key.
+//! Decodes envelopes: objects whose signature key marks them as a secret, output, asset, archive or reference.
 //!
-//! Reading turns the members of such an object into the value that it stands for. Outputs and references are flattened:
-//! a known output becomes its value, an unknown one an unknown, a reference its id, or its URN when it has none.
+//! An output is flattened to its value or an unknown. A reference is flattened to its ID, or its URN if it has no ID.
 
 use std::collections::BTreeMap;
 
@@ -10,8 +9,8 @@ use value::asset::{EMPTY_ARCHIVE_HASH, EMPTY_ASSET_HASH};
 use value::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource, Map, Unknown, Value};
 
 use super::error::CodecError;
+use super::location::{Location, Step};
 use super::options::{Assets, DecodeOptions, Secrets, Unknowns};
-use super::trail::{Step, Trail};
 
 pub(super) use value::json::{ASSET_SIGNATURE, SIGNATURE_KEY};
 
@@ -22,34 +21,38 @@ pub(super) const REFERENCE_SIGNATURE: &str = "5cf8f73096256a8f31e491e813e4eb8e";
 pub(super) const ARCHIVE_SIGNATURE: &str = "0def7320c3a5731c473e5ecbe6d01bc7";
 const BYTE_STRING_SIGNATURE: &str = "803fd3297a5875dc03ca845dda5d2a98";
 
-/// The value that an object with a signature stands for. `members` are as sent: no null or unknown has been left out.
-pub(super) fn open(mut members: Map, options: DecodeOptions, trail: &Trail<'_>) -> Result<Value, CodecError> {
+/// Decodes an envelope from its unfiltered fields.
+pub(super) fn open(mut members: Map, options: DecodeOptions, location: &Location<'_>) -> Result<Value, CodecError> {
     let signature = members.remove(SIGNATURE_KEY).unwrap_or_default();
     match signature.as_str() {
         Some(SECRET_SIGNATURE) => match members.remove("value") {
             Some(value) => Ok(protect(value, options)),
-            None => Err(CodecError::SecretWithoutValue { key: trail.key().to_owned(), path: trail.path() }),
+            None => Err(CodecError::SecretWithoutValue { key: location.key().to_owned(), path: location.path() }),
         },
-        Some(OUTPUT_SIGNATURE) => open_output(members, options, trail),
-        Some(REFERENCE_SIGNATURE) => open_reference(members, trail),
+        Some(OUTPUT_SIGNATURE) => open_output(members, options, location),
+        Some(REFERENCE_SIGNATURE) => open_reference(members, location),
         Some(ASSET_SIGNATURE) => match options.assets {
-            Assets::Allow => open_asset(members, trail).map(Value::from),
-            Assets::Reject => Err(CodecError::UnexpectedAsset { key: trail.key().to_owned(), path: trail.path() }),
+            Assets::Allow => open_asset(members, location).map(Value::from),
+            Assets::Reject => {
+                Err(CodecError::UnexpectedAsset { key: location.key().to_owned(), path: location.path() })
+            }
         },
         Some(ARCHIVE_SIGNATURE) => match options.assets {
-            Assets::Allow => open_archive(members, trail).map(Value::from),
-            Assets::Reject => Err(CodecError::UnexpectedArchive { key: trail.key().to_owned(), path: trail.path() }),
+            Assets::Allow => open_archive(members, location).map(Value::from),
+            Assets::Reject => {
+                Err(CodecError::UnexpectedArchive { key: location.key().to_owned(), path: location.path() })
+            }
         },
-        Some(BYTE_STRING_SIGNATURE) => open_byte_string(members, trail),
+        Some(BYTE_STRING_SIGNATURE) => open_byte_string(members, location),
         _ => Err(CodecError::UnrecognizedSignature {
             signature: signature.as_str().map_or_else(|| signature.type_name().into_owned(), str::to_owned),
-            key: trail.key().to_owned(),
-            path: trail.path(),
+            key: location.key().to_owned(),
+            path: location.path(),
         }),
     }
 }
 
-/// Marks a value secret. An unknown that will be dropped stays bare, so that whoever holds it sees that it is one.
+/// Marks a value as secret, except an unknown that the caller must recognize and drop.
 fn protect(value: Value, options: DecodeOptions) -> Value {
     match (options.secrets, options.unknowns, &value) {
         (Secrets::Unwrap, _, _) | (_, Unknowns::Drop, Value::Unknown(_)) => value,
@@ -57,8 +60,8 @@ fn protect(value: Value, options: DecodeOptions) -> Value {
     }
 }
 
-fn open_output(mut members: Map, options: DecodeOptions, trail: &Trail<'_>) -> Result<Value, CodecError> {
-    let malformed = |reason| malformed("output", reason, trail);
+fn open_output(mut members: Map, options: DecodeOptions, location: &Location<'_>) -> Result<Value, CodecError> {
+    let malformed = |reason| malformed("output", reason, location);
     let secret = match members.remove("secret") {
         None => false,
         Some(Value::Bool(secret)) => secret,
@@ -73,9 +76,9 @@ fn open_output(mut members: Map, options: DecodeOptions, trail: &Trail<'_>) -> R
     Ok(if secret { protect(value, options) } else { value })
 }
 
-fn open_reference(mut members: Map, trail: &Trail<'_>) -> Result<Value, CodecError> {
+fn open_reference(mut members: Map, location: &Location<'_>) -> Result<Value, CodecError> {
     let Some(Value::String(urn)) = members.remove("urn") else {
-        return Err(malformed("resource reference", "`urn` is missing or not a string", trail));
+        return Err(malformed("resource reference", "`urn` is missing or not a string", location));
     };
     match members.remove("id") {
         None => Ok(Value::String(urn)),
@@ -83,18 +86,18 @@ fn open_reference(mut members: Map, trail: &Trail<'_>) -> Result<Value, CodecErr
         Some(Value::Unknown(_)) => Ok(Value::Unknown(Unknown::String)),
         Some(Value::String(id)) => Ok(Value::String(id)),
         Some(Value::Null) => Ok(Value::String(urn)),
-        Some(_) => Err(malformed("resource reference", "`id` is not a string", trail)),
+        Some(_) => Err(malformed("resource reference", "`id` is not a string", location)),
     }
 }
 
-fn open_asset(mut members: Map, trail: &Trail<'_>) -> Result<Asset, CodecError> {
-    let mut text = |name| take_text(&mut members, name, "asset", trail);
+fn open_asset(mut members: Map, location: &Location<'_>) -> Result<Asset, CodecError> {
+    let mut text = |name| take_text(&mut members, name, "asset", location);
     let hash = text("hash")?;
     let source = match (text("path")?, text("uri")?, text("text")?) {
         (Some(path), _, _) => AssetSource::Path(path),
         (None, Some(uri), _) => AssetSource::Uri(uri),
         (None, None, Some(text)) => AssetSource::Text(text),
-        // Empty members are not sent, so that empty text is recognized by its hash alone.
+        // Empty fields are not sent, so only the hash identifies an empty asset.
         (None, None, None) => match hash.as_deref() {
             None | Some(EMPTY_ASSET_HASH) => AssetSource::Text(String::new()),
             Some(_) => AssetSource::Elided,
@@ -103,23 +106,23 @@ fn open_asset(mut members: Map, trail: &Trail<'_>) -> Result<Asset, CodecError> 
     Ok(Asset { hash, source })
 }
 
-fn open_archive(mut members: Map, trail: &Trail<'_>) -> Result<Archive, CodecError> {
-    let mut text = |name| take_text(&mut members, name, "archive", trail);
+fn open_archive(mut members: Map, location: &Location<'_>) -> Result<Archive, CodecError> {
+    let mut text = |name| take_text(&mut members, name, "archive", location);
     let hash = text("hash")?;
     let source = match (text("path")?, text("uri")?, members.remove("assets")) {
         (Some(path), _, _) => ArchiveSource::Path(path),
         (None, Some(uri), _) => ArchiveSource::Uri(uri),
-        (None, None, Some(Value::Object(assets))) => ArchiveSource::Members(open_members(assets, trail)?),
+        (None, None, Some(Value::Object(assets))) => ArchiveSource::Members(open_members(assets, location)?),
         (None, None, None | Some(Value::Null)) => match hash.as_deref() {
             None | Some(EMPTY_ARCHIVE_HASH) => ArchiveSource::Members(BTreeMap::new()),
             Some(_) => ArchiveSource::Elided,
         },
-        (None, None, Some(_)) => return Err(malformed("archive", "`assets` is not an object", trail)),
+        (None, None, Some(_)) => return Err(malformed("archive", "`assets` is not an object", location)),
     };
     Ok(Archive { hash, source })
 }
 
-fn open_members(assets: Map, trail: &Trail<'_>) -> Result<BTreeMap<String, ArchiveMember>, CodecError> {
+fn open_members(assets: Map, location: &Location<'_>) -> Result<BTreeMap<String, ArchiveMember>, CodecError> {
     let mut members = BTreeMap::new();
     for (name, value) in assets {
         let member = match value {
@@ -127,7 +130,7 @@ fn open_members(assets: Map, trail: &Trail<'_>) -> Result<BTreeMap<String, Archi
             Value::Archive(archive) => ArchiveMember::Archive(*archive),
             _ => {
                 let reason = "a member is neither an asset nor an archive";
-                return Err(malformed("archive", reason, &trail.to(Step::Key(&name))));
+                return Err(malformed("archive", reason, &location.to(Step::Key(&name))));
             }
         };
         members.insert(name, member);
@@ -135,8 +138,8 @@ fn open_members(assets: Map, trail: &Trail<'_>) -> Result<BTreeMap<String, Archi
     Ok(members)
 }
 
-fn open_byte_string(mut members: Map, trail: &Trail<'_>) -> Result<Value, CodecError> {
-    let malformed = |reason| malformed("byte string", reason, trail);
+fn open_byte_string(mut members: Map, location: &Location<'_>) -> Result<Value, CodecError> {
+    let malformed = |reason| malformed("byte string", reason, location);
     let Some(Value::String(text)) = members.remove("value") else {
         return Err(malformed("`value` is missing or not a string"));
     };
@@ -144,24 +147,24 @@ fn open_byte_string(mut members: Map, trail: &Trail<'_>) -> Result<Value, CodecE
         base64::engine::general_purpose::STANDARD.decode(text).map_err(|_| malformed("`value` is not base64"))?;
     match String::from_utf8(bytes) {
         Ok(text) => Ok(Value::String(text)),
-        Err(_) => Err(CodecError::InvalidUtf8 { path: trail.path(), what: "the content of a byte string" }),
+        Err(_) => Err(CodecError::InvalidUtf8 { path: location.path(), what: "the content of a byte string" }),
     }
 }
 
-/// Takes a member that must be text; an empty one counts as absent.
+/// Removes a string field. An empty string counts as absent.
 fn take_text(
     members: &mut Map,
     name: &'static str,
     kind: &'static str,
-    trail: &Trail<'_>,
+    location: &Location<'_>,
 ) -> Result<Option<String>, CodecError> {
     match members.remove(name) {
         None | Some(Value::Null) => Ok(None),
         Some(Value::String(text)) => Ok(Some(text).filter(|text| !text.is_empty())),
-        Some(_) => Err(malformed(kind, "a member that must be a string is not", &trail.to(Step::Key(name)))),
+        Some(_) => Err(malformed(kind, "expected a string", &location.to(Step::Key(name)))),
     }
 }
 
-fn malformed(kind: &'static str, reason: &'static str, trail: &Trail<'_>) -> CodecError {
-    CodecError::MalformedEnvelope { path: trail.path(), kind, reason }
+fn malformed(kind: &'static str, reason: &'static str, location: &Location<'_>) -> CodecError {
+    CodecError::MalformedEnvelope { path: location.path(), kind, reason }
 }

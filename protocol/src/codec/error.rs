@@ -1,35 +1,32 @@
-//! Why a field could not be read.
+//! Decoding errors.
 
-/// Why the wire form of a property value could not be read.
-///
-/// `key` is the nearest property name around the place, `path` the whole way to it. The texts that name a key come from
-/// the reference provider, and users search for them.
+/// An error decoding a property value. Messages that quote a `key` match the Go provider's.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CodecError {
     /// The value is nested too deeply.
     #[error("{path}: nested deeper than {} levels; flatten the value or pass it as JSON text", value::MAX_DEPTH)]
     TooDeep {
-        /// Where the limit is passed.
+        /// The property path.
         path: String,
     },
-    /// The bytes are not what protobuf prescribes.
+    /// The input is not valid protobuf.
     #[error("{path}: malformed property value: {reason}")]
     Malformed {
-        /// Where in the value.
+        /// The property path.
         path: String,
-        /// What is wrong.
+        /// A description of the problem.
         reason: &'static str,
     },
-    /// A value says nothing about its kind; not even null.
-    #[error("{path}: malformed property value: it has no kind, where null would be written as null_value")]
+    /// The `kind` oneof is unset.
+    #[error("{path}: malformed property value: no kind is set (use null_value for null)")]
     NoKind {
-        /// Where in the value.
+        /// The property path.
         path: String,
     },
     /// A string or property name is not UTF-8.
     #[error("{path}: malformed property value: {what} is not valid UTF-8; encode binary data, for example as base64")]
     InvalidUtf8 {
-        /// Where in the value.
+        /// The property path.
         path: String,
         /// The string or the property name.
         what: &'static str,
@@ -39,48 +36,48 @@ pub enum CodecError {
     SecretWithoutValue {
         /// The nearest property name.
         key: String,
-        /// Where in the value.
+        /// The property path.
         path: String,
     },
-    /// An object claims to be a special kind of value that does not exist.
+    /// An object has an unknown signature.
     #[error("unrecognized signature '{signature}' in property map for {key:?}{}", at(.path, .key))]
     UnrecognizedSignature {
-        /// The signature, or the kind of value that stands in its place.
+        /// The signature, or its type if it is not a string.
         signature: String,
         /// The nearest property name.
         key: String,
-        /// Where in the value.
+        /// The property path.
         path: String,
     },
-    /// A special kind of value lacks a part, or a part has the wrong kind.
+    /// An envelope has a missing or mistyped field.
     #[error("{path}: malformed {kind}: {reason}")]
     MalformedEnvelope {
-        /// Where in the value.
+        /// The property path.
         path: String,
-        /// The special kind.
+        /// The kind of envelope.
         kind: &'static str,
-        /// What is wrong.
+        /// A description of the problem.
         reason: &'static str,
     },
-    /// An asset where none may be.
+    /// An asset is not allowed here.
     #[error("unexpected Asset property value for {key:?}{}", at(.path, .key))]
     UnexpectedAsset {
         /// The nearest property name.
         key: String,
-        /// Where in the value.
+        /// The property path.
         path: String,
     },
-    /// An archive where none may be.
+    /// An archive is not allowed here.
     #[error("unexpected Asset Archive property value for {key:?}{}", at(.path, .key))]
     UnexpectedArchive {
         /// The nearest property name.
         key: String,
-        /// Where in the value.
+        /// The property path.
         path: String,
     },
 }
 
-/// The place, when the key alone does not say it.
+/// Formats the path, unless it equals the key.
 fn at(path: &str, key: &str) -> String {
     match path == key {
         true => String::new(),

@@ -1,54 +1,53 @@
-//! What a field may hold and what becomes of the rest.
+//! Codec options.
 
-/// What becomes of unknowns.
+/// Handling of unknowns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Unknowns {
-    /// They stay.
+    /// Preserve them.
     #[default]
     Keep,
-    /// Members are left out; items of arrays become null, so that later items keep their places. A secret of an unknown
-    /// is dropped with it.
+    /// Omit them from objects and replace them with null in arrays. This includes secret unknowns.
     Drop,
 }
 
-/// What becomes of marks of secrecy.
+/// Handling of secrets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Secrets {
-    /// They stay.
+    /// Preserve them.
     #[default]
     Keep,
-    /// The contents take their place.
+    /// Replace them with their plaintext values.
     Unwrap,
 }
 
-/// What becomes of nulls in objects. Nulls in arrays always stay.
+/// Handling of nulls in objects. Nulls in arrays are always preserved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Nulls {
-    /// They stay.
+    /// Preserve them.
     #[default]
     Keep,
-    /// The members are left out.
+    /// Omit them.
     Skip,
 }
 
 /// Whether assets and archives may occur.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Assets {
-    /// They are read like any other value.
+    /// Decode them.
     #[default]
     Allow,
-    /// They are errors.
+    /// Return an error.
     Reject,
 }
 
-/// How to read a field; by default everything is kept and allowed.
+/// Decoding options. The default preserves everything.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct DecodeOptions {
-    /// What becomes of unknowns.
+    /// Handling of unknowns.
     pub unknowns: Unknowns,
-    /// What becomes of marks of secrecy.
+    /// Handling of secrets.
     pub secrets: Secrets,
-    /// What becomes of nulls.
+    /// Handling of nulls.
     pub nulls: Nulls,
     /// Whether assets and archives may occur.
     pub assets: Assets,
@@ -59,28 +58,28 @@ impl DecodeOptions {
     pub const KEEP: Self =
         Self { unknowns: Unknowns::Keep, secrets: Secrets::Keep, nulls: Nulls::Keep, assets: Assets::Allow };
 
-    /// Keeps everything and rejects assets: new inputs, and what is compared with them.
+    /// Rejects assets. Used for new inputs and the values they are compared with.
     pub const KEEP_REJECT_ASSETS: Self = Self { assets: Assets::Reject, ..Self::KEEP };
 
-    /// Keeps everything but nulls: recorded outputs that are read back.
+    /// Skips nulls. Used for stored outputs.
     pub const SKIP_NULLS: Self = Self { nulls: Nulls::Skip, ..Self::KEEP };
 
-    /// Keeps what is plainly known: the old inputs of a check.
+    /// Drops unknowns and nulls and unwraps secrets. Used for old inputs in Check.
     pub const PLAIN: Self =
         Self { unknowns: Unknowns::Drop, secrets: Secrets::Unwrap, nulls: Nulls::Skip, assets: Assets::Allow };
 
-    /// Takes marks of secrecy off and keeps the rest: provider configuration.
+    /// Unwraps secrets. Used for provider configuration.
     pub const UNWRAP_SECRETS: Self = Self { secrets: Secrets::Unwrap, ..Self::KEEP };
 }
 
-/// How to write a field; by default everything is kept.
+/// Encoding options. The default preserves everything.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct EncodeOptions {
-    /// What becomes of unknowns.
+    /// Handling of unknowns.
     pub unknowns: Unknowns,
-    /// What becomes of marks of secrecy.
+    /// Handling of secrets.
     pub secrets: Secrets,
-    /// What becomes of nulls.
+    /// Handling of nulls.
     pub nulls: Nulls,
 }
 
@@ -88,6 +87,6 @@ impl EncodeOptions {
     /// Keeps everything: checked inputs and the results of functions.
     pub const KEEP: Self = Self { unknowns: Unknowns::Keep, secrets: Secrets::Keep, nulls: Nulls::Keep };
 
-    /// Keeps everything but nulls: what create, read and update answer.
+    /// Skips nulls. Used for Create, Read and Update responses.
     pub const SKIP_NULLS: Self = Self { nulls: Nulls::Skip, ..Self::KEEP };
 }

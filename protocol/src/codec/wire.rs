@@ -1,4 +1,4 @@
-//! Reading and writing the protobuf wire format, as far as `Struct` needs it.
+//! The subset of the protobuf wire format that `Struct` needs.
 
 /// The wire type of a field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -11,7 +11,7 @@ pub(super) enum WireType {
     Fixed32,
 }
 
-/// What makes bytes unreadable.
+/// A description of malformed input.
 pub(super) type Reason = &'static str;
 
 const TRUNCATED: Reason = "the message ends early";
@@ -65,7 +65,7 @@ impl<'a> Reader<'a> {
                 return Ok(value);
             }
         }
-        Err(if self.rest.len() < 10 { TRUNCATED } else { "a number has too many bytes" })
+        Err(if self.rest.len() < 10 { TRUNCATED } else { "varint is too long" })
     }
 
     pub(super) fn fixed64(&mut self) -> Result<u64, Reason> {
@@ -81,9 +81,7 @@ impl<'a> Reader<'a> {
         Ok(bytes)
     }
 
-    /// The content of the next field, if it has this tag and fewer than 128 bytes: the usual case, without its branches.
-    ///
-    /// Whatever else comes next stays where it is.
+    /// Fast path: consumes the next field only if it has this tag and fewer than 128 bytes.
     pub(super) fn short_field(&mut self, tag: u8) -> Option<&'a [u8]> {
         match self.rest {
             [first, length, rest @ ..] if *first == tag && *length < 0x80 => {
@@ -113,7 +111,7 @@ impl<'a> Reader<'a> {
                 WireType::Fixed32 => self.rest = self.rest.get(4..).ok_or(TRUNCATED)?,
                 WireType::GroupStart => open_groups += 1,
                 WireType::GroupEnd => {
-                    open_groups = open_groups.checked_sub(1).ok_or("a group ends that did not start")?;
+                    open_groups = open_groups.checked_sub(1).ok_or("unmatched end-group tag")?;
                 }
             }
             if open_groups == 0 {
@@ -124,20 +122,17 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// A message, written from back to front.
-///
-/// Backwards, the length of a nested message is known when it has to be written. That saves a pass over the value to
-/// compute lengths, or a buffer per level.
+/// Writes a message back to front, so that each length prefix is known without a sizing pass.
 pub(super) struct Writer {
-    /// Filled from the end; the front is room.
+    /// The data is `buffer[start..]`.
     buffer: Vec<u8>,
     start: usize,
 }
 
 impl Writer {
     pub(super) fn new() -> Self {
-        const FIRST: usize = 1024;
-        Self { buffer: vec![0; FIRST], start: FIRST }
+        const INITIAL_CAPACITY: usize = 1024;
+        Self { buffer: vec![0; INITIAL_CAPACITY], start: INITIAL_CAPACITY }
     }
 
     /// The number of bytes written so far.
@@ -179,7 +174,7 @@ impl Writer {
         self.prepend(&bytes[..=length]);
     }
 
-    /// Makes what was written since `end` (a former [`Writer::len`]) the content of a field.
+    /// Wraps the bytes written since `end`, an earlier [`Writer::len`], in a field.
     pub(super) fn close_field(&mut self, tag: u8, end: usize) {
         self.prepend_varint(self.len() - end);
         self.prepend(&[tag]);

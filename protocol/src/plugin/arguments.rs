@@ -1,27 +1,27 @@
-//! The command line of a plugin: `NAME [flags] [engine-address]`.
+//! Parses a plugin's command line: `NAME [flags] [engine-address]`.
 //!
-//! The flags are those of Go plugins, because that is what the engine passes on when logging is turned up. They are
-//! written with one dash or two, and a value follows after `=` or as the next argument.
+//! The engine forwards Go logging flags, so the syntax is Go's: one or two dashes, with the value after `=` or in the
+//! next argument.
 
 use std::fmt::Write as _;
 
-/// What a plugin was started with.
+/// Parsed command-line arguments.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Arguments {
     /// `host:port` of the engine; without one, an engine will attach later.
     pub engine: Option<String>,
     /// Whether logs go to stderr (`-logtostderr` or `-alsologtostderr`).
     pub log_to_stderr: bool,
-    /// How much is logged (`-v`), from 0; the engine passes on what the user asked for.
+    /// The log level (`-v`).
     pub verbosity: u8,
-    /// Where traces go (`-tracing`).
+    /// The tracing endpoint (`-tracing`).
     pub tracing: Option<String>,
 }
 
-/// Why a plugin does not start with the arguments that it was given.
+/// An error parsing the command line.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ArgumentError {
-    /// The usage was asked for.
+    /// Help was requested.
     #[error("usage requested")]
     Help,
     /// The flag does not exist.
@@ -35,9 +35,9 @@ pub enum ArgumentError {
     InvalidValue {
         /// The flag.
         flag: String,
-        /// What was given.
+        /// The actual value.
         value: String,
-        /// What would be right.
+        /// The expected type.
         expected: &'static str,
     },
     /// More than one address.
@@ -55,35 +55,32 @@ impl ArgumentError {
         }
     }
 
-    /// Whether the usage explains what is wrong.
+    /// Whether to print the usage text with this error.
     pub fn shows_usage(&self) -> bool {
         !matches!(self, Self::TooManyArguments(_))
     }
 }
 
-/// What a flag takes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Takes {
-    /// `true` or `false`, only after `=`; nothing means true.
-    Switch,
-    /// A whole number.
-    Number,
-    /// Text.
-    Text,
+enum FlagType {
+    /// Takes a value only after `=`, and defaults to true.
+    Bool,
+    Int,
+    String,
 }
 
 /// Name, value and meaning of every flag.
-const FLAGS: [(&str, Takes, &str); 10] = [
-    ("alsologtostderr", Takes::Switch, "log to standard error as well as files"),
-    ("log_backtrace_at", Takes::Text, "accepted and ignored"),
-    ("log_dir", Takes::Text, "accepted and ignored"),
-    ("log_link", Takes::Text, "accepted and ignored"),
-    ("logbuflevel", Takes::Number, "accepted and ignored"),
-    ("logtostderr", Takes::Switch, "log to standard error instead of files"),
-    ("stderrthreshold", Takes::Text, "accepted and ignored"),
-    ("tracing", Takes::Text, "emit tracing to a Zipkin-compatible endpoint"),
-    ("v", Takes::Number, "log level"),
-    ("vmodule", Takes::Text, "accepted and ignored"),
+const FLAGS: [(&str, FlagType, &str); 10] = [
+    ("alsologtostderr", FlagType::Bool, "log to standard error as well as files"),
+    ("log_backtrace_at", FlagType::String, "accepted and ignored"),
+    ("log_dir", FlagType::String, "accepted and ignored"),
+    ("log_link", FlagType::String, "accepted and ignored"),
+    ("logbuflevel", FlagType::Int, "accepted and ignored"),
+    ("logtostderr", FlagType::Bool, "log to standard error instead of files"),
+    ("stderrthreshold", FlagType::String, "accepted and ignored"),
+    ("tracing", FlagType::String, "emit tracing to a Zipkin-compatible endpoint"),
+    ("v", FlagType::Int, "log level"),
+    ("vmodule", FlagType::String, "accepted and ignored"),
 ];
 
 impl Arguments {
@@ -99,7 +96,7 @@ impl Arguments {
         while let Some(argument) = arguments.next() {
             let flag = argument.strip_prefix("--").or_else(|| argument.strip_prefix('-'));
             match flag {
-                // A dash alone is an address, though hardly a good one.
+                // A lone dash is a positional argument.
                 None => addresses.push(argument),
                 Some("") if argument == "-" => addresses.push(argument),
                 Some("") => addresses.extend(arguments.by_ref()),
@@ -121,15 +118,15 @@ impl Arguments {
         if matches!(name, "h" | "help") {
             return Err(ArgumentError::Help);
         }
-        let takes = FLAGS.iter().find(|(flag, ..)| *flag == name).map(|(_, takes, _)| *takes);
-        let value = match takes.ok_or_else(|| ArgumentError::UnknownFlag(name.to_owned()))? {
-            Takes::Switch => value.unwrap_or_else(|| "true".to_owned()),
-            Takes::Number | Takes::Text => {
+        let flag_type = FLAGS.iter().find(|(flag, ..)| *flag == name).map(|(_, flag_type, _)| *flag_type);
+        let value = match flag_type.ok_or_else(|| ArgumentError::UnknownFlag(name.to_owned()))? {
+            FlagType::Bool => value.unwrap_or_else(|| "true".to_owned()),
+            FlagType::Int | FlagType::String => {
                 value.or_else(|| rest.next()).ok_or_else(|| ArgumentError::MissingValue(name.to_owned()))?
             }
         };
         match name {
-            "logtostderr" | "alsologtostderr" => self.log_to_stderr = parse_switch(name, value)?,
+            "logtostderr" | "alsologtostderr" => self.log_to_stderr = parse_bool(name, value)?,
             "v" => self.verbosity = u8::try_from(parse_number(name, value)?.clamp(0, 255)).unwrap_or(u8::MAX),
             "logbuflevel" => drop(parse_number(name, value)?),
             "tracing" => self.tracing = Some(value).filter(|endpoint| !endpoint.is_empty()),
@@ -139,7 +136,7 @@ impl Arguments {
     }
 }
 
-fn parse_switch(flag: &str, value: String) -> Result<bool, ArgumentError> {
+fn parse_bool(flag: &str, value: String) -> Result<bool, ArgumentError> {
     match value.as_str() {
         "1" | "t" | "T" | "true" | "TRUE" | "True" => Ok(true),
         "0" | "f" | "F" | "false" | "FALSE" | "False" => Ok(false),
@@ -148,19 +145,19 @@ fn parse_switch(flag: &str, value: String) -> Result<bool, ArgumentError> {
 }
 
 fn parse_number(flag: &str, value: String) -> Result<i64, ArgumentError> {
-    value.parse().map_err(|_| ArgumentError::InvalidValue { flag: flag.to_owned(), value, expected: "a whole number" })
+    value.parse().map_err(|_| ArgumentError::InvalidValue { flag: flag.to_owned(), value, expected: "an integer" })
 }
 
 /// The usage text of the plugin `program`.
 pub fn usage(program: &str) -> String {
     let mut text = format!("Usage: {program} [flags] [engine-address]\n");
-    for (name, takes, meaning) in FLAGS {
-        let value = match takes {
-            Takes::Switch => "",
-            Takes::Number => " int",
-            Takes::Text => " string",
+    for (name, flag_type, help) in FLAGS {
+        let value = match flag_type {
+            FlagType::Bool => "",
+            FlagType::Int => " int",
+            FlagType::String => " string",
         };
-        let _ = writeln!(text, "  -{name}{value}\n    \t{meaning}");
+        let _ = writeln!(text, "  -{name}{value}\n    \t{help}");
     }
     text
 }
@@ -170,7 +167,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn accepted() {
+    fn parses_valid_arguments() {
         let with = |change: fn(&mut Arguments)| {
             let mut arguments = Arguments::default();
             change(&mut arguments);
@@ -180,7 +177,7 @@ mod tests {
         check("127.0.0.1:5", Ok(with(|a| a.engine = Some("127.0.0.1:5".into()))));
         check("-logtostderr", Ok(with(|a| a.log_to_stderr = true)));
         check("--logtostderr=false", Ok(Arguments::default()));
-        // A switch does not take the next argument.
+        // A boolean flag does not consume the next argument.
         let logging = with(|a| (a.log_to_stderr, a.engine) = (true, Some("h:1".into())));
         check("-alsologtostderr h:1", Ok(logging));
         check("-v=9", Ok(with(|a| a.verbosity = 9)));
@@ -198,12 +195,12 @@ mod tests {
     }
 
     #[test]
-    fn refused() {
+    fn rejects_invalid_arguments() {
         check("-wat", Err((2, "flag provided but not defined: -wat")));
         check("--wat=1", Err((2, "flag provided but not defined: -wat")));
         check("---v=1", Err((2, "flag provided but not defined: --v")));
         check("-v", Err((2, "flag needs an argument: -v")));
-        check("-v=x", Err((2, "invalid value \"x\" for flag -v: expected a whole number")));
+        check("-v=x", Err((2, "invalid value \"x\" for flag -v: expected an integer")));
         check("-logtostderr=maybe", Err((2, "invalid value \"maybe\" for flag -logtostderr: expected true or false")));
         check("a:1 b:2", Err((1, "expected at most one argument, the address of the engine; found 2")));
         check("-help", Err((0, "usage requested")));
@@ -217,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn the_usage_names_every_flag() {
+    fn usage_lists_every_flag() {
         let usage = usage("plugin");
         for (name, ..) in FLAGS {
             assert!(usage.contains(&format!("  -{name}")), "{usage}");

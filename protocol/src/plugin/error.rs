@@ -1,8 +1,8 @@
-//! Why a plugin cannot run.
+//! Startup errors.
 
 use std::io;
 
-/// Why a plugin cannot run.
+/// An error starting a plugin.
 #[derive(Debug, thiserror::Error)]
 pub enum PluginError {
     /// The port could not be bound.
@@ -10,25 +10,25 @@ pub enum PluginError {
     Listen {
         /// The address that was tried.
         address: String,
-        /// Why not.
+        /// The underlying error.
         source: io::Error,
     },
     /// The port could not be announced.
     #[error("cannot print the port on stdout: {source}")]
     Announce {
-        /// Why not.
+        /// The underlying error.
         source: io::Error,
     },
-    /// The process cannot be told to stop.
+    /// Signal handlers could not be installed.
     #[error("cannot handle signals: {source}")]
     Signals {
-        /// Why not.
+        /// The underlying error.
         source: io::Error,
     },
     /// The runtime could not be started.
     #[error("cannot start the runtime: {source}")]
     Runtime {
-        /// Why not.
+        /// The underlying error.
         source: io::Error,
     },
 }

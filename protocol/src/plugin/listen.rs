@@ -1,4 +1,4 @@
-//! The port of a plugin, and the line on stdout that announces it.
+//! Binds the plugin's port and announces it to the engine.
 
 use std::io::Write;
 use std::net::SocketAddr;
@@ -7,7 +7,7 @@ use tokio::net::TcpListener;
 
 use super::PluginError;
 
-/// The environment variable that names another address to listen on.
+/// The environment variable that overrides the listen address.
 pub const ADDRESS_VARIABLE: &str = "PULUMI_PLUGIN_LISTEN_ADDRESS";
 
 /// The loopback interface, with a port that the system chooses. The engine dials IPv4.
@@ -27,7 +27,7 @@ pub async fn bind(address: Option<&str>) -> Result<TcpListener, PluginError> {
     TcpListener::bind(&full).await.map_err(|source| PluginError::Listen { address: address.to_owned(), source })
 }
 
-/// Tells the engine the port, which must be the first thing on stdout.
+/// Prints the port for the engine, which must be the first thing on stdout.
 ///
 /// # Errors
 ///

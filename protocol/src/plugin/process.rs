@@ -1,4 +1,4 @@
-//! The life of a plugin process.
+//! The entry point of a plugin process.
 
 use std::env;
 use std::io::{self, Write as _};
@@ -13,24 +13,23 @@ use super::shutdown::{self, HEALTH_INTERVAL};
 use super::{Arguments, GrpcService, PluginError, serve};
 use crate::engine::EngineClient;
 
-/// What a plugin gets from its process.
+/// The context passed to a plugin's service.
 #[derive(Debug, Clone)]
 pub struct Plugin {
-    /// What the process was started with.
+    /// The command-line arguments.
     pub arguments: Arguments,
-    /// The engine; `Handshake` and `Attach` name another one.
+    /// The engine client. `Handshake` and `Attach` can change its address.
     pub engine: EngineClient,
-    /// Cancelled when the process is told to end: every wait should end then.
+    /// Cancelled on shutdown. Every wait should select on it.
     pub shutdown: CancellationToken,
 }
 
-/// Runs a plugin from the command line to the exit code, in a runtime of one thread.
+/// Runs a plugin on a single-threaded runtime and reports errors on stderr.
 ///
-/// `start` makes the service; it runs inside the runtime and before the port is announced, so it should be quick.
-/// Errors go to stderr. A signal, or the loss of the engine, ends the process with success within three seconds.
+/// `start` builds the service before the port is announced, so it should be fast. After a signal or the loss of the
+/// engine, the process exits successfully within three seconds.
 #[allow(clippy::disallowed_methods, reason = "this is the edge of every plugin program")]
 pub fn main<S: GrpcService>(program: &str, start: impl FnOnce(Plugin) -> S) -> ExitCode {
-    // Arguments that are not Unicode are as unknown as any other.
     let arguments = env::args_os().skip(1).map(|argument| argument.to_string_lossy().into_owned());
     let arguments = match Arguments::parse(arguments) {
         Ok(arguments) => arguments,
@@ -47,7 +46,7 @@ pub fn main<S: GrpcService>(program: &str, start: impl FnOnce(Plugin) -> S) -> E
         .map_err(|source| PluginError::Runtime { source });
     let result = runtime.and_then(|runtime| {
         let result = runtime.block_on(run(arguments, listen_address, start));
-        // Whatever still runs, on threads too, must not hold up the end.
+        // Do not wait for remaining tasks or blocking threads.
         runtime.shutdown_timeout(Duration::ZERO);
         result
     });
@@ -72,7 +71,7 @@ async fn run<S: GrpcService>(
         None => EngineClient::detached(),
     };
     if let Some(address) = arguments.engine.clone() {
-        // An engine that attaches later is not watched: it comes and goes, while the process belongs to a developer.
+        // Only monitor the engine that started us. In attach mode, the process outlives its engines.
         let shutdown = shutdown.clone();
         tokio::spawn(async move {
             shutdown::engine_lost(&address, HEALTH_INTERVAL).await;
@@ -82,13 +81,13 @@ async fn run<S: GrpcService>(
     let service = start(Plugin { arguments, engine, shutdown: shutdown.clone() });
     let listener = listen::bind(listen_address.as_deref()).await?;
     let local = listener.local_addr().map_err(|source| PluginError::Listen { address: "a socket".into(), source })?;
-    // Connections queue from here on, although nobody accepts them yet.
+    // Early connections wait in the listen backlog.
     listen::announce(local, io::stdout().lock())?;
     serve(listener, service, shutdown).await;
     Ok(())
 }
 
-/// Writes to stderr. If even that fails, nobody is left to be told.
+/// Writes to stderr, ignoring errors.
 fn report(text: std::fmt::Arguments<'_>) {
     let _ = io::stderr().lock().write_fmt(text);
 }

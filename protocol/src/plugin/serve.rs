@@ -1,9 +1,7 @@
-//! Serving until shutdown.
+//! The gRPC server loop.
 //!
-//! Connections go from hyper straight to the service. The server of tonic's transport puts a stack of layers between
-//! them, for balancing, limits and peer addresses, none of which a plugin has a use for: they were 8 % of the
-//! instructions of an empty call. A deadline of the caller's needs no layer either, since it resets the call's stream, and
-//! that drops the handler.
+//! Uses hyper directly, because tonic's transport layers cost 8% of an empty call's instructions and a plugin needs
+//! none of them. When a caller's deadline expires, it resets the stream, which drops the handler.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -21,24 +19,22 @@ use tonic::codegen::{Service, http};
 use crate::MAX_MESSAGE_BYTES;
 use crate::pulumirpc::resource_provider_server::{ResourceProvider, ResourceProviderServer};
 
-/// How long calls may go on after shutdown was asked for. The engine kills a plugin after five seconds, and a process
-/// should be gone within three.
+/// Grace period for in-flight calls at shutdown. The engine kills a plugin after five seconds.
 pub const GRACE: Duration = Duration::from_millis(2500);
 
-/// How long nothing is accepted after accepting failed, most likely for want of file descriptors.
+/// Delay after a failed accept, which usually means that file descriptors ran out.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
-/// How serving ended.
+/// The outcome of a graceful shutdown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Drained {
-    /// Every call was answered.
+    /// All calls completed.
     Completely,
     /// Calls were still running after [`GRACE`].
     Partly,
 }
 
-/// What can be served: a generated server, or one with layers around it. It answers unknown paths itself, which all
-/// generated servers do.
+/// A generated gRPC server, optionally wrapped in middleware. It must handle unknown paths itself.
 pub trait GrpcService:
     Service<http::Request<Body>, Response = http::Response<Body>, Error = Infallible, Future: Send> + Clone + Send + 'static
 {
@@ -59,12 +55,12 @@ pub fn resource_provider<P: ResourceProvider>(provider: P) -> ResourceProviderSe
         .max_encoding_message_size(MAX_MESSAGE_BYTES)
 }
 
-/// Serves `service` until `shutdown` is cancelled, then takes no more calls and waits up to [`GRACE`] for those that run.
+/// Serves until `shutdown` is cancelled, then waits up to [`GRACE`] for in-flight calls.
 ///
-/// What waits for something should watch `shutdown` too, so that it ends by itself.
+/// Long-running handlers should also watch `shutdown`.
 pub async fn serve(listener: TcpListener, service: impl GrpcService, shutdown: CancellationToken) -> Drained {
     let mut connections = http2::Builder::new(TokioExecutor::new());
-    // The engine runs as many calls at once as the user allows it, and has no use for the date.
+    // The engine limits concurrency itself and ignores the date header.
     connections.timer(TokioTimer::new()).max_concurrent_streams(None).auto_date_header(false);
     let open = GracefulShutdown::new();
     loop {
@@ -80,8 +76,7 @@ pub async fn serve(listener: TcpListener, service: impl GrpcService, shutdown: C
                 continue;
             }
         };
-        // Without this, an answer of two segments can wait for an acknowledgment that the peer delays by 40 ms. A
-        // connection on which it fails is broken, as serving it will find out.
+        // Avoids 40 ms delayed-ACK stalls. If this fails, serving the connection will report the error.
         let _ = stream.set_nodelay(true);
         let service = service.clone();
         let service = service_fn(move |request: http::Request<_>| service.clone().call(request.map(Body::new)));
@@ -92,7 +87,7 @@ pub async fn serve(listener: TcpListener, service: impl GrpcService, shutdown: C
             }
         });
     }
-    // Who connects from now on is refused rather than left waiting.
+    // Close the listener so that new connections fail immediately.
     drop(listener);
     match timeout(GRACE, open.shutdown()).await {
         Ok(()) => Drained::Completely,

@@ -1,4 +1,4 @@
-//! What ends a plugin: signals, and an engine that is gone.
+//! Shutdown triggers: signals and loss of the engine.
 
 use std::time::Duration;
 
@@ -10,17 +10,16 @@ use crate::engine;
 use crate::health::HealthCheckRequest;
 use crate::health::health_client::HealthClient;
 
-/// How often a plugin asks whether its engine is still there.
+/// The interval between engine health checks.
 pub const HEALTH_INTERVAL: Duration = Duration::from_secs(5 * 60);
 
-/// How long the engine may take to answer.
-const HEALTH_PATIENCE: Duration = Duration::from_secs(30);
+const HEALTH_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Cancels `shutdown` when the process is told to end. Returns once the signals are being watched.
+/// Installs handlers that cancel `shutdown` on a termination signal.
 ///
 /// # Errors
 ///
-/// [`PluginError::Signals`] when they cannot be.
+/// [`PluginError::Signals`] if a handler cannot be installed.
 #[cfg(unix)]
 pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
     use tokio::signal::unix::{SignalKind, signal};
@@ -38,18 +37,18 @@ pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
     Ok(())
 }
 
-/// Cancels `shutdown` when the process is told to end. Returns once the signals are being watched.
+/// Installs handlers that cancel `shutdown` on a termination signal.
 ///
 /// # Errors
 ///
-/// [`PluginError::Signals`] when they cannot be.
+/// [`PluginError::Signals`] if a handler cannot be installed.
 #[cfg(windows)]
 pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
     use tokio::signal::windows::{ctrl_break, ctrl_c};
 
     let to_error = |source| PluginError::Signals { source };
     let mut interrupt = ctrl_c().map_err(to_error)?;
-    // This is what the engine sends, since a plugin has a process group of its own.
+    // The engine sends Ctrl+Break, because a plugin has its own process group.
     let mut terminate = ctrl_break().map_err(to_error)?;
     tokio::spawn(async move {
         tokio::select! {
@@ -61,15 +60,13 @@ pub fn on_signals(shutdown: CancellationToken) -> Result<(), PluginError> {
     Ok(())
 }
 
-/// Waits until the engine at `address` is gone, asking every `interval` and for the first time after one.
-///
-/// An engine that does not know the health service is there. Any other error means that it is not.
+/// Checks the engine's health after each `interval` and returns on any error other than `Unimplemented`.
 pub async fn engine_lost(address: &str, interval: Duration) {
     let Some(endpoint) = engine::endpoint(address) else {
-        // Nobody can be asked, which is no reason to end.
+        // An invalid address disables monitoring.
         return std::future::pending().await;
     };
-    let mut client = HealthClient::new(endpoint.timeout(HEALTH_PATIENCE).connect_lazy());
+    let mut client = HealthClient::new(endpoint.timeout(HEALTH_TIMEOUT).connect_lazy());
     loop {
         tokio::time::sleep(interval).await;
         match client.check(HealthCheckRequest::default()).await {

@@ -1,4 +1,4 @@
-//! What the codec makes of well-formed structs, and what it writes.
+//! Encoding and decoding of well-formed values.
 
 use crate::support;
 
@@ -11,7 +11,7 @@ fn secret_json(value: Json) -> Json {
     json!({SIGNATURE: SECRET, "value": value})
 }
 
-/// Checks what a property of the given wire form becomes; `None` when it is left out.
+/// Asserts the decoded value of a property. `None` means that it is omitted.
 #[track_caller]
 fn check(wire: &Json, options: DecodeOptions, expected: impl Into<Option<Value>>) {
     let decoded = decode(&to_wire(&json!({"p": wire})), options).unwrap();
@@ -38,7 +38,7 @@ fn plain_values() {
 }
 
 #[test]
-fn every_unknown_is_known_as_one() {
+fn decodes_every_unknown_sentinel() {
     for unknown in Unknown::ALL {
         check(&json!(unknown.sentinel()), DecodeOptions::KEEP, Value::from(unknown));
         check(&json!(unknown.sentinel()), DecodeOptions::PLAIN, None);
@@ -70,7 +70,7 @@ fn nulls() {
         DecodeOptions::SKIP_NULLS,
         Value::object([("b", Value::from(vec![Value::Null]))]),
     );
-    // A secret null is a content, unless its mark is taken off.
+    // A secret null is only skipped if secrets are unwrapped.
     check(&secret_json(json!(null)), DecodeOptions::SKIP_NULLS, Value::secret(Value::Null));
     check(&secret_json(json!(null)), DecodeOptions::PLAIN, None);
 }
@@ -123,7 +123,7 @@ fn assets_and_archives() {
     check(&asset(json!({"uri": "file:///f"})), DecodeOptions::KEEP, Value::from(Asset::uri("file:///f")));
     check(&asset(json!({"hash": "h"})), DecodeOptions::KEEP, Value::from(hashed(AssetSource::Elided)));
     check(&asset(json!({})), DecodeOptions::KEEP, Value::from(Asset::text("")));
-    // The empty members survive the options that leave nulls out of objects.
+    // Skipping nulls does not affect envelopes.
     check(&asset(json!({"text": "t"})), DecodeOptions::PLAIN, Value::from(Asset::text("t")));
 
     let members = [("f".to_owned(), ArchiveMember::Asset(Asset::text("t")))];
@@ -141,18 +141,18 @@ fn assets_and_archives() {
 }
 
 #[test]
-fn byte_strings_of_text_are_strings() {
+fn utf8_byte_strings_decode_as_strings() {
     check(&json!({SIGNATURE: BYTES, "value": "w6k="}), DecodeOptions::KEEP, Value::from("é"));
 }
 
 #[test]
-fn a_signature_among_the_properties_means_nothing() {
+fn top_level_signature_is_an_ordinary_key() {
     let decoded = decode(&to_wire(&json!({SIGNATURE: SECRET})), DecodeOptions::KEEP).unwrap();
     assert_eq!(decoded, Map::from([(SIGNATURE.to_owned(), SECRET.into())]));
 }
 
 #[test]
-fn numbers_that_are_not_finite_travel() {
+fn non_finite_numbers_round_trip() {
     for number in [f64::INFINITY, f64::NEG_INFINITY, f64::NAN] {
         let bytes = encode(&Map::from([("n".to_owned(), number.into())]), EncodeOptions::KEEP);
         let decoded = decode(&bytes, DecodeOptions::KEEP).unwrap();
@@ -161,7 +161,7 @@ fn numbers_that_are_not_finite_travel() {
 }
 
 #[test]
-fn three_hundred_levels_make_the_round_trip() {
+fn deep_values_round_trip() {
     let value = (0..300).fold(Value::from("leaf"), |value, _| Value::object([("k", value)]));
     let members = Map::from([("p".to_owned(), value)]);
     let bytes = encode(&members, EncodeOptions::KEEP);
@@ -169,7 +169,7 @@ fn three_hundred_levels_make_the_round_trip() {
 }
 
 #[test]
-fn written() {
+fn encodes_every_kind() {
     let skip = EncodeOptions::SKIP_NULLS;
     write(Value::Null, EncodeOptions::KEEP, json!({"p": null}));
     write(Value::Null, skip, json!({}));
@@ -210,7 +210,7 @@ fn written() {
 }
 
 #[test]
-fn nothing_is_an_empty_struct() {
+fn empty_struct_encodes_to_no_bytes() {
     assert!(encode(&Map::new(), EncodeOptions::KEEP).is_empty());
     assert_eq!(decode(&[], DecodeOptions::KEEP), Ok(Map::new()));
 }

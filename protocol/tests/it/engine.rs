@@ -1,4 +1,4 @@
-//! Messages to the engine, and noticing that it is gone.
+//! Engine logging and health checks.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,7 +11,6 @@ use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 use tonic::{Request, Response, Status};
 
-/// An engine that keeps the messages that it gets.
 struct RecordingEngine {
     messages: mpsc::UnboundedSender<LogRequest>,
 }
@@ -19,7 +18,7 @@ struct RecordingEngine {
 #[tonic::async_trait]
 impl Engine for RecordingEngine {
     async fn log(&self, request: Request<LogRequest>) -> Result<Response<()>, Status> {
-        self.messages.send(request.into_inner()).map_err(|_| Status::internal("nobody reads"))?;
+        self.messages.send(request.into_inner()).map_err(|_| Status::internal("receiver dropped"))?;
         Ok(Response::new(()))
     }
 
@@ -59,7 +58,7 @@ async fn start() -> (String, mpsc::UnboundedReceiver<LogRequest>, CancellationTo
     (address, messages, stop)
 }
 
-/// An address at which nobody listens.
+/// An address with no listener.
 async fn dead_address() -> String {
     listen::bind(None).await.unwrap().local_addr().unwrap().to_string()
 }
@@ -82,7 +81,7 @@ async fn messages_arrive_in_order() {
 }
 
 #[tokio::test]
-async fn trouble_with_the_engine_is_nobodys_problem() {
+async fn logging_ignores_an_unreachable_engine() {
     EngineClient::detached().info("", "dropped").await;
     for address in [dead_address().await, "no address at all".into(), String::new(), "\u{0}".into()] {
         EngineClient::attached(&address).info("", "dropped").await;
@@ -90,7 +89,7 @@ async fn trouble_with_the_engine_is_nobodys_problem() {
 }
 
 #[tokio::test]
-async fn clones_follow_to_another_engine() {
+async fn attach_affects_all_clones() {
     let client = EngineClient::attached(&dead_address().await);
     let clone = client.clone();
     clone.info("", "dropped").await;
@@ -102,12 +101,12 @@ async fn clones_follow_to_another_engine() {
 }
 
 #[tokio::test]
-async fn an_engine_that_is_gone_is_noticed() {
+async fn detects_a_lost_engine() {
     engine_lost(&dead_address().await, Duration::from_millis(1)).await;
 }
 
 #[tokio::test]
-async fn an_engine_without_the_health_service_is_there() {
+async fn engine_without_health_service_counts_as_alive() {
     let (address, _messages, _stop) = start().await;
     let lost = engine_lost(&address, Duration::from_millis(1));
     assert!(tokio::time::timeout(Duration::from_millis(200), lost).await.is_err());

@@ -35,7 +35,7 @@ impl Plugin {
         let mut line = String::new();
         stdout.read_line(&mut line).unwrap();
         let port = line.strip_suffix('\n').and_then(|port| port.parse().ok());
-        Self { child, stdout, port: port.unwrap_or_else(|| unreachable!("{line:?} is no port line")) }
+        Self { child, stdout, port: port.unwrap_or_else(|| unreachable!("{line:?} is not a port")) }
     }
 
     async fn client(&self) -> ResourceProviderClient<Channel> {
@@ -47,8 +47,8 @@ impl Plugin {
         assert!(status.success());
     }
 
-    /// Waits for the end, which must be a success within three seconds and without another word on stdout.
-    fn ends_well(mut self) {
+    /// Asserts a successful exit within three seconds, with no further output.
+    fn assert_clean_exit(mut self) {
         let started = Instant::now();
         assert_eq!(self.child.wait().unwrap().code(), Some(0));
         assert!(started.elapsed() < Duration::from_secs(3), "{:?}", started.elapsed());
@@ -73,12 +73,12 @@ async fn a_dead_engine_delays_nothing() {
         let plugin = Plugin::start(arguments);
         plugin.client().await.check(CheckRequest::default()).await.unwrap();
         plugin.signal("-INT");
-        plugin.ends_well();
+        plugin.assert_clean_exit();
     }
 }
 
 #[tokio::test]
-async fn signals_end_it_even_when_a_call_hangs() {
+async fn signals_stop_the_process_during_a_hung_call() {
     for signal in ["-INT", "-TERM"] {
         let plugin = Plugin::start(&[]);
         let mut client = plugin.client().await;
@@ -86,13 +86,13 @@ async fn signals_end_it_even_when_a_call_hangs() {
         let call = tokio::spawn(async move { hanging.create(CreateRequest::default()).await });
         client.get_plugin_info(()).await.unwrap();
         plugin.signal(signal);
-        tokio::task::spawn_blocking(|| plugin.ends_well()).await.unwrap();
+        tokio::task::spawn_blocking(|| plugin.assert_clean_exit()).await.unwrap();
         assert!(call.await.unwrap().is_err());
     }
 }
 
 #[test]
-fn wrong_arguments_end_it_at_once() {
+fn invalid_arguments_exit_immediately() {
     check(&["-wat"], 2, "flag provided but not defined: -wat", "Usage: pulumi-resource-tiny");
     check(&["a:1", "b:2"], 1, "expected at most one argument", "found 2");
     check(&["--help"], 0, "Usage: pulumi-resource-tiny", "-logtostderr");
@@ -108,7 +108,7 @@ fn wrong_arguments_end_it_at_once() {
 }
 
 #[test]
-fn an_address_that_cannot_be_bound_is_named() {
+fn bind_error_includes_the_address() {
     let output = command(&[]).env("PULUMI_PLUGIN_LISTEN_ADDRESS", "192.0.2.1:1").output().unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert_eq!(output.status.code(), Some(1));

@@ -42,7 +42,7 @@ async fn start<S: GrpcService>(service: impl FnOnce(CancellationToken) -> S) -> 
 }
 
 #[tokio::test]
-async fn messages_beyond_the_usual_limit_pass() {
+async fn accepts_large_messages() {
     let mut running = start(tiny).await;
     let inputs = bytes::Bytes::from(vec![b'x'; 20 * 1024 * 1024]);
     let request = CheckRequest { news: Some(inputs.clone()), ..CheckRequest::default() };
@@ -72,20 +72,19 @@ async fn unknown_methods_are_unimplemented() {
 }
 
 #[tokio::test]
-async fn a_call_that_watches_for_shutdown_is_answered() {
+async fn shutdown_drains_cancellable_calls() {
     let running = start(tiny).await;
     let mut client = running.client.clone();
     let call = tokio::spawn(async move { client.read(ReadRequest::default()).await });
-    // The answer to a second call shows that the first one has arrived.
+    // A response to a second call proves that the first has arrived.
     running.client.clone().get_plugin_info(()).await.unwrap();
     running.shutdown.cancel();
     assert_eq!(call.await.unwrap().unwrap_err().code(), Code::Cancelled);
-    // The server waits for connections too; a client that is done closes its own.
+    // The server also waits for connections to close.
     drop((running.client, running.channel));
     assert_eq!(running.server.await.unwrap(), Drained::Completely);
 }
 
-/// A provider with a schema of its own.
 async fn with_schema(
     source: impl Fn(GetSchemaRequest) -> Result<SchemaText, Status> + Send + Sync + 'static,
 ) -> Running {
@@ -100,7 +99,7 @@ async fn a_schema_is_streamed() {
         let mut running = with_schema(move |_| Ok(SchemaText::new(source.len(), Cursor::new(source.clone())))).await;
         let response = running.client.get_schema(GetSchemaRequest::default()).await.unwrap().into_inner();
         assert!(response.schema == text, "{length} bytes");
-        // Other calls reach the service inside.
+        // Other calls reach the inner service.
         assert_eq!(running.client.get_plugin_info(()).await.unwrap().into_inner().version, "1.2.3");
     }
 }

@@ -1,4 +1,4 @@
-//! The text form of property paths.
+//! Parses and formats property paths.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,7 +7,7 @@ use super::{PropertyPath, Segment};
 use crate::Error;
 use crate::error::shorten;
 
-/// Whether a dot may stand before a bracket.
+/// Whether a dot may precede a bracket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Dots {
     Loose,
@@ -72,14 +72,14 @@ fn quoted_key(text: &str) -> Result<(String, &str), &'static str> {
 fn index_or_wildcard(text: &str) -> Result<Segment, &'static str> {
     match text {
         "*" => Ok(Segment::from("*")),
-        index => index.parse().map(Segment::Index).map_err(|_| "an index is not a whole number from 0 up"),
+        index => index.parse().map(Segment::Index).map_err(|_| "an index is not a non-negative integer"),
     }
 }
 
-/// Prints text that [`PropertyPath::parse`] reads back as the same path.
+/// Formats the path so that [`PropertyPath::parse`] round-trips it.
 ///
-/// One kind of key has no spelling in this syntax: one that ends in a backslash and also contains a dot or a bracket. It
-/// is printed without that backslash, because the engine fails a whole deployment over a path that it cannot read.
+/// The syntax cannot represent a key that ends in a backslash and contains a dot or bracket. That backslash is dropped,
+/// because an unparsable path would fail the whole deployment.
 impl fmt::Display for PropertyPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (position, segment) in self.segments().iter().enumerate() {
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn read() {
+    fn parses_valid_paths() {
         let keys = |keys: &[&str]| path(&keys.iter().map(|key| Segment::from(*key)).collect::<Vec<_>>());
         check("", &keys(&[]));
         check("root", &keys(&["root"]));
@@ -142,16 +142,16 @@ mod tests {
     }
 
     #[test]
-    fn refused() {
+    fn rejects_invalid_paths() {
         check(".a", "it starts with a dot");
         check("a.", "nothing follows the last dot");
         check("a..", "nothing follows the last dot");
         check("a[\"b", "a quoted key is not closed");
         check("a[\"b\"", "no bracket follows a quoted key");
         check("a[\"b\"x]", "no bracket follows a quoted key");
-        check("a[x]", "an index is not a whole number from 0 up");
-        check("a[-1]", "an index is not a whole number from 0 up");
-        check("a[99999999999999999999]", "an index is not a whole number from 0 up");
+        check("a[x]", "an index is not a non-negative integer");
+        check("a[-1]", "an index is not a non-negative integer");
+        check("a[99999999999999999999]", "an index is not a non-negative integer");
         check("a[", "a bracket is not closed");
 
         #[track_caller]
@@ -161,20 +161,20 @@ mod tests {
     }
 
     #[test]
-    fn a_dot_before_a_bracket_is_refused_strictly() {
+    fn strict_mode_rejects_dot_before_bracket() {
         assert!(PropertyPath::parse_strict("a.[0]").is_err());
         assert_eq!(PropertyPath::parse_strict("a[0].b"), PropertyPath::parse("a[0].b"));
     }
 
     #[test]
-    fn printed() {
+    fn formats_paths() {
         check(&["a".into(), "b_1".into(), 0.into(), "c".into()], "a.b_1[0].c");
         check(&[0.into(), "a".into()], "[0].a");
         check(&["a-b".into(), "$c".into()], r#"["a-b"]["$c"]"#);
         check(&["a\"b".into()], r#"["a\"b"]"#);
         check(&["".into()], r#"[""]"#);
         check(&["x".into(), r"a\".into()], r"x.a\");
-        // No spelling: the last backslash is lost, rather than the whole path.
+        // Not representable: the trailing backslash is dropped.
         check(&[r"a.b\".into()], r#"["a.b"]"#);
 
         #[track_caller]
@@ -194,15 +194,15 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_printed_reads_back(segments in proptest::collection::vec(any_segment(), 0..6)) {
-            let has_spelling = |segment: &Segment| match segment {
+        fn paths_round_trip(segments in proptest::collection::vec(any_segment(), 0..6)) {
+            let is_representable = |segment: &Segment| match segment {
                 Segment::Key(key) => !(key.ends_with('\\') && key.contains(['.', '['])),
                 Segment::Index(_) => true,
             };
             let printed = path(&segments).to_string();
             let read = PropertyPath::parse(&printed);
             prop_assert!(read.is_ok(), "{} from {:?}", printed, segments);
-            if segments.iter().all(has_spelling) {
+            if segments.iter().all(is_representable) {
                 prop_assert_eq!(read, Ok(path(&segments)));
             }
         }

@@ -1,4 +1,4 @@
-//! An independent view of the wire form: the generated messages of `google.protobuf.Struct`.
+//! An independent `google.protobuf.Struct` codec based on prost.
 #![allow(dead_code, reason = "each test binary uses its part")]
 
 pub mod provider;
@@ -17,9 +17,9 @@ pub const ARCHIVE: &str = "0def7320c3a5731c473e5ecbe6d01bc7";
 pub const BYTES: &str = "803fd3297a5875dc03ca845dda5d2a98";
 pub const UNKNOWN: &str = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 
-/// The bytes of a `Struct` that has the members of a JSON object.
+/// Encodes a JSON object as a `Struct`.
 pub fn to_wire(json: &Json) -> Vec<u8> {
-    let Json::Object(members) = json else { panic!("{json} is no object") };
+    let Json::Object(members) = json else { panic!("{json} is not an object") };
     Struct { fields: members.iter().map(|(key, value)| (key.clone(), to_wire_value(value))).collect() }.encode_to_vec()
 }
 
@@ -35,7 +35,7 @@ fn to_wire_value(json: &Json) -> WireValue {
     WireValue { kind: Some(kind) }
 }
 
-/// The JSON object that has the members of a `Struct`; fails on a value without a kind.
+/// Decodes a `Struct` as JSON. Panics on a value without a kind.
 pub fn from_wire(bytes: &[u8]) -> Json {
     from_wire_struct(Struct::decode(bytes).unwrap())
 }

@@ -1,4 +1,4 @@
-//! The smallest resource provider: it checks whatever it is given, and waits when it is told to.
+//! A minimal resource provider for tests.
 #![allow(dead_code, reason = "each test binary uses its part")]
 
 use std::pin::Pin;
@@ -13,11 +13,11 @@ use tonic::{Request, Response, Status};
 pub struct TinyProvider {
     pub engine: EngineClient,
     pub shutdown: CancellationToken,
-    /// Makes the text that `GetSchema` answers, when nothing around this provider answers it.
+    /// Produces the `GetSchema` response.
     pub schema: fn() -> Vec<u8>,
 }
 
-/// Calls that this provider does not have, in the form that `async_trait` gives to others: it does not look into macros.
+/// Defines unimplemented RPCs in desugared form, because `async_trait` does not expand macros.
 macro_rules! unimplemented_calls {
     ($($name:ident($request:ty) -> $response:ty;)*) => {$(
         fn $name<'s, 'f>(
@@ -50,20 +50,20 @@ impl ResourceProvider for TinyProvider {
         Ok(Response::new(GetSchemaResponse { schema: (self.schema)().into() }))
     }
 
-    /// Answers the new inputs as they are, and says so to the user.
+    /// Echoes the inputs and logs a warning.
     async fn check(&self, request: Request<CheckRequest>) -> Result<Response<CheckResponse>, Status> {
         let request = request.into_inner();
         self.engine.warning(&request.urn, "checked").await;
         Ok(Response::new(CheckResponse { inputs: request.news, failures: Vec::new() }))
     }
 
-    /// Waits until the process ends, as a wait for the cloud would.
+    /// Waits for shutdown.
     async fn read(&self, _: Request<ReadRequest>) -> Result<Response<ReadResponse>, Status> {
         self.shutdown.cancelled().await;
         Err(Status::cancelled("the provider is shutting down"))
     }
 
-    /// Waits for ever, as no wait should.
+    /// Hangs, ignoring shutdown.
     async fn create(&self, _: Request<CreateRequest>) -> Result<Response<CreateResponse>, Status> {
         std::future::pending().await
     }

@@ -1,4 +1,4 @@
-//! What `encode` refuses, word for word.
+//! Error messages of `encode`.
 
 use metadata::encode;
 use metadata::model::{Property, Resource, Type};
@@ -28,7 +28,7 @@ fn repeated_cfn_name() {
 }
 
 #[test]
-fn object_type_that_is_not_there() {
+fn unknown_object_type() {
     check(
         vec![property("a", "A", Type::Array(Box::new(Type::Object(3))))],
         "AWS::S3::Bucket: property `a` of aws-native:s3:Bucket refers to object type 3, but there are only 0",
@@ -36,7 +36,7 @@ fn object_type_that_is_not_there() {
 }
 
 #[test]
-fn endless_nesting() {
+fn excessive_nesting() {
     let deep = (0..65).fold(Type::Any, |ty, _| Type::Array(Box::new(ty)));
     check(
         vec![property("a", "A", deep)],

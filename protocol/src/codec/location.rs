@@ -1,6 +1,4 @@
-//! The way from the outermost value to the one being read.
-//!
-//! It is a chain of stack frames, so that it costs nothing until an error asks for it.
+//! The path of the value being decoded, tracked on the stack and only formatted for errors.
 
 use value::{PropertyPath, Segment};
 
@@ -11,51 +9,51 @@ pub(super) enum Step<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Trail<'a> {
-    parent: Option<&'a Trail<'a>>,
+pub(super) struct Location<'a> {
+    parent: Option<&'a Location<'a>>,
     step: Step<'a>,
     depth: usize,
 }
 
-impl<'a> Trail<'a> {
-    /// The way to a property of the outermost object.
+impl<'a> Location<'a> {
+    /// The location of a top-level property.
     pub(super) fn root(key: &'a str) -> Self {
         Self { parent: None, step: Step::Key(key), depth: 2 }
     }
 
-    /// The way to a value inside the one at `self`.
-    pub(super) fn to<'b>(&'b self, step: Step<'b>) -> Trail<'b> {
-        Trail { parent: Some(self), step, depth: self.depth + 1 }
+    /// The location of a child value.
+    pub(super) fn to<'b>(&'b self, step: Step<'b>) -> Location<'b> {
+        Location { parent: Some(self), step, depth: self.depth + 1 }
     }
 
-    /// The number of levels that the value is nested; the outermost object is level 1.
+    /// The nesting depth, where the root object is 1.
     pub(super) fn depth(&self) -> usize {
         self.depth
     }
 
     /// The nearest property name.
     pub(super) fn key(&self) -> &str {
-        let mut trail = self;
+        let mut location = self;
         loop {
-            match (trail.step, trail.parent) {
+            match (location.step, location.parent) {
                 (Step::Key(key), _) => return key,
-                (Step::Index(_), Some(parent)) => trail = parent,
+                (Step::Index(_), Some(parent)) => location = parent,
                 (Step::Index(_), None) => return "",
             }
         }
     }
 
-    /// The path as text; the middle of a very long one is left out.
+    /// Formats the path, eliding the middle if it is long.
     pub(super) fn path(&self) -> String {
         const SHOWN: usize = 8;
         let mut segments = Vec::new();
         let mut next = Some(self);
-        while let Some(trail) = next {
-            segments.push(match trail.step {
+        while let Some(location) = next {
+            segments.push(match location.step {
                 Step::Key(key) => Segment::from(key),
                 Step::Index(index) => Segment::from(index),
             });
-            next = trail.parent;
+            next = location.parent;
         }
         segments.reverse();
         match segments.len() > 2 * SHOWN {

@@ -1,4 +1,4 @@
-//! Views of words and texts that no generator wrote: they may say nonsense, but they end, and they never panic.
+//! Views of corrupt records terminate and never panic.
 
 use metadata::encode;
 use metadata::model::{AutoName, EqualityHint, ObjectType, Property, Resource, Type};
@@ -13,11 +13,11 @@ proptest! {
     }
 
     #[test]
-    fn damaged_records(place in any::<prop::sample::Index>(), word in word(), cut in any::<prop::sample::Index>()) {
+    fn damaged_records(offset in any::<prop::sample::Index>(), word in word(), cut in any::<prop::sample::Index>()) {
         let encoded = encode(&sample()).unwrap();
         let mut words = encoded.words;
-        let place = place.index(words.len());
-        words[place] = word;
+        let offset = offset.index(words.len());
+        words[offset] = word;
         walk(&encoded.strings, words.clone());
         words.truncate(cut.index(words.len()));
         walk(&encoded.strings, words);
@@ -25,7 +25,7 @@ proptest! {
 }
 
 #[test]
-fn a_type_without_end() {
+fn cyclic_type() {
     // A union at offset 23 whose two arms are that same union.
     let mut words = vec![0; 22];
     words[3] = 26;
@@ -34,7 +34,7 @@ fn a_type_without_end() {
     walk("", words);
 }
 
-/// Small offsets, which often hit something, and any other word.
+/// Random words, biased toward valid offsets.
 fn word() -> impl Strategy<Value = u32> {
     prop_oneof![0_u32..100, (0_u32..100, 0_u32..16).prop_map(|(payload, tag)| payload << 4 | tag), any::<u32>()]
 }
