@@ -1,36 +1,37 @@
-//! The Pulumi resource provider for AWS over Cloud Control.
-pub mod advice;
-mod assets;
-pub mod autoname;
-mod aws;
-pub mod baseline;
-pub mod checkpoint;
-mod clock;
-pub mod cloud;
+//! The Pulumi resource provider for AWS, built on the Cloud Control API.
+//!
+//! A module may import only modules that are listed before it.
+//!
+//! | modules | purpose |
+//! |---|---|
+//! | `process`, `state_keys` | clock, logging and panic handling; reserved keys in stored outputs |
+//! | `diagnostics` | secret redaction, suggestions and shared hints for error messages |
+//! | `model` | resource types, name conversion, tags, lifecycle requests and responses |
+//! | `compare` | semantic equality of property values |
+//! | `inputs`, `config` | autonaming and validation of resource inputs; provider configuration |
+//! | `state` | inputs and outputs to store after a write, refresh or import |
+//! | `change` | diffs, JSON patches and previewed outputs |
+//! | `aws` | credentials, service clients and the create journal |
+//! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
+//! | `functions`, `resources` | Invoke; the two hand-written resources |
+//! | `rpc` | the gRPC service |
+//! | `released` | aliases for the public paths of the first release |
+
+pub mod aws;
+pub mod change;
+pub mod compare;
 pub mod config;
-pub mod convert;
-mod dynamic_type;
-pub mod equality;
+pub mod diagnostics;
 mod functions;
-pub mod identity;
-pub mod journal;
-pub mod left_out;
+pub mod inputs;
 pub mod lifecycle;
-pub mod log;
-pub mod marks;
-mod nesting;
-mod panics;
-pub mod patch;
-pub mod place;
-pub mod plan;
-pub mod predict;
-pub mod redact;
-pub mod regions;
-pub mod requests;
+pub mod model;
+pub mod process;
+mod released;
 mod resources;
 pub mod rpc;
-pub mod subject;
-mod suggest;
-pub mod tags;
-pub mod union;
-pub mod validate;
+pub mod state;
+pub mod state_keys;
+
+#[doc(hidden)]
+pub use released::*;

@@ -1,19 +1,7 @@
-//! Calls to AWS services other than Cloud Control and STS.
-//!
-//! The provider needs one to three operations of each service, so it builds their requests itself and sends them through the
-//! AWS SDK's runtime. Credentials, signing, retries, timeouts and the HTTP client are those of the session.
+//! Clients for AWS, their credentials, and the journal of unfinished creates.
 
-mod client;
-mod cloudformation;
-mod ec2;
-mod endpoint;
-mod error;
-mod lambda;
+pub mod cloud_control;
+pub mod identity;
+pub mod journal;
 pub(crate) mod partition;
-mod s3;
-mod ssm;
-
-pub(crate) use client::Services;
-pub(crate) use endpoint::is_host_label;
-pub(crate) use error::ServiceError;
-pub(crate) use s3::ObjectLocation;
+pub(crate) mod services;

@@ -4,7 +4,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{ConfigError, Secret, form, parse::Reader};
+use super::parse::Reader;
+use super::{ConfigError, Secret, formats};
 
 /// A role to assume with the base credentials.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -73,7 +74,7 @@ struct Session {
 impl Session {
     fn read(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
         let wrong = |reason| ConfigError::AssumeRole { key, reason };
-        let Some(role_arn) = fields.role_arn("roleArn", form::role_arn)? else {
+        let Some(role_arn) = fields.role_arn("roleArn", formats::role_arn)? else {
             return Err(wrong("roleArn is missing; set it to the ARN of the role to assume".to_owned()));
         };
         // Zero selects the default, as in the Go provider.

@@ -7,9 +7,10 @@ use value::{Map, Value};
 
 use super::parse::Reader;
 use super::{
-    AccountGuard, AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, form, keys, tags,
+    AccountGuard, AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, formats, keys,
+    tags,
 };
-use crate::requests::CheckFailure;
+use crate::model::requests::CheckFailure;
 
 /// Settings without effect: the provider never does what they skip.
 const NO_OP_KEYS: [&str; 3] = ["skipGetEc2Platforms", "skipMetadataApiCheck", "skipRegionValidation"];
@@ -55,7 +56,7 @@ fn refusal(key: &str, value: &Value) -> Option<String> {
         "maxRetries" => attempts::most(&reader).map(drop),
         "maxRetryRateTokens" => reader.integer(key).map(drop),
         "profile" | "region" | "sharedCredentialsFile" => reader.text(key).map(drop),
-        "roleArn" => reader.role_arn(key, form::role_arn_of_requests).map(drop),
+        "roleArn" => reader.role_arn(key, formats::role_arn_of_requests).map(drop),
         "insecure" | "strictValidation" | "verifyDeletes" => reader.boolean(key).map(drop),
         // Read only where others are not given, or never; or another word is taken for no by the published provider.
         _ => Ok(()),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use value::{Map, Value};
 
 use super::region;
-use crate::requests::ChangeKind;
+use crate::model::requests::ChangeKind;
 
 /// Changed keys and whether they move every resource to another place.
 #[derive(Debug, Clone, Default, PartialEq)]

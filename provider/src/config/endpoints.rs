@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use value::{Map, Value};
 
 use super::{ConfigError, parse::Reader};
-use crate::suggest;
+use crate::diagnostics::suggest;
 
 /// Endpoint URLs by lower-cased service identifier, for example `cloudcontrol`, `sts`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The keys that a configuration may have.
 
-use crate::suggest;
+use crate::diagnostics::suggest;
 
 /// Every setting. The package schema has the same keys, for stack configuration and for explicit providers.
 pub const KEYS: &[&str] = &[

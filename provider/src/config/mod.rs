@@ -2,14 +2,15 @@
 //!
 //! [`read`] turns what the engine sends with Configure into a [`Configuration`]; [`check`] and [`diff`] are the rules of
 //! CheckConfig and DiffConfig. Nothing here reaches a file or the network: the environment comes in as a function, and
-//! what needs AWS (the region of a profile, credentials, the account) is resolved by [`crate::identity`].
+//! what needs AWS (the region of a profile, credentials, the account) is resolved by [`crate::aws::identity`].
 
 use std::collections::BTreeMap;
 
 use value::Map;
 
-use crate::requests::Settings;
+use crate::model::requests::Settings;
 
+pub use account_guard::AccountGuard;
 pub(crate) use assume_role::MAX_ROLES;
 pub use assume_role::{AssumeRole, WebIdentity, WebToken};
 pub use attempts::DEFAULT_MAX_ATTEMPTS;
@@ -17,12 +18,12 @@ pub(crate) use connection::Connection;
 pub use credentials::Credentials;
 pub(crate) use credentials::{expand_home, home_directory};
 pub use diff::{ConfigDiff, diff};
-pub use doubts::warnings;
 pub use endpoints::{Endpoints, SERVICES, shown_url};
 pub use error::{ConfigError, REGION_DESCRIPTION};
-pub use guard::AccountGuard;
 pub use secret::{NOT_SENDABLE, Secret, sendable};
+pub use warnings::warnings;
 
+mod account_guard;
 mod assume_role;
 mod attempts;
 mod auto_naming;
@@ -30,16 +31,15 @@ pub mod check;
 mod connection;
 mod credentials;
 mod diff;
-mod doubts;
 mod endpoints;
 mod error;
-mod form;
-mod guard;
+mod formats;
 pub mod keys;
 mod parse;
 pub(crate) mod region;
 mod secret;
 mod tags;
+mod warnings;
 
 /// Looks up an environment variable; empty counts as unset.
 pub type Environment<'a> = &'a dyn Fn(&str) -> Option<String>;
@@ -110,7 +110,7 @@ pub fn read(
             .map(|path| expand(&path)),
         endpoints: Endpoints::read(&get)?,
         assume_roles: AssumeRole::read(&get)?,
-        role_arn: get.role_arn("roleArn", form::role_arn_of_requests)?,
+        role_arn: get.role_arn("roleArn", formats::role_arn_of_requests)?,
         max_attempts: attempts::most(&get)?
             .or_else(|| environment("AWS_MAX_ATTEMPTS")?.parse().ok().filter(|count| *count > 0)),
         retry_rate_tokens: get

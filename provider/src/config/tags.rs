@@ -3,7 +3,7 @@
 use value::{Map, Value};
 
 use super::{ConfigError, parse::Reader};
-use crate::tags::{DefaultTags, TagRules, is_managed};
+use crate::model::tags::{DefaultTags, TagRules, is_managed};
 
 /// The tags that every resource gets unless it has one with the same key.
 ///

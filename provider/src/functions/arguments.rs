@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use value::{Map, Value};
 
-use crate::requests::Failure;
-use crate::suggest;
+use crate::diagnostics::suggest;
+use crate::model::requests::Failure;
 
 #[derive(Clone, Copy)]
 pub(super) struct Arguments<'a>(pub &'a Map);

@@ -4,7 +4,7 @@ use ipnet::IpNet;
 use value::Value;
 
 use super::arguments::{Arguments, missing};
-use crate::requests::Failure;
+use crate::model::requests::Failure;
 
 const MAX_COUNT: u32 = 256;
 

@@ -4,10 +4,10 @@ use metadata::view::{Property, Resource};
 use value::{Map, Value};
 
 use super::arguments::unknown;
-use crate::equality::{Comparison, Hidden};
-use crate::place::{Object, Place, Shape};
-use crate::requests::Failure;
-use crate::tags;
+use crate::compare::{Comparison, Hidden};
+use crate::model::place::{Object, Place, Shape};
+use crate::model::requests::Failure;
+use crate::model::tags;
 
 /// The tag value that matches any value.
 const WILDCARD: &str = "*";

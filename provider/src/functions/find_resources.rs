@@ -6,7 +6,7 @@ use value::{Map, Value};
 use super::filter::Filter;
 use super::{Arguments, Context, getter, outputs};
 use crate::lifecycle::list::{Cursor, Query};
-use crate::requests::Failure;
+use crate::model::requests::Failure;
 
 const DEFAULT_LIMIT: u32 = 100;
 const DEFAULT_MAX_SCANNED: u32 = 1000;

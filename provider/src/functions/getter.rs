@@ -5,9 +5,10 @@ use metadata::view::{Resource, Type};
 use value::{Map, Value};
 
 use super::{Arguments, Context, not_found};
-use crate::cloud::{CloudControl, Operation};
+use crate::aws::cloud_control::{CloudControl, Operation};
+use crate::lifecycle::advice;
 use crate::lifecycle::{self, Failure};
-use crate::{advice, convert};
+use crate::model::convert;
 
 pub(super) async fn get(resource: Resource, arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
     let names = resource.getter().into_iter().flat_map(|getter| getter.ids.iter());
@@ -43,7 +44,8 @@ fn identifier_part(resource: Resource, name: &str, arguments: Arguments<'_>) -> 
         ))),
         // Cloud Control writes parts of other types as JSON.
         (Some(other), _) => {
-            let place = crate::place::Object::of(resource).member(property.map_or(name, |property| property.name())).1;
+            let place =
+                crate::model::place::Object::of(resource).member(property.map_or(name, |property| property.name())).1;
             let json = convert::value_to_cfn(other, place, convert::Select::All);
             let json = json.map_err(|error| lifecycle::unconvertible(resource, &error.under(name)))?;
             Ok(json.unwrap_or_default().to_string())

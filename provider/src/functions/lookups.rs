@@ -3,9 +3,9 @@
 use value::Value;
 
 use super::{Arguments, Context, not_found};
-use crate::aws::is_host_label;
-use crate::identity::IdentityError;
-use crate::requests::{Code, Failure};
+use crate::aws::identity::IdentityError;
+use crate::aws::services::is_host_label;
+use crate::model::requests::{Code, Failure};
 
 pub(super) async fn account_id(context: &Context<'_>) -> Result<Value, Failure> {
     context.session.account().await.map(Value::from).map_err(|error| {

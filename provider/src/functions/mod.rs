@@ -6,11 +6,11 @@
 use metadata::view::Resource;
 use value::{Map, Value};
 
-use crate::aws::Services;
+use crate::aws::cloud_control::AwsCloud;
+use crate::aws::identity::Session;
 use crate::aws::partition::Partition;
-use crate::cloud::AwsCloud;
-use crate::identity::Session;
-use crate::requests::{Code, Failure};
+use crate::aws::services::Services;
+use crate::model::requests::{Code, Failure};
 
 use arguments::Arguments;
 

@@ -8,8 +8,8 @@ use value::{Map, Value};
 
 use super::arguments::{missing, unknown};
 use super::{Arguments, Context, outputs};
-use crate::advice;
-use crate::requests::Failure;
+use crate::lifecycle::advice;
+use crate::model::requests::Failure;
 
 const OPERATIONS: [(&str, Operation); 5] = [
     ("create", Operation::Create),

@@ -6,9 +6,9 @@ use metadata::view::{Operation, Resource};
 use value::Urn;
 
 use super::{Code, Failure};
-use crate::cloud;
-use crate::convert::ConvertError;
-use crate::redact::Secrets;
+use crate::aws::cloud_control;
+use crate::diagnostics::redact::Secrets;
+use crate::model::convert::ConvertError;
 
 /// The call for an operation. Only the program's custom timeout bounds a mutation as a whole, retries included.
 pub(super) fn operation<'a>(
@@ -17,12 +17,12 @@ pub(super) fn operation<'a>(
     urn: &'a Urn,
     timeout: Option<Duration>,
     secrets: Option<&'a Secrets>,
-) -> cloud::Operation<'a> {
+) -> cloud_control::Operation<'a> {
     let default = match operation {
-        Operation::Read | Operation::List => cloud::DEFAULT_DEADLINE,
-        Operation::Create | Operation::Update | Operation::Delete => cloud::UNBOUNDED,
+        Operation::Read | Operation::List => cloud_control::DEFAULT_DEADLINE,
+        Operation::Create | Operation::Update | Operation::Delete => cloud_control::UNBOUNDED,
     };
-    cloud::Operation {
+    cloud_control::Operation {
         urn: urn.as_str(),
         type_name: resource.cfn_type(),
         deadline: timeout.filter(|timeout| !timeout.is_zero()).unwrap_or(default),

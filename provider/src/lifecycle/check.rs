@@ -6,10 +6,11 @@
 use value::{Map, Value};
 
 use super::{CheckAnswer, CheckRequest, Code, Failure, Settings};
-use crate::autoname::Naming;
-use crate::subject::Subject;
-use crate::validate::{Given, Schema, Validation, size};
-use crate::{regions, tags};
+use crate::diagnostics::regions;
+use crate::inputs::autoname::Naming;
+use crate::inputs::validate::{Given, Schema, Validation, size};
+use crate::model::resource_type::Subject;
+use crate::model::tags;
 
 /// What is known about a type beyond its metadata.
 #[derive(Debug, Clone, Copy, Default)]

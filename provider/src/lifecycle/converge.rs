@@ -8,8 +8,8 @@
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
-use crate::cloud::{CloudControl, CloudError, CloudErrorKind, Model, Operation, UpdateFailure};
-use crate::patch::verify::{self, Misfit};
+use crate::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, Model, Operation, UpdateFailure};
+use crate::change::patch::verify::{self, Misfit};
 
 /// How sending an update ended.
 #[derive(Debug)]
@@ -114,7 +114,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::cloud::{CreateFailure, Created};
+    use crate::aws::cloud_control::{CreateFailure, Created};
 
     /// A cloud whose answers to reads and updates come from lists.
     #[derive(Default)]
@@ -190,7 +190,7 @@ mod tests {
     #[tokio::test]
     async fn the_exact_operations_are_told_without_secrets() {
         let inputs = [("p".to_owned(), value::Value::secret(value::Value::from("hunter22")))].into_iter().collect();
-        let secrets = crate::redact::Secrets::of([&inputs]);
+        let secrets = crate::diagnostics::redact::Secrets::of([&inputs]);
         let patch = |_: &Model| Ok::<_, Infallible>(vec![json!({"op": "add", "path": "/A", "value": "x hunter22"})]);
         for (secrets, told) in [
             (Some(&secrets), &[r#"u updating i: [{"op":"add","path":"/A","value":"x [secret]"}]"#][..]),
@@ -261,7 +261,7 @@ mod tests {
             }
         }
         let inputs = [("password".to_owned(), value::Value::secret("pw"))].into_iter().collect();
-        let secrets = crate::redact::Secrets::of([&inputs]);
+        let secrets = crate::diagnostics::redact::Secrets::of([&inputs]);
         let shown = |secrets, level| {
             let lines = Lines::default();
             let writer = lines.clone();

@@ -5,16 +5,19 @@ use value::Map;
 
 use super::unreadable::ReadFallback;
 use super::{CreateAnswer, CreateRequest, Failure, operation, unconvertible};
-use crate::advice;
-use crate::baseline::{self, last_write::LastWrite, unsure::Unsure};
-use crate::checkpoint;
-use crate::cloud::{CloudControl, CreateFailure, Model};
-use crate::convert;
-use crate::patch;
-use crate::place::Object;
-use crate::predict;
-use crate::redact::Secrets;
-use crate::subject::Subject;
+use crate::aws::cloud_control::{CloudControl, CreateFailure, Model};
+use crate::change::patch;
+use crate::change::predict;
+use crate::diagnostics::redact::Secrets;
+use crate::lifecycle::advice;
+use crate::model::convert;
+use crate::model::place::Object;
+use crate::model::resource_type::Subject;
+use crate::state;
+use crate::state::checkpoint;
+use crate::state::interrupted_update::Unsure;
+use crate::state::last_write::LastWrite;
+use crate::state_keys;
 
 /// Creates the resource, or says what its outputs would be.
 ///
@@ -36,7 +39,7 @@ pub async fn create<C: CloudControl>(
     let secrets = Secrets::of([&properties]);
     let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
     match ReadFallback::new(cloud, subject, Some(&properties)).create(&operation, &desired).await {
-        Ok(created) => match baseline::outputs(subject, &created.model, &properties) {
+        Ok(created) => match state::outputs(subject, &created.model, &properties) {
             Ok(mut outputs) => {
                 LastWrite::capture(subject, &properties, &outputs).store(subject, &mut outputs);
                 Ok(CreateAnswer { id: created.identifier, properties: outputs })
@@ -72,7 +75,7 @@ fn partial(
     reads_first: bool,
     message: String,
 ) -> Failure {
-    let mut outputs = model.and_then(|model| baseline::outputs(subject, &model, &inputs).ok());
+    let mut outputs = model.and_then(|model| state::outputs(subject, &model, &inputs).ok());
     if let Some(outputs) = &mut outputs
         && reads_first
         && subject.resource.handler(Operation::Update).is_some()
@@ -86,7 +89,7 @@ fn partial(
     });
     LastWrite::default().store(subject, &mut properties);
     if patch::has_write_only_values(subject, &inputs) {
-        properties.insert(checkpoint::UNSENT.to_owned(), true.into());
+        properties.insert(state_keys::UNSENT.to_owned(), true.into());
     }
     Failure::InitFailed { id, properties, inputs, message }
 }

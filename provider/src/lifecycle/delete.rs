@@ -3,9 +3,9 @@
 use metadata::view::Operation;
 
 use super::{DeleteRequest, Failure, operation};
-use crate::advice;
-use crate::cloud::CloudControl;
-use crate::subject::Subject;
+use crate::aws::cloud_control::CloudControl;
+use crate::lifecycle::advice;
+use crate::model::resource_type::Subject;
 
 /// Deletes the resource; one that is gone already counts as deleted.
 ///

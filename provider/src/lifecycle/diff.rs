@@ -6,12 +6,13 @@ use metadata::view::Resource;
 
 use super::sides::Sides;
 use super::{DiffAnswer, DiffRequest};
-use crate::advice;
-use crate::checkpoint;
-use crate::equality::rewrites::report;
-use crate::plan::{Plan, replacement};
-use crate::predict::stable::Stable;
-use crate::subject::Subject;
+use crate::change::plan::{Plan, replacement};
+use crate::change::predict::stable::Stable;
+use crate::compare::transforms::report;
+use crate::lifecycle::advice;
+use crate::model::resource_type::Subject;
+use crate::state::checkpoint;
+use crate::state_keys;
 
 /// Compares new inputs with the recorded state. Pure.
 ///
@@ -21,7 +22,7 @@ pub fn diff(subject: impl Into<Subject>, request: &DiffRequest) -> DiffAnswer {
     let subject = subject.into();
     let resource = subject.resource;
     // Most previews change nothing, and plainly equal inputs need no rules to tell.
-    if checkpoint::inputs(&request.olds) == Some(&request.news) && !request.olds.contains_key(checkpoint::UNSENT) {
+    if checkpoint::inputs(&request.olds) == Some(&request.news) && !request.olds.contains_key(state_keys::UNSENT) {
         return DiffAnswer::default();
     }
     let state = (&request.olds, request.old_inputs.as_ref());

@@ -5,14 +5,16 @@ use value::Map;
 
 use super::unreadable::ReadFallback;
 use super::{Failure, ReadAnswer, ReadFound, ReadRequest, operation, unconvertible};
-use crate::advice;
-use crate::baseline::{self, last_write::LastWrite, projection, refresh, secrets};
-use crate::checkpoint;
-use crate::cloud::CloudControl;
-use crate::convert;
-use crate::equality::rewrites::report;
-use crate::place::Object;
-use crate::subject::Subject;
+use crate::aws::cloud_control::CloudControl;
+use crate::compare::transforms::report;
+use crate::lifecycle::advice;
+use crate::model::convert;
+use crate::model::place::Object;
+use crate::model::resource_type::Subject;
+use crate::state::checkpoint;
+use crate::state::last_write::LastWrite;
+use crate::state::{self, import, refresh, secrets};
+use crate::state_keys;
 
 /// Reads the resource; `None` when it is gone.
 ///
@@ -74,22 +76,22 @@ pub async fn read<C: CloudControl>(
             (refreshed.inputs, checkpoint::is_imported(&state))
         }
         None => {
-            let unread = projection::unreadable(&live, subject);
+            let unread = import::unreadable(&live, subject);
             if !unread.is_empty() {
                 let message = format!("Can't import write-only properties: {}", unread.join(", "));
                 cloud.warn(urn.as_str(), &message).await;
             }
-            (projection::project(&live, object), true)
+            (import::project(&live, object), true)
         }
     };
-    let mut outputs = baseline::outputs_of(subject, live, new_inputs);
+    let mut outputs = state::outputs_of(subject, live, new_inputs);
     if imported && !resource.write_only().is_empty() {
-        outputs.insert(checkpoint::IMPORTED.to_owned(), true.into());
+        outputs.insert(state_keys::IMPORTED.to_owned(), true.into());
     }
     if owned.is_none() {
-        outputs.insert(checkpoint::UNCLAIMED.to_owned(), true.into());
+        outputs.insert(state_keys::UNCLAIMED.to_owned(), true.into());
     }
-    checkpoint::copy_flags(&[checkpoint::UNCLAIMED, checkpoint::UNSENT], &state, &mut outputs);
+    checkpoint::copy_flags(&[state_keys::UNCLAIMED, state_keys::UNSENT], &state, &mut outputs);
     last_write.store(subject, &mut outputs);
     let inputs: Map = checkpoint::inputs(&outputs).cloned().unwrap_or_default();
     Ok(Some(ReadFound { id, properties: outputs, inputs }))

@@ -5,12 +5,14 @@ use std::borrow::Cow;
 use metadata::view::Operation;
 use value::{Map, Urn};
 
-use crate::baseline::adoption::{Adoption, Gap};
-use crate::baseline::last_write::LastWrite;
-use crate::place::Object;
-use crate::plan::{Plan, Recorded, ignore};
-use crate::subject::Subject;
-use crate::{autoname, checkpoint};
+use crate::change::plan::{Plan, Recorded, ignore};
+use crate::inputs::autoname;
+use crate::model::place::Object;
+use crate::model::resource_type::Subject;
+use crate::state::adoption::{Adoption, Gap};
+use crate::state::checkpoint;
+use crate::state::last_write::LastWrite;
+use crate::state_keys;
 
 pub(super) struct Sides<'a> {
     subject: Subject,
@@ -47,7 +49,7 @@ impl<'a> Sides<'a> {
         {
             news.to_mut().remove(spec.property);
         }
-        let imported = recorded.filter(|_| checkpoint::has_flag(&olds, checkpoint::UNCLAIMED));
+        let imported = recorded.filter(|_| checkpoint::has_flag(&olds, state_keys::UNCLAIMED));
         let adoption = imported.map(|imported| Adoption::new(subject, imported, &news));
         Self { subject, olds, old_inputs, news, adoption }
     }
@@ -72,7 +74,7 @@ impl<'a> Sides<'a> {
 
     /// Whether a failed create may have left write-only values unset.
     pub(super) fn has_unsent_values(&self) -> bool {
-        checkpoint::has_flag(&self.olds, checkpoint::UNSENT) && self.subject.handler(Operation::Update).is_some()
+        checkpoint::has_flag(&self.olds, state_keys::UNSENT) && self.subject.handler(Operation::Update).is_some()
     }
 
     /// AWS's form of the recorded inputs. For an imported resource that is what the import read.

@@ -6,12 +6,14 @@ use metadata::view::Operation as Handler;
 use serde_json::Value as Json;
 use value::Map;
 
-use crate::cloud::answer::Answer;
-use crate::cloud::{CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure};
-use crate::convert;
-use crate::patch::verify;
-use crate::place::Object;
-use crate::subject::Subject;
+use crate::aws::cloud_control::classify::Answer;
+use crate::aws::cloud_control::{
+    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
+};
+use crate::change::patch::verify;
+use crate::model::convert;
+use crate::model::place::Object;
+use crate::model::resource_type::Subject;
 
 /// A cloud that substitutes known inputs when the service cannot read the type. Other types pass through.
 pub(super) struct ReadFallback<'a, C> {

@@ -11,19 +11,22 @@ use super::converge::{Calls, Sent, converge};
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, UpdateAnswer, UpdateRequest, operation, unconvertible};
-use crate::advice;
-use crate::baseline::{self, last_write::LastWrite, refresh, secrets, unsure::Unsure};
-use crate::checkpoint;
-use crate::cloud::{CloudControl, CloudError, Model, UpdateFailure};
-use crate::convert;
-use crate::equality::rewrites::report;
-use crate::patch::verify::Misfit;
-use crate::patch::{self, Resend, Update};
-use crate::place::Object;
-use crate::plan::ignore;
-use crate::predict;
-use crate::redact::Secrets;
-use crate::subject::Subject;
+use crate::aws::cloud_control::{CloudControl, CloudError, Model, UpdateFailure};
+use crate::change::patch::verify::Misfit;
+use crate::change::patch::{self, Resend, Update};
+use crate::change::plan::ignore;
+use crate::change::predict;
+use crate::compare::transforms::report;
+use crate::diagnostics::redact::Secrets;
+use crate::lifecycle::advice;
+use crate::model::convert;
+use crate::model::place::Object;
+use crate::model::resource_type::Subject;
+use crate::state::checkpoint;
+use crate::state::interrupted_update::Unsure;
+use crate::state::last_write::LastWrite;
+use crate::state::{self, refresh, secrets};
+use crate::state_keys;
 
 /// Updates the resource, or says what its outputs would be.
 ///
@@ -97,7 +100,7 @@ pub async fn update<C: CloudControl>(
     }
     match sent {
         Sent::Nothing(model) | Sent::Updated(model) => {
-            let mut outputs = baseline::outputs_of(subject, live(&model)?, news.clone());
+            let mut outputs = state::outputs_of(subject, live(&model)?, news.clone());
             secrets::mark_former((old, olds), news, &mut outputs);
             let mut after = live(&model)?;
             secrets::mark(&outputs, &mut after, object);
@@ -118,7 +121,7 @@ pub async fn update<C: CloudControl>(
             let left = |model: &Model, inputs: Map| {
                 let mut live = convert::from_cfn(model, resource.properties()).ok()?;
                 secrets::mark(news, &mut live, object);
-                let mut outputs = baseline::outputs_of(subject, live, inputs);
+                let mut outputs = state::outputs_of(subject, live, inputs);
                 secrets::mark_former((&old, olds), &old, &mut outputs);
                 Some(outputs)
             };
@@ -143,7 +146,7 @@ pub async fn update<C: CloudControl>(
             };
             match properties {
                 Some(mut properties) => {
-                    checkpoint::copy_flags(&[checkpoint::IMPORTED, checkpoint::UNSENT], olds, &mut properties);
+                    checkpoint::copy_flags(&[state_keys::IMPORTED, state_keys::UNSENT], olds, &mut properties);
                     last_write.store(subject, &mut properties);
                     Err(Failure::InitFailed { id: request.id.clone(), properties, inputs: old, message })
                 }
@@ -156,7 +159,7 @@ pub async fn update<C: CloudControl>(
 fn preview(subject: Subject, sides: &Sides<'_>) -> Map {
     // Taking over an imported resource changes nothing in AWS, so its dependents must not see unknown outputs.
     if sides.adoption.is_some() && sides.plan().detailed.is_empty() {
-        let mut outputs = baseline::outputs_of(subject, Map::clone(&sides.olds), Map::clone(&sides.news));
+        let mut outputs = state::outputs_of(subject, Map::clone(&sides.olds), Map::clone(&sides.news));
         outputs.retain(|name, _| !name.starts_with("__"));
         return outputs;
     }
@@ -200,7 +203,7 @@ mod tests {
     fn a_patch_without_a_place_is_a_bug_of_ours() {
         let model = metadata::model::Resource { cfn_type: "AWS::Test::Thing".to_owned(), ..Default::default() };
         let resource = metadata::encode(&model).unwrap().leak().into();
-        let misfit = crate::patch::verify::applied(&json!({}), &[json!({ "op": "remove", "path": "/A" })]);
+        let misfit = crate::change::patch::verify::applied(&json!({}), &[json!({ "op": "remove", "path": "/A" })]);
         match misfit.map_err(|misfit| does_not_fit(resource, &misfit)) {
             Err(Failure::Refused { code: Code::FailedPrecondition, message }) => assert_eq!(
                 message,

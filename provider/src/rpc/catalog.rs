@@ -4,11 +4,11 @@ use metadata::view::Resource;
 use tonic::Status;
 
 use super::{Provider, VERSION};
-use crate::left_out;
+use crate::diagnostics::unsupported_types;
+use crate::model::resource_type::Subject;
+use crate::model::tags::TagRules;
 use crate::resources::custom;
 use crate::resources::extension::{self, Extension};
-use crate::subject::Subject;
-use crate::tags::TagRules;
 
 /// The types that the provider has, and its package schema.
 #[derive(Debug, Clone, Copy)]
@@ -35,7 +35,7 @@ impl Provider {
             (Some(resource), _) => Ok(Kind::Standard(Subject { resource, tags })),
             (None, extension::TOKEN) => Ok(Kind::Extension(Extension { tags, embedded_schema: self.knowledge.schema })),
             (None, custom::TOKEN) => Ok(Kind::Custom),
-            (None, _) => Err(match left_out::find(token) {
+            (None, _) => Err(match unsupported_types::find(token) {
                 Some(unsupported) => {
                     Status::not_found(format!("{noun} type {token} not found: {}", unsupported.advice()))
                 }

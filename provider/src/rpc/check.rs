@@ -8,15 +8,15 @@ use value::Value;
 
 use super::catalog::Kind;
 use super::configuration::check_failure;
-use super::provenance::NameOrigin;
 use super::{Provider, decode, pb, status};
-use crate::assets;
-use crate::journal::names::Draw;
+use crate::aws::journal::names::Draw;
+use crate::inputs::assets;
+use crate::lifecycle::provenance::NameOrigin;
 use crate::lifecycle::{
     self, Absence, CheckAnswer, CheckRequest, EngineNaming, EngineNamingMode, Facts, Failure, Settings,
 };
+use crate::model::resource_type::Subject;
 use crate::resources::custom;
-use crate::subject::Subject;
 
 impl Provider {
     pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {

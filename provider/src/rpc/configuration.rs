@@ -7,13 +7,13 @@ use tonic::Status;
 use super::configured::Configured;
 use super::notices::EngineNotices;
 use super::{Cloud, Provider, decode, diff, pb, status};
-use crate::aws::Services;
-use crate::cloud::failure::Location;
-use crate::cloud::sdk::SdkApi;
-use crate::cloud::tap::Tapped;
+use crate::aws::cloud_control::failure::Location;
+use crate::aws::cloud_control::sdk::SdkApi;
+use crate::aws::cloud_control::tap::Tapped;
+use crate::aws::identity;
+use crate::aws::journal::{self, Journal, Place};
+use crate::aws::services::Services;
 use crate::config::{self, Configuration, Connection, region};
-use crate::identity;
-use crate::journal::{self, Journal, Place};
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -129,7 +129,7 @@ impl Provider {
 
     /// The journal of creations that belongs to the program, the region and the endpoint.
     async fn open_journal(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> Journal {
-        let folder = journal::place::folder(&self.variables);
+        let folder = journal::location::folder(&self.variables);
         let configured = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
         let place = Place {
             // The engine starts plugins in the folder of the program; what Handshake names is the plugin's own folder.
@@ -142,7 +142,7 @@ impl Provider {
                 .unwrap_or_default(),
             provider,
         };
-        let open = move || Journal::open(folder, &place, crate::clock::now);
+        let open = move || Journal::open(folder, &place, crate::process::clock::now);
         tokio::task::spawn_blocking(open).await.unwrap_or_else(|_| Journal::off())
     }
 }

@@ -3,11 +3,11 @@
 use std::sync::{Arc, PoisonError, RwLock};
 
 use super::Cloud;
-use crate::aws::Services;
+use crate::aws::identity::Session;
+use crate::aws::journal::Journal;
+use crate::aws::services::Services;
 use crate::config::{Configuration, Connection};
-use crate::identity::Session;
-use crate::journal::Journal;
-use crate::tags::TagRules;
+use crate::model::tags::TagRules;
 
 /// A configured provider.
 pub(super) struct Configured {

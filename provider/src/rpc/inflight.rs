@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use protocol::engine::EngineClient;
 
-use crate::advice::interrupted;
-use crate::journal::Journal;
+use crate::aws::journal::Journal;
+use crate::lifecycle::advice::interrupted;
 
 /// How long an engine that is shutting down may take to accept the last warnings.
 const REPORT_TIMEOUT: Duration = Duration::from_millis(900);
@@ -129,7 +129,7 @@ impl Drop for Entry {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::journal::{self, Place};
+    use crate::aws::journal::{self, Place};
 
     #[test]
     fn operations_come_and_go() {
@@ -178,7 +178,7 @@ mod tests {
         assert_eq!(inflight.last_words(), words);
         let home = tempfile::tempdir().unwrap_or_else(|error| unreachable!("{error}"));
         let journal = |folder: &str| {
-            let journal = Journal::open(Some(home.path().join(folder)), &Place::default(), crate::clock::now);
+            let journal = Journal::open(Some(home.path().join(folder)), &Place::default(), crate::process::clock::now);
             journal.begin(journal::Entry::new("urn:a", "T", "t", "{}", 0));
             Arc::new(journal)
         };

@@ -2,8 +2,8 @@
 
 use metadata::view::Resource;
 
+use crate::diagnostics::regions;
 use crate::lifecycle::Failure;
-use crate::regions;
 
 /// Tables about types.
 #[derive(Debug, Clone, Copy)]

@@ -13,20 +13,22 @@ use protocol::pulumirpc;
 use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
-use crate::cloud::client::Client;
-use crate::cloud::notices::Once;
-use crate::cloud::sdk::SdkApi;
-use crate::cloud::tap::{self, Tapped};
+use crate::aws::cloud_control::client::Client;
+use crate::aws::cloud_control::notices::Once;
+use crate::aws::cloud_control::sdk::SdkApi;
+use crate::aws::cloud_control::tap::{self, Tapped};
+use crate::inputs::validate::Schemas;
 use crate::lifecycle::list::Sessions;
-use crate::requests::{Code, Failure};
-use crate::validate::Schemas;
+use crate::lifecycle::provenance::Provenance;
+use crate::model::requests::{Code, Failure};
 
 pub use catalog::Catalog;
+pub use catch_panic::install_panic_hook;
 pub use inflight::InFlight;
 pub use knowledge::Knowledge;
-pub use shield::install_panic_hook;
 
 mod catalog;
+mod catch_panic;
 mod check;
 mod configuration;
 mod configured;
@@ -37,12 +39,10 @@ mod inflight;
 mod knowledge;
 mod list;
 mod notices;
-mod provenance;
 mod record;
 mod resource;
 pub mod schema;
 mod service;
-mod shield;
 mod status;
 
 /// The cloud of a configured provider.
@@ -68,7 +68,7 @@ pub struct Provider {
     once: Arc<Once>,
     resource_by_cfn_type: fn(&str) -> Option<Resource>,
     list_sessions: Sessions,
-    provenance: provenance::Provenance,
+    provenance: Provenance,
 }
 
 impl Provider {
@@ -90,7 +90,7 @@ impl Provider {
             once: Arc::default(),
             resource_by_cfn_type: |_| None,
             list_sessions: Sessions::default(),
-            provenance: provenance::Provenance::default(),
+            provenance: Provenance::default(),
         }
     }
 

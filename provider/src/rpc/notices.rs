@@ -5,9 +5,9 @@ use std::pin::Pin;
 use protocol::engine::EngineClient;
 
 use super::InFlight;
-use crate::cloud::event::Event;
-use crate::cloud::notices::{NoticeKind, Notices};
-use crate::cloud::tap;
+use crate::aws::cloud_control::event::Event;
+use crate::aws::cloud_control::notices::{NoticeKind, Notices};
+use crate::aws::cloud_control::tap;
 
 /// Shows messages in the engine's display.
 pub(super) struct EngineNotices(pub(super) EngineClient, pub(super) InFlight);

@@ -9,17 +9,19 @@ use value::Map;
 use super::catalog::Kind;
 use super::configured::Configured;
 use super::{Field, Provider, decode, diff, pb, status};
-use crate::checkpoint;
 use crate::lifecycle::{self, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadRequest, UpdateRequest};
+use crate::model::tags;
 use crate::resources::custom::{self, CustomResource};
-use crate::tags;
+use crate::state::checkpoint;
 
 impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { mut olds, old_inputs, mut news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
-        self.provenance.apply(kind, &urn, &mut olds, &mut news);
+        if let Kind::Standard(subject) = kind {
+            self.provenance.apply(subject, &urn, &mut olds, &mut news);
+        }
         let configured = self.configured.get();
         if let Some(configured) = &configured {
             configured.journal.settle(&request.urn, &request.id);
@@ -116,7 +118,9 @@ impl Provider {
         let configured = self.configured()?;
         let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { mut olds, old_inputs, mut news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
-        self.provenance.apply(kind, &urn, &mut olds, &mut news);
+        if let Kind::Standard(subject) = kind {
+            self.provenance.apply(subject, &urn, &mut olds, &mut news);
+        }
         configured.journal.settle(&request.urn, &request.id);
         let update = UpdateRequest {
             id: request.id,

@@ -6,8 +6,8 @@ use std::sync::atomic::Ordering;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider;
 use tonic::{Request, Response, Status};
 
+use super::catch_panic::shield;
 use super::record::{Form, around};
-use super::shield::shield;
 use super::{Provider, VERSION, list, pb, schema};
 
 /// The stream type of List.

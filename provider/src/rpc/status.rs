@@ -6,10 +6,10 @@ use protocol::status::{missing_configuration_keys, resource_init_failed};
 use tonic::{Code, Status};
 
 use super::{Field, decode};
+use crate::aws::identity::IdentityError;
 use crate::config::ConfigError;
-use crate::identity::IdentityError;
+use crate::diagnostics::redact::Secrets;
 use crate::lifecycle::{self, Failure};
-use crate::redact::Secrets;
 
 /// The longest text of a status in bytes. It travels in a header, and peers refuse larger ones whole, code and all.
 const LONGEST_TEXT: usize = 4096;

@@ -47,7 +47,7 @@ const PIECES: [&str; 21] = [
 ];
 
 /// The module of what services say, none of which users hear from us.
-const WORDS: &str = "cloud/words.rs";
+const WORDS: &str = "aws/cloud_control/message_patterns.rs";
 
 /// The texts of a module of the provider, without its tests.
 fn texts(module: &str) -> Vec<String> {

@@ -26,7 +26,7 @@ fn the_table_of_types_left_out_is_the_generators() {
     let surplus: Vec<_> = found.difference(&expected).cloned().collect();
     assert!(
         missing.is_empty() && surplus.is_empty(),
-        "missing in provider/data/left-out.tsv:\n{}\nto go:\n{}",
+        "missing in cf-schemas/semantics/unsupported-types.tsv:\n{}\nto go:\n{}",
         missing.join("\n"),
         surplus.join("\n")
     );

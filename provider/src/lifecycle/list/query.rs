@@ -6,11 +6,11 @@ use metadata::model;
 use metadata::view::{Operation, Resource};
 use value::Map;
 
+use crate::inputs::validate::{Given, Validation};
 use crate::lifecycle::{check::remove_nulls, unconvertible};
-use crate::place::Object;
-use crate::requests::{Code, Failure};
-use crate::validate::{Given, Validation};
-use crate::{convert, dynamic_type};
+use crate::model::place::Object;
+use crate::model::requests::{Code, Failure};
+use crate::model::{convert, dynamic_type};
 
 /// A resource type that supports List, with the parent keys and filters for its list handler.
 pub(crate) struct Query {

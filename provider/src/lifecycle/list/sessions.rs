@@ -8,7 +8,7 @@ use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard};
 use tokio::time::Instant;
 
 use super::{Cursor, Query};
-use crate::requests::{Code, Failure};
+use crate::model::requests::{Code, Failure};
 
 const IDLE_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 const MAX_SESSIONS: usize = 1024;
@@ -103,7 +103,10 @@ mod tests {
     use super::*;
 
     fn query() -> Query {
-        Query { resource: crate::dynamic_type::intern(&metadata::model::Resource::default()).unwrap(), model: None }
+        Query {
+            resource: crate::model::dynamic_type::intern(&metadata::model::Resource::default()).unwrap(),
+            model: None,
+        }
     }
 
     async fn open(sessions: &Sessions) -> String {

@@ -7,11 +7,11 @@ use value::Urn;
 
 use super::CustomResource;
 use super::messages::{Event, Inputs, Response};
-use crate::aws::{ObjectLocation, ServiceError};
-use crate::cloud::CloudControl;
-use crate::cloud::backoff::poll_delay;
-use crate::redact::Secrets;
-use crate::requests::{Code, Failure};
+use crate::aws::cloud_control::CloudControl;
+use crate::aws::cloud_control::backoff::poll_delay;
+use crate::aws::services::{ObjectLocation, ServiceError};
+use crate::diagnostics::redact::Secrets;
+use crate::model::requests::{Code, Failure};
 
 /// CloudFormation's default timeout for custom resources.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(60 * 60);

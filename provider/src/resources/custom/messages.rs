@@ -3,8 +3,8 @@
 use serde_json::{Value as Json, json};
 use value::{Map, Urn, Value};
 
-use crate::aws::ObjectLocation;
-use crate::requests::CheckFailure;
+use crate::aws::services::ObjectLocation;
+use crate::model::requests::CheckFailure;
 use crate::resources::inputs::{field, invalid, is_unknown, required_string, string, typed};
 
 /// The inputs of a custom resource. Unknown values are empty.

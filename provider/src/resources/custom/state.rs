@@ -3,9 +3,9 @@
 use value::{Map, Unknown, Value};
 
 use super::messages::Response;
-use crate::checkpoint;
-use crate::redact::Secrets;
+use crate::diagnostics::redact::Secrets;
 use crate::resources::inputs::field;
+use crate::state::checkpoint;
 
 pub(super) const PHYSICAL_ID: &str = "physicalResourceId";
 /// Present if Create got no valid response. The physical id is then the id of that request.

@@ -7,9 +7,9 @@ use metadata::view::Resource;
 use value::{Map, Value};
 
 use super::{PROPERTIES, TOKEN, TYPE};
-use crate::convert::from_cfn::VERBATIM_KEYS;
-use crate::dynamic_type;
-use crate::requests::{CheckFailure, Failure};
+use crate::model::convert::from_cfn::VERBATIM_KEYS;
+use crate::model::dynamic_type;
+use crate::model::requests::{CheckFailure, Failure};
 use crate::resources::inputs::{invalid, required_string, string, typed};
 
 /// Deeper values are free-form JSON.

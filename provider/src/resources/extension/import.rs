@@ -5,8 +5,8 @@ use value::{Map, Value};
 
 use super::definition::Definition;
 use super::{Extension, TYPE};
-use crate::aws::Services;
-use crate::cloud::{AwsCloud, CloudControl};
+use crate::aws::cloud_control::{AwsCloud, CloudControl};
+use crate::aws::services::Services;
 use crate::lifecycle::{Failure, ReadAnswer, ReadRequest};
 
 impl Extension {

@@ -6,9 +6,9 @@
 use value::{Map, Value};
 
 use super::{OUTPUTS, PROPERTIES};
-use crate::checkpoint;
-use crate::requests::Failure;
+use crate::model::requests::Failure;
 use crate::resources::inputs::field;
+use crate::state::checkpoint;
 
 pub(super) fn flatten_inputs(inputs: &Map) -> Map {
     entries(field(inputs, PROPERTIES))

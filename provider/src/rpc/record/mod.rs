@@ -24,13 +24,13 @@ use protocol::status::Detail;
 use serde_json::{Value as Json, json};
 use tonic::{Code, Status};
 
-use self::hide::Known;
-use crate::cloud::tap::{self, Observed};
+use crate::aws::cloud_control::tap::{self, Observed};
+use redact::Known;
 
-pub(super) use form::Form;
+pub(super) use json::Form;
 
-mod form;
-mod hide;
+mod json;
+mod redact;
 
 /// The variable that names the file.
 pub(super) const VARIABLE: &str = "PULUMI_AWS_NATIVE_RPC_LOG";

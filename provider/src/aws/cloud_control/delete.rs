@@ -1,0 +1,94 @@
+//! Deletion, and the cases in which the resource must stay.
+
+use metadata::view::Operation as Handler;
+use tokio::time::Instant;
+
+use super::api::{Api, Mutation};
+use super::awaiter::{Awaiter, End};
+use super::client::{Client, GLANCE, LONGEST};
+use super::codes::Conflict;
+use super::event::Event;
+use super::outcome::Ended;
+use super::{CloudControl as _, CloudError, CloudErrorKind, Operation};
+
+impl<A: Api> Client<A> {
+    /// Deletes the resource, unless it is its own replacement or was never created by this stack.
+    pub(super) async fn delete_owned(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
+        self.journal.confirm(operation.urn, identifier);
+        if let Some(warning) = self.reason_to_retain(operation, identifier) {
+            self.warn(operation.urn, &warning).await;
+            return Ok(());
+        }
+        let started = Instant::now();
+        let creation = self.await_creation(operation, identifier).await;
+        if creation.as_ref().is_some_and(Event::is_collision) {
+            let warning = format!(
+                "{identifier} is removed from the state but not deleted: its creation failed with AlreadyExists, so it \
+                 existed before"
+            );
+            self.warn(operation.urn, &warning).await;
+            return Ok(());
+        }
+        match self.run(&operation.since(started), Mutation::Delete { identifier }, None).await {
+            Ok(_) => self.verify_deletion(operation, identifier).await,
+            Err(ended) if ended.is_gone() => {}
+            Err(ended) => {
+                // Some handlers delete the resource and then report a failure.
+                let may_appear = creation.is_some_and(|event| End::of(&event.status).is_none());
+                let is_gone = async {
+                    !may_appear && read_is_conclusive(&ended) && self.glance(operation, identifier).await == Ok(None)
+                };
+                if !tokio::join!(self.stop(operation, ended.to_stop.as_deref(), GLANCE), is_gone).1 {
+                    return Err(ended.error);
+                }
+            }
+        }
+        self.replacements.deleted(operation.urn, identifier);
+        Ok(())
+    }
+
+    /// The warning for a resource that a create of this run returned, and that the state therefore still needs.
+    fn reason_to_retain(&self, operation: &Operation<'_>, identifier: &str) -> Option<String> {
+        if self.journal.was_picked_up(operation.urn, identifier) {
+            return Some(format!(
+                "{identifier} was made by a run that was cut off, and is what this run has for the resource now: it is \
+                 neither replaced nor deleted; run the command again to replace it"
+            ));
+        }
+        self.replacements
+            .retains(operation.type_name, identifier)
+            .then(|| format!("{identifier} is not deleted: the resource that this run created has the same identifier"))
+    }
+
+    /// Waits for an interrupted creation of the resource, which could otherwise appear after its deletion. Returns the last
+    /// event of that creation, if there is one and its status is available.
+    async fn await_creation(&self, operation: &Operation<'_>, identifier: &str) -> Option<Event> {
+        let entry = self.journal.unfinished(operation.urn);
+        let entry = entry.filter(|entry| entry.identifier.as_deref() == Some(identifier))?;
+        let token = entry.request_token.as_deref()?;
+        let deadline =
+            self.request_deadline(operation, Handler::Create, Instant::now() + operation.deadline.min(LONGEST));
+        let mut awaiter = Awaiter::new(self.event_of(&entry, deadline.min(Instant::now() + GLANCE)).await?);
+        if End::of(&awaiter.last().status).is_none() {
+            let text = format!("waiting for the creation that was cut off (request token {token})");
+            self.tell(operation, deadline, &text).await;
+            // An interruption of this wait also ends the deletion.
+            let _ = self.wait(&mut awaiter, deadline, None).await;
+        }
+        Some(awaiter.into_last().0)
+    }
+
+    /// Warns if `verifyDeletes` is set and the deleted resource is still readable.
+    async fn verify_deletion(&self, operation: &Operation<'_>, identifier: &str) {
+        if self.verify_deletes && matches!(self.glance(operation, identifier).await, Ok(Some(_))) {
+            let type_name = operation.type_name;
+            let text = format!("the service reported {type_name} {identifier} as deleted, but still returns it");
+            self.warn(operation.urn, &text).await;
+        }
+    }
+}
+
+/// Whether the service itself failed the deletion, and no other request is running that could still create the resource.
+fn read_is_conclusive(ended: &Ended) -> bool {
+    matches!(&ended.error.kind, CloudErrorKind::Service { code } if Conflict::of(code) != Some(Conflict::Concurrent))
+}

@@ -1,0 +1,188 @@
+//! Who we are at AWS: credentials, region, account, and the clients that use them.
+//!
+//! [`connect`] turns a [`Configuration`] into a [`Session`]. Nothing is looked up at start-up; the first Configure pays.
+
+use std::time::Duration;
+
+use aws_config::BehaviorVersion;
+use aws_config::identity::IdentityCache;
+use aws_config::retry::RetryConfig;
+use aws_config::stalled_stream_protection::StalledStreamProtectionConfig;
+use aws_config::timeout::TimeoutConfig;
+use aws_sdk_cloudcontrol::config::retry::RetryPartition;
+use aws_smithy_async::rt::sleep::TokioSleep;
+use aws_smithy_async::time::SystemTimeSource;
+use aws_smithy_runtime::client::retries::TokenBucket;
+use aws_types::SdkConfig;
+use aws_types::origin::Origin;
+use aws_types::region::Region;
+use tokio::sync::OnceCell;
+
+use crate::config::{self, Configuration, Connection, Environment};
+
+use account::Caller;
+pub use account::IdentityError;
+pub use diagnosis::Lack;
+use resolve::Proxies;
+pub(crate) use resolve::Resolver;
+use tls::Trust;
+pub(crate) use transient::{is_transient, is_transient_status};
+use transport::Transport;
+
+mod account;
+pub(crate) mod causes;
+pub(crate) mod codes;
+pub mod credentials;
+mod diagnosis;
+pub mod http;
+mod resolve;
+pub(crate) mod retry;
+mod roles;
+mod sources;
+mod tls;
+mod transient;
+mod transport;
+pub(crate) mod user_agent;
+
+/// How long credentials without an expiry are cached, so that a `credential_process` prompts only once.
+const PERMANENT_CREDENTIALS_TTL: Duration = Duration::from_hours(24 * 365);
+/// How long a connection may take to be made.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long one request may take; reads and updates run a handler of up to 30 s inside.
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(75);
+/// The longest pause between attempts of one request.
+const MAX_BACKOFF: Duration = Duration::from_secs(20);
+
+/// A connection to AWS as configured.
+#[derive(Debug)]
+pub struct Session {
+    /// The region that everything happens in.
+    pub region: String,
+    /// The Cloud Control client.
+    pub cloud_control: aws_sdk_cloudcontrol::Client,
+    /// The settings and credentials that all service clients share.
+    pub(crate) sdk_config: SdkConfig,
+    sts: aws_sdk_sts::Client,
+    caller: OnceCell<Caller>,
+}
+
+/// Resolves region and credentials and builds the clients; no request is sent.
+///
+/// # Errors
+///
+/// [`IdentityError::Profile`] if the selected profile or the CA bundle cannot be loaded, [`IdentityError::Config`] if there
+/// is no usable region.
+pub async fn connect(configuration: &Configuration) -> Result<Session, IdentityError> {
+    connect_with(configuration, &Connection::from(configuration), &process_variable, &mut Vec::new())
+}
+
+/// [`connect`] with all settings and a given environment. Warnings for the user are added to `warnings`.
+pub(crate) fn connect_with(
+    configuration: &Configuration,
+    connection: &Connection,
+    environment: Environment<'_>,
+    warnings: &mut Vec<String>,
+) -> Result<Session, IdentityError> {
+    let resolver = Resolver::load(connection, environment);
+    let chain = resolver.chain(&configuration.credentials, warnings).map_err(IdentityError::Profile)?;
+    let region = resolver.region(configuration.region.as_deref())?;
+    config::region::validate(&region)?;
+    let trust = match resolver.ca_bundle() {
+        _ if connection.insecure => Trust::Any,
+        Some(path) => Trust::bundle(&path).map_err(IdentityError::Profile)?,
+        None => Trust::System,
+    };
+    let transport = Transport::new(trust, Proxies::from_environment(environment));
+    let shared = chain.install(base_config(configuration, &resolver, &region, &transport), configuration, &transport);
+    Ok(Session {
+        region,
+        cloud_control: cloud_control_client(&shared, configuration),
+        sts: sts_client(&shared, configuration),
+        sdk_config: shared,
+        caller: OnceCell::new(),
+    })
+}
+
+#[allow(clippy::disallowed_methods)] // the edge, for callers that pass no environment
+fn process_variable(name: &str) -> Option<String> {
+    std::env::var(name).ok()
+}
+
+/// The settings that all clients share, without credentials.
+fn base_config(
+    configuration: &Configuration,
+    resolver: &Resolver<'_>,
+    region: &str,
+    transport: &Transport,
+) -> SdkConfig {
+    let timeouts = TimeoutConfig::builder().connect_timeout(CONNECT_TIMEOUT).operation_attempt_timeout(ATTEMPT_TIMEOUT);
+    // Sources enforce their own, shorter timeout.
+    let cache = IdentityCache::lazy().load_timeout(ATTEMPT_TIMEOUT).default_expiration(PERMANENT_CREDENTIALS_TTL);
+    let mut builder = SdkConfig::builder()
+        .behavior_version(BehaviorVersion::latest())
+        .sleep_impl(TokioSleep::new())
+        .time_source(SystemTimeSource::new())
+        .http_client(http::guarded(transport.sdk_client()))
+        .region(Region::new(region.to_owned()))
+        .use_fips(resolver.is_enabled("use_fips_endpoint"))
+        .use_dual_stack(resolver.is_enabled("use_dualstack_endpoint"))
+        .service_config(resolver.service_urls(&configuration.endpoints))
+        .retry_config(retry_config(configuration))
+        .timeout_config(timeouts.build())
+        // Responses are small and every attempt has a timeout, so watching each stream gains nothing.
+        .stalled_stream_protection(StalledStreamProtectionConfig::disabled())
+        .identity_cache(cache.build());
+    builder.set_endpoint_url(resolver.base_url());
+    builder.set_disable_clock_skew_correction(Some(resolver.is_enabled("disable_clock_skew_correction")));
+    builder.insert_origin("retry_config", Origin::shared_config());
+    builder.build()
+}
+
+/// The settings for one service. A URL in `endpoints` is used as given, also when FIPS or dual-stack is enabled.
+fn service_config(shared: &SdkConfig, configuration: &Configuration, service: &str) -> SdkConfig {
+    match configuration.endpoints.get(service) {
+        Some(_) => shared.to_builder().use_fips(false).use_dual_stack(false).build(),
+        None => shared.clone(),
+    }
+}
+
+/// Standard mode: jittered exponential pauses. Adaptive mode would make all requests of the client wait for the slowest
+/// rate that it ever learned; after a single throttled request that is 20 s (measured), for everyone.
+fn retry_config(configuration: &Configuration) -> RetryConfig {
+    RetryConfig::standard().with_max_attempts(configuration.attempts()).with_max_backoff(MAX_BACKOFF)
+}
+
+/// Without `maxRetryRateTokens` retries are limited by attempts only: a bucket would make parallel operations fail each
+/// other when AWS throttles all of them.
+pub(crate) fn token_bucket(configuration: &Configuration) -> TokenBucket {
+    match configuration.retry_rate_tokens {
+        Some(tokens) => TokenBucket::builder()
+            .capacity(usize::try_from(tokens).unwrap_or(usize::MAX))
+            .retry_cost(5)
+            .timeout_retry_cost(10)
+            .build(),
+        None => TokenBucket::unlimited(),
+    }
+}
+
+fn cloud_control_client(shared: &SdkConfig, configuration: &Configuration) -> aws_sdk_cloudcontrol::Client {
+    let retries = retry::RetryPolicy::new(configuration);
+    let builder = aws_sdk_cloudcontrol::config::Builder::from(&service_config(shared, configuration, "cloudcontrol"))
+        .interceptor(user_agent::UserAgent)
+        .interceptor(retries.clone())
+        .retry_classifier(retries)
+        .retry_partition(
+            RetryPartition::custom("aws-native-cloudcontrol").token_bucket(token_bucket(configuration)).build(),
+        );
+    aws_sdk_cloudcontrol::Client::from_conf(builder.build())
+}
+
+fn sts_client(shared: &SdkConfig, configuration: &Configuration) -> aws_sdk_sts::Client {
+    let retries = retry::RetryPolicy::new(configuration);
+    let builder = aws_sdk_sts::config::Builder::from(&service_config(shared, configuration, "sts"))
+        .interceptor(user_agent::UserAgent)
+        .interceptor(retries.clone())
+        .retry_classifier(retries)
+        .retry_partition(RetryPartition::custom("aws-native-sts").token_bucket(token_bucket(configuration)).build());
+    aws_sdk_sts::Client::from_conf(builder.build())
+}

@@ -1,0 +1,155 @@
+//! The STS calls that assume a role, with other credentials or with a web identity token.
+
+use std::time::{Duration, SystemTime};
+
+use aws_credential_types::provider::{self, error::CredentialsError};
+use aws_sdk_sts::error::{ProvideErrorMetadata, SdkError};
+use aws_sdk_sts::types::{PolicyDescriptorType, Tag};
+use uuid::Uuid;
+use value::{Map, Value};
+
+use super::account::{TRY_AGAIN, USE_ANOTHER_REGION};
+use super::codes::Kind;
+use super::diagnosis::Lack;
+use super::http::unanswered;
+use super::transient::{failure, is_transient, is_transient_call};
+use crate::config::{AssumeRole, NOT_SENDABLE, Secret, WebIdentity, WebToken, sendable};
+use crate::diagnostics::hints::{CHECK_NETWORK, CHECK_SIGNATURE, RENEW_CREDENTIALS};
+use crate::diagnostics::redact::Secrets;
+
+/// STS also reports InvalidIdentityToken when it fails to fetch the issuer's keys, so that error is retried.
+const INVALID_TOKEN_DELAYS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(2)];
+
+/// Assumes `role` with the credentials of `sts`.
+pub(super) async fn assume(sts: &aws_sdk_sts::Client, role: &AssumeRole) -> provider::Result {
+    let external_id = role.external_id.as_ref().map(Secret::expose);
+    let mut request = sts
+        .assume_role()
+        .role_arn(&role.role_arn)
+        .role_session_name(session_name(role.session_name.as_ref()))
+        .duration_seconds(i32::try_from(role.duration.as_secs()).unwrap_or(i32::MAX))
+        .set_external_id(external_id.map(str::to_owned))
+        .set_policy(role.policy.clone())
+        .set_source_identity(role.source_identity.clone());
+    for arn in &role.policy_arns {
+        request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
+    }
+    for (key, value) in &role.tags {
+        let tag = Tag::builder().key(key).value(value).build().map_err(CredentialsError::invalid_configuration)?;
+        request = request.tags(tag);
+    }
+    for key in &role.transitive_tag_keys {
+        request = request.transitive_tag_keys(key);
+    }
+    let response =
+        request.send().await.map_err(|error| explain(&role.role_arn, Way::Credentials, external_id, &error))?;
+    credentials(response.credentials, "assumeRole")
+}
+
+/// Exchanges the token of `identity` for the credentials of its role.
+pub(super) async fn assume_with_web_identity(sts: &aws_sdk_sts::Client, identity: &WebIdentity) -> provider::Result {
+    let token = read_token(&identity.token).map_err(|lack| failure(lack, false))?;
+    let mut request = sts
+        .assume_role_with_web_identity()
+        .role_arn(&identity.role_arn)
+        .role_session_name(session_name(identity.session_name.as_ref()))
+        .duration_seconds(i32::try_from(identity.duration.as_secs()).unwrap_or(i32::MAX))
+        .web_identity_token(&token)
+        .set_policy(identity.policy.clone());
+    for arn in &identity.policy_arns {
+        request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
+    }
+    let mut delays = INVALID_TOKEN_DELAYS.into_iter();
+    loop {
+        match (request.clone().send().await, delays.next()) {
+            (Ok(response), _) => return credentials(response.credentials, "assumeRoleWithWebIdentity"),
+            (Err(error), Some(delay)) if error.code() == Some("InvalidIdentityToken") => {
+                tokio::time::sleep(delay).await
+            }
+            (Err(error), _) => return Err(explain(&identity.role_arn, Way::Token, Some(&token), &error)),
+        }
+    }
+}
+
+fn read_token(token: &WebToken) -> Result<String, Lack> {
+    let token = match token {
+        WebToken::Text(token) => token.expose().to_owned(),
+        WebToken::File(path) => {
+            let bytes = std::fs::read(path).map_err(|error| {
+                let what = format!("webIdentityTokenFile {path} cannot be read: {error}");
+                Lack::new(what, "check that the file is there and may be read")
+            })?;
+            super::resolve::decode(&bytes).trim().to_owned()
+        }
+    };
+    if token.is_empty() || !sendable(&token) {
+        return Err(Lack::new(format!("the web identity token is empty, or {NOT_SENDABLE}"), NEW_TOKEN));
+    }
+    Ok(token)
+}
+
+fn session_name(configured: Option<&String>) -> String {
+    configured.cloned().unwrap_or_else(|| format!("aws-native-{}", Uuid::new_v4().simple()))
+}
+
+fn credentials(
+    answer: Option<aws_sdk_sts::types::Credentials>,
+    source: &'static str,
+) -> Result<aws_credential_types::Credentials, CredentialsError> {
+    let credentials =
+        answer.ok_or_else(|| CredentialsError::unhandled(format!("STS gave no credentials for {source}")))?;
+    let expiry = SystemTime::try_from(credentials.expiration).ok();
+    Ok(aws_credential_types::Credentials::new(
+        credentials.access_key_id,
+        credentials.secret_access_key,
+        Some(credentials.session_token),
+        expiry,
+        source,
+    ))
+}
+
+/// Explains a failed call for `role`. Validation errors of STS quote request values, so `secret` is redacted.
+fn explain<E>(role: &str, way: Way, secret: Option<&str>, error: &SdkError<E>) -> CredentialsError
+where
+    E: ProvideErrorMetadata + std::error::Error + 'static,
+{
+    if let Some(lack) = super::credentials::explain(error) {
+        return failure(lack, is_transient(error));
+    }
+    let transient = is_transient_call(error);
+    let (reason, next) = match error.as_service_error() {
+        Some(service) => {
+            let secrets: Map = secret.map(|secret| (String::new(), Value::secret(secret))).into_iter().collect();
+            let message = Secrets::of([&secrets]).hide(service.message().unwrap_or("no reason given").to_owned());
+            let code = service.code().unwrap_or("Unknown");
+            (format!("STS answered {code}: {message}"), if transient { TRY_AGAIN } else { next_step(code, way) })
+        }
+        None => (unanswered(error), CHECK_NETWORK),
+    };
+    failure(Lack::new(format!("the role {role} cannot be assumed: {reason}"), next), transient)
+}
+
+/// By what a role is had.
+#[derive(Debug, Clone, Copy)]
+enum Way {
+    Credentials,
+    Token,
+}
+
+/// What to do when a token cannot be used.
+const NEW_TOKEN: &str = "get a new web identity token, then run the command again";
+
+/// What to do when STS refuses to hand out a role with `code`.
+fn next_step(code: &str, way: Way) -> &'static str {
+    match (Kind::of(code), way) {
+        (Kind::Throttled, _) => TRY_AGAIN,
+        (Kind::RegionDisabled, _) => USE_ANOTHER_REGION,
+        (Kind::Credentials, Way::Credentials) => RENEW_CREDENTIALS,
+        (Kind::Signature, Way::Credentials) => CHECK_SIGNATURE,
+        (Kind::Denied, Way::Credentials) => "check the role's trust policy and external id",
+        (Kind::Other, Way::Credentials) => "check the values of assumeRole",
+        (Kind::Credentials | Kind::Signature, Way::Token) => NEW_TOKEN,
+        (Kind::Denied, Way::Token) => "check the role's trust policy: whom it trusts, and under which conditions",
+        (Kind::Other, Way::Token) => "check the web identity token and the values of assumeRoleWithWebIdentity",
+    }
+}

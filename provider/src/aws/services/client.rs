@@ -1,0 +1,182 @@
+//! Sends signed requests through the AWS SDK's orchestrator.
+
+use aws_credential_types::Credentials;
+use aws_runtime::auth::sigv4::{SCHEME_ID, SigV4AuthScheme};
+use aws_runtime::auth::{SigV4OperationSigningConfig, SigningOptions};
+use aws_runtime::retries::classifiers::AwsErrorCodeClassifier;
+use aws_smithy_runtime::client::orchestrator::operation::Operation;
+use aws_smithy_runtime::client::retries::RetryPartition;
+use aws_smithy_runtime::client::retries::classifiers::{HttpStatusCodeClassifier, TransientErrorClassifier};
+use aws_smithy_runtime_api::client::auth::AuthSchemeOptionResolverParams;
+use aws_smithy_runtime_api::client::auth::static_resolver::StaticAuthSchemeOptionResolver;
+use aws_smithy_runtime_api::client::orchestrator::{HttpRequest, OrchestratorError};
+use aws_smithy_runtime_api::client::runtime_components::RuntimeComponentsBuilder;
+use aws_smithy_runtime_api::client::runtime_plugin::StaticRuntimePlugin;
+use aws_smithy_types::config_bag::Layer;
+use aws_smithy_types::error::ErrorMetadata;
+use aws_smithy_types::retry::RetryConfig;
+use aws_types::region::Region;
+use aws_types::service_config::ServiceConfigKey;
+use aws_types::{SdkConfig, SigningName};
+use serde::de::DeserializeOwned;
+
+use super::endpoint::{Service, Variant, query_string};
+use super::error::{self, ServiceError};
+use crate::aws::identity::retry::RetryPolicy;
+use crate::aws::identity::{self, Session};
+use crate::config::{Configuration, Endpoints};
+
+/// The client for SSM, EC2, CloudFormation, Lambda and S3. It holds only settings; nothing is set up before a call.
+pub(crate) struct Services {
+    pub(super) sdk_config: SdkConfig,
+    pub(super) region: String,
+    pub(super) s3_use_path_style: bool,
+    /// Cached apart from the session's credentials, which are used until seconds before they expire.
+    pub(super) presigning_credentials: tokio::sync::Mutex<Option<Credentials>>,
+    endpoints: Endpoints,
+    retry_partition: RetryPartition,
+    retry_policy: RetryPolicy,
+}
+
+/// An unsigned request.
+pub(super) struct Request {
+    pub service: Service,
+    /// The operation, under the name of its IAM action.
+    pub action: &'static str,
+    pub region: String,
+    pub base_url: String,
+    pub method: &'static str,
+    /// The percent-encoded path below `base_url`.
+    pub path: String,
+    pub headers: &'static [(&'static str, &'static str)],
+    pub body: String,
+}
+
+/// A response body. The orchestrator logs outputs with `Debug`, which must not show secrets.
+struct Body(Vec<u8>);
+
+impl std::fmt::Debug for Body {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "{} bytes", self.0.len())
+    }
+}
+
+impl Services {
+    pub(crate) fn new(session: &Session, configuration: &Configuration, s3_use_path_style: bool) -> Self {
+        let token_bucket = identity::token_bucket(configuration);
+        Self {
+            sdk_config: session.sdk_config.clone(),
+            region: session.region.clone(),
+            s3_use_path_style,
+            presigning_credentials: tokio::sync::Mutex::default(),
+            endpoints: configuration.endpoints.clone(),
+            retry_partition: RetryPartition::custom("aws-native-services").token_bucket(token_bucket).build(),
+            retry_policy: RetryPolicy::new(configuration),
+        }
+    }
+
+    /// Starts a request: an empty POST to the root of the service's endpoint.
+    pub(super) fn request(&self, service: Service, action: &'static str, region: &str) -> Request {
+        Request {
+            service,
+            action,
+            region: region.to_owned(),
+            base_url: self.url(service, region).trim_end_matches('/').to_owned(),
+            method: "POST",
+            path: "/".to_owned(),
+            headers: &[],
+            body: String::new(),
+        }
+    }
+
+    /// Sends a request in the AWS Query protocol and parses the XML response.
+    pub(super) async fn query<T: DeserializeOwned>(
+        &self,
+        request: Request,
+        parameters: &[(&str, &str)],
+    ) -> Result<T, ServiceError> {
+        let Request { service, action, .. } = request;
+        let body = query_string([("Action", action)].into_iter().chain(parameters.iter().copied()));
+        let headers = &[("content-type", "application/x-www-form-urlencoded")];
+        let response = self.send(Request { headers, body, ..request }).await?;
+        quick_xml::de::from_reader(response.as_slice()).map_err(|_| ServiceError::malformed(service, action))
+    }
+
+    /// Signs and sends a request, with retries, and returns the body of a successful response.
+    pub(super) async fn send(&self, request: Request) -> Result<Vec<u8>, ServiceError> {
+        let Request { service, action, region, base_url, method, path, headers, body } = request;
+        let operation = Operation::builder()
+            .service_name(service.name())
+            .operation_name(action)
+            .endpoint_url(&base_url)
+            .runtime_plugin(self.session_plugin(service, region))
+            .standard_retry(self.sdk_config.retry_config().unwrap_or(&RetryConfig::standard()))
+            .retry_classifier(HttpStatusCodeClassifier::default())
+            .retry_classifier(TransientErrorClassifier::<ErrorMetadata>::new())
+            .retry_classifier(AwsErrorCodeClassifier::<ErrorMetadata>::new())
+            .retry_classifier(self.retry_policy.clone())
+            .interceptor(self.retry_policy.clone())
+            .with_connection_poisoning()
+            .interceptor(identity::user_agent::UserAgent)
+            .serializer(move |()| {
+                let builder = http::Request::builder().method(method).uri(&path);
+                let builder = headers.iter().fold(builder, |builder, (name, value)| builder.header(*name, *value));
+                Ok(HttpRequest::try_from(builder.body(body.as_str().into())?)?)
+            })
+            .deserializer(|response| match response.status().is_success() {
+                true => Ok(Body(response.body().bytes().unwrap_or_default().to_vec())),
+                false => Err(OrchestratorError::operation(error::parse(response))),
+            })
+            .build();
+        let response =
+            operation.invoke(()).await.map_err(|error| crate::aws::cloud_control::sdk::request_error(action, error));
+        response.map(|body| body.0).map_err(|request| ServiceError { service, request })
+    }
+
+    /// Resolves a service's URL from `endpoints`, then the SDK's variables and profile keys, then the region.
+    fn url(&self, service: Service, region: &str) -> String {
+        let config = &self.sdk_config;
+        let from_environment = || {
+            let key = ServiceConfigKey::builder().service_id(service.name()).env("AWS_ENDPOINT_URL");
+            config.service_config()?.load_config(key.profile("endpoint_url").build().ok()?)
+        };
+        let variant =
+            Variant { fips: config.use_fips() == Some(true), dual_stack: config.use_dual_stack() == Some(true) };
+        self.endpoints
+            .get(service.name())
+            .map(str::to_owned)
+            .or_else(from_environment)
+            .or_else(|| config.endpoint_url().map(str::to_owned))
+            .unwrap_or_else(|| service.default_url(region, variant))
+    }
+
+    /// Gives an operation the session's HTTP client, timeouts and cached credentials, and a signer.
+    fn session_plugin(&self, service: Service, region: String) -> StaticRuntimePlugin {
+        let mut signing_options = SigningOptions::default();
+        if service == Service::S3 {
+            signing_options.double_uri_encode = false;
+            signing_options.normalize_uri_path = false;
+            signing_options.content_sha256_header = true;
+        }
+        let mut layer = Layer::new("session");
+        layer.store_put(AuthSchemeOptionResolverParams::new(()));
+        layer.store_put(self.retry_partition.clone());
+        layer.store_or_unset(self.sdk_config.timeout_config().cloned());
+        layer.store_or_unset(self.sdk_config.stalled_stream_protection());
+        layer.store_put(SigV4OperationSigningConfig {
+            region: Some(Region::new(region).into()),
+            name: Some(SigningName::from_static(service.name())),
+            signing_options,
+            ..SigV4OperationSigningConfig::default()
+        });
+        let mut components = RuntimeComponentsBuilder::new("session")
+            .with_http_client(self.sdk_config.http_client())
+            .with_identity_cache(self.sdk_config.identity_cache())
+            .with_auth_scheme(SigV4AuthScheme::new())
+            .with_auth_scheme_option_resolver(Some(StaticAuthSchemeOptionResolver::new(vec![SCHEME_ID])));
+        if let Some(credentials) = self.sdk_config.credentials_provider() {
+            components.set_identity_resolver(SCHEME_ID, credentials);
+        }
+        StaticRuntimePlugin::new().with_config(layer.freeze()).with_runtime_components(components)
+    }
+}

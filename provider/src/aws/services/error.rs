@@ -1,0 +1,126 @@
+//! Parses AWS error responses and turns them into error messages with a next step.
+
+use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
+use aws_smithy_types::error::ErrorMetadata;
+use serde::Deserialize;
+
+use super::endpoint::Service;
+use crate::aws::cloud_control::api::RequestError;
+use crate::aws::cloud_control::{CloudError, CloudErrorKind, status};
+use crate::diagnostics::hints::CHECK_NETWORK;
+use crate::model::requests::{Code, Failure};
+
+/// A failed call to an AWS service.
+#[derive(Debug)]
+pub(crate) struct ServiceError {
+    pub(super) service: Service,
+    pub(super) request: RequestError,
+}
+
+impl ServiceError {
+    pub(super) fn new(service: Service, call: &'static str, kind: CloudErrorKind, message: impl Into<String>) -> Self {
+        let request = RequestError {
+            kind,
+            call,
+            message: message.into(),
+            request_id: None,
+            transient: false,
+            request_token: None,
+        };
+        Self { service, request }
+    }
+
+    /// Reports a response that cannot be parsed, without quoting it: it may contain a secret.
+    pub(super) fn malformed(service: Service, call: &'static str) -> Self {
+        Self::new(service, call, CloudErrorKind::Malformed, "the response has an unexpected format")
+    }
+
+    /// Returns the AWS error code, if the service responded with one.
+    pub(crate) fn code(&self) -> Option<&str> {
+        self.request.code()
+    }
+
+    pub(crate) fn is_access_denied(&self) -> bool {
+        matches!(self.code(), Some("AccessDenied" | "AccessDeniedException" | "UnauthorizedOperation"))
+    }
+
+    pub(crate) fn is_transient(&self) -> bool {
+        self.request.transient
+    }
+
+    /// Converts the error to a failure whose message starts with `context`.
+    pub(crate) fn into_failure(self, context: &str) -> Failure {
+        let code = status::code(&CloudError::new(self.request.kind.clone(), ""));
+        let (code, next) = match &self.request.kind {
+            _ if self.is_access_denied() => {
+                let action = format!("{}:{}", self.service.name(), self.request.call);
+                (Code::PermissionDenied, format!("allow the caller the IAM action {action}"))
+            }
+            CloudErrorKind::Credentials { next } => (code, next.clone()),
+            CloudErrorKind::Unreachable | CloudErrorKind::Malformed => (code, CHECK_NETWORK.to_owned()),
+            _ => (code, "fix the problem in the AWS error above, then retry".to_owned()),
+        };
+        Failure::Refused { code, message: format!("{context}: {self}\n  next step: {next}") }
+    }
+}
+
+impl std::fmt::Display for ServiceError {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let RequestError { call, message, request_id, .. } = &self.request;
+        match self.code() {
+            Some(code) => write!(formatter, "{call} failed with {code:?}: {message}")?,
+            None => write!(formatter, "{call} failed: {message}")?,
+        }
+        request_id.iter().try_for_each(|id| write!(formatter, " (request id {id})"))
+    }
+}
+
+/// An error body. JSON services and S3 have the code at the top level; Query services nest it once, and EC2 twice.
+#[derive(Default, Deserialize)]
+struct ErrorBody<Nested> {
+    #[serde(alias = "Code", alias = "__type")]
+    code: Option<String>,
+    #[serde(alias = "Message")]
+    message: Option<String>,
+    #[serde(alias = "Error", alias = "Errors")]
+    nested: Option<Nested>,
+}
+
+/// Extracts the code and message from an error response in any of the AWS protocols.
+pub(super) fn parse(response: &HttpResponse) -> ErrorMetadata {
+    let body = response.body().bytes().unwrap_or_default();
+    let top: ErrorBody<ErrorBody<ErrorBody<()>>> =
+        serde_json::from_slice(body).or_else(|_| quick_xml::de::from_reader(body)).unwrap_or_default();
+    let query = top.nested.unwrap_or_default();
+    let ec2 = query.nested.unwrap_or_default();
+    let header = response.headers().get("x-amzn-errortype").map(str::to_owned);
+    let mut metadata = ErrorMetadata::builder();
+    if let Some(code) = header.or(top.code).or(query.code).or(ec2.code) {
+        metadata = metadata.code(crate::aws::cloud_control::sdk::code_name(&code));
+    }
+    if let Some(message) = top.message.or(query.message).or(ec2.message) {
+        metadata = metadata.message(message);
+    }
+    metadata.build()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn error_bodies_of_every_protocol_are_parsed() {
+        let error = "<Error><Code>Busy</Code><Message>a &amp; b</Message></Error>";
+        for body in [
+            r#"{"__type":"com.amazonaws.ssm#Busy","message":"a & b"}"#.to_owned(),
+            format!("<?xml version=\"1.0\"?>\n{error}"),
+            format!("<ErrorResponse xmlns=\"urn:x\">{error}<RequestId>1</RequestId></ErrorResponse>"),
+            format!("<Response><Errors>{error}</Errors></Response>"),
+        ] {
+            let parsed = parse(&HttpResponse::new(400.try_into().unwrap(), body.as_str().into()));
+            assert_eq!((parsed.code(), parsed.message()), (Some("Busy"), Some("a & b")), "{body}");
+        }
+        let deep = HttpResponse::new(400.try_into().unwrap(), "<Error>".repeat(50_000).into());
+        assert_eq!(parse(&deep).code(), None);
+    }
+}

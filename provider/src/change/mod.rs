@@ -1,0 +1,5 @@
+//! Computes the diff, the JSON patch and the previewed outputs of a change.
+
+pub mod patch;
+pub mod plan;
+pub mod predict;

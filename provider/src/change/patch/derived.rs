@@ -1,0 +1,124 @@
+//! Properties that a read returns because of another property, and that must not be sent back.
+//!
+//! | kind | example | omitted |
+//! |---|---|---|
+//! | another encoding | `SearchStringBase64` beside `SearchString` | from every update and from imported inputs |
+//! | another reference | `LaunchTemplateName` beside `LaunchTemplateId` | from a nested object whose reference changes |
+//! | another shape | `ForwardConfig` beside `TargetGroupArn` | from a list that is sent |
+//! | a dependent default | `HostPort` beside `ContainerPort` | from a list element in which its source changes |
+
+use metadata::view::{Property, Type};
+use value::{Map, Value};
+
+use super::document::Patch;
+use super::walk::Held;
+use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
+use crate::compare::input_context::Written;
+use crate::compare::{Comparison, Hidden, arn};
+use crate::model::marks::Mark;
+use crate::model::place::{Object, Place, Shape, present};
+use crate::state::element_matching::{Guess, partners};
+
+/// Endings of properties that refer to the same thing when the rest of their names is equal. The first match counts.
+const REFERENCE_SUFFIXES: [&str; 4] = ["OwnerId", "Id", "Name", "Arn"];
+/// Endings of properties that decide which other properties are valid.
+const SELECTOR_SUFFIXES: [&str; 4] = ["Type", "Mode", "Protocol", "Field"];
+
+/// Whether a live property of a list element, which the program does not give, is derived from one that it gives.
+pub(super) fn is_derived(object: Object, added: Property, given: &Map, live: &Map) -> bool {
+    let Some(value) = live.get(added.name()).filter(|_| is_removable(object.place(added))) else { return false };
+    is_redundant_encoding(added.name(), given, live)
+        || sources(object, given).any(|(source, wanted)| {
+            let held = live.get(source.name());
+            is_another_shape(source, held.unwrap_or(wanted), value)
+                || (changes(object.place(source), wanted, held)
+                    && (refer_to_one_thing(source, added)
+                        || held.is_some_and(|held| is_selector(source) || repeats((source, held), (added, value)))))
+        })
+}
+
+fn sources(object: Object, given: &Map) -> impl Iterator<Item = (Property, &Value)> {
+    given.iter().filter_map(move |(name, value)| object.properties.get(name).zip(present(Some(value.unsecret()))))
+}
+
+fn is_removable(place: Place) -> bool {
+    ![Mark::CreateOnly, Mark::ReadOnly].into_iter().any(|mark| place.marks.covered(mark) || place.marks.below(mark))
+}
+
+fn changes(place: Place, wanted: &Value, held: Option<&Value>) -> bool {
+    held.is_none_or(|held| !Comparison::live(Hidden::Assumed).matches(wanted, held, place))
+}
+
+fn is_selector(property: Property) -> bool {
+    SELECTOR_SUFFIXES.iter().any(|suffix| property.cfn_name().ends_with(suffix))
+}
+
+fn refer_to_one_thing(one: Property, other: Property) -> bool {
+    let stem = |property: Property| REFERENCE_SUFFIXES.iter().find_map(|end| property.cfn_name().strip_suffix(end));
+    stem(one).is_some_and(|found| stem(other) == Some(found))
+}
+
+/// Whether one value wraps the other, which is an ARN or a list.
+fn is_another_shape(source: Property, one: &Value, other: &Value) -> bool {
+    let wraps = |outer: &Value, inner: &Value| {
+        let is_distinctive =
+            inner.as_str().is_some_and(arn::is_arn) || inner.as_array().is_some_and(|items| !items.is_empty());
+        is_distinctive && outer.as_object().is_some() && outer.any(&|part| part == inner)
+    };
+    // A required property has no alternative.
+    !source.required() && (wraps(one, other) || wraps(other, one))
+}
+
+/// Whether the added value repeats the source's. Numbers coincide easily, so their names must end in the same word.
+fn repeats((source, held): (Property, &Value), (added, value): (Property, &Value)) -> bool {
+    let last_word = |property: Property| property.cfn_name().rsplit(char::is_uppercase).next();
+    match held {
+        Value::String(text) if !text.is_empty() && !matches!(source.ty(), Type::Enum(_)) => {
+            value.any(&|part| part.as_str().is_some_and(|part| part == text || arn::same_thing(part, text)))
+        }
+        Value::Number(_) => held == value && last_word(source) == last_word(added),
+        _ => false,
+    }
+}
+
+/// Removes the derived properties that the operations so far leave in the model.
+pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, held: Held<'_>) {
+    let is_nested = !patch.is_at_root();
+    let written: Vec<Property> = (sources(object, given).map(|(source, _)| source))
+        .filter(|source| is_nested && !object.place(*source).hidden())
+        .filter(|source| patch.at(source.cfn_name(), |patch| patch.is_set()))
+        .collect();
+    for property in held.live.keys().filter_map(|name| object.properties.get(name)) {
+        let (name, place) = (property.name(), object.place(property));
+        let Some(found) = held.get(property.cfn_name(), name) else { continue };
+        let is_stale = !given.contains_key(name) && written.iter().any(|source| refer_to_one_thing(*source, property));
+        let is_derived = is_stale || is_redundant_encoding(name, given, held.live);
+        patch.at(property.cfn_name(), |patch| {
+            if patch.is_set() || patch.is_removed() {
+                return;
+            }
+            match is_derived && is_removable(place) {
+                true => patch.remove(),
+                false => descend(patch, place, given.get(name), found),
+            }
+        });
+    }
+}
+
+fn descend(patch: &mut Patch, place: Place, given: Option<&Value>, (model, live): (&serde_json::Value, &Value)) {
+    let given = given.map(Value::unsecret);
+    match (place.shape(live), Held::object(Some((model, live))), model.as_array().zip(live.as_array())) {
+        (Shape::Declared(object), Some(held), _) => {
+            remove_from_model(patch, object, given.and_then(Value::as_object).unwrap_or(&Map::new()), held);
+        }
+        (Shape::Items(element), _, Some((models, items))) if live.any(&has_encoded_property) => {
+            let given = given.and_then(Value::as_array).unwrap_or_default();
+            let pairs = partners(given, items, element, Guess::ByIndex, Written::NOWHERE);
+            let owners = crate::state::element_matching::inverse(&pairs, items.len());
+            for (index, (found, owner)) in models.iter().zip(items).zip(owners).enumerate() {
+                patch.at(&index.to_string(), |patch| descend(patch, element, owner.map(|at| &given[at]), found));
+            }
+        }
+        _ => {}
+    }
+}

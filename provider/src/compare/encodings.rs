@@ -1,0 +1,24 @@
+//! Properties that AWS returns both as a plain string and in Base64.
+
+use value::{Map, Value};
+
+const BASE64: &str = "Base64";
+
+/// Whether `name` duplicates another property of `live` in another encoding and is the one to omit. The property that
+/// `given` has is preferred, then the plain string if it is exact.
+pub(crate) fn is_redundant_encoding(name: &str, given: &Map, live: &Map) -> bool {
+    let plain = name.strip_suffix(BASE64).unwrap_or(name);
+    let is_encoded = |key: &&String| key.strip_suffix(BASE64) == Some(plain);
+    let Some(encoded) = live.keys().chain(given.keys()).find(is_encoded) else { return false };
+    if given.contains_key(plain) || given.contains_key(encoded) {
+        return !given.contains_key(name);
+    }
+    let text = |key: &str| live.get(key)?.unsecret().as_str();
+    let is_exact =
+        text(plain).zip(text(encoded)).map(|(plain, coded)| aws_smithy_types::base64::encode(plain) == coded);
+    is_exact == Some(name == encoded)
+}
+
+pub(crate) fn has_encoded_property(value: &Value) -> bool {
+    value.as_object().is_some_and(|members| members.keys().any(|name| name.ends_with(BASE64)))
+}

@@ -1,0 +1,76 @@
+//! What is worth a warning in the inputs of a provider: it may be used, but hardly means what it says.
+
+use value::Map;
+
+use super::parse::Reader;
+use super::{ConfigError, check, keys, region, tags};
+use crate::diagnostics::suggest;
+
+/// All warnings. Values of a wrong shape are left to Configure, which names them.
+pub fn warnings(news: &Map) -> Vec<String> {
+    let reader = Reader::new(news);
+    let mut warnings = tags::warnings(news);
+    warnings.extend(news.keys().filter(|key| !check::rejects_unknown(news, key)).filter_map(|key| keys::unknown(key)));
+    for (key, known) in keys::PROPERTIES {
+        let Ok(objects) = reader.objects(key) else { continue };
+        let names = objects.iter().flat_map(Map::keys);
+        let is_known = |name: &str| known.iter().any(|known| known.eq_ignore_ascii_case(name));
+        let strangers = names.filter(|name| !is_known(name) && !keys::is_engine_key(name));
+        warnings.extend(strangers.map(|name| match suggest::closest(name, known.iter().copied()) {
+            Some(meant) => format!("{key}: unknown member {name:?} is not read; did you mean {meant:?}?"),
+            None => format!("{key}: unknown member {name:?} is not read; known are {}", known.join(", ")),
+        }));
+    }
+    for key in ["s3UsePathStyle", "skipCredentialsValidation"] {
+        if matches!(reader.boolean(key), Err(ConfigError::Boolean { .. })) {
+            warnings.push(format!("{key} is neither true nor false and counts as false"));
+        }
+    }
+    warnings.extend(region::configured_warning(news));
+    warnings
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use value::Value;
+
+    #[test]
+    fn what_is_not_read_is_told() {
+        for (key, json, expected) in [
+            ("assumeRole", r#"{"roleArn":"arn:aws:iam::111122223333:role/x","durationSeconds":900}"#, &[][..]),
+            (
+                "assumeRole",
+                r#"{"roleArn":"arn:aws:iam::111122223333:role/x","externlId":"e"}"#,
+                &[r#"assumeRole: unknown member "externlId" is not read; did you mean "externalId"?"#],
+            ),
+            (
+                "assumeRole",
+                r#"[{"roleArn":"arn:aws:iam::111122223333:role/x"},{"sourceIdentiti":"e"}]"#,
+                &[r#"assumeRole: unknown member "sourceIdentiti" is not read; did you mean "sourceIdentity"?"#],
+            ),
+            (
+                "assumeRoleWithWebIdentity",
+                r#"{"webIdentityTokenFil":"t"}"#,
+                &[
+                    r#"assumeRoleWithWebIdentity: unknown member "webIdentityTokenFil" is not read; did you mean "webIdentityTokenFile"?"#,
+                ],
+            ),
+            (
+                "autoNaming",
+                r#"{"zz":1}"#,
+                &[r#"autoNaming: unknown member "zz" is not read; known are autoTrim, randomSuffixMinLength"#],
+            ),
+            ("autoNaming", "[", &[]),
+            ("regoin", "x", &[r#"unknown configuration key "regoin"; did you mean "region"?"#]),
+            ("region", "eu-west-1", &[]),
+            ("region", "us-east-1a", &[r#"region: "us-east-1a" is not a region name; did you mean us-east-1?"#]),
+        ] {
+            let news = Map::from([(key.to_owned(), Value::from(json))]);
+            assert_eq!(warnings(&news), expected, "{key} {json}");
+        }
+        let elsewhere = [("region", "local"), ("endpoints", r#"{"cloudcontrol":"http://host"}"#)];
+        let news = elsewhere.map(|(key, text)| (key.to_owned(), Value::from(text))).into();
+        assert_eq!(warnings(&news), [""; 0]);
+    }
+}

@@ -1,0 +1,5 @@
+//! Completes and validates a program's inputs.
+
+pub(crate) mod assets;
+pub mod autoname;
+pub mod validate;

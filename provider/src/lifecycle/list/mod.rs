@@ -1,0 +1,84 @@
+//! Lists the identifiers of one resource type, a page at a time.
+
+use std::collections::VecDeque;
+
+use crate::aws::cloud_control::AwsCloud;
+use crate::lifecycle::advice;
+use crate::model::requests::{Code, Failure};
+
+pub(crate) use query::{Query, unsupported};
+pub(crate) use sessions::Sessions;
+
+mod query;
+mod sessions;
+
+/// The largest `MaxResults` that Cloud Control accepts.
+const MAX_PAGE_SIZE: usize = 100;
+
+pub(crate) struct ListRequest {
+    pub query: Query,
+    /// The maximum number of identifiers over all pages.
+    pub limit: Option<usize>,
+    pub page_size: Option<usize>,
+    pub continuation_token: Option<String>,
+}
+
+pub(crate) struct ListResponse {
+    pub ids: Vec<String>,
+    pub continuation_token: Option<String>,
+}
+
+/// Returns one page. After a failed call, the same continuation token can be used again.
+pub(crate) async fn list(request: ListRequest, sessions: &Sessions, cloud: &AwsCloud) -> Result<ListResponse, Failure> {
+    let mut session = match &request.continuation_token {
+        Some(token) => sessions.resume(token, &request.query, request.limit)?,
+        None => Sessions::start(request.query, request.limit).await,
+    };
+    let page_size = session.remaining().into_iter().chain(request.page_size).min().map(|size| size.min(MAX_PAGE_SIZE));
+    session.cursor.fill(cloud, page_size).await?;
+    let ids = session.cursor.take(page_size.unwrap_or(usize::MAX));
+    session.returned += ids.len();
+    Ok(ListResponse { ids, continuation_token: sessions.suspend(session) })
+}
+
+/// A position in a listing. It buffers at most one Cloud Control page, which can be longer than requested.
+pub(crate) struct Cursor {
+    query: Query,
+    buffer: VecDeque<String>,
+    next_token: Option<String>,
+    has_more_pages: bool,
+}
+
+impl Cursor {
+    pub(crate) fn new(query: Query) -> Self {
+        Self { query, buffer: VecDeque::new(), next_token: None, has_more_pages: true }
+    }
+
+    pub(crate) fn is_finished(&self) -> bool {
+        self.buffer.is_empty() && !self.has_more_pages
+    }
+
+    /// Requests the next page if the buffer is empty. The page may be empty even though more follow.
+    pub(crate) async fn fill(&mut self, cloud: &AwsCloud, page_size: Option<usize>) -> Result<(), Failure> {
+        if !self.buffer.is_empty() || !self.has_more_pages {
+            return Ok(());
+        }
+        let Query { resource, model } = &self.query;
+        let in_context = |problem: &str| format!("listing {} ({}): {problem}", resource.token(), resource.cfn_type());
+        let page = cloud.list(resource.cfn_type(), model.as_deref(), self.next_token.as_deref(), page_size).await;
+        let page = page.map_err(|error| advice::refused(&error, in_context(&advice::list(*resource, &error))))?;
+        if page.next_token.is_some() && page.next_token == self.next_token {
+            let message = in_context("AWS returned the same page token twice; restart the listing");
+            return Err(Failure::Refused { code: Code::Aborted, message });
+        }
+        self.buffer = page.identifiers.into();
+        self.has_more_pages = page.next_token.is_some();
+        self.next_token = page.next_token;
+        Ok(())
+    }
+
+    /// Removes up to `count` identifiers from the buffer.
+    pub(crate) fn take(&mut self, count: usize) -> Vec<String> {
+        self.buffer.drain(..count.min(self.buffer.len())).collect()
+    }
+}

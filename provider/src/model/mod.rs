@@ -1,0 +1,10 @@
+//! Resource types, their properties, and the requests and responses of the lifecycle.
+
+pub mod convert;
+pub(crate) mod dynamic_type;
+pub mod marks;
+pub mod place;
+pub mod requests;
+pub mod resource_type;
+pub mod tags;
+pub mod union;

@@ -1,0 +1,208 @@
+//! Implements `ExtensionResource`, which manages any registry type by its raw CloudFormation properties.
+//!
+//! Each call builds metadata from the inputs and runs the lifecycle of standard resources with it.
+
+use metadata::view::Resource;
+use value::{Map, Unknown, Value};
+
+use super::inputs::{self, changes, field, is_unknown};
+use crate::aws::cloud_control::AwsCloud;
+use crate::aws::services::Services;
+use crate::lifecycle::{
+    self, ChangeKind, CheckAnswer, CheckRequest, CreateAnswer, CreateRequest, DeleteRequest, DiffAnswer, DiffRequest,
+    Failure, ReadAnswer, ReadFound, ReadRequest, UpdateRequest,
+};
+use crate::model::resource_type::Subject;
+use crate::model::tags::TagRules;
+
+use definition::Definition;
+use state::{flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
+
+mod definition;
+mod import;
+mod state;
+
+pub(crate) const TOKEN: &str = "aws-native:index:ExtensionResource";
+const TYPE: &str = "type";
+const PROPERTIES: &str = "properties";
+const OUTPUTS: &str = "outputs";
+/// Inputs that configure the provider and are not sent to AWS.
+const SETTINGS: [&str; 5] = ["autoNaming", "createOnly", "tagsProperty", "tagsStyle", "writeOnly"];
+
+/// The lifecycle of `ExtensionResource`.
+#[derive(Clone, Copy)]
+pub(crate) struct Extension {
+    pub tags: &'static TagRules,
+    pub embedded_schema: fn(&str) -> Option<String>,
+}
+
+impl Extension {
+    /// Validates the settings, then runs `check_standard` on the properties to add a name and default tags.
+    pub(crate) fn check(
+        self,
+        request: CheckRequest,
+        check_standard: impl FnOnce(Subject, CheckRequest) -> Result<CheckAnswer, Failure>,
+    ) -> Result<CheckAnswer, Failure> {
+        let inputs = request.news;
+        let is_incomplete = is_unknown(&inputs, PROPERTIES)
+            || SETTINGS.iter().any(|name| field(&inputs, name).is_some_and(Value::contains_unknown));
+        let mut definition = match Definition::parse(&inputs) {
+            Ok(definition) if !is_incomplete => definition,
+            result => {
+                return Ok(CheckAnswer { inputs, failures: result.err().into_iter().collect(), warnings: Vec::new() });
+            }
+        };
+        let (olds, news) = (flatten_inputs(&request.olds), flatten_inputs(&inputs));
+        // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
+        definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
+        let subject = self.subject(definition.untyped_metadata(&news)?);
+        let checked = check_standard(subject, CheckRequest { olds, news, ..request })?;
+        Ok(CheckAnswer { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
+    }
+
+    pub(crate) fn diff(self, request: &DiffRequest) -> Result<DiffAnswer, Failure> {
+        let (olds, news) = (inputs::recorded(&request.olds, request.old_inputs.as_ref())?, &request.news);
+        let type_changed = !changes(&[TYPE], olds, news).is_empty();
+        let mut diff = match type_changed || is_unknown(news, PROPERTIES) {
+            true => DiffAnswer { detailed: changes(&[PROPERTIES], olds, news), ..DiffAnswer::default() },
+            false => self.diff_properties(request, olds)?,
+        };
+        if type_changed {
+            diff.detailed.insert(TYPE.to_owned(), ChangeKind::UpdateReplace);
+            diff.replaces.push(TYPE.to_owned());
+        }
+        diff.detailed.extend(changes(&SETTINGS, olds, news));
+        // Without a schema, nothing shows that the old and the new resource can coexist.
+        diff.delete_before_replace = true;
+        Ok(diff)
+    }
+
+    fn diff_properties(self, request: &DiffRequest, old_inputs: &Map) -> Result<DiffAnswer, Failure> {
+        let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
+        let subject = self.subject(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
+        let flat = DiffRequest {
+            id: request.id.clone(),
+            urn: request.urn.clone(),
+            olds: flatten_state(&request.olds),
+            news,
+            old_inputs: Some(old_properties),
+            ignore_changes: flatten_paths(&request.ignore_changes),
+        };
+        let diff = lifecycle::diff(subject, &flat);
+        let replaces = !diff.replaces.is_empty();
+        let is_secret =
+            [old_inputs, &request.news].iter().any(|inputs| field(inputs, PROPERTIES).is_some_and(Value::is_secret));
+        let nest = |(path, kind): (String, ChangeKind)| match (is_secret, replaces) {
+            (true, true) => (PROPERTIES.to_owned(), ChangeKind::UpdateReplace),
+            (true, false) => (PROPERTIES.to_owned(), ChangeKind::Update),
+            (false, _) if path.starts_with('[') => (format!("{PROPERTIES}{path}"), kind),
+            (false, _) => (format!("{PROPERTIES}.{path}"), kind),
+        };
+        Ok(DiffAnswer {
+            detailed: diff.detailed.into_iter().map(nest).collect(),
+            replaces: replaces.then(|| PROPERTIES.to_owned()).into_iter().collect(),
+            stables: Vec::new(),
+            ..diff
+        })
+    }
+
+    pub(crate) async fn create(self, request: CreateRequest, cloud: &AwsCloud) -> Result<CreateAnswer, Failure> {
+        if request.preview {
+            return Ok(CreateAnswer { id: String::new(), properties: unknown_outputs() });
+        }
+        let inputs = request.properties;
+        let properties = flatten_inputs(&inputs);
+        let subject = self.subject(Definition::parse(&inputs)?.metadata(&[&properties])?);
+        match lifecycle::create(subject, CreateRequest { properties, ..request }, cloud).await {
+            Ok(created) => Ok(CreateAnswer { id: created.id, properties: nest_state(&inputs, created.properties) }),
+            Err(failure) => Err(nest_failure(&inputs, failure)),
+        }
+    }
+
+    pub(crate) async fn read(
+        self,
+        request: ReadRequest,
+        cloud: &AwsCloud,
+        services: &Services,
+    ) -> Result<ReadAnswer, Failure> {
+        let state = request.properties.clone().unwrap_or_default();
+        let Ok(inputs) = inputs::recorded(&state, request.inputs.as_ref()) else {
+            return self.import(request, cloud, services).await;
+        };
+        let resource = Definition::parse(inputs)?.metadata(&[&flatten_inputs(inputs)])?;
+        // The engine's copy is newer if settings changed without an update.
+        let settings = request.inputs.as_ref().filter(|inputs| field(inputs, TYPE).is_some()).unwrap_or(inputs);
+        let flat =
+            ReadRequest { properties: Some(flatten_state(&state)), inputs: Some(flatten_inputs(settings)), ..request };
+        self.read_as(resource, settings, flat, cloud).await
+    }
+
+    async fn read_as(
+        self,
+        resource: Resource,
+        inputs: &Map,
+        request: ReadRequest,
+        cloud: &AwsCloud,
+    ) -> Result<ReadAnswer, Failure> {
+        Ok(lifecycle::read(self.subject(resource), request, cloud).await?.map(|found| ReadFound {
+            id: found.id,
+            properties: nest_state(inputs, found.properties),
+            inputs: nest_inputs(inputs, found.inputs),
+        }))
+    }
+
+    pub(crate) async fn update(self, request: UpdateRequest, cloud: &AwsCloud) -> Result<Map, Failure> {
+        if request.preview {
+            return Ok(unknown_outputs());
+        }
+        let old_inputs = inputs::recorded(&request.olds, request.old_inputs.as_ref())?;
+        if !changes(&[TYPE], old_inputs, &request.news).is_empty() {
+            return Err(Failure::invalid_argument(
+                "changing the type of an extension resource requires a replacement; run `pulumi up --replace`",
+            ));
+        }
+        let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
+        let subject = self.subject(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
+        let flat = UpdateRequest {
+            olds: flatten_state(&request.olds),
+            news,
+            old_inputs: Some(old_properties),
+            ignore_changes: flatten_paths(&request.ignore_changes),
+            ..request
+        };
+        match lifecycle::update(subject, flat, cloud).await {
+            Ok(state) => Ok(nest_state(&request.news, state)),
+            Err(failure) => Err(nest_failure(old_inputs, failure)),
+        }
+    }
+
+    pub(crate) async fn delete(
+        self,
+        request: DeleteRequest,
+        state: &Map,
+        old_inputs: &Map,
+        cloud: &AwsCloud,
+    ) -> Result<(), Failure> {
+        let definition = Definition::parse(inputs::recorded(state, Some(old_inputs))?)?;
+        lifecycle::delete(self.subject(definition.untyped_metadata(&Map::new())?), request, cloud).await
+    }
+
+    fn subject(self, resource: Resource) -> Subject {
+        Subject { resource, tags: self.tags }
+    }
+}
+
+fn unknown_outputs() -> Map {
+    Map::from([(OUTPUTS.to_owned(), Unknown::String.into())])
+}
+
+/// Makes `ignoreChanges` paths relative to `properties`, and drops the others.
+fn flatten_paths(paths: &[String]) -> Vec<String> {
+    let relative = paths.iter().filter_map(|path| match path.strip_prefix(PROPERTIES) {
+        None => (path == "*").then_some("*"),
+        Some("") => Some("*"),
+        Some(rest) if rest.starts_with('[') => Some(rest),
+        Some(rest) => rest.strip_prefix('.'),
+    });
+    relative.map(str::to_owned).collect()
+}

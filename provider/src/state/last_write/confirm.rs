@@ -1,0 +1,171 @@
+//! Decides which parts of the read after an update are AWS's form of the new inputs.
+//!
+//! Only a path that the update wrote and that reads differently afterward qualifies. A path that was not written may
+//! contain drift. A path that reads as before is a stale read or a change that the service ignored.
+
+use value::{Map, Value};
+
+use super::{Forms, LastWrite, is_reordered, is_same};
+use crate::model::place::{Object, Place, Shape};
+use crate::model::resource_type::Subject;
+use crate::state::element_matching::{align, inverse, unmatched};
+use crate::state::secrets::secret_if;
+
+/// A path before the update.
+#[derive(Clone, Copy)]
+struct Before<'a> {
+    input: Option<&'a Value>,
+    live: Option<&'a Value>,
+    recorded: Option<Forms<'a>>,
+    /// The path is inside a list that was sent whole, so it was written even if its input is unchanged.
+    resent: bool,
+}
+
+impl<'a> Before<'a> {
+    fn member(self, name: &str) -> Self {
+        let member = |value: Option<&'a Value>| value?.unsecret().get(name);
+        let recorded = self.recorded.and_then(|forms| forms.member(name));
+        Self { input: member(self.input), live: member(self.live), recorded, resent: self.resent }
+    }
+}
+
+impl LastWrite {
+    /// The record after a successful update from `olds` to `news`, given the reads before and after it.
+    pub(crate) fn updated(&self, subject: Subject, (olds, news): (&Map, &Map), (before, after): (&Map, &Map)) -> Self {
+        let object = Object::of(subject);
+        let confirmed = news.iter().filter_map(|(name, input)| {
+            let before =
+                Before { input: olds.get(name), live: before.get(name), recorded: self.forms(name), resent: false };
+            Some((name.clone(), value(Forms { input, output: after.get(name)? }, before, object.member(name).1)))
+        });
+        Self::capture(subject, news, &confirmed.collect())
+    }
+}
+
+/// The value that a read is expected to return for `now.input`.
+fn value(now: Forms<'_>, before: Before<'_>, place: Place) -> Value {
+    let same_input = before.input.is_some_and(|old| is_same(old, now.input, place));
+    if same_input && before.resent {
+        return now.output.clone();
+    }
+    if same_input || before.live.is_some_and(|old| is_same(old, now.output, place)) {
+        return predicted(now.input, before.recorded, place);
+    }
+    let input = now.input.unsecret();
+    let confirmed = match (input, now.output.unsecret(), place.shape(input)) {
+        (Value::Object(inputs), Value::Object(outputs), shape) => members(inputs, outputs, before, shape).into(),
+        (Value::Array(inputs), Value::Array(outputs), Shape::Items(element)) => {
+            list(inputs, outputs, before, element).into()
+        }
+        _ => return now.output.clone(),
+    };
+    secret_if(now.output.is_secret(), confirmed)
+}
+
+fn members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Shape) -> Map {
+    let mut confirmed = predicted_members(inputs, before.recorded, shape);
+    for (name, output) in outputs {
+        let (Some(place), before) = (shape.part(name), before.member(name)) else { continue };
+        let is_new = || before.live.is_none_or(|old| !is_same(old, output, place));
+        let member = match inputs.get(name) {
+            Some(input) => value(Forms { input, output }, before, place),
+            None if is_new() || (before.resent && before.input.is_none()) => output.clone(),
+            None => continue,
+        };
+        confirmed.insert(name.clone(), member);
+    }
+    // An entry that vanished because of its new value has been set to a default that the service omits.
+    confirmed.retain(|name, _| {
+        let before = before.member(name);
+        outputs.contains_key(name) || before.live.is_none() || before.input == inputs.get(name)
+    });
+    confirmed
+}
+
+fn list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
+    let (old_inputs, old_live) = (items(before.input), items(before.live));
+    let output_of_input = align(inputs, outputs, element);
+    let old_of_input = align(inputs, old_inputs, element);
+    let old_of_output = align(outputs, old_live, element);
+    let owner_of_old = inverse(&align(old_inputs, old_live, element), old_live.len());
+    let successor = inverse(&old_of_input, old_inputs.len());
+    let mut confirmed = Vec::new();
+    let mut new_extras = 0;
+    for ((output, input), old) in outputs.iter().zip(inverse(&output_of_input, outputs.len())).zip(old_of_output) {
+        if let Some(at) = input {
+            let (input, live) = (old_of_input[at].map(|old| &old_inputs[old]), old.map(|old| &old_live[old]));
+            let before = Before { input, live, recorded: None, resent: true };
+            confirmed.push(value(Forms { input: &inputs[at], output }, before, element));
+            continue;
+        }
+        let survivor = old.filter(|old| is_same(&old_live[*old], output, element));
+        let was_removed = survivor.and_then(|old| owner_of_old[old]).is_some_and(|owner| {
+            successor[owner].is_none_or(|next| !is_same(&old_inputs[owner], &inputs[next], element))
+        });
+        new_extras += usize::from(survivor.is_none());
+        if !was_removed {
+            confirmed.push(output.clone());
+        }
+    }
+    // An added input that no new element accounts for has not been applied.
+    let is_added = |at: &usize| old_of_input[*at].is_none_or(|old| !is_same(&old_inputs[old], &inputs[*at], element));
+    let missing: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].is_none()).filter(is_added).collect();
+    if missing.len() > new_extras {
+        for at in missing {
+            confirmed.insert(at.min(confirmed.len()), inputs[at].clone());
+        }
+    }
+    confirmed
+}
+
+/// AWS's form of `input` as far as the previous record shows it; otherwise `input` itself.
+fn predicted(input: &Value, recorded: Option<Forms<'_>>, place: Place) -> Value {
+    let Some(forms) = recorded else { return input.clone() };
+    if is_same(forms.input, input, place) {
+        return forms.output.clone();
+    }
+    let plain = input.unsecret();
+    let form = match (plain, place.shape(plain)) {
+        (Value::Object(inputs), shape) => predicted_members(inputs, recorded, shape).into(),
+        (Value::Array(inputs), Shape::Items(element)) => predicted_list(inputs, forms, element).into(),
+        _ => return input.clone(),
+    };
+    secret_if(input.is_secret(), form)
+}
+
+fn predicted_members(inputs: &Map, recorded: Option<Forms<'_>>, shape: Shape) -> Map {
+    let objects =
+        recorded.and_then(|forms| forms.input.unsecret().as_object().zip(forms.output.unsecret().as_object()));
+    let Some((old_inputs, old_outputs)) = objects else { return inputs.clone() };
+    let mut members = old_outputs.clone();
+    members.retain(|name, _| !old_inputs.contains_key(name));
+    for (name, input) in inputs {
+        let never_returned = old_inputs.get(name) == Some(input) && !old_outputs.contains_key(name);
+        if let Some(place) = shape.part(name).filter(|_| !never_returned) {
+            members.insert(name.clone(), predicted(input, recorded.and_then(|forms| forms.member(name)), place));
+        }
+    }
+    members
+}
+
+fn predicted_list(inputs: &[Value], recorded: Forms<'_>, element: Place) -> Vec<Value> {
+    let (old_inputs, old_outputs) = (items(Some(recorded.input)), items(Some(recorded.output)));
+    let output_of_old = align(old_inputs, old_outputs, element);
+    let mut list = Vec::new();
+    for (input, old) in inputs.iter().zip(align(inputs, old_inputs, element)) {
+        let output = old.and_then(|old| output_of_old[old]);
+        let forms =
+            old.zip(output).map(|(old, output)| Forms { input: &old_inputs[old], output: &old_outputs[output] });
+        list.push((output, predicted(input, forms, element)));
+    }
+    if is_reordered(&output_of_old) {
+        list.sort_by_key(|(output, _)| *output);
+    }
+    let claimed = inverse(&align(inputs, old_outputs, element), old_outputs.len());
+    let extras = unmatched(&output_of_old, old_outputs.len()).into_iter().filter(|at| claimed[*at].is_none());
+    list.into_iter().map(|(_, item)| item).chain(extras.map(|at| old_outputs[at].clone())).collect()
+}
+
+fn items(value: Option<&Value>) -> &[Value] {
+    value.and_then(|value| value.unsecret().as_array()).unwrap_or_default()
+}

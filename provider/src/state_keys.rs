@@ -1,0 +1,23 @@
+//! Reserved keys in a resource's stored outputs.
+
+/// The key of the checkpoint in the outputs.
+pub const INPUTS: &str = "__inputs";
+
+/// Marks outputs of an import until the first update: what could not be read then is unknown rather than absent.
+///
+/// Like every key that begins with two underscores, the engine hides it from people.
+pub const IMPORTED: &str = "__imported";
+
+/// Marks a checkpoint that an import read from AWS, until an update replaces it with a program's inputs.
+pub(crate) const UNCLAIMED: &str = "__unclaimed";
+
+/// Marks a resource whose create failed, until an update has sent its write-only values.
+pub(crate) const UNSENT: &str = "__unsent";
+
+/// The key of the record of [`crate::state::last_write`].
+pub(crate) const LAST_WRITE: &str = "__lastWrite";
+
+/// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
+pub(crate) fn is_envelope(key: &str) -> bool {
+    key == INPUTS || key == LAST_WRITE
+}
