@@ -4,10 +4,12 @@ use std::error::Error;
 use std::path::Path;
 
 /// Every file that is the root of a generated package; imports follow.
-const FILES: [&str; 5] = [
+const FILES: [&str; 7] = [
     "pulumi/provider.proto",
     "pulumi/engine.proto",
     "pulumi/errors.proto",
+    "pulumi/language.proto",
+    "pulumi/loader.proto",
     "google/rpc/status.proto",
     "grpc/health/v1/health.proto",
 ];

@@ -11,10 +11,11 @@ mod encode;
 mod envelope;
 mod error;
 mod location;
+mod lossless;
 mod options;
 mod wire;
 
-pub use decode::{decode, decode_value};
+pub use decode::{decode, decode_lossless, decode_value};
 pub use encode::{encode, encode_value};
 pub use envelope::SECRET_SIGNATURE;
 pub use error::CodecError;

@@ -2,7 +2,7 @@
 //!
 //! | Module | Purpose |
 //! |---|---|
-//! | [`pulumirpc`] | the messages and services of a resource provider, generated from `proto/` |
+//! | [`pulumirpc`], [`loader`] | the messages and services of plugins and the engine, generated from `proto/` |
 //! | [`codec`] | property value encoding |
 //! | [`plugin`] | plugin startup and shutdown |
 //! | [`engine`] | logging through the engine |
@@ -25,6 +25,12 @@ pub const MAX_MESSAGE_BYTES: usize = 400 * 1024 * 1024;
 #[allow(missing_docs, clippy::all, reason = "generated code; the comments are in the proto files")]
 pub mod pulumirpc {
     tonic::include_proto!("pulumirpc");
+}
+
+/// The engine's service for loading package schemas.
+#[allow(missing_docs, clippy::all, reason = "generated code; the comments are in the proto files")]
+pub mod loader {
+    tonic::include_proto!("codegen");
 }
 
 #[allow(missing_docs, clippy::all, reason = "generated code; the comments are in the proto files")]

@@ -14,5 +14,5 @@ pub mod shutdown;
 
 pub use arguments::Arguments;
 pub use error::PluginError;
-pub use process::{Plugin, main};
+pub use process::{Plugin, main, main_with_arguments};
 pub use serve::{Drained, GRACE, GrpcService, resource_provider, serve};

@@ -5,6 +5,7 @@ use value::{MAX_DEPTH, Map, Unknown, Value};
 use super::envelope::{self, SIGNATURE_KEY};
 use super::error::CodecError;
 use super::location::{Location, Step};
+use super::lossless;
 use super::options::{DecodeOptions, Nulls, Unknowns};
 use super::wire::{Reader, Reason, WireType, tag};
 
@@ -18,10 +19,19 @@ use super::wire::{Reader, Reason, WireType, tag};
 /// [`CodecError`] for malformed or disallowed input.
 pub fn decode(bytes: &[u8], options: DecodeOptions) -> Result<Map, CodecError> {
     // The root is a property map, not a value, so a signature key in it has no special meaning.
-    match read_struct(bytes, options, None) {
+    match read_struct::<false>(bytes, options, None) {
         Ok(Object { fields, .. }) => Ok(fields),
         Err(error) => Err(*error),
     }
+}
+
+/// Like [`decode`], but keeps outputs and resource references. A byte string stays an object with its signature.
+///
+/// # Errors
+///
+/// As [`decode`].
+pub fn decode_lossless(bytes: &[u8]) -> Result<Map, CodecError> {
+    read_struct::<true>(bytes, DecodeOptions::KEEP, None).map(|object| object.fields).map_err(|error| *error)
 }
 
 /// Reads a `google.protobuf.Value`. In messages, the value is called `value`.
@@ -30,7 +40,7 @@ pub fn decode(bytes: &[u8], options: DecodeOptions) -> Result<Map, CodecError> {
 ///
 /// As [`decode`].
 pub fn decode_value(bytes: &[u8], options: DecodeOptions) -> Result<Value, CodecError> {
-    read_value(bytes, options, &Location::root("value")).map_err(|error| *error)
+    read_value::<false>(bytes, options, &Location::root("value")).map_err(|error| *error)
 }
 
 /// Boxed to keep the `Result` small during recursion.
@@ -43,7 +53,11 @@ struct Object {
 }
 
 /// Decodes an object. `location` is `None` for the root.
-fn read_struct(bytes: &[u8], options: DecodeOptions, location: Option<&Location<'_>>) -> Result<Object, Failure> {
+fn read_struct<const LOSSLESS: bool>(
+    bytes: &[u8],
+    options: DecodeOptions,
+    location: Option<&Location<'_>>,
+) -> Result<Object, Failure> {
     let mut fields = Map::new();
     let mut is_envelope = false;
     let mut has_omitted = false;
@@ -54,7 +68,8 @@ fn read_struct(bytes: &[u8], options: DecodeOptions, location: Option<&Location<
             Some(location) => location.to(Step::Key(key)),
             None => Location::root(key),
         };
-        let value = read_value(bytes.ok_or_else(|| CodecError::NoKind { path: step.path() })?, options, &step)?;
+        let value =
+            read_value::<LOSSLESS>(bytes.ok_or_else(|| CodecError::NoKind { path: step.path() })?, options, &step)?;
         is_envelope |= key == SIGNATURE_KEY && location.is_some();
         has_omitted |= is_omitted(&value, options);
         fields.insert(key.to_owned(), value);
@@ -112,7 +127,11 @@ enum Kind<'a> {
     List(&'a [u8]),
 }
 
-fn read_value(bytes: &[u8], options: DecodeOptions, location: &Location<'_>) -> Result<Value, Failure> {
+fn read_value<const LOSSLESS: bool>(
+    bytes: &[u8],
+    options: DecodeOptions,
+    location: &Location<'_>,
+) -> Result<Value, Failure> {
     let kind = read_kind(bytes).map_err(|reason| malformed(reason, Some(location)))?;
     match kind.ok_or_else(|| CodecError::NoKind { path: location.path() })? {
         Kind::Null => Ok(Value::Null),
@@ -129,21 +148,26 @@ fn read_value(bytes: &[u8], options: DecodeOptions, location: &Location<'_>) -> 
             Err(CodecError::TooDeep { path: location.path() }.into())
         }
         Kind::Struct(bytes) => {
-            let Object { fields, is_envelope } = read_struct(bytes, options, Some(location))?;
+            let Object { fields, is_envelope } = read_struct::<LOSSLESS>(bytes, options, Some(location))?;
             match is_envelope {
+                true if LOSSLESS => lossless::open(fields, location).map_err(Failure::from),
                 true => envelope::open(fields, options, location).map_err(Failure::from),
                 false => Ok(Value::Object(fields)),
             }
         }
-        Kind::List(bytes) => read_list(bytes, options, location),
+        Kind::List(bytes) => read_list::<LOSSLESS>(bytes, options, location),
     }
 }
 
-fn read_list(bytes: &[u8], options: DecodeOptions, location: &Location<'_>) -> Result<Value, Failure> {
+fn read_list<const LOSSLESS: bool>(
+    bytes: &[u8],
+    options: DecodeOptions,
+    location: &Location<'_>,
+) -> Result<Value, Failure> {
     let mut items = Vec::new();
     let mut reader = Reader::new(bytes);
     while let Some(item) = next_of(&mut reader, tag::VALUES).map_err(|reason| malformed(reason, Some(location)))? {
-        let item = read_value(item, options, &location.to(Step::Index(items.len())))?;
+        let item = read_value::<LOSSLESS>(item, options, &location.to(Step::Index(items.len())))?;
         items.push(match (&item, options.unknowns) {
             // Use null so that later items keep their indexes.
             (Value::Unknown(_), Unknowns::Drop) => Value::Null,

@@ -28,9 +28,18 @@ pub struct Plugin {
 ///
 /// `start` builds the service before the port is announced, so it should be fast. After a signal or the loss of the
 /// engine, the process exits successfully within three seconds.
-#[allow(clippy::disallowed_methods, reason = "this is the edge of every plugin program")]
 pub fn main<S: GrpcService>(program: &str, start: impl FnOnce(Plugin) -> S) -> ExitCode {
     let arguments = env::args_os().skip(1).map(|argument| argument.to_string_lossy().into_owned());
+    main_with_arguments(program, arguments, start)
+}
+
+/// Like [`main`], for a plugin that has removed its own flags from the command line.
+#[allow(clippy::disallowed_methods, reason = "this is the edge of every plugin program")]
+pub fn main_with_arguments<S: GrpcService>(
+    program: &str,
+    arguments: impl IntoIterator<Item = String>,
+    start: impl FnOnce(Plugin) -> S,
+) -> ExitCode {
     let arguments = match Arguments::parse(arguments) {
         Ok(arguments) => arguments,
         Err(error) => {
