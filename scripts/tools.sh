@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Provides the real Pulumi CLI and the reference Pulumi YAML language host in bin/tools: the ones on PATH, else built from
 # the Go modules pinned under tools/. Quiet when there is nothing to do.
+# usage: tools.sh [pulumi] [pulumi-language-yaml] [pulumi-test-language]; without arguments, the first two.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$PWD/bin/tools
@@ -11,6 +12,10 @@ provide() {
   local name=$1 dir=$2 package=$3 module=$4 variable=$5 version found
   version=$(awk -v m="$module" '$1 == m {print $2} $2 == m {print $3}' "tools/$dir/go.mod" | head -n 1)
   found=$(PATH=$(printf %s "$PATH" | tr ':' '\n' | grep -vxF "$out" | paste -sd: -) command -v "$name" || true)
+  # Our own YAML host has the same name as the reference host, but only ours accepts --version.
+  if [ "$name" = pulumi-language-yaml ] && [ -n "$found" ] && "$found" --version >/dev/null 2>&1; then
+    found=
+  fi
   if [ -n "$found" ]; then
     ln -sf "$found" "$out/$name"
     return
@@ -25,7 +30,18 @@ provide() {
   echo "$version" >"$out/.$name.version"
 }
 
-provide pulumi pulumi-cli github.com/pulumi/pulumi/pkg/v3/cmd/pulumi github.com/pulumi/pulumi/pkg/v3 \
-  github.com/pulumi/pulumi/sdk/v3/go/common/version.Version
-provide pulumi-language-yaml yaml-host github.com/pulumi/pulumi-yaml/cmd/pulumi-language-yaml github.com/pulumi/pulumi-yaml \
-  github.com/pulumi/pulumi-yaml/pkg/version.Version
+[ $# -gt 0 ] || set -- pulumi pulumi-language-yaml
+for tool; do
+  case $tool in
+    pulumi)
+      provide pulumi pulumi-cli github.com/pulumi/pulumi/pkg/v3/cmd/pulumi github.com/pulumi/pulumi/pkg/v3 \
+        github.com/pulumi/pulumi/sdk/v3/go/common/version.Version ;;
+    pulumi-language-yaml)
+      provide pulumi-language-yaml yaml-host github.com/pulumi/pulumi-yaml/cmd/pulumi-language-yaml github.com/pulumi/pulumi-yaml \
+        github.com/pulumi/pulumi-yaml/pkg/version.Version ;;
+    pulumi-test-language)
+      provide pulumi-test-language yaml-host github.com/pulumi/pulumi/pkg/v3/testing/pulumi-test-language github.com/pulumi/pulumi/pkg/v3 \
+        github.com/pulumi/pulumi/sdk/v3/go/common/version.Version ;;
+    *) echo "tools: unknown tool $tool" >&2; exit 2 ;;
+  esac
+done

@@ -1,0 +1,96 @@
+"""Measures our YAML host beside the reference host in the real engine, and prints a Markdown table."""
+
+import argparse
+import json
+import shlex
+import sys
+import tempfile
+import time
+from contextlib import ExitStack
+from pathlib import Path
+from statistics import median
+
+from harness import HOST, PROVIDER, REFERENCE, Stack, emulator, progress, server
+
+
+def write_program(project: Path, resources: int) -> None:
+    """Writes pairs of a log group and a parameter that refers to it."""
+    pairs = (
+        f"  logs{index}:\n    type: aws-native:logs:LogGroup\n    properties:\n      retentionInDays: 7\n"
+        f"  parameter{index}:\n    type: aws-native:ssm:Parameter\n    properties:\n      type: String\n"
+        f"      value: ${{pulumi.stack}}/${{logs{index}.arn}}\n"
+        for index in range(resources // 2)
+    )
+    project.mkdir(exist_ok=True)
+    (project / "Pulumi.yaml").write_text("name: bench\nruntime: yaml\nresources:\n" + "".join(pairs))
+
+
+def deploy(host: Path, provider: Path, endpoint: str, cleanup: ExitStack) -> Stack:
+    work = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
+    write_program(work / "project", 100)
+    stack = Stack(work, endpoint, host, provider)
+    stack.pulumi("up", "--yes", "--skip-preview", "--parallel", "100")
+    return stack
+
+
+def start_seconds(host: Path) -> float:
+    started = time.perf_counter()
+    with server([host / HOST]):
+        return time.perf_counter() - started
+
+
+def preview_seconds(stack: Stack) -> float:
+    started = time.perf_counter()
+    stack.pulumi("preview", "--expect-no-changes")
+    return time.perf_counter() - started
+
+
+def host_usage(stack: Stack, host: Path, resources: int) -> dict[str, float]:
+    """Returns the CPU seconds and peak mebibytes of the host during a preview."""
+    write_program(stack.project, resources)
+    with tempfile.TemporaryDirectory() as work:
+        log, wrapper = Path(work, "usage"), Path(work, HOST)
+        command = [sys.executable, str(Path(__file__).resolve().with_name("usage.py")), str(log), str(host / HOST)]
+        wrapper.write_text(f'#!/bin/sh\nexec {shlex.join(command)} "$@"\n')
+        wrapper.chmod(0o755)
+        stack.use(HOST, Path(work))
+        stack.pulumi("preview")
+        stack.use(HOST, host)
+        cpu, memory = zip(*map(json.loads, log.read_text().splitlines()))
+    return {"cpu": sum(cpu), "memory": max(memory)}
+
+
+def row(name: str, unit: str, ours: float, reference: float) -> None:
+    print(f"| {name} | {ours:.1f} {unit} | {reference:.1f} {unit} | {ours / reference:.2f} |", flush=True)
+
+
+def time_row(name: str, samples: list[list[float]]) -> None:
+    row(name, "ms", *(1000 * median(column) for column in zip(*samples)))
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("binaries", type=Path, help="the directory with our host, provider and emulator")
+    parser.add_argument("--peer", type=Path, help="the directory with the Go provider, to use with the reference host")
+    parser.add_argument("--runs", type=int, default=7, help="the number of timed previews per host")
+    arguments = parser.parse_args()
+    ours = arguments.binaries.resolve()
+    hosts = [ours, REFERENCE]
+    with ExitStack() as cleanup:
+        progress("deploying 100 resources with each host")
+        endpoint = cleanup.enter_context(emulator(ours))
+        stacks = [deploy(ours, ours, endpoint, cleanup), deploy(REFERENCE, arguments.peer or ours, endpoint, cleanup)]
+        print("| measure | ours | reference | ratio |\n|---|--:|--:|--:|")
+        time_row("start", [[start_seconds(host) for host in hosts] for _ in range(31)])
+        label = f"unchanged preview, 100 resources (reference with {'the Go' if arguments.peer else 'our'} provider)"
+        time_row(label, [[preview_seconds(stack) for stack in stacks] for _ in range(arguments.runs)])
+        # From here on only the host differs.
+        stacks[1].use(PROVIDER, ours)
+        for resources in (100, 200, 1000, 2000):
+            usages = [host_usage(stack, host, resources) for stack, host in zip(stacks, hosts)]
+            row(f"host CPU, {resources} resources", "ms", *(1000 * usage["cpu"] for usage in usages))
+            row(f"host peak memory, {resources} resources", "MiB", *(usage["memory"] for usage in usages))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,139 @@
+//! The declarations of a program.
+
+mod expr;
+mod options;
+
+use std::collections::BTreeMap;
+
+pub(crate) use expr::{Access, Accessor, Builtin, Expr, ExprKind, Field, Invoke, Object, Part, Step};
+pub(crate) use options::{OptionName, Pin, Target};
+
+use crate::diagnostic::Span;
+
+/// A string and its location.
+#[derive(Debug, Clone)]
+pub(crate) struct Name {
+    pub text: String,
+    pub span: Span,
+}
+
+/// A program or a component plugin.
+#[derive(Default)]
+pub(crate) struct Program {
+    pub name: Option<Name>,
+    pub description: Option<Name>,
+    pub namespace: Option<Name>,
+    pub version: Option<Name>,
+    pub body: Body,
+    pub components: Vec<Component>,
+}
+
+pub(crate) struct Component {
+    pub name: Name,
+    pub description: Option<Name>,
+    /// The inputs are its config declarations.
+    pub body: Body,
+}
+
+/// One scope of names. A declaration is identified by its index.
+#[derive(Default)]
+pub(crate) struct Body {
+    pub declarations: Vec<Declaration>,
+    /// The resources marked `defaultProvider`, by package.
+    pub default_providers: BTreeMap<String, DefaultProvider>,
+}
+
+pub(crate) struct DefaultProvider {
+    pub declaration: usize,
+    pub pin: Pin,
+}
+
+pub(crate) struct Declaration {
+    pub name: Name,
+    pub kind: DeclarationKind,
+}
+
+pub(crate) enum DeclarationKind {
+    Config(Config),
+    RequiredVersion(Expr),
+    Resource(Box<Resource>),
+    Variable(Expr),
+    Output(Expr),
+}
+
+#[derive(Default)]
+pub(crate) struct Config {
+    pub ty: ConfigType,
+    /// The key in the stack configuration, if it differs from the declared name.
+    pub key: Option<Name>,
+    pub secret: bool,
+    pub default: Option<Expr>,
+}
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) enum ConfigType {
+    #[default]
+    Any,
+    String,
+    Number,
+    Integer,
+    Boolean,
+    Object,
+    List(Box<ConfigType>),
+}
+
+pub(crate) struct Resource {
+    pub target: Target,
+    /// The name in the URN.
+    pub logical_name: String,
+    /// `properties`, or `get.state` if `get_id` is set.
+    pub properties: Option<Expr>,
+    pub get_id: Option<Expr>,
+}
+
+impl Body {
+    /// Returns the default provider that applies to `target`.
+    pub fn default_provider(&self, target: &Target) -> Option<&DefaultProvider> {
+        let applies = target.provided_package().is_none() && !target.options.contains_key(&OptionName::Provider);
+        self.default_providers.get(target.package()).filter(|_| applies)
+    }
+
+    /// Returns the pin of `target`, with the version of its default provider filled in.
+    pub fn pin(&self, target: &Target) -> Pin {
+        let inherited = self.default_provider(target).and_then(|provider| provider.pin.version.clone());
+        Pin { version: target.pin.version.clone().or(inherited), ..target.pin.clone() }
+    }
+}
+
+impl Declaration {
+    pub fn as_resource(&self) -> Option<&Resource> {
+        if let DeclarationKind::Resource(resource) = &self.kind { Some(resource) } else { None }
+    }
+
+    /// Visits every expression, children before their parent.
+    pub fn walk<'a>(&'a self, visit: &mut dyn FnMut(&'a Expr)) {
+        match &self.kind {
+            DeclarationKind::Config(config) => config.default.iter().for_each(|expr| expr.walk(visit)),
+            DeclarationKind::Resource(resource) => {
+                let exprs = resource.properties.iter().chain(&resource.get_id).chain(resource.target.options.values());
+                exprs.for_each(|expr| expr.walk(visit));
+            }
+            DeclarationKind::RequiredVersion(expr)
+            | DeclarationKind::Variable(expr)
+            | DeclarationKind::Output(expr) => {
+                expr.walk(visit);
+            }
+        }
+    }
+
+    /// Returns the resource type and the functions that the declaration uses.
+    pub fn targets(&self) -> Vec<&Target> {
+        let mut targets = Vec::from_iter(self.as_resource().map(|resource| &resource.target));
+        self.walk(&mut |expr| {
+            if let ExprKind::Invoke(invoke) = &expr.kind {
+                targets.push(&invoke.target);
+            }
+        });
+        targets
+    }
+}

@@ -1,0 +1,147 @@
+//! Type checking against package schemas.
+//!
+//! A program that the reference host runs must keep running, so checks that it lacks only produce warnings.
+
+mod assign;
+mod infer;
+mod signatures;
+
+use std::collections::{HashMap, HashSet};
+use std::rc::Rc;
+
+use assign::Assignment;
+
+use crate::ast::{Config, ConfigType, Declaration, DeclarationKind, Expr, Name, Pin, Resource, Target};
+use crate::diagnostic::{Diagnostics, Severity};
+use crate::graph::Graph;
+use crate::packages::Packages;
+use crate::packages::types::{ObjectType, Ty};
+use crate::settings::Settings;
+
+/// Checks every declaration of `graph`, which may have unknown names and cycles.
+pub(crate) fn check(graph: &Graph<'_>, packages: &Packages<'_>, settings: Settings, diagnostics: &Diagnostics) {
+    let mut checker = Checker {
+        graph,
+        packages,
+        settings,
+        diagnostics,
+        declarations: HashMap::new(),
+        expressions: HashMap::new(),
+        failed_packages: HashSet::new(),
+    };
+    for &index in graph.order.iter().take_while(|_| !diagnostics.is_full()) {
+        let inferred = checker.declaration(&graph.body.declarations[index]);
+        checker.declarations.insert(index, inferred);
+    }
+}
+
+/// The static knowledge about a value.
+#[derive(Clone)]
+enum Inferred<'a> {
+    /// A scalar, list or object that is written in the program, so errors can point into it.
+    Written(&'a Expr),
+    Typed(Ty),
+    Pulumi,
+}
+
+const ANY: Inferred<'static> = Inferred::Typed(Ty::Any);
+
+struct Checker<'a> {
+    graph: &'a Graph<'a>,
+    packages: &'a Packages<'a>,
+    settings: Settings,
+    diagnostics: &'a Diagnostics,
+    declarations: HashMap<usize, Inferred<'a>>,
+    /// Keyed by address, because YAML aliases give several expressions the same span.
+    expressions: HashMap<*const Expr, Inferred<'a>>,
+    failed_packages: HashSet<(&'a str, Pin)>,
+}
+
+impl<'a> Checker<'a> {
+    fn declaration(&mut self, declaration: &'a Declaration) -> Inferred<'a> {
+        if !self.graph.is_supplied(declaration) {
+            declaration.walk(&mut |expr| {
+                let inferred = self.infer(expr);
+                self.expressions.insert(expr, inferred);
+            });
+        }
+        match &declaration.kind {
+            DeclarationKind::Config(config) => self.config(config),
+            DeclarationKind::Resource(resource) => self.resource(&declaration.name, resource).unwrap_or(ANY),
+            DeclarationKind::Variable(expr) | DeclarationKind::Output(expr) => self.type_of(expr),
+            DeclarationKind::RequiredVersion(expr) => {
+                self.expect(expr, &Ty::String, Severity::Error);
+                ANY
+            }
+        }
+    }
+
+    fn config(&self, config: &'a Config) -> Inferred<'a> {
+        let ty = config_type(&config.ty);
+        if let Some(default) = &config.default {
+            self.expect(default, &ty, Severity::Error);
+        }
+        if self.settings.legacy_values { ANY } else { Inferred::Typed(ty) }
+    }
+
+    fn resource(&mut self, name: &Name, resource: &'a Resource) -> Option<Inferred<'a>> {
+        let pin = self.target(&resource.target)?;
+        let ty = self.diagnostics.recover(self.packages.resource(&resource.target, &pin))?;
+        if let Some(id) = &resource.get_id {
+            self.expect(id, &Ty::String, Severity::Error);
+        }
+        match (&resource.properties, &resource.get_id) {
+            (Some(state), Some(_)) => self.expect(state, &all_optional(&ty.outputs), Severity::Error),
+            (Some(properties), None) => self.expect(properties, &Ty::Object(Rc::clone(&ty.inputs)), Severity::Error),
+            (None, None) => self.warn_if_required(&ty.inputs, name),
+            (None, Some(_)) => {}
+        }
+        Some(Inferred::Typed(Ty::Resource(ty)))
+    }
+
+    /// Checks the options of `target` and loads its package. A package that fails to load is reported once.
+    fn target(&mut self, target: &'a Target) -> Option<Pin> {
+        for (option, expr) in &target.options {
+            self.expect(expr, &signatures::option(*option), Severity::Error);
+        }
+        let pin = self.graph.body.pin(target);
+        let Err(failure) = self.packages.candidates(target, &pin) else { return Some(pin) };
+        if self.failed_packages.insert((target.package(), pin)) {
+            self.diagnostics.report(failure);
+        }
+        None
+    }
+
+    fn warn_if_required(&self, object: &ObjectType, user: &Name) {
+        if let Some(missing) = assign::missing_properties(object, |_| false, user.span) {
+            self.diagnostics.report(missing.with_severity(Severity::Warning));
+        }
+    }
+
+    fn expect(&self, expr: &'a Expr, expected: &Ty, max_severity: Severity) {
+        let downgrade = max_severity == Severity::Warning || self.settings.lenient_types;
+        for problem in Assignment::check(self, expr, expected) {
+            self.diagnostics.report(if downgrade { problem.with_severity(Severity::Warning) } else { problem });
+        }
+    }
+
+    fn type_of(&self, expr: &Expr) -> Inferred<'a> {
+        self.expressions.get(&std::ptr::from_ref(expr)).cloned().unwrap_or(ANY)
+    }
+}
+
+fn config_type(ty: &ConfigType) -> Ty {
+    match ty {
+        ConfigType::Any | ConfigType::Object => Ty::Any,
+        ConfigType::String => Ty::String,
+        ConfigType::Number | ConfigType::Integer => Ty::Number,
+        ConfigType::Boolean => Ty::Boolean,
+        ConfigType::List(item) => config_type(item).list(),
+    }
+}
+
+fn all_optional(object: &ObjectType) -> Ty {
+    let mut schema = object.schema.clone();
+    schema.properties.values_mut().for_each(|property| property.required = false);
+    Ty::Object(Rc::new(ObjectType { package: Rc::clone(&object.package), token: object.token.clone(), schema }))
+}

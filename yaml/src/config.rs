@@ -1,0 +1,124 @@
+//! Turns the strings of the stack configuration into values.
+
+use std::collections::BTreeMap;
+
+use value::{Map, Value};
+
+use crate::ast::{Body, Config, ConfigType, DeclarationKind, Name};
+use crate::diagnostic::{Diagnostics, Result, error};
+use crate::marks::Marks;
+use crate::settings::Settings;
+
+/// One value of the stack configuration. Lists and objects are JSON.
+pub(crate) struct RawConfig {
+    pub text: String,
+    pub secret: bool,
+}
+
+/// The values that a body gets from outside: the stack configuration, or the inputs of a component.
+#[derive(Default)]
+pub(crate) struct Inputs {
+    pub project: String,
+    /// The values by [`Inputs::local_name`].
+    pub values: Map,
+}
+
+impl Inputs {
+    /// Converts declared keys by their type and undeclared keys by their spelling. Reports missing and invalid values.
+    pub fn from_stack(
+        project: &str,
+        stack: &BTreeMap<String, RawConfig>,
+        body: &Body,
+        settings: Settings,
+        diagnostics: &Diagnostics,
+    ) -> Self {
+        let mut inputs = Self { project: project.to_owned(), values: Map::new() };
+        let stack: BTreeMap<_, _> = stack.iter().map(|(key, raw)| (inputs.local_name(key), raw)).collect();
+        inputs.values.extend(stack.iter().map(|(key, raw)| ((*key).to_owned(), raw.mark(infer(&raw.text)))));
+        for declaration in &body.declarations {
+            let DeclarationKind::Config(config) = &declaration.kind else { continue };
+            let name = inputs.local_name(&declaration.name.text);
+            let key = config.key.as_ref().map_or(name, |key| inputs.local_name(&key.text));
+            let value = match (stack.get(name), stack.get(key)) {
+                (Some(_), _) if settings.legacy_values => continue,
+                (Some(raw), _) | (_, Some(raw)) => raw.convert(config, &declaration.name),
+                (None, None) if config.default.is_some() => continue,
+                (None, None) => {
+                    let flag = if config.secret { "--secret " } else { "" };
+                    Err(error(declaration.name.span, format!("missing required config `{key}`"))
+                        .help(format!("run `pulumi config set {flag}{key} VALUE`, or add a `default`")))
+                }
+            };
+            inputs.values.extend(diagnostics.recover(value).map(|value| (name.to_owned(), value)));
+        }
+        inputs
+    }
+
+    /// Removes the project's own namespace from a config key.
+    pub fn local_name<'k>(&self, key: &'k str) -> &'k str {
+        key.strip_prefix(&self.project).and_then(|rest| rest.strip_prefix(':')).unwrap_or(key)
+    }
+
+    pub fn get(&self, key: &str) -> Option<&Value> {
+        self.values.get(self.local_name(key))
+    }
+}
+
+impl RawConfig {
+    fn mark(&self, value: Value) -> Value {
+        if self.secret { Value::secret(value) } else { value }
+    }
+
+    fn convert(&self, config: &Config, name: &Name) -> Result<Value> {
+        let text = self.text.as_str();
+        let value = match config.ty {
+            ConfigType::Any => return Ok(self.mark(infer(text))),
+            ConfigType::String => Some(text.into()),
+            ConfigType::Number | ConfigType::Integer => parse_number(text),
+            ConfigType::Boolean => parse_boolean(text),
+            ConfigType::Object | ConfigType::List(_) => value::json::parse(text.as_bytes()).ok(),
+        };
+        let value = value.filter(|value| has_type(value, &config.ty)).ok_or_else(|| {
+            error(name.span, format!("the stack's value for `{}` does not have the declared type", name.text))
+                .help("correct it with `pulumi config set`, or change the `type`")
+        })?;
+        let typed = matches!(value, Value::Bool(_) | Value::Number(_));
+        Ok(Marks { secret: self.secret, typed, ..Marks::default() }.apply(value))
+    }
+}
+
+fn has_type(value: &Value, ty: &ConfigType) -> bool {
+    match (ty, value) {
+        (ConfigType::Integer, Value::Number(number)) => number.fract() == 0.0,
+        (ConfigType::List(ty), Value::Array(items)) => items.iter().all(|item| item.is_null() || has_type(item, ty)),
+        // `pulumi config set --path` stores list items that look like numbers or booleans as such.
+        (ConfigType::String, Value::String(_) | Value::Number(_) | Value::Bool(_))
+        | (ConfigType::Number, Value::Number(_))
+        | (ConfigType::Boolean, Value::Bool(_))
+        // The reference host's code generator declares every untyped value as `object`.
+        | (ConfigType::Object, Value::Object(_) | Value::Array(_))
+        | (ConfigType::Any, _) => true,
+        _ => false,
+    }
+}
+
+/// Infers a type from the spelling, as the reference host does. Digits with a leading zero stay a string.
+fn infer(text: &str) -> Value {
+    if text.len() > 1 && text.starts_with('0') && !text.starts_with("0.") {
+        return text.into();
+    }
+    let parsed = parse_number(text).or_else(|| parse_boolean(text));
+    parsed.or_else(|| value::json::parse(text.as_bytes()).ok()).unwrap_or_else(|| text.into())
+}
+
+pub(crate) fn parse_number(text: &str) -> Option<Value> {
+    text.parse().ok().filter(|number: &f64| number.is_finite()).map(Value::Number)
+}
+
+fn parse_boolean(text: &str) -> Option<Value> {
+    match text {
+        "1" | "t" | "T" | "true" | "True" | "TRUE" => Some(true.into()),
+        "0" | "f" | "F" | "false" | "False" | "FALSE" => Some(false.into()),
+        _ => None,
+    }
+}

@@ -1,0 +1,159 @@
+//! Evaluates a checked program.
+//!
+//! Each declaration is a future that starts when its dependencies have finished, so independent resources register
+//! concurrently and expressions only see resolved values. The dependents of a failed declaration never start.
+
+mod access;
+mod builtins;
+pub(crate) mod effects;
+mod expr;
+mod format;
+pub(crate) mod inputs;
+mod invoke;
+mod operand;
+mod options;
+mod resource;
+mod size;
+mod state;
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::rc::Rc;
+
+use effects::{Failure, Files, Monitor, Outcome};
+use futures_util::stream::{FuturesUnordered, StreamExt as _};
+use operand::Operand;
+use state::ResourceState;
+use value::{Map, Urn, Value};
+
+use crate::ast::{Config, Declaration, DeclarationKind, Expr, Name};
+use crate::diagnostic::{Diagnostics, error};
+use crate::graph::Graph;
+use crate::marks::Marks;
+use crate::packages::Packages;
+use crate::packages::descriptor::Descriptor;
+use crate::settings::Settings;
+
+/// The deployment that a body runs in.
+pub(crate) struct Deployment {
+    pub organization: String,
+    pub project: String,
+    pub stack: String,
+    pub root_directory: String,
+    pub program_directory: String,
+    pub preview: bool,
+    pub settings: Settings,
+}
+
+/// The default parent of a body's resources: the stack or a component instance.
+pub(crate) struct Root {
+    pub urn: Urn,
+    pub is_component: bool,
+    /// Provider references by package.
+    pub providers: BTreeMap<String, String>,
+}
+
+/// Everything that an evaluation reads or calls.
+#[derive(Clone, Copy)]
+pub(crate) struct Context<'a> {
+    pub graph: &'a Graph<'a>,
+    pub packages: &'a Packages<'a>,
+    pub deployment: &'a Deployment,
+    pub root: &'a Root,
+    pub monitor: &'a dyn Monitor,
+    pub files: &'a dyn Files,
+    pub diagnostics: &'a Diagnostics,
+}
+
+/// Evaluates a body and returns its outputs. Succeeds only if every declaration did.
+pub(crate) async fn evaluate(ctx: Context<'_>) -> Outcome<Map> {
+    let mut package_refs = HashMap::new();
+    for descriptor in ctx.packages.declared {
+        package_refs.insert(descriptor, ctx.monitor.register_package(descriptor).await?);
+    }
+    let declarations = &ctx.graph.body.declarations;
+    let evaluator = Evaluator {
+        ctx,
+        package_refs,
+        logical_names: declarations.iter().filter_map(Declaration::as_resource).map(|it| &*it.logical_name).collect(),
+        values: vec![OnceCell::new(); declarations.len()],
+        resources: RefCell::default(),
+        stack_references: RefCell::default(),
+    };
+    evaluator.run_all().await;
+    let mut outputs = Map::new();
+    for (declaration, value) in declarations.iter().zip(evaluator.values) {
+        let value = value.into_inner().ok_or(Failure::Reported)?;
+        if let DeclarationKind::Output(_) = declaration.kind {
+            outputs.insert(declaration.name.text.clone(), value);
+        }
+    }
+    Ok(outputs)
+}
+
+struct Evaluator<'a> {
+    ctx: Context<'a>,
+    package_refs: HashMap<&'a Descriptor, String>,
+    logical_names: HashSet<&'a str>,
+    /// The value of each declaration that has succeeded. That of a resource is a reference.
+    values: Vec<OnceCell<Value>>,
+    /// Resources by URN.
+    resources: RefCell<HashMap<String, Rc<ResourceState>>>,
+    /// The stacks that `fn::stackReference` reads, by name.
+    stack_references: RefCell<HashMap<String, Rc<SharedRead>>>,
+}
+
+type SharedRead = tokio::sync::OnceCell<Outcome<Rc<ResourceState>>>;
+
+impl Evaluator<'_> {
+    async fn run_all(&self) {
+        let graph = self.ctx.graph;
+        let mut waiting_for: Vec<_> = graph.dependencies.iter().map(BTreeMap::len).collect();
+        let mut dependents = vec![Vec::new(); waiting_for.len()];
+        for &index in &graph.order {
+            graph.dependencies[index].keys().for_each(|dependency| dependents[*dependency].push(index));
+        }
+        let start = |index: usize| async move { (index, self.declaration(&graph.body.declarations[index]).await) };
+        let ready = graph.order.iter().copied().filter(|index| waiting_for[*index] == 0);
+        let mut running: FuturesUnordered<_> = ready.map(start).collect();
+        while let Some((index, outcome)) = running.next().await {
+            match outcome {
+                Ok(value) => {
+                    self.values[index].get_or_init(|| value);
+                    for &dependent in &dependents[index] {
+                        waiting_for[dependent] -= 1;
+                        running.extend((waiting_for[dependent] == 0).then(|| start(dependent)));
+                    }
+                }
+                Err(failure) => failure.report(self.ctx.diagnostics),
+            }
+        }
+    }
+
+    async fn declaration(&self, declaration: &Declaration) -> Outcome<Value> {
+        match &declaration.kind {
+            DeclarationKind::Config(config) => self.config(&declaration.name, config).await,
+            DeclarationKind::RequiredVersion(range) => self.require_version(range).await,
+            DeclarationKind::Resource(resource) => Box::pin(self.resource(&declaration.name, resource)).await,
+            DeclarationKind::Variable(expr) | DeclarationKind::Output(expr) => self.eval(expr).await,
+        }
+    }
+
+    async fn config(&self, name: &Name, config: &Config) -> Outcome<Value> {
+        let value = match (self.ctx.graph.inputs.get(&name.text), &config.default) {
+            (Some(value), _) => value.clone(),
+            (None, Some(default)) => self.eval(default).await?,
+            (None, None) => {
+                let missing = error(name.span, format!("missing required input `{}`", name.text));
+                return Err(missing.help("set it in the component's `properties`, or add a `default`").into());
+            }
+        };
+        Ok(if config.secret { Value::secret(value) } else { value })
+    }
+
+    async fn require_version(&self, range: &Expr) -> Outcome<Value> {
+        let value = Marks::default().flatten(&self.eval(range).await?);
+        self.ctx.monitor.require_version(Operand::new(&value, range.span).string()?, range.span).await?;
+        Ok(Value::Null)
+    }
+}

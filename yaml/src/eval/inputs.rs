@@ -1,0 +1,110 @@
+//! Prepares values for the engine: schema defaults, conversions, and marks in their wire form.
+
+use std::collections::BTreeSet;
+
+use value::json::from_json;
+use value::{Map, Value};
+
+use super::effects::{Outcome, Properties};
+use super::operand::Operand;
+use super::{Evaluator, format};
+use crate::ast::Expr;
+use crate::config::parse_number;
+use crate::marks::{Marks, UNKNOWN};
+use crate::packages::types::{ObjectType, Ty};
+
+/// How the dependencies of a value are sent.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tracking {
+    /// Per top-level property, for custom resources and stack outputs.
+    PerProperty,
+    /// Also inside the value, for components. A resource reference is then not a dependency.
+    PerValue,
+}
+
+/// Collects the dependencies of each property, and drops nulls from objects.
+pub(crate) fn lower_properties(values: &Map, tracking: Tracking) -> Properties {
+    let mut properties = Properties::default();
+    for (key, value) in values.iter().filter(|(_, value)| !value.is_null()) {
+        let value = lower(value, tracking, properties.dependencies.entry(key.clone()).or_default());
+        properties.values.extend((!value.is_null()).then(|| (key.clone(), value)));
+    }
+    properties
+}
+
+pub(super) fn lower(value: &Value, tracking: Tracking, dependencies: &mut BTreeSet<String>) -> Value {
+    let mut marks = Marks::default();
+    let lowered = match marks.peel(value) {
+        Value::Array(items) => items.iter().map(|item| lower(item, tracking, dependencies)).collect(),
+        Value::Object(fields) => {
+            let fields = fields.iter().map(|(key, field)| (key, lower(field, tracking, dependencies)));
+            fields.filter(|(_, field)| !field.is_null()).collect()
+        }
+        leaf => leaf.clone(),
+    };
+    dependencies.extend(marks.dependencies.iter().cloned());
+    if tracking == Tracking::PerProperty {
+        marks.dependencies.clear();
+        if let Value::Reference(reference) = &lowered {
+            dependencies.insert(reference.urn.clone());
+        }
+    }
+    Marks { typed: false, ..marks }.apply(lowered)
+}
+
+impl Evaluator<'_> {
+    /// Evaluates `properties` or `arguments`. Marks on the whole object move to each property.
+    pub(super) async fn properties(&self, expr: Option<&Expr>, ty: &ObjectType) -> Outcome<Map> {
+        let Some(expr) = expr else { return Ok(Map::new()) };
+        let value = self.eval(expr).await?;
+        let mut marks = Marks::default();
+        let fields = match marks.peel(&value) {
+            Value::Null => Map::new(),
+            Value::Unknown(_) => ty.schema.names().map(|name| (name.to_owned(), UNKNOWN)).collect(),
+            value => Operand::new(value, expr.span).object()?.clone(),
+        };
+        Ok(fields.into_iter().map(|(key, value)| (key, marks.clone().apply(value))).collect())
+    }
+
+    /// Adds schema defaults and converts scalars, at every depth.
+    pub(super) fn conform_object(&self, fields: &mut Map, ty: &ObjectType) {
+        if self.ctx.deployment.settings.legacy_values {
+            return;
+        }
+        for (name, property) in &ty.schema.properties {
+            if let Some(value) = fields.get_mut(name) {
+                self.conform(value, &self.ctx.packages.property_type(ty, name).unwrap_or(Ty::Any));
+            } else if let Some(default) = &property.default {
+                fields.insert(name.clone(), from_json(default));
+            }
+        }
+    }
+
+    fn conform(&self, value: &mut Value, ty: &Ty) {
+        match (&mut *value, ty) {
+            (_, Ty::Enum(enumeration)) => self.conform(value, &enumeration.base),
+            (_, Ty::String | Ty::Number | Ty::Boolean) => convert_scalar(value, ty),
+            (Value::Secret(inner), _) => self.conform(inner, ty),
+            (Value::Output(output), _) => output.value.iter_mut().for_each(|inner| self.conform(inner, ty)),
+            (Value::Array(items), Ty::List(ty)) => items.iter_mut().for_each(|item| self.conform(item, ty)),
+            (Value::Object(fields), Ty::Map(ty)) => fields.values_mut().for_each(|field| self.conform(field, ty)),
+            (Value::Object(fields), Ty::Object(ty)) => self.conform_object(fields, ty),
+            _ => {}
+        }
+    }
+}
+
+/// A number without a declared type never becomes a string: `1.10` would silently turn into `"1.1"`.
+fn convert_scalar(value: &mut Value, ty: &Ty) {
+    let mut marks = Marks::default();
+    let converted = match (marks.peel(value), ty) {
+        (Value::String(text), Ty::Number) => parse_number(text),
+        (Value::String(text), Ty::Boolean) => text.parse().ok().map(Value::Bool),
+        (Value::Number(number), Ty::String) if marks.typed => Some(format::number(*number).into()),
+        (Value::Bool(boolean), Ty::String) if marks.typed => Some(boolean.to_string().into()),
+        _ => None,
+    };
+    if let Some(converted) = converted {
+        *value = marks.apply(converted);
+    }
+}

@@ -1,0 +1,156 @@
+//! Resource and invoke options, and the choice of provider.
+
+use value::{ProviderReference, Value};
+
+use super::Evaluator;
+use super::effects::{Alias, Options, Outcome, Route, Timeouts};
+use super::inputs::{Tracking, lower};
+use super::operand::Operand;
+use crate::ast::{OptionName, Target};
+use crate::diagnostic::{Result, Span, error, warning};
+use crate::marks::Marks;
+use crate::packages::types::ObjectType;
+
+impl Evaluator<'_> {
+    pub(super) async fn options(&self, target: &Target) -> Outcome<Options> {
+        let root = self.ctx.root;
+        let mut options = Options { parent: root.urn.to_string(), ..Options::default() };
+        // An invoke that the default provider itself depends on runs before it, and so cannot use it.
+        if let Some(provider) = self.ctx.graph.body.default_provider(target)
+            && let Some(value) = self.values[provider.declaration].get()
+        {
+            add_provider(&mut options, Operand::new(value, target.token.span))?;
+        }
+        for (name, expr) in &target.options {
+            self.set_option(&mut options, *name, &self.eval(expr).await?, expr.span)?;
+        }
+        let parent = self.stored(&options.parent);
+        for (package, provider) in parent.as_ref().map_or(&root.providers, |parent| &parent.providers) {
+            options.providers.entry(package.clone()).or_insert_with(|| provider.clone());
+        }
+        Ok(options)
+    }
+
+    /// Selects the provider for the resource or function that has the given inputs.
+    pub(super) fn route(&self, target: &Target, inputs: &ObjectType, options: &Options) -> Route {
+        let package = inputs.token.split(':').next().unwrap_or_default();
+        Route {
+            token: inputs.token.clone(),
+            provider: options.providers.get(package).cloned(),
+            // A pin that overrides the package declaration changes the descriptor, so no reference is found.
+            package_ref: self.package_refs.get(&inputs.package.descriptor).cloned(),
+            pin: self.ctx.graph.body.pin(target),
+        }
+    }
+
+    fn set_option(&self, options: &mut Options, name: OptionName, value: &Value, span: Span) -> Result<()> {
+        let mut marks = Marks::default();
+        let plain = marks.flatten(value);
+        let operand = Operand::new(&plain, span);
+        match name {
+            OptionName::ReplacementTrigger => {
+                options.replacement_trigger = Some(lower(value, Tracking::PerProperty, &mut options.depends_on));
+            }
+            _ if marks.secret && plain.any(&|part| part.as_str().is_some()) => {
+                let secret = error(span, "this option cannot be secret, because the state stores it unencrypted");
+                return Err(secret.help("wrap the value in `fn::unsecret` if that is acceptable"));
+            }
+            _ if marks.unknown && self.ctx.deployment.preview => {
+                self.ctx.diagnostics.report(warning(span, "this option is not known yet, so the preview ignores it"));
+            }
+            OptionName::AdditionalSecretOutputs => options.additional_secret_outputs = operand.strings()?,
+            OptionName::Aliases => options.aliases = operand.items()?.map(alias).collect::<Result<_>>()?,
+            OptionName::CustomTimeouts => options.custom_timeouts = self.timeouts(operand)?,
+            OptionName::DeleteBeforeReplace => options.delete_before_replace = Some(operand.boolean()?),
+            OptionName::DeletedWith => options.deleted_with = operand.urn()?.to_string(),
+            OptionName::DependsOn => options.depends_on.extend(urns(operand)?),
+            OptionName::EnvVarMappings => {
+                let mappings = operand.fields()?.map(|(key, field)| Ok((key.to_owned(), field.string()?.to_owned())));
+                options.env_var_mappings = mappings.collect::<Result<_>>()?;
+            }
+            OptionName::HideDiffs => options.hide_diffs = operand.strings()?,
+            OptionName::IgnoreChanges => options.ignore_changes = operand.strings()?,
+            OptionName::Import => options.import = operand.string()?.to_owned(),
+            OptionName::Parent => options.parent = operand.urn()?.to_string(),
+            OptionName::Protect => options.protect = Some(operand.boolean()?),
+            OptionName::Provider => drop(add_provider(options, operand)?),
+            OptionName::Providers => add_providers(options, operand)?,
+            OptionName::ReplaceOnChanges => options.replace_on_changes = operand.strings()?,
+            OptionName::ReplaceWith => options.replace_with = urns(operand)?,
+            OptionName::RetainOnDelete => options.retain_on_delete = Some(operand.boolean()?),
+        }
+        Ok(())
+    }
+
+    fn timeouts(&self, operand: Operand<'_>) -> Result<Timeouts> {
+        let mut timeouts = Timeouts::default();
+        for (key, field) in operand.fields()? {
+            let duration = field.string()?.to_owned();
+            match key.to_ascii_lowercase().as_str() {
+                "create" => timeouts.create = duration,
+                "read" => timeouts.read = duration,
+                "update" => timeouts.update = duration,
+                "delete" => timeouts.delete = duration,
+                _ => {
+                    let unknown = warning(operand.span, format!("unknown timeout `{key}` is ignored"));
+                    self.ctx.diagnostics.report(unknown.suggest(key, ["create", "read", "update", "delete"]));
+                }
+            }
+        }
+        Ok(timeouts)
+    }
+}
+
+/// Accepts one resource or a list.
+fn urns(operand: Operand<'_>) -> Result<Vec<String>> {
+    let resources = operand.items().map_or_else(|_| vec![operand], Iterator::collect);
+    resources.into_iter().map(|item| Ok(item.resource()?.urn.clone())).collect()
+}
+
+/// Adds a provider unless its package already has one, and returns the package.
+fn add_provider(options: &mut Options, operand: Operand<'_>) -> Result<String> {
+    let urn = operand.urn()?;
+    let package = urn.type_token().strip_prefix("pulumi:providers:").ok_or_else(|| operand.expected("a provider"))?;
+    let id = operand.resource()?.id.as_ref().and_then(Value::as_str).map(str::to_owned);
+    options.providers.entry(package.to_owned()).or_insert(ProviderReference { urn: urn.clone(), id }.to_string());
+    Ok(package.to_owned())
+}
+
+/// Accepts a list, in which the last provider of a package wins, or a map by package.
+fn add_providers(options: &mut Options, operand: Operand<'_>) -> Result<()> {
+    if let Ok(items) = operand.list() {
+        return items.iter().rev().try_for_each(|value| add_provider(options, Operand { value, ..operand }).map(drop));
+    }
+    for (key, provider) in operand.fields()? {
+        let package = add_provider(options, provider)?;
+        if package != key {
+            let mismatch = error(operand.span, format!("`{key}` maps to a provider of package `{package}`"));
+            return Err(mismatch.help("use the package name as the key"));
+        }
+    }
+    Ok(())
+}
+
+fn alias(operand: Operand<'_>) -> Result<Alias> {
+    let mut alias = Alias::default();
+    if let Value::String(urn) = operand.value {
+        return Ok(Alias { urn: urn.clone(), ..alias });
+    }
+    for (key, field) in operand.fields()? {
+        let text = || field.string().map(str::to_owned);
+        match key {
+            "urn" => alias.urn = text()?,
+            "name" => alias.name = text()?,
+            "type" => alias.token = text()?,
+            "stack" => alias.stack = text()?,
+            "project" => alias.project = text()?,
+            "parent" => alias.parent = field.resource().map(|parent| parent.urn.clone()).or_else(|_| text())?,
+            "noParent" => alias.no_parent = field.boolean()?,
+            _ => {
+                let fields = ["urn", "name", "type", "stack", "project", "parent", "noParent"];
+                return Err(error(operand.span, format!("unknown alias field `{key}`")).suggest(key, fields));
+            }
+        }
+    }
+    Ok(alias)
+}

@@ -1,0 +1,134 @@
+//! Registers and reads resources.
+
+use std::rc::Rc;
+
+use value::json::from_json;
+use value::{Map, Reference, Unknown, Urn, Value};
+
+use super::Evaluator;
+use super::effects::{Alias, Options, Outcome, ResourceRequest, Route};
+use super::inputs::{Tracking, lower_properties};
+use super::operand::Operand;
+use super::state::ResourceState;
+use crate::ast::{Name, Resource};
+use crate::diagnostic::{Result, Span};
+use crate::marks::{Marks, UNKNOWN};
+use crate::packages::STACK_REFERENCE;
+use crate::packages::types::ResourceType;
+
+impl Evaluator<'_> {
+    pub(super) async fn resource(&self, name: &Name, resource: &Resource) -> Outcome<Value> {
+        let target = &resource.target;
+        let ty = self.ctx.packages.resource(target, &self.ctx.graph.body.pin(target))?;
+        let mut inputs = self.resource_inputs(resource, &ty).await?;
+        let mut options = self.options(target).await?;
+        let id = match &resource.get_id {
+            _ if ty.token() == STACK_REFERENCE => {
+                let stack = inputs.entry("name".to_owned()).or_insert_with(|| name.text.as_str().into());
+                Some(read_id(stack, name.span, &mut options)?)
+            }
+            Some(id) => Some(read_id(&self.eval(id).await?, id.span, &mut options)?),
+            None => None,
+        };
+        let is_component = ty.schema.is_component;
+        let properties =
+            lower_properties(&inputs, if is_component { Tracking::PerValue } else { Tracking::PerProperty });
+        options.depends_on.extend(properties.dependencies.values().flatten().cloned());
+        let registered_name = self.registered_name(&resource.logical_name, &ty, &mut options);
+        self.add_schema_options(&ty, &mut options);
+        let route = self.route(target, &ty.inputs, &options);
+        let request = ResourceRequest { route, name: registered_name, is_component, properties, options };
+        let state = self.send(request, id, Some(ty), name.span).await?;
+        Ok(Value::Reference(Box::new(state.reference.clone())))
+    }
+
+    /// Evaluates `fn::stackReference`. Each stack is read once, because a second read would have the same URN.
+    pub(super) async fn stack_output(&self, stack: Operand<'_>, output: &str) -> Outcome<Value> {
+        let name = stack.string()?;
+        let request = ResourceRequest {
+            route: Route { token: STACK_REFERENCE.to_owned(), ..Route::default() },
+            name: name.to_owned(),
+            is_component: false,
+            properties: lower_properties(&[("name".to_owned(), name.into())].into(), Tracking::PerProperty),
+            options: Options { parent: self.ctx.root.urn.to_string(), ..Options::default() },
+        };
+        let read = Rc::clone(self.stack_references.borrow_mut().entry(name.to_owned()).or_default());
+        let state = read.get_or_init(|| self.send(request, Some(name.to_owned()), None, stack.span)).await.clone()?;
+        let mut marks = Marks::default();
+        let outputs = state.output("outputs", &mut marks);
+        let value = marks.peel(outputs).get(output).cloned();
+        Ok(marks.apply(value.unwrap_or(if state.incomplete { UNKNOWN } else { Value::Null })))
+    }
+
+    /// Reads the resource if `id` is given, and registers it otherwise.
+    async fn send(
+        &self,
+        request: ResourceRequest,
+        id: Option<String>,
+        ty: Option<Rc<ResourceType>>,
+        span: Span,
+    ) -> Outcome<Rc<ResourceState>> {
+        let (has_id, providers) = (!request.is_component, request.options.providers.clone());
+        let response = match id {
+            Some(id) => self.ctx.monitor.read(id, request, span).await?,
+            None => self.ctx.monitor.register(request, span).await?,
+        };
+        let is_known = !response.id.is_empty() && Unknown::from_sentinel(&response.id).is_none();
+        let id = has_id.then(|| if is_known { response.id.into() } else { UNKNOWN });
+        let incomplete = self.ctx.deployment.preview || response.unknown || id == Some(UNKNOWN);
+        let reference = Reference { urn: response.urn, id, package_version: None };
+        Ok(self.store(ResourceState { reference, outputs: response.outputs, incomplete, ty, providers }))
+    }
+
+    async fn resource_inputs(&self, resource: &Resource, ty: &ResourceType) -> Outcome<Map> {
+        let mut inputs = self.properties(resource.properties.as_ref(), &ty.inputs).await?;
+        // Providers apply their own defaults. Sending them would update every provider that the reference host created.
+        if resource.get_id.is_none() && !ty.is_provider() {
+            self.conform_object(&mut inputs, &ty.inputs);
+        }
+        for (name, value) in &mut inputs {
+            if !value.is_null() && ty.inputs.schema.properties.get(name).is_some_and(|property| property.secret) {
+                *value = Value::secret(std::mem::take(value));
+            }
+        }
+        for (name, property) in &ty.outputs.schema.properties {
+            inputs.extend(property.constant.as_ref().map(|constant| (name.clone(), from_json(constant))));
+        }
+        Ok(inputs)
+    }
+
+    /// Prefixes the name of a component's child with the instance name.
+    ///
+    /// Reference hosts before 1.33 did not, so the bare name becomes an alias unless that collides with a sibling.
+    fn registered_name(&self, name: &str, ty: &ResourceType, options: &mut Options) -> String {
+        if !self.ctx.root.is_component {
+            return name.to_owned();
+        }
+        let parent = &self.ctx.root.urn;
+        let prefix = format!("{}-", parent.name());
+        let prefixed = format!("{prefix}{name}");
+        let is_sibling = |name: &str| self.logical_names.contains(name);
+        if !is_sibling(&prefixed) && !name.strip_prefix(&prefix).is_some_and(is_sibling) {
+            let bare = Urn::new(parent.stack(), parent.project(), Some(parent), ty.token(), name);
+            options.aliases.extend(bare.map(|urn| Alias { urn: urn.to_string(), ..Alias::default() }));
+        }
+        prefixed
+    }
+
+    fn add_schema_options(&self, ty: &ResourceType, options: &mut Options) {
+        let secrets = ty.outputs.schema.properties.iter().filter(|(_, property)| property.secret);
+        options.additional_secret_outputs.extend(secrets.map(|(name, _)| name.clone()));
+        options.replace_on_changes.extend_from_slice(self.ctx.packages.replace_on_changes(ty));
+        options
+            .aliases
+            .extend(ty.schema.aliases.iter().map(|token| Alias { token: token.clone(), ..Alias::default() }));
+    }
+}
+
+/// Returns the ID to read, or the unknown sentinel, and records its dependencies.
+fn read_id(id: &Value, span: Span, options: &mut Options) -> Result<String> {
+    let mut marks = Marks::default();
+    let id = Operand::new(marks.peel(id), span);
+    options.depends_on.extend(marks.dependencies);
+    Ok(if marks.unknown { Unknown::String.sentinel() } else { id.string()? }.to_owned())
+}

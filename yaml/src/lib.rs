@@ -1,0 +1,38 @@
+//! The Pulumi YAML language host.
+//!
+//! A program is read, parsed, sorted, type-checked and then evaluated. Only `project`, `rpc` and `cli` do I/O.
+//! In comments, "the reference host" is Pulumi's own implementation in Go, whose programs must keep working.
+//!
+//! | module | purpose |
+//! |---|---|
+//! | `diagnostic`, `settings` | errors and warnings with source locations; compatibility switches |
+//! | `syntax` | YAML to nodes with spans, and YAML output |
+//! | `ast`, `parse` | nodes to declarations and expressions |
+//! | `packages` | package declarations, schemas and types |
+//! | `marks`, `config` | secrets and dependencies of values; stack configuration |
+//! | `graph`, `check` | name resolution and ordering; type checking |
+//! | `eval` | evaluation against a resource monitor |
+//! | `component_schema`, `pcl` | the schema of a component plugin; code generation for `pulumi import` |
+//! | `project` | programs, package declarations and data files on disk |
+//! | `rpc` | gRPC services and clients |
+//! | `cli` | the command line |
+
+mod ast;
+mod check;
+pub mod cli;
+mod component_schema;
+mod config;
+mod diagnostic;
+mod eval;
+mod graph;
+mod marks;
+mod packages;
+mod parse;
+mod pcl;
+mod project;
+mod rpc;
+mod settings;
+mod syntax;
+
+#[cfg(test)]
+mod fuzz;

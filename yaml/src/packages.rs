@@ -1,0 +1,140 @@
+//! Resolves tokens to schema definitions, loading each package once per run.
+
+pub(crate) mod descriptor;
+mod replace_on_changes;
+pub(crate) mod types;
+
+use std::cell::RefCell;
+use std::collections::HashMap;
+use std::hash::Hash;
+use std::rc::Rc;
+
+use bytes::Bytes;
+use descriptor::Descriptor;
+use package_schema::{Package, Returns};
+use types::{FunctionType, ObjectType, ResourceType, Ty};
+
+use crate::ast::{Pin, Target};
+use crate::diagnostic::{Diagnostic, Result, error};
+
+pub(crate) const STACK_REFERENCE: &str = "pulumi:pulumi:StackReference";
+
+/// The schema of the engine's built-in package, `pulumi`.
+const BUILTIN_SCHEMA: &str = include_str!("packages/pulumi.json");
+
+/// Types that are implemented inside language SDKs and not by the provider, with their replacements.
+const SDK_ONLY_TYPES: &[(&str, &str)] = &[
+    ("docker:image:Image", "docker:index:Image"),
+    ("kubernetes:apiextensions.k8s.io:CustomResource", "kubernetes:yaml/v2:ConfigGroup"),
+    ("kubernetes:helm.sh/v2:Chart", "kubernetes:helm.sh/v3:Release"),
+    ("kubernetes:helm.sh/v3:Chart", "kubernetes:helm.sh/v3:Release"),
+    ("kubernetes:kustomize:Directory", "kubernetes:kustomize/v2:Directory"),
+    ("kubernetes:yaml:ConfigFile", "kubernetes:yaml/v2:ConfigFile"),
+    ("kubernetes:yaml:ConfigGroup", "kubernetes:yaml/v2:ConfigGroup"),
+];
+
+pub(crate) trait SchemaSource {
+    /// Returns the schema JSON of a package, blocking until it is available.
+    fn schema(&self, descriptor: &Descriptor) -> Result<Bytes, String>;
+}
+
+pub(crate) struct LoadedPackage {
+    pub descriptor: Descriptor,
+    schema: Package,
+}
+
+pub(crate) struct Packages<'a> {
+    source: &'a dyn SchemaSource,
+    pub declared: &'a [Descriptor],
+    loaded: Cache<Descriptor, Result<Rc<LoadedPackage>, String>>,
+    resources: Cache<DefinitionId, Result<Rc<ResourceType>, String>>,
+    named_types: Cache<DefinitionId, Ty>,
+}
+
+/// A package, which stays at its address in `Packages::loaded`, and a canonical token.
+type DefinitionId = (*const LoadedPackage, String);
+
+type Cache<K, V> = RefCell<HashMap<K, V>>;
+
+fn cached<K: Eq + Hash, V: Clone>(cache: &Cache<K, V>, key: K, compute: impl FnOnce() -> V) -> V {
+    if let Some(value) = cache.borrow().get(&key) {
+        return value.clone();
+    }
+    let value = compute();
+    cache.borrow_mut().insert(key, value.clone());
+    value
+}
+
+impl<'a> Packages<'a> {
+    pub fn new(source: &'a dyn SchemaSource, declared: &'a [Descriptor]) -> Self {
+        Self { source, declared, loaded: Cache::default(), resources: Cache::default(), named_types: Cache::default() }
+    }
+
+    pub fn resource(&self, target: &Target, pin: &Pin) -> Result<Rc<ResourceType>> {
+        let (written, span) = (target.token.text.as_str(), target.token.span);
+        if let Some((_, replacement)) = SDK_ONLY_TYPES.iter().find(|(token, _)| *token == written) {
+            return Err(
+                error(span, format!("`{written}` is not available in YAML")).help(format!("use `{replacement}`"))
+            );
+        }
+        let packages = self.candidates(target, pin)?;
+        for package in &packages {
+            let token = match target.provided_package() {
+                Some(name) => (package.descriptor.name() == name).then_some(written),
+                None => package.schema.resources.resolve(written),
+            };
+            if let Some(token) = token {
+                return self.resource_type(package, token).map_err(|cause| error(span, cause));
+            }
+        }
+        Err(not_found("resource type", target, packages.iter().find_map(|it| it.schema.resources.suggest(written))))
+    }
+
+    pub fn function(&self, target: &Target, pin: &Pin) -> Result<FunctionType> {
+        let (written, span) = (target.token.text.as_str(), target.token.span);
+        let packages = self.candidates(target, pin)?;
+        for package in &packages {
+            let functions = &package.schema.functions;
+            let Some(token) = functions.resolve(written) else { continue };
+            let Some(function) = functions.get(token).map_err(|cause| error(span, cause.to_string()))? else {
+                continue;
+            };
+            let result = function.returns.as_ref().map(|returns| match returns {
+                Returns::Object(object) => Ty::Object(ObjectType::new(package, token, object)),
+                Returns::Type(ty) => self.resolve_type(package, ty),
+            });
+            return Ok(FunctionType { arguments: ObjectType::new(package, token, &function.inputs), result });
+        }
+        Err(not_found("function", target, packages.iter().find_map(|it| it.schema.functions.suggest(written))))
+    }
+
+    /// Loads the packages that may define the token of `target`: a base package and its extensions.
+    pub fn candidates(&self, target: &Target, pin: &Pin) -> Result<Vec<Rc<LoadedPackage>>> {
+        let load = |descriptor: &Descriptor| {
+            self.load(descriptor).map_err(|cause| {
+                let version = descriptor.pin.version.as_ref().map(|version| format!(" {version}")).unwrap_or_default();
+                let install = format!("pulumi plugin install resource {}{version}", descriptor.plugin);
+                error(target.token.span, format!("failed to load package `{}`: {cause}", descriptor.name()))
+                    .help(format!("check the package name; if the plugin is missing, run `{install}`"))
+            })
+        };
+        descriptor::for_namespace(self.declared, target.package(), pin).iter().map(load).collect()
+    }
+
+    fn load(&self, descriptor: &Descriptor) -> Result<Rc<LoadedPackage>, String> {
+        cached(&self.loaded, descriptor.clone(), || {
+            let json =
+                if descriptor.plugin == "pulumi" { BUILTIN_SCHEMA.into() } else { self.source.schema(descriptor)? };
+            let schema = Package::parse(json).map_err(|cause| cause.to_string())?;
+            Ok(Rc::new(LoadedPackage { descriptor: descriptor.clone(), schema }))
+        })
+    }
+}
+
+fn not_found(kind: &str, target: &Target, suggestion: Option<&str>) -> Diagnostic {
+    let help = match suggestion {
+        Some(token) => format!("did you mean `{token}`?"),
+        None => format!("check the name, and the installed version of package `{}`", target.package()),
+    };
+    error(target.token.span, format!("unknown {kind} `{}`", target.token.text)).help(help)
+}

@@ -1,0 +1,128 @@
+//! Turns YAML nodes into a program.
+//!
+//! The parser reports an error and continues. A broken expression or resource becomes null, which has no type,
+//! so later stages find further errors without reporting consequences of this one.
+
+mod config;
+mod expr;
+mod record;
+mod resource;
+pub(crate) mod template;
+
+use std::collections::HashSet;
+
+use record::Record;
+
+use crate::ast::{Body, Component, Declaration, DeclarationKind, Name, Program};
+use crate::diagnostic::{Diagnostics, Result, Severity, Source, error, warning};
+use crate::syntax::{Entry, reader};
+
+const ROOT_FIELDS: &[&str] = &[
+    "name",
+    "description",
+    "namespace",
+    "version",
+    "pulumi",
+    "config",
+    "configuration",
+    "variables",
+    "resources",
+    "outputs",
+    "components",
+];
+const COMPONENT_FIELDS: &[&str] = &["name", "description", "pulumi", "inputs", "variables", "resources", "outputs"];
+
+/// Parses one file. Fails only if it is not a YAML mapping; other errors go to `diagnostics`.
+pub(crate) fn parse(source: &Source, diagnostics: &Diagnostics) -> Result<Program> {
+    let root = reader::read(source, diagnostics)?;
+    Ok(Parser { source, diagnostics }.program(root.entries()?))
+}
+
+struct Parser<'a> {
+    source: &'a Source,
+    diagnostics: &'a Diagnostics,
+}
+
+impl Parser<'_> {
+    fn program(&self, entries: &[Entry]) -> Program {
+        let root = self.match_fields(entries, ROOT_FIELDS, Severity::Error);
+        // Other keys belong to the CLI or hold anchors. A misspelled section would silently delete its resources.
+        for entry in &root.unknown {
+            if let Some(section) = package_schema::closest(&entry.key, ["config", "variables", "resources", "outputs"])
+            {
+                let ignored = warning(entry.key_span, format!("unknown section `{}` is ignored", entry.key));
+                self.diagnostics.report(ignored.help(format!("did you mean `{section}`?")));
+            }
+        }
+        Program {
+            name: self.string_field(&root, "name"),
+            description: self.string_field(&root, "description"),
+            namespace: self.string_field(&root, "namespace"),
+            version: self.string_field(&root, "version"),
+            body: self.body(&root, self.config_entries(&root)),
+            components: self.section(&root, "components").iter().map(|entry| self.component(entry)).collect(),
+        }
+    }
+
+    /// Merges `config` and its old name `configuration`. `config` wins for a key that is in both.
+    fn config_entries<'n>(&self, root: &Record<'n>) -> Vec<&'n Entry> {
+        if let Some(entry) = root.entry("configuration") {
+            self.diagnostics.report(warning(entry.key_span, "`configuration` is deprecated").help("use `config`"));
+        }
+        let config = self.section(root, "config");
+        let keys: HashSet<_> = config.iter().map(|entry| &entry.key).collect();
+        self.section(root, "configuration").iter().filter(|entry| !keys.contains(&entry.key)).chain(config).collect()
+    }
+
+    fn component(&self, entry: &Entry) -> Component {
+        let record = self.match_fields(self.entries(&entry.value), COMPONENT_FIELDS, Severity::Error);
+        self.report_unknown(&record, COMPONENT_FIELDS, Severity::Warning);
+        let body = self.body(&record, self.section(&record, "inputs").iter().collect());
+        Component { name: key_name(entry), description: self.string_field(&record, "description"), body }
+    }
+
+    fn body(&self, record: &Record<'_>, config: Vec<&Entry>) -> Body {
+        let mut body = Body::default();
+        for entry in config {
+            declare(&mut body, entry, DeclarationKind::Config(self.config(&entry.value)));
+        }
+        let settings = record.get("pulumi").map(|node| self.record(node, &["requiredVersion"]));
+        if let Some(entry) = settings.and_then(|settings| settings.entry("requiredVersion")) {
+            declare(&mut body, entry, DeclarationKind::RequiredVersion(self.expr(&entry.value)));
+        }
+        for entry in self.section(record, "resources") {
+            let kind = match self.diagnostics.recover(self.resource(entry, &mut body)) {
+                Some(resource) => DeclarationKind::Resource(Box::new(resource)),
+                None => DeclarationKind::Variable(expr::null(entry.key_span)),
+            };
+            declare(&mut body, entry, kind);
+        }
+        for entry in self.section(record, "variables") {
+            declare(&mut body, entry, DeclarationKind::Variable(self.expr(&entry.value)));
+        }
+        for entry in self.without_duplicates(self.section(record, "outputs")) {
+            declare(&mut body, entry, DeclarationKind::Output(self.expr(&entry.value)));
+        }
+        self.check_default_provider_pins(&body);
+        body
+    }
+
+    fn check_default_provider_pins(&self, body: &Body) {
+        let differs = |own: &Option<String>, default: &Option<String>| own.is_some() && own != default;
+        for target in body.declarations.iter().flat_map(Declaration::targets) {
+            let Some(pin) = body.default_provider(target).map(|provider| &provider.pin) else { continue };
+            if differs(&target.pin.version, &pin.version) || differs(&target.pin.download_url, &pin.download_url) {
+                let message = "`version` or `pluginDownloadURL` differs from that of the default provider";
+                self.diagnostics.report(error(target.token.span, message).help("remove the option, or set `provider`"));
+            }
+        }
+    }
+}
+
+fn declare(body: &mut Body, entry: &Entry, kind: DeclarationKind) {
+    body.declarations.push(Declaration { name: key_name(entry), kind });
+}
+
+fn key_name(entry: &Entry) -> Name {
+    Name { text: entry.key.to_string(), span: entry.key_span }
+}

@@ -1,0 +1,113 @@
+//! Resources and their options.
+
+use super::Parser;
+use super::record::{Record, unknown_field};
+use crate::ast::{Body, DefaultProvider, Name, OptionName, Pin, Resource, Target};
+use crate::diagnostic::{Diagnostic, Result, Severity, error, warning};
+use crate::syntax::Entry;
+
+/// `condition` and `metadata` are accepted and ignored, as in the reference host.
+const FIELDS: &[&str] = &["type", "name", "properties", "options", "get", "defaultProvider", "condition", "metadata"];
+
+impl Parser<'_> {
+    /// Parses the resource that becomes the next declaration of `body`.
+    pub(super) fn resource(&self, entry: &Entry, body: &mut Body) -> Result<Resource> {
+        let record = self.match_fields(entry.value.entries()?, FIELDS, Severity::Warning);
+        record.unknown.iter().for_each(|entry| self.diagnostics.report(misplaced(entry)));
+        let untyped = || {
+            error(entry.key_span, format!("resource `{}` has no `type`", entry.key))
+                .help("add `type: PACKAGE:MODULE:NAME`")
+        };
+        let token = self.literal_string(record.get("type").ok_or_else(untyped)?)?;
+        let mut resource = Resource {
+            target: self.target(token, self.section(&record, "options"), OptionName::FOR_RESOURCES, Severity::Error)?,
+            logical_name: self.string_field(&record, "name").map_or_else(|| entry.key.to_string(), |name| name.text),
+            properties: record.entry("properties").map(|entry| self.properties(entry)),
+            get_id: None,
+        };
+        self.get(&record, &mut resource)?;
+        if self.boolean_field(&record, "defaultProvider") {
+            add_default_provider(body, &resource.target)?;
+        }
+        Ok(resource)
+    }
+
+    fn get(&self, record: &Record<'_>, resource: &mut Resource) -> Result<()> {
+        let Some(entry) = record.entry("get") else { return Ok(()) };
+        if record.get("properties").is_some_and(|node| !node.entries().is_ok_and(<[_]>::is_empty)) {
+            let both = error(entry.key_span, "a resource cannot have both `get` and `properties`");
+            return Err(both.help("move lookup properties to `get.state`"));
+        }
+        let get = self.record(&entry.value, &["id", "state"]);
+        let missing = || error(entry.key_span, "`get` has no `id`").help("add the ID of the existing resource");
+        resource.get_id = Some(self.expr(get.get("id").ok_or_else(missing)?));
+        resource.properties = get.entry("state").map(|entry| self.properties(entry));
+        for (_, expr) in resource.target.options.iter().filter(|(option, _)| !option.applies_to_reads()) {
+            self.diagnostics.report(warning(expr.span, "this option has no effect with `get`").help("remove it"));
+        }
+        Ok(())
+    }
+
+    pub(super) fn target(
+        &self,
+        token: Name,
+        options: &[Entry],
+        allowed: &[(&'static str, OptionName)],
+        on_unknown: Severity,
+    ) -> Result<Target> {
+        if !matches!(token.text.split(':').count(), 2 | 3) || token.text.starts_with(':') || token.text.ends_with(':') {
+            let invalid = error(token.span, format!("invalid token `{}`", token.text));
+            return Err(invalid.help("write `PACKAGE:MODULE:NAME` or `PACKAGE:NAME`, such as `aws-native:s3:Bucket`"));
+        }
+        let fields = option_fields(allowed);
+        let record = self.match_fields(options, &fields, Severity::Warning);
+        self.report_unknown(&record, &fields, on_unknown);
+        let pin = Pin {
+            version: self.string_field(&record, "version").as_ref().map(normalize_version).transpose()?,
+            download_url: self.string_field(&record, "pluginDownloadURL").map(|url| url.text),
+        };
+        let options = allowed.iter().filter_map(|(field, option)| Some((*option, self.expr(record.get(field)?))));
+        Ok(Target { token, pin, options: options.collect() })
+    }
+}
+
+fn option_fields(options: &[(&'static str, OptionName)]) -> Vec<&'static str> {
+    options.iter().map(|(field, _)| *field).chain(["pluginDownloadURL", "version"]).collect()
+}
+
+/// Reports an unknown key of a resource, which is usually indented too little.
+fn misplaced(entry: &Entry) -> Diagnostic {
+    let unknown = unknown_field(entry, &[]);
+    match option_fields(OptionName::FOR_RESOURCES).contains(&&*entry.key) {
+        true => unknown.help("move it under `options`"),
+        false => unknown.help("inputs belong under `properties`").suggest(&entry.key, FIELDS.iter().copied()),
+    }
+}
+
+fn add_default_provider(body: &mut Body, target: &Target) -> Result<()> {
+    let Some(package) = target.provided_package() else {
+        let not_provider = error(target.token.span, "`defaultProvider` is set on a resource that is not a provider");
+        return Err(not_provider.help("providers have the type `pulumi:providers:PACKAGE`"));
+    };
+    if body.default_providers.contains_key(package) {
+        let repeated = error(target.token.span, format!("package `{package}` already has a default provider"));
+        return Err(repeated.help("set `defaultProvider` on only one of them"));
+    }
+    let provider = DefaultProvider { declaration: body.declarations.len(), pin: target.pin.clone() };
+    body.default_providers.insert(package.to_owned(), provider);
+    Ok(())
+}
+
+/// Accepts a leading `v`, leading zeros and omitted minor and patch numbers.
+fn normalize_version(version: &Name) -> Result<String> {
+    let text = version.text.trim().trim_start_matches('v');
+    let mut parts: Vec<_> = text
+        .splitn(3, '.')
+        .map(|part| part.parse::<u64>().map_or(part.to_owned(), |number| number.to_string()))
+        .collect();
+    parts.resize(3, "0".to_owned());
+    semver::Version::parse(&parts.join(".")).map(|parsed| parsed.to_string()).map_err(|_| {
+        error(version.span, format!("invalid version `{}`", version.text))
+            .help("write an exact version, such as `1.2.3`")
+    })
+}

@@ -1,0 +1,100 @@
+//! Loads programs and component plugins from disk.
+
+pub(crate) mod compiler;
+mod declarations;
+pub(crate) mod files;
+
+use std::collections::HashSet;
+use std::path::Path;
+
+use compiler::Compiler;
+use files::{list_directory, read_source};
+
+use crate::ast::{Name, Program};
+use crate::diagnostic::{Diagnostics, Result, error};
+use crate::packages::descriptor::Descriptor;
+use crate::parse::parse;
+
+/// The first of these files that exists is the program.
+const PROGRAM_FILES: [&str; 5] = ["Main.json", "Main.yaml", "Pulumi.yaml", "Pulumi.yml", "Pulumi.json"];
+
+pub(crate) struct Project {
+    pub program: Program,
+    /// The packages that have a declaration file.
+    pub packages: Vec<Descriptor>,
+}
+
+impl Project {
+    /// Loads whichever `directory` contains, a program or a plugin.
+    pub fn load(directory: &Path, compiler: Option<&Compiler>, diagnostics: &Diagnostics) -> Result<Self> {
+        match program_file(directory).is_err() && directory.join("PulumiPlugin.yaml").exists() {
+            true => Self::load_plugin(directory, diagnostics),
+            false => Self::load_program(directory, compiler, diagnostics),
+        }
+    }
+
+    pub fn load_program(directory: &Path, compiler: Option<&Compiler>, diagnostics: &Diagnostics) -> Result<Self> {
+        let source = match compiler {
+            Some(compiler) => compiler.run(directory, diagnostics)?,
+            None => read_source(directory, Path::new(program_file(directory)?), diagnostics)?,
+        };
+        let program = parse(&source, diagnostics)?;
+        if let Some(name) = program.components.first().map(|component| &component.name).or(program.namespace.as_ref()) {
+            let misplaced = error(name.span, "`components` and `namespace` are only allowed in plugins");
+            diagnostics.report(
+                misplaced.help("move them to a PulumiPlugin.yaml in another directory, and run `pulumi package add`"),
+            );
+        }
+        Ok(Self { program, packages: declarations::find(directory, diagnostics)? })
+    }
+
+    /// Merges the YAML files that are directly in `directory`.
+    pub fn load_plugin(directory: &Path, diagnostics: &Diagnostics) -> Result<Self> {
+        let mut program = Program::default();
+        for path in list_directory(directory)?.iter().filter(|path| files::is_yaml(path)) {
+            let source = read_source(directory, path, diagnostics)?;
+            merge(&mut program, parse(&source, diagnostics)?)?;
+        }
+        if program.name.is_none() {
+            return Err(error(None, "the plugin has no `name`").help("add it to PulumiPlugin.yaml"));
+        }
+        let mut names = HashSet::new();
+        if let Some(repeated) = program.components.iter().map(|it| &it.name).find(|name| !names.insert(&name.text)) {
+            return Err(
+                error(repeated.span, format!("component `{}` is defined twice", repeated.text)).help("rename one")
+            );
+        }
+        Ok(Self { program, packages: declarations::find(directory, diagnostics)? })
+    }
+}
+
+fn program_file(directory: &Path) -> Result<&'static str> {
+    PROGRAM_FILES.into_iter().find(|name| directory.join(name).exists()).ok_or_else(|| {
+        error(None, format!("no program in {}", directory.display()))
+            .help(format!("expected one of {}", PROGRAM_FILES.join(", ")))
+    })
+}
+
+fn merge(plugin: &mut Program, file: Program) -> Result<()> {
+    if let Some(declaration) = file.body.declarations.first() {
+        return Err(
+            error(declaration.name.span, "a plugin can only declare components").help("move this into a component")
+        );
+    }
+    plugin.components.extend(file.components);
+    merge_field(&mut plugin.name, file.name)?;
+    merge_field(&mut plugin.description, file.description)?;
+    merge_field(&mut plugin.namespace, file.namespace)?;
+    merge_field(&mut plugin.version, file.version)
+}
+
+fn merge_field(field: &mut Option<Name>, new: Option<Name>) -> Result<()> {
+    let Some(new) = new else { return Ok(()) };
+    let first = field.get_or_insert_with(|| new.clone());
+    if first.text != new.text {
+        return Err(
+            error(new.span, format!("another file of the plugin sets this to `{}`", first.text)).help("set it once")
+        );
+    }
+    Ok(())
+}

@@ -1,0 +1,86 @@
+//! Reads source files, and data files under the path rules of the file functions.
+
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+use std::{fs, io};
+
+use crate::diagnostic::{Diagnostics, Result, Source, error};
+use crate::eval::Deployment;
+use crate::eval::effects::{FilePath, Files};
+use crate::settings::ALLOW_ANY_PATH;
+
+const MAX_SOURCE_MEBIBYTES: u64 = 32;
+const MAX_DATA_MEBIBYTES: u64 = 400;
+
+/// Reads a source file, which is named by its path relative to `directory`.
+pub(crate) fn read_source(directory: &Path, path: &Path, diagnostics: &Diagnostics) -> Result<Rc<Source>> {
+    let relative = path.strip_prefix(directory).unwrap_or(path);
+    let name = relative.to_string_lossy();
+    let bytes = read_file(&directory.join(relative), MAX_SOURCE_MEBIBYTES);
+    add_source(&name, &bytes.map_err(|cause| error(None, format!("failed to read {name}: {cause}")))?, diagnostics)
+}
+
+/// Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes.
+pub(super) fn add_source(name: &str, bytes: &[u8], diagnostics: &Diagnostics) -> Result<Rc<Source>> {
+    let utf16 = |unit: fn([u8; 2]) -> u16| {
+        char::decode_utf16(bytes.as_chunks().0.iter().copied().map(unit)).collect::<Result<String, _>>().ok()
+    };
+    let text = match bytes {
+        [0xff, 0xfe, ..] => utf16(u16::from_le_bytes),
+        [0xfe, 0xff, ..] => utf16(u16::from_be_bytes),
+        _ => String::from_utf8(bytes.to_vec()).ok(),
+    };
+    text.map(|text| diagnostics.add_source(name, &text)).ok_or_else(|| {
+        let source = diagnostics.add_source(name, &String::from_utf8_lossy(bytes));
+        let offset = source.text.find(char::REPLACEMENT_CHARACTER).unwrap_or_default();
+        error(source.span(offset, offset), "invalid UTF-8").help("save the file as UTF-8")
+    })
+}
+
+/// Returns the paths of a directory's entries, sorted by name.
+pub(crate) fn list_directory(directory: &Path) -> Result<Vec<PathBuf>> {
+    let paths = fs::read_dir(directory).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut paths: Vec<_> =
+        paths.map_err(|cause| error(None, format!("failed to list {}: {cause}", directory.display())))?;
+    paths.sort();
+    Ok(paths)
+}
+
+pub(super) fn is_yaml(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension == "yaml") && path.is_file()
+}
+
+fn read_file(path: &Path, max_mebibytes: u64) -> io::Result<Vec<u8>> {
+    let metadata = fs::metadata(path)?;
+    if !metadata.is_file() {
+        return Err(io::Error::other("not a regular file"));
+    }
+    if metadata.len() > max_mebibytes << 20 {
+        return Err(io::Error::other(format!("the file is larger than the limit of {max_mebibytes} MiB")));
+    }
+    fs::read(path)
+}
+
+/// The files of a deployment. A path may leave the project only if it is an absolute constant.
+pub(crate) struct ProjectFiles<'a>(pub &'a Deployment);
+
+impl Files for ProjectFiles<'_> {
+    fn read(&self, path: &FilePath<'_>) -> Result<Vec<u8>> {
+        let Deployment { root_directory, program_directory, settings, .. } = self.0;
+        let shown = if path.secret { "[secret]" } else { path.text };
+        let unreadable = |cause: io::Error| {
+            error(path.span, format!("failed to read `{shown}`: {cause}"))
+                .help("relative paths start at the program's directory")
+        };
+        let resolved = Path::new(program_directory).join(path.text).canonicalize().map_err(unreadable)?;
+        let is_inside =
+            |directory: &str| fs::canonicalize(directory).is_ok_and(|directory| resolved.starts_with(directory));
+        let is_exempt = settings.allow_any_path || (path.constant && Path::new(path.text).is_absolute());
+        if !(is_exempt || is_inside(root_directory) || is_inside(program_directory)) {
+            return Err(error(path.span, format!("`{shown}` is outside the project directory")).help(format!(
+                "move the file into the project, write a constant absolute path, or set {ALLOW_ANY_PATH}=true"
+            )));
+        }
+        read_file(&resolved, MAX_DATA_MEBIBYTES).map_err(unreadable)
+    }
+}

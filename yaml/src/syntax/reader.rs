@@ -1,0 +1,177 @@
+//! Builds nodes from parser events, resolving aliases and merge keys within limits.
+
+use std::collections::{HashMap, HashSet};
+
+use granit_parser::{Event, Parser, ScalarStyle, ScanError, StrInput, Tag};
+
+use super::{Entry, Node, NodeKind, scalar};
+use crate::diagnostic::{Diagnostic, Diagnostics, Result, Source, Span, error, warning};
+
+/// The deepest nesting of a document, with aliases expanded. It bounds the recursion of all later stages.
+const MAX_DEPTH: usize = 400;
+
+/// The most nodes in a document, with aliases expanded.
+const MAX_NODES: usize = 1_000_000;
+
+/// A long string counts as one node per this many bytes.
+const BYTES_PER_NODE: usize = 64;
+
+/// Reads the first document of a YAML or JSON file.
+pub(crate) fn read(source: &Source, diagnostics: &Diagnostics) -> Result<Node> {
+    // The parser would take a NUL for the end of the file and drop the rest of the program.
+    if let Some(offset) = source.text.find('\0') {
+        return Err(error(source.span(offset, offset + 1), "unexpected NUL character").help("save the file as UTF-8"));
+    }
+    let options = granit_parser::options! {
+        flow_nesting_limit: MAX_DEPTH + 1,
+        block_nesting_limit: MAX_DEPTH + 1,
+        block_scalar_eof_without_line_feed: true,
+    };
+    let parser = Parser::new_from_str_with_options(&source.text, options);
+    let mut reader = Reader { source, parser, anchors: HashMap::new(), nodes: 0, deepest: 0 };
+    let root = reader.node(0)?.filter(|root| !matches!(root.kind, NodeKind::Null));
+    let root =
+        root.ok_or_else(|| error(source.span(0, 0), "the file is empty").help("write `{}` for an empty program"))?;
+    // Stray content after the root node is an error that only the next event reveals.
+    reader.event()?;
+    if let Ok(Some(Node { span, kind: NodeKind::Mapping(_) })) = reader.node(0) {
+        diagnostics.report(warning(span, "only the first YAML document is used").help("remove the `---` above"));
+    }
+    Ok(root)
+}
+
+struct Reader<'a> {
+    source: &'a Source,
+    parser: Parser<'a, StrInput<'a>>,
+    anchors: HashMap<usize, Anchor>,
+    nodes: usize,
+    /// The greatest depth reached inside the node that is being read.
+    deepest: usize,
+}
+
+#[derive(Clone)]
+struct Anchor {
+    node: Node,
+    nodes: usize,
+    height: usize,
+}
+
+impl<'a> Reader<'a> {
+    /// Reads the next node, or returns `None` at the end of the enclosing collection.
+    fn node(&mut self, depth: usize) -> Result<Option<Node>> {
+        let (event, mut span) = self.event()?;
+        if !event.is_node() {
+            return Ok(None);
+        }
+        let anchor_id = event.anchor_id();
+        let nodes_before = self.nodes;
+        let deepest_before = std::mem::take(&mut self.deepest);
+        self.count(1 + event.scalar().map_or(0, |(text, _)| text.len() / BYTES_PER_NODE), depth, span)?;
+        let kind = match event {
+            Event::Scalar(text, style, _, tag) => scalar_kind(&text, style, tag.as_deref()),
+            Event::Alias(id) => self.alias(id, depth, span)?,
+            Event::SequenceStart(..) => NodeKind::List(self.children(depth, &mut span)?.into()),
+            _ => self.children(depth, &mut span).and_then(|children| self.mapping(&children))?,
+        };
+        let node = Node { span, kind };
+        if let Some(id) = anchor_id {
+            let anchor = Anchor { node: node.clone(), nodes: self.nodes - nodes_before, height: self.deepest - depth };
+            self.anchors.insert(id, anchor);
+        }
+        self.deepest = self.deepest.max(deepest_before);
+        Ok(Some(node))
+    }
+
+    /// Reads the nodes of a collection and extends its span over them.
+    fn children(&mut self, depth: usize, span: &mut Span) -> Result<Vec<Node>> {
+        let mut children = Vec::new();
+        while let Some(child) = self.node(depth + 1)? {
+            span.end = child.span.end;
+            children.push(child);
+        }
+        Ok(children)
+    }
+
+    /// Pairs keys with values. A mapping's own keys win over merged ones, and earlier merges over later ones.
+    fn mapping(&self, children: &[Node]) -> Result<NodeKind> {
+        let mut entries = Vec::new();
+        let mut merged = Vec::new();
+        for [key, value] in children.as_chunks::<2>().0 {
+            let NodeKind::String(name) = &key.kind else {
+                return Err(key.expected("a string key").help("put the key in quotes"));
+            };
+            match (self.source.text.get(key.span.start..key.span.end), &value.kind) {
+                (Some("<<"), NodeKind::List(mappings)) => merged.extend(mappings.iter()),
+                (Some("<<"), _) => merged.push(value),
+                _ => entries.push(Entry { key: name.clone(), key_span: key.span, value: value.clone() }),
+            }
+        }
+        if !merged.is_empty() {
+            let mut keys: HashSet<_> = entries.iter().map(|entry| entry.key.clone()).collect();
+            for mapping in merged {
+                entries.extend(mapping.entries()?.iter().filter(|entry| keys.insert(entry.key.clone())).cloned());
+            }
+        }
+        Ok(NodeKind::Mapping(entries.into()))
+    }
+
+    fn alias(&mut self, id: usize, depth: usize, span: Span) -> Result<NodeKind> {
+        let recursive = || error(span, "this alias refers to a node that contains it").help("remove the alias");
+        let anchor = self.anchors.get(&id).ok_or_else(recursive)?.clone();
+        self.count(anchor.nodes, depth + anchor.height, span)?;
+        Ok(anchor.node.kind)
+    }
+
+    fn count(&mut self, nodes: usize, depth: usize, span: Span) -> Result<()> {
+        self.nodes += nodes;
+        self.deepest = self.deepest.max(depth);
+        if depth > MAX_DEPTH {
+            return Err(too_deep(span));
+        }
+        if self.nodes > MAX_NODES {
+            let message = format!("the document has more than {MAX_NODES} nodes when aliases are expanded");
+            return Err(error(span, message).help("use fewer nested aliases, or split the program"));
+        }
+        Ok(())
+    }
+
+    fn event(&mut self) -> Result<(Event<'a>, Span)> {
+        while let Some(next) = self.parser.next() {
+            let (event, span) = next.map_err(|cause| self.syntax_error(&cause))?;
+            if !matches!(event, Event::StreamStart | Event::DocumentStart(..)) {
+                let range = span.byte_range().unwrap_or_default();
+                return Ok((event, self.source.span(range.start, range.end)));
+            }
+        }
+        Ok((Event::StreamEnd, self.source.span(0, 0)))
+    }
+
+    fn syntax_error(&self, cause: &ScanError) -> Diagnostic {
+        let offset = cause.marker().byte_offset().unwrap_or_default();
+        let span = self.source.span(offset, offset);
+        if matches!(cause.kind(), granit_parser::ErrorKind::RecursionLimitExceeded) {
+            return too_deep(span);
+        }
+        let line = self.source.text.lines().nth(self.source.position(offset).0 - 1).unwrap_or_default();
+        let help = if cause.info().contains("tab") || line.trim_start_matches(' ').starts_with('\t') {
+            "indent with spaces, not tabs"
+        } else if line.split_once("${").is_some_and(|(before, _)| before.contains(['[', '{'])) {
+            "inside `[…]` and `{…}`, put `${…}` in quotes"
+        } else {
+            "check the indentation, quotes and brackets of this line and the one above"
+        };
+        error(span, format!("invalid YAML: {}", cause.info())).help(help)
+    }
+}
+
+fn too_deep(span: Span) -> Diagnostic {
+    error(span, format!("the document is nested more than {MAX_DEPTH} levels deep")).help("flatten the structure")
+}
+
+fn scalar_kind(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> NodeKind {
+    let is_typed = match tag {
+        Some(tag) => matches!(tag.core_suffix(), Some("null" | "bool" | "int" | "float")),
+        None => style == ScalarStyle::Plain,
+    };
+    if is_typed { scalar::resolve(text) } else { NodeKind::String(text.into()) }
+}

@@ -1,0 +1,67 @@
+//! Programs at and beyond the limits on size and depth, and other encodings.
+
+use crate::host::{Host, assert_contains};
+
+async fn check(program: impl AsRef<[u8]>, expected: &[&str]) {
+    assert_contains(&Host::with_program(program).await.run().await, expected);
+}
+
+/// Declares `v0` to `v{count}`. `PREVIOUS` in `expression` refers to the variable before.
+fn chain(count: usize, expression: &str) -> String {
+    let line =
+        |index: usize| format!("  v{}: {}\n", index + 1, expression.replace("PREVIOUS", &format!("'${{v{index}}}'")));
+    format!("variables:\n  v0: x\n{}", (0..count).rev().map(line).collect::<String>())
+}
+
+#[tokio::test]
+async fn nesting_is_accepted_up_to_the_limit() {
+    let nested = |depth| format!("variables:\n  v: {}x{}", "{fn::secret: ".repeat(depth), "}".repeat(depth));
+    check(nested(398), &["succeeded"]).await;
+    check(nested(399), &["nested more than 400 levels", "Pulumi.yaml:2:", "failed"]).await;
+    check(format!("v: {}", "[".repeat(10_000)), &["nested more than 400 levels", "failed"]).await;
+}
+
+#[tokio::test]
+async fn aliases_and_variables_count_toward_nesting() {
+    let wrap = |inner| format!("{}{inner}{}", "[".repeat(300), "]".repeat(300));
+    check(format!("a: &a {}\nb: {}", wrap("1"), wrap("*a")), &["nested more than 400 levels", "failed"]).await;
+    check(chain(2, &wrap("PREVIOUS")), &["exceeds 512 levels", "failed"]).await;
+}
+
+#[tokio::test]
+async fn variables_cannot_grow_exponentially() {
+    check(chain(60, "[PREVIOUS, PREVIOUS]"), &["exceeds 1000000 elements", "failed"]).await;
+    check(chain(9, &format!("{{fn::join: [PREVIOUS, [{}]]}}", "a,".repeat(1000))), &["exceeds 400 MiB", "failed"])
+        .await;
+}
+
+#[tokio::test]
+async fn long_chain_of_references_is_evaluated() {
+    check(chain(5000, "PREVIOUS") + "outputs:\n  last: ${v5000}", &["last = \"x\"", "succeeded"]).await;
+}
+
+#[tokio::test]
+async fn oversized_file_is_rejected() {
+    check(vec![b' '; (32 << 20) + 1], &["Pulumi.yaml: the file is larger than the limit of 32 MiB", "failed"]).await;
+}
+
+#[tokio::test]
+async fn number_of_reported_errors_is_limited() {
+    let transcript = Host::with_program(chain(200, "${missing}")).await.run().await;
+    assert_eq!(transcript.matches("is named `missing`").count(), 50);
+    assert_contains(&transcript, &["only the first 50"]);
+}
+
+#[tokio::test]
+async fn utf16_is_decoded_and_invalid_bytes_are_located() {
+    let utf16: Vec<_> = "\u{feff}outputs: {a: é}".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    check(utf16, &["a = \"é\"", "succeeded"]).await;
+    check(b"outputs:\n  a: \xe9", &["invalid UTF-8", "Pulumi.yaml:2:6", "failed"]).await;
+    check("name: a\n\0resources: {}", &["NUL character", "Pulumi.yaml:2:1", "failed"]).await;
+}
+
+#[tokio::test]
+async fn last_line_without_newline_is_shown_and_gains_none() {
+    check("outputs:\n  a: ${b}", &["2 |   a: ${b}"]).await;
+    check("outputs:\n  a: |\n    text", &["a = \"text\"\n"]).await;
+}

@@ -1,0 +1,10 @@
+//! Tests of the host binary against a fake engine.
+#![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
+
+mod check_command;
+mod fake_engine;
+mod golden;
+mod host;
+mod limits;
+mod service;
+mod transcript;
