@@ -1,4 +1,4 @@
-//! Rules that hold for every generated resource type, shown on a sample of each that uses all of its members.
+//! Checks every generated resource type, using samples that set all of its properties.
 #![cfg(feature = "embedded")]
 
 use std::collections::HashSet;
@@ -15,7 +15,7 @@ use crate::support::samples;
 use samples::samples_of;
 
 #[test]
-fn invariant_5_conversion_there_and_back_is_the_identity_for_every_type() {
+fn invariant_5_conversion_round_trips_for_every_type() {
     let mut samples = 0;
     for resource in generated::resources() {
         for sample in samples_of(resource, |_| true) {
@@ -30,7 +30,7 @@ fn invariant_5_conversion_there_and_back_is_the_identity_for_every_type() {
 }
 
 #[test]
-fn members_go_under_the_names_of_the_schema() {
+fn converted_properties_use_schema_names() {
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     for resource in generated::resources() {
         let schema: serde_json::Value =
@@ -69,13 +69,13 @@ fn c39_default_tags_fit_every_type() {
         };
         assert_eq!(count, 2, "{}", resource.token());
         tagged += 1;
-        // Checked once more, they stay as they are.
+        // Check is idempotent.
         assert_eq!(check(resource, request(answer.inputs.clone()), &settings).unwrap().inputs, answer.inputs);
     }
     assert!(tagged > 1_200, "{tagged}");
 }
 
-/// Whether the schema says so or not.
+/// Regardless of the schema's `insertionOrder`.
 #[test]
 fn c24_tags_are_a_set_in_every_type() {
     let mut tagged = 0;
@@ -125,7 +125,7 @@ fn check_accepts_whatever_the_schema_allows() {
     }
 }
 
-/// Every name of a member that the schema declares, at any depth.
+/// All property names in the schema, at any depth.
 fn names(schema: &serde_json::Value) -> Box<dyn Iterator<Item = &str> + '_> {
     use serde_json::Value::{Array, Object};
     match schema {

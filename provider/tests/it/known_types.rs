@@ -1,4 +1,4 @@
-//! Rules of plans on types that people use, with their real metadata.
+//! Diff behavior of popular resource types, using their real metadata.
 #![cfg(feature = "embedded")]
 
 use metadata::view::Resource;
@@ -20,7 +20,7 @@ use crate::support::values;
 use values::{members, state, urn};
 
 fn resource(token: &str) -> Resource {
-    generated::resource(&format!("aws-native:{token}")).unwrap_or_else(|| panic!("{token} is not there"))
+    generated::resource(&format!("aws-native:{token}")).unwrap_or_else(|| panic!("unknown type {token}"))
 }
 
 fn outputs(resource: Resource, model: &Json) -> Map {
@@ -31,7 +31,7 @@ fn json_of(members: Map) -> Json {
     value::json::to_json(&members.into()).unwrap()
 }
 
-/// What Diff says when the user writes `new` after `old`, and the service holds the model.
+/// Diffs `old` against `new`, with the given live model.
 fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffAnswer {
     let request = DiffRequest {
         id: "id-1".to_owned(),
@@ -54,8 +54,8 @@ fn refreshed(resource: Resource, inputs: &Json, model: &Json) -> Json {
     json_of(refresh(resource, &members(inputs.clone()), &live, &live).inputs)
 }
 
-/// `model` is what the service makes of `inputs`: nothing differs, in Diff, patch and refresh, also where the service's form was
-/// recorded once.
+/// Asserts that `model` is equivalent to `inputs` in Diff, patch and refresh, even if the state recorded the service's
+/// format.
 #[track_caller]
 fn same(token: &str, inputs: Json, model: Json) {
     let resource = resource(token);
@@ -69,7 +69,7 @@ fn same(token: &str, inputs: Json, model: Json) {
     }
 }
 
-/// The service holds something else: a refresh shows it, and to write the same again is a change.
+/// Asserts that refresh detects drift and that reapplying `inputs` is a change.
 #[track_caller]
 fn differs(token: &str, inputs: Json, model: Json) {
     let resource = resource(token);
@@ -78,7 +78,7 @@ fn differs(token: &str, inputs: Json, model: Json) {
     changes(token, found, inputs, model);
 }
 
-/// What the program changed, the service holding `model`, is planned.
+/// Asserts that the program's edit is planned, given the live `model`.
 #[track_caller]
 fn changes(token: &str, old: Json, new: Json, model: Json) {
     let answer = planned(resource(token), &old, &new, &model);
@@ -121,7 +121,7 @@ fn c07_create_only_properties_of_known_types_replace() {
 }
 
 #[test]
-fn c24_order_that_means_nothing_is_no_difference() {
+fn c24_reordered_sets_have_no_diff() {
     let tag = |key: &str| json!({ "key": key, "value": "v" });
     let held = |key: &str| json!({ "Key": key, "Value": "v" });
     same("cloudwatch:Alarm", json!({ "tags": [tag("Z"), tag("A")] }), json!({ "Tags": [held("A"), held("Z")] }));
@@ -135,7 +135,7 @@ fn c24_order_that_means_nothing_is_no_difference() {
         json!({ "vpcConfig": { "subnetIds": ["subnet-b", "subnet-a"] } }),
         json!({ "VpcConfig": { "SubnetIds": ["subnet-a", "subnet-c"] } }),
     );
-    // Here the order decides.
+    // Layer order is significant.
     differs("lambda:Function", json!({ "layers": ["b", "a"] }), json!({ "Layers": ["a", "b"] }));
 }
 
@@ -154,7 +154,7 @@ fn c19_tags_of_a_map_are_changed_by_key() {
 }
 
 #[test]
-fn c26_policies_of_known_types_are_compared_by_meaning() {
+fn c26_known_policies_are_compared_semantically() {
     let own = |extra: Json| {
         let mut statement = json!({ "Effect": "Allow", "Action": "a:Get*", "Principal": { "AWS": "111122223333" } });
         statement.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
@@ -185,7 +185,7 @@ fn c26_policies_of_known_types_are_compared_by_meaning() {
 }
 
 #[test]
-fn c27_a_replica_is_protected_as_it_was_told() {
+fn c27_replica_protection_has_no_false_diff() {
     let inputs = |mode: &str| json!({ "fileSystemProtection": { "replicationOverwriteProtection": mode } });
     let model = |mode: &str| json!({ "FileSystemProtection": { "ReplicationOverwriteProtection": mode } });
     same("efs:FileSystem", inputs("DISABLED"), model("REPLICATING"));
@@ -194,7 +194,7 @@ fn c27_a_replica_is_protected_as_it_was_told() {
 }
 
 #[test]
-fn c26_policies_under_other_names_mean_the_same_too() {
+fn c26_policies_under_other_names_are_compared_semantically() {
     let own = json!({ "Statement": [{ "Effect": "Allow", "Principal": "*", "Action": ["es:b", "es:a"] }] });
     let held = json!({ "Statement": { "Effect": "Allow", "Principal": { "AWS": "*" }, "Action": ["es:a", "es:b"] } });
     for (token, sdk_name, cfn_name) in [
@@ -208,7 +208,7 @@ fn c26_policies_under_other_names_mean_the_same_too() {
 }
 
 #[test]
-fn c26_a_null_in_a_text_is_a_value() {
+fn c26_null_in_a_json_string_is_significant() {
     let text = |path: &str| format!("{{\"States\":{{\"a\":{{\"Type\":\"Pass\"{path}}}}}}}");
     let (discards, keeps) = (text(",\"ResultPath\":null"), text(""));
     for (old, new) in [(&discards, &keeps), (&keeps, &discards)] {
@@ -223,7 +223,7 @@ fn c26_a_null_in_a_text_is_a_value() {
 }
 
 #[test]
-fn c22_what_known_services_fix_at_creation_stays_known() {
+fn c22_stable_outputs_of_known_types_stay_known() {
     for (token, own, fixed, other) in [
         ("apigateway:RestApi", json!({ "name": "a" }), "rootResourceId", None),
         ("apigatewayv2:Api", json!({ "name": "a" }), "apiEndpoint", None),
@@ -255,7 +255,7 @@ fn c22_what_known_services_fix_at_creation_stays_known() {
 }
 
 #[test]
-fn c22_what_is_called_fixed_is_an_output() {
+fn c22_stable_output_table_lists_real_outputs() {
     for (cfn_type, names) in provider::predict::stable::BY_TYPE {
         let resource = generated::resources().find(|resource| resource.cfn_type() == cfn_type).unwrap();
         for name in names {

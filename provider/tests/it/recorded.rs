@@ -1,17 +1,16 @@
-//! What the published provider answered to recorded requests, held against ours, in this process.
+//! Compares our Diff responses with recorded responses of the Go provider.
 //!
-//! The recording is no part of this repository: `FACTS=FOLDER` names the folder that `make parity` and `make replay` take,
-//! with `reference/recorded.jsonl.gz`. Without it these tests say that they were skipped.
+//! The recording is not in this repository. Set `FACTS` to the directory that contains `reference/recorded.jsonl.gz`.
 //!
-//! `make replay` compares answers line by line and allows differences by pattern. What no pattern can say is here.
+//! `make replay` compares responses line by line. These tests check properties that its patterns cannot express.
 #![cfg(feature = "embedded")]
 #![allow(
     clippy::unwrap_used,
     clippy::panic,
     clippy::disallowed_methods,
-    reason = "a failure here is the test's failure"
+    reason = "tests panic on failure"
 )]
-#![allow(clippy::print_stdout, reason = "the counts, and that nothing was done, are worth a line")]
+#![allow(clippy::print_stdout, reason = "prints counts and skip notices")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -33,7 +32,7 @@ use value::{PropertyPath, Segment, Value};
 use crate::support::recording;
 use recording::records;
 
-/// One recorded Diff with our answer.
+/// A recorded Diff with our response.
 struct Compared {
     id: String,
     old_inputs: Option<Json>,
@@ -51,13 +50,13 @@ impl Compared {
         self.old_inputs.as_ref() == Some(&self.news)
     }
 
-    /// The last part of the id: what the record is about.
+    /// The scenario name, which is the last part of the ID.
     fn case(&self) -> &str {
         self.id.rsplit('/').next().unwrap()
     }
 }
 
-/// All recorded Diffs that the published provider answered, asked again; none without the recording.
+/// Replays every successful recorded Diff. Returns `None` without the recording.
 fn diffs() -> Option<&'static [Compared]> {
     static DIFFS: OnceLock<Option<Vec<Compared>>> = OnceLock::new();
     DIFFS
@@ -107,7 +106,7 @@ fn diff_request(request: &Json) -> pb::DiffRequest {
     }
 }
 
-/// The ids and reasons of a file beside the list of differences.
+/// Reads an allowlist of IDs and reasons.
 fn listed(file: &str) -> BTreeMap<String, String> {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("compat").join(file);
     let text = std::fs::read_to_string(path).unwrap();
@@ -115,16 +114,16 @@ fn listed(file: &str) -> BTreeMap<String, String> {
     lines.map(|line| line.split_once('\t').unwrap()).map(|(id, why)| (id.to_owned(), why.to_owned())).collect()
 }
 
-/// That exactly these ids are listed.
+/// Asserts that the allowlist contains exactly these IDs.
 fn assert_listed(what: &str, found: &BTreeSet<String>, listed: &BTreeMap<String, String>) {
     let missing: Vec<_> = found.iter().filter(|id| !listed.contains_key(*id)).collect();
     assert!(missing.is_empty(), "{what}, {} times: {missing:#?}", missing.len());
     let idle: Vec<_> = listed.keys().filter(|id| !found.contains(*id)).collect();
-    assert!(idle.is_empty(), "listed without effect: {idle:#?}");
+    assert!(idle.is_empty(), "stale entries: {idle:#?}");
 }
 
-/// The published provider leaves most comparisons to the engine, which compares old and new inputs. With equal inputs it
-/// finds no change, so an update that it decides has none either; with others, silence needs a reason.
+/// The Go provider usually returns `DIFF_UNKNOWN`, and the engine compares the inputs. Equal inputs must therefore have
+/// no diff, and suppressing any other diff needs a listed reason.
 #[test]
 fn unknown_becomes_none_only_where_inputs_are_equal() {
     let Some(diffs) = diffs() else { return };
@@ -133,7 +132,7 @@ fn unknown_becomes_none_only_where_inputs_are_equal() {
     for diff in diffs.iter().filter(|diff| diff.theirs == "DIFF_UNKNOWN") {
         match (diff.inputs_are_equal(), diff.ours()) {
             (true, "DIFF_NONE") => equal += 1,
-            (true, other) => panic!("{}: the inputs are equal, but the answer is {other}", diff.id),
+            (true, other) => panic!("{}: the inputs are equal, but the response is {other}", diff.id),
             (false, "DIFF_NONE") => {
                 found.insert(diff.id.clone());
             }
@@ -141,12 +140,11 @@ fn unknown_becomes_none_only_where_inputs_are_equal() {
         }
     }
     assert_listed("DIFF_NONE although inputs differ", &found, &quiet);
-    println!("{equal} answers became DIFF_NONE with equal inputs, {} with others", found.len());
+    println!("{equal} responses became DIFF_NONE with equal inputs, {} with others", found.len());
     assert!(equal >= 5_956, "{equal}");
 }
 
-/// Whatever the published provider found equal is equal, but for what it forgets to record, and for constants that hide a
-/// change of the program.
+/// Exceptions: secretness changes, which the Go provider fails to record, and edits hidden by constant transforms.
 #[test]
 fn none_stays_none() {
     let Some(diffs) = diffs() else { return };
@@ -158,7 +156,7 @@ fn none_stays_none() {
             continue;
         }
         assert!(!diff.inputs_are_equal(), "{}: the inputs are equal", diff.id);
-        // To mark a value secret is recorded in the state and nothing else.
+        // Marking a value as secret only updates the state.
         let only_recorded =
             diff.case() == "secret" && diff.ours.detailed_diff.is_empty() && diff.ours.replaces.is_empty();
         if only_recorded {
@@ -168,13 +166,12 @@ fn none_stays_none() {
         }
     }
     assert_listed("DIFF_SOME where the published provider finds nothing", &found, &loud);
-    println!("{kept} answers stayed DIFF_NONE, {recorded} record a mark of secrecy, {} see a change", found.len());
+    println!("{kept} responses stayed DIFF_NONE, {recorded} change only secretness, {} see a change", found.len());
 }
 
-/// Every path of a detailed diff leads to something, its kind says on which side, and it replaces only what a service cannot
-/// change.
+/// Each path exists on the side that its kind implies, and only immutable properties force a replacement.
 #[test]
-fn details_name_what_differs() {
+fn detailed_diff_paths_are_valid() {
     let Some(diffs) = diffs() else { return };
     let mut paths = 0;
     for diff in diffs {
@@ -208,11 +205,11 @@ fn details_name_what_differs() {
         }
         assert_eq!(diff.ours.has_detailed_diff, !diff.ours.detailed_diff.is_empty(), "{}", diff.id);
     }
-    println!("{paths} paths in {} answers", diffs.len());
+    println!("{paths} paths in {} responses", diffs.len());
     assert!(paths > 10_000, "{paths}");
 }
 
-/// Whether a path leads to a value; envelopes of secrets on the way are looked through.
+/// Whether the path exists, looking inside secrets.
 fn present(value: &Value, path: &PropertyPath) -> bool {
     let Value::Object(members) = value else { return false };
     let bytes = encode(members, EncodeOptions::KEEP);
@@ -220,9 +217,9 @@ fn present(value: &Value, path: &PropertyPath) -> bool {
     path.get(&Value::Object(plain)).is_some()
 }
 
-/// Replaced members must never be more than an error of the caller's.
+/// A mutated request may fail only as a caller error.
 #[test]
-fn invariant_11_odd_values_in_recorded_requests_are_answered() {
+fn invariant_11_mutated_requests_cause_no_internal_error() {
     const ODD: [&str; 12] = [
         "null",
         "true",
@@ -272,12 +269,12 @@ fn invariant_11_odd_values_in_recorded_requests_are_answered() {
             }
             sent += 1;
         }
-        println!("{sent} requests with odd values were answered");
+        println!("{sent} mutated requests were handled");
         assert!(sent > 10_000, "{sent}");
     });
 }
 
-/// Puts `odd` somewhere into a value.
+/// Replaces a random part of `json` with `odd`.
 fn replace(json: &mut Json, odd: Json, next: &mut impl FnMut(usize) -> usize) {
     match json {
         Json::Object(members) if !members.is_empty() => {

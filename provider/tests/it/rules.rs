@@ -1,5 +1,4 @@
-//! What schemas forbid, told about real types: the table `vectors/rules.tsv`, and that a type without violations costs
-//! little.
+//! Schema validation and auto-naming of real types. The cases are in `vectors/rules.tsv`.
 #![cfg(feature = "embedded")]
 
 use cfn::bundle::Bundle;
@@ -19,7 +18,7 @@ fn checked(token: &str, news: Map, settings: &Settings) -> CheckAnswer {
 }
 
 #[test]
-fn schema_rules_are_told_as_the_references_of_the_services_have_them() {
+fn schema_violations_match_the_vectors() {
     let rows = include_str!("../fixtures/vectors/rules.tsv").lines().filter(|line| !line.starts_with('#')).skip(1);
     let mut wrong = Vec::new();
     let mut count = 0;
@@ -31,7 +30,7 @@ fn schema_rules_are_told_as_the_references_of_the_services_have_them() {
         if answer.warnings.join(" | ") != expected {
             wrong.push(format!("{token} {inputs}: {:?}", answer.warnings));
         }
-        // The same in the same words, when they shall count.
+        // Strict mode reports the same messages as failures.
         let strict = checked(token, news, &Settings { strict: true, ..Settings::default() });
         let reasons: Vec<_> = strict.failures.into_iter().map(|failure| failure.reason).collect();
         assert_eq!(reasons.join(" | "), expected, "{row}");
@@ -43,15 +42,14 @@ fn schema_rules_are_told_as_the_references_of_the_services_have_them() {
 }
 
 #[test]
-fn generated_names_are_nobodys_mistake() {
-    // The logical name has a capital, which buckets must not have; Check lowers it where the schema says so, and says
-    // nothing about the others.
+fn generated_names_produce_no_warnings() {
+    // The logical name has an uppercase letter. Check lowercases it if the schema requires that, and never warns.
     for token in ["aws-native:s3:Bucket", "aws-native:kinesis:Stream", "aws-native:sns:Topic"] {
         assert_eq!(checked(token, Map::new(), &Settings::default()).warnings, Vec::<String>::new(), "{token}");
     }
 }
 
-/// The name that Check makes for a resource of this logical name, and whether the schema of the type takes it.
+/// Returns the generated name and whether the schema accepts it.
 fn named(resource: metadata::view::Resource, schema: &Schema, logical_name: &str) -> Option<(String, String, bool)> {
     let spec = resource.auto_name()?;
     let property = resource.properties().get(spec.property)?;
@@ -77,17 +75,17 @@ fn named(resource: metadata::view::Resource, schema: &Schema, logical_name: &str
 }
 
 #[test]
-fn c38_names_of_every_type_have_characters_that_it_takes() {
+fn c38_generated_names_use_allowed_characters_for_every_type() {
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     let (mut changed, mut refused, mut decided) = (0, Vec::new(), Vec::new());
     for resource in generated::resources() {
         let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
-        // A name that every service takes in its form stays as published.
+        // A simple name must keep the Go provider's format.
         let Some((name, published, taken)) = named(resource, &schema, "MyName") else { continue };
         if name != published {
             decided.push(format!("{} {name}", resource.cfn_type()));
         }
-        // Where that one is refused, no spelling of another helps.
+        // If the simple name is rejected, the others will be too.
         for logical_name in ["my_name", "my.name", "my name", "My:Na/me", "mein_näme"] {
             let (name, published, fits) = named(resource, &schema, logical_name).unwrap();
             changed += usize::from(name != published);
@@ -96,7 +94,7 @@ fn c38_names_of_every_type_have_characters_that_it_takes() {
             }
         }
     }
-    // Patterns that metadata does not understand, and that refuse capitals.
+    // These patterns reject uppercase in a way that the metadata does not capture.
     let expected = ["AWS::RedshiftServerless::Snapshot", "AWS::RedshiftServerless::Workgroup"];
     assert_eq!(decided, expected.map(|cfn_type| format!("{cfn_type} myname-5a8a508")));
     assert!(refused.is_empty(), "{}", refused.join("\n"));

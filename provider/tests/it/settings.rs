@@ -3,7 +3,7 @@
 use provider::config::keys::KEYS;
 
 #[test]
-fn every_key_has_its_row() {
+fn every_setting_is_documented() {
     let page = include_str!("../../../docs/user/configuration.md");
     let rows: Vec<&str> = page.lines().filter(|line| line.starts_with("| `")).collect();
     for key in KEYS {

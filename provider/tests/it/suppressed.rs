@@ -1,15 +1,14 @@
-//! What the published provider takes for equal by property transforms, in recorded requests, held against our rules.
+//! Checks that we suppress the same diffs as the Go provider's property transforms, using its recorded RPCs.
 //!
-//! The recording is no part of this repository: `FACTS=FOLDER` names the folder with `reference/recorded.jsonl.gz`. Without
-//! it this test says that it was skipped.
+//! Set `FACTS` to the directory that contains `reference/recorded.jsonl.gz`.
 #![cfg(feature = "embedded")]
 #![allow(
     clippy::unwrap_used,
     clippy::panic,
     clippy::disallowed_methods,
-    reason = "a failure here is the test's failure"
+    reason = "tests panic on failure"
 )]
-#![allow(clippy::print_stdout, reason = "the counts, and that nothing was done, are worth a line")]
+#![allow(clippy::print_stdout, reason = "prints counts and skip notices")]
 
 use std::collections::BTreeSet;
 
@@ -28,7 +27,7 @@ const MEANINGLESS: &str = "both values come to one meaningless text";
 const SIBLINGS: &str = "the rule's result does not depend on the value";
 const CASE: &str = "a pattern that finds a value anywhere, and another letter case";
 
-/// What the published provider takes for equal and this one does not.
+/// Diffs that the Go provider suppresses and we report, with reasons.
 const NOT_EXPLAINED: [(&str, &str); 26] = [
     ("directconnect:Connection/transform-location", CONSTANT),
     ("directconnect:Lag/transform-location", CONSTANT),
@@ -62,7 +61,7 @@ const NOT_EXPLAINED: [(&str, &str); 26] = [
 ];
 
 #[test]
-fn what_the_published_provider_suppresses_is_explained() {
+fn suppresses_the_same_diffs_as_the_go_provider() {
     let Some(records) = records("{\"id\":\"diff/") else { return };
     let (mut explained, mut left, mut used) = (0, Vec::new(), BTreeSet::new());
     for record in records.filter(|record| record["id"].as_str().unwrap().contains("/transform-")) {
@@ -86,10 +85,10 @@ fn what_the_published_provider_suppresses_is_explained() {
     println!("{explained} explained");
     assert!(left.is_empty(), "{left:#?}");
     assert!(explained >= 233, "{explained}");
-    assert_eq!(used.len(), NOT_EXPLAINED.len(), "what is listed and explained after all");
+    assert_eq!(used.len(), NOT_EXPLAINED.len(), "stale entries");
 }
 
-/// A recorded structure, its marks read as marks.
+/// Decodes a recorded struct, including secrets and unknowns.
 fn decoded(json: &Json) -> Map {
     let members = value::json::from_json(json).as_object().cloned().unwrap_or_default();
     decode(&encode(&members, EncodeOptions::KEEP), DecodeOptions::KEEP).unwrap()

@@ -1,5 +1,4 @@
-//! The tables in `tests/vectors/`, which are independent of this crate and of the local Cloud Control: what the provider makes of
-//! every code of the service and of every expression of the schemas.
+//! Checks error classification and property transforms against the independent vectors in `tests/vectors/`.
 
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
@@ -18,7 +17,7 @@ use serde_json::Value as Json;
 
 const TYPE: &str = "AWS::S3::Bucket";
 
-/// The rows of a table without its heading, cell by cell.
+/// Reads a TSV table, skipping the header.
 #[allow(clippy::disallowed_methods, reason = "a test reads its table")]
 fn rows(name: &str) -> Vec<Vec<String>> {
     let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/vectors").join(name);
@@ -27,7 +26,7 @@ fn rows(name: &str) -> Vec<Vec<String>> {
     lines.map(|line| line.split('\t').map(str::to_owned).collect()).collect()
 }
 
-/// A default text of the handler contract about a bucket.
+/// Fills in a handler's default message template for a bucket.
 fn filled(text: &str) -> String {
     let text = text.replace("{type}", TYPE).replace("{identifier}", "b-1").replace("{action}", "DELETE");
     text.replace("{detail}", "the bucket is not empty")
@@ -45,7 +44,7 @@ fn refusal(code: &str, message: &str) -> RequestError {
 }
 
 #[test]
-fn every_handler_code_is_repeated_or_told_by_its_class() {
+fn handler_codes_are_retried_or_reported_by_class() {
     let rows = rows("handler-codes.tsv");
     assert_eq!(rows.len(), 16);
     let location = Location::default();
@@ -83,13 +82,13 @@ fn every_handler_code_is_repeated_or_told_by_its_class() {
             )
         );
         assert_eq!(error.kind, CloudErrorKind::Service { code: code.clone() });
-        // The service began the deletion, so the resource is not known to be as it was.
+        // The service accepted the delete, so the resource may have changed.
         assert_eq!(advice::code(&CloudError { accepted: true, ..error }), Code::Unknown, "{code}");
     }
 }
 
 #[test]
-fn only_the_service_says_that_a_resource_is_gone() {
+fn only_service_errors_count_as_not_found() {
     for row in rows("handler-codes.tsv") {
         let [code, _, exception, text] = row.as_slice() else { panic!("{row:?}") };
         let wrapped = format!(
@@ -98,7 +97,7 @@ fn only_the_service_says_that_a_resource_is_gone() {
             filled(text)
         );
         assert_eq!(refusal(exception, &wrapped).is_gone(), code == "NotFound", "{code}");
-        // Some types tell it inside another exception.
+        // Some types wrap it in another exception.
         assert_eq!(refusal("HandlerFailureException", &wrapped).is_gone(), code == "NotFound", "{code}");
     }
     for row in rows("errors.tsv") {
@@ -122,7 +121,7 @@ struct Case {
     pattern: Option<String>,
     finds: Option<String>,
     misses: Option<String>,
-    /// A part of the text is not there.
+    /// Whether part of the result string is missing.
     #[serde(default)]
     partial: bool,
 }
@@ -134,7 +133,7 @@ fn transforms() -> Vec<Transform> {
 }
 
 #[test]
-fn expressions_of_schemas_come_to_what_they_mean() {
+fn transforms_match_the_vectors() {
     let mut seen = 0;
     for Transform { expression, cases } in transforms() {
         let alternatives = split::alternatives(&expression);
@@ -145,7 +144,7 @@ fn expressions_of_schemas_come_to_what_they_mean() {
             let found = evaluate(&alternative.text, members).unwrap_or_else(|_| panic!("cannot read {expression}"));
             let expected = case.value.clone().or(case.pattern.clone().map(Json::String));
             let is_same = same(found.as_ref(), expected.as_ref());
-            assert!(is_same, "{expression} on {} comes to {found:?}", case.on);
+            assert!(is_same, "{expression} on {} evaluates to {found:?}", case.on);
             assert!(!case.nothing || found.is_none(), "{expression}");
             if let Some(pattern) = case.pattern {
                 let pattern = cfn::java_pattern::compile(&format!("^(?:{pattern})$")).unwrap();
@@ -156,7 +155,7 @@ fn expressions_of_schemas_come_to_what_they_mean() {
     }
     assert!(seen > 320, "{seen}");
 
-    /// Whole numbers have two forms in JSON.
+    /// Treats `1` and `1.0` as equal.
     fn same(one: Option<&Json>, other: Option<&Json>) -> bool {
         match (one, other) {
             (Some(one), Some(other)) => value::json::from_json(one) == value::json::from_json(other),
@@ -165,7 +164,7 @@ fn expressions_of_schemas_come_to_what_they_mean() {
     }
 }
 
-/// Anything in the place of what an expression expects.
+/// Arbitrary operands.
 fn odd_value() -> impl Strategy<Value = Json> {
     let leaf = prop_oneof![
         Just(Json::Null),
@@ -187,7 +186,7 @@ fn odd_value() -> impl Strategy<Value = Json> {
 }
 
 #[test]
-fn expressions_end_whatever_they_are_given() {
+fn transforms_terminate_on_arbitrary_input() {
     let transforms = transforms();
     let mut runner = TestRunner::deterministic();
     for Transform { expression, cases } in &transforms {
@@ -204,7 +203,7 @@ fn expressions_end_whatever_they_are_given() {
 
 #[test]
 #[cfg(feature = "embedded")]
-fn every_expression_of_the_schemas_has_its_row() {
+fn every_schema_transform_has_a_vector() {
     let known: std::collections::BTreeSet<String> = transforms().into_iter().map(|row| row.expression).collect();
     let mut count = 0;
     for resource in generated::resources() {

@@ -1,5 +1,4 @@
-//! What a plan shows is what its update sends, for every single edit of made-up inputs: a member, an element or an entry
-//! that goes, changes, comes twice or changes its place.
+//! The plan matches the patch for every single edit of random inputs: a removal, change, duplication or move.
 
 use provider::place::{Object, Place, Shape};
 use serde_json::Value as Json;
@@ -8,10 +7,10 @@ use value::{Map, PropertyPath, Segment, Value};
 use crate::invariants::life::{Life, same};
 use crate::invariants::random::{Case, NAME};
 
-/// Every value that one edit makes of a value.
+/// All values that are one edit away from `value`.
 fn edits(value: &Value) -> Vec<Value> {
     match value {
-        Value::Object(members) => edited_members(members).into_iter().map(Value::Object).collect(),
+        Value::Object(members) => edited_properties(members).into_iter().map(Value::Object).collect(),
         Value::Array(items) => (0..items.len()).flat_map(|index| edited_at(items, index)).map(Value::Array).collect(),
         Value::String(text) => vec![format!("{text}-2").into()],
         Value::Bool(flag) => vec![(!flag).into()],
@@ -20,7 +19,7 @@ fn edits(value: &Value) -> Vec<Value> {
     }
 }
 
-fn edited_members(members: &Map) -> Vec<Map> {
+fn edited_properties(members: &Map) -> Vec<Map> {
     let with = |name: &String, edited: Option<Value>| {
         let mut copy = members.clone();
         match edited {
@@ -51,7 +50,7 @@ fn edited_at(items: &[Value], index: usize) -> Vec<Vec<Value>> {
     found
 }
 
-/// A path of a plan as the steps of a pointer; `values` are the inputs that may hold it.
+/// Converts a detailed diff path to JSON pointer tokens, resolving it against `values`.
 fn steps(path: &str, object: Object, values: [&Map; 2]) -> Vec<String> {
     let mut held: Vec<Value> = values.into_iter().cloned().map(Value::Object).collect();
     let mut shape = Shape::Declared(object);
@@ -78,14 +77,14 @@ fn steps(path: &str, object: Object, values: [&Map; 2]) -> Vec<String> {
     steps
 }
 
-/// Whether one leads to the other, or both to the same.
-fn meet(one: &[String], other: &[String]) -> bool {
+/// Whether one path is a prefix of the other.
+fn overlaps(one: &[String], other: &[String]) -> bool {
     one.iter().zip(other).all(|(one, other)| one == other)
 }
 
-/// Whether a pointer leads to what no read returns, or to something that holds it: that goes without being sent, and is
-/// sent without having changed.
-fn is_hidden(case: &Case, pointer: &[String]) -> bool {
+/// Whether the pointer is or contains a write-only value. Those are removed without an operation and resent when
+/// unchanged.
+fn is_write_only(case: &Case, pointer: &[String]) -> bool {
     let names = |path: &String| path.split('/').map(str::to_owned).collect::<Vec<_>>();
     let capitals = |name: &String| name[..1].to_uppercase() + &name[1..];
     let mut hidden = case.model.write_only.iter().map(names);
@@ -109,7 +108,7 @@ fn agree(case: &Case, old: &Map, new: &Map) -> Result<usize, String> {
         .map(|path| path.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~")).collect())
         .collect();
     let lacks = |some: &[Vec<String>], others: &[Vec<String>]| -> Vec<Vec<String>> {
-        let alone = some.iter().filter(|path| !is_hidden(case, path) && !others.iter().any(|other| meet(path, other)));
+        let alone = some.iter().filter(|path| !is_write_only(case, path) && !others.iter().any(|other| overlaps(path, other)));
         alone.cloned().collect()
     };
     same(&format!("planned and not sent, {old:?} {new:?}"), lacks(&planned, &sent), Vec::new())?;
@@ -118,13 +117,13 @@ fn agree(case: &Case, old: &Map, new: &Map) -> Result<usize, String> {
 }
 
 #[test]
-fn a_plan_shows_what_its_update_sends() {
+fn plan_matches_patch() {
     let (mut problems, mut operations) = (Vec::new(), 0);
     for seed in 0..100 {
         let case = Case::new(seed);
         for number in 0..3 {
             let Value::Object(old) = value::json::from_json(&case.inputs(number)) else { continue };
-            for new in edited_members(&old) {
+            for new in edited_properties(&old) {
                 for (one, other) in [(&old, &new), (&new, &old)] {
                     match agree(&case, one, other) {
                         Ok(sent) => operations += sent,

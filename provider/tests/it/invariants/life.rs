@@ -1,4 +1,4 @@
-//! One resource's life in a cloud that keeps what it is given, and what is compared about it.
+//! Drives one resource through its lifecycle against a well-behaved fake cloud.
 
 use std::collections::BTreeSet;
 
@@ -28,12 +28,12 @@ impl Life {
         Urn::new("dev", "test", None, self.resource.token(), "thing").unwrap()
     }
 
-    /// The identifier that an import of this type could have.
+    /// A valid import ID for this type.
     fn id(&self) -> String {
         vec!["n"; self.resource.primary_identifier().len().max(1)].join("|")
     }
 
-    /// Checked inputs, or why they are refused.
+    /// Runs Check and returns the inputs or the failures.
     pub fn checked(&self, news: Map) -> Result<Map, String> {
         let request = CheckRequest { urn: self.urn(), olds: Map::new(), news, random_seed: vec![1; 32], naming: None };
         let answer = check(self.resource, request, &Settings::default()).unwrap();
@@ -68,7 +68,7 @@ impl Life {
         (found.properties, found.inputs)
     }
 
-    /// Outputs of an import of what the cloud holds.
+    /// Imports the resource and returns its outputs.
     pub fn imported(&self) -> Map {
         let request = ReadRequest { id: self.id(), urn: self.urn(), properties: None, inputs: None, timeout: None };
         let found = run(read(self.resource, request, &self.cloud)).unwrap_or_else(|failure| panic!("{failure:?}"));
@@ -87,7 +87,7 @@ impl Life {
         diff(self.resource, &request)
     }
 
-    /// What a diff finds, in words; none for no change.
+    /// Describes the diff, or returns `None` if there are no changes.
     pub fn changes(&self, state: &Map, news: &Map) -> Vec<String> {
         let answer = self.diff(state, news);
         let mut changes: Vec<String> = answer.detailed.into_keys().collect();
@@ -110,7 +110,7 @@ impl Life {
         run(update(self.resource, request, &self.cloud)).unwrap_or_else(|failure| panic!("{failure:?}"))
     }
 
-    /// `news` with the old value of whatever would replace the resource.
+    /// Reverts the changes in `news` that would force a replacement.
     pub fn without_replacement(&self, state: &Map, olds: &Map, mut news: Map) -> Map {
         for name in self.diff(state, &news).replaces {
             match olds.get(&name) {
@@ -121,20 +121,20 @@ impl Life {
         news
     }
 
-    /// A model by which two can be compared: without what the service sets or hides, what equals its default and what
-    /// is empty, lists without a meaningful order in one order.
+    /// Normalizes a model for comparison: drops read-only, write-only, default and empty values, and sorts unordered
+    /// lists.
     pub fn essence(&self, model: &Json) -> Json {
         let mut model = without(&self.cloud.visible(model), self.resource, self.resource.read_only());
         let unordered: BTreeSet<String> = self.resource.unordered().iter().map(str::to_owned).collect();
-        tidy_members(&mut model, self.resource.properties(), "", &unordered);
+        normalize_object(&mut model, self.resource.properties(), "", &unordered);
         model
     }
 
-    /// The same inputs with every list turned around whose order means nothing.
+    /// Reverses every unordered list.
     pub fn permuted(&self, inputs: &Map) -> Map {
         let unordered: BTreeSet<String> = self.resource.unordered().iter().map(str::to_owned).collect();
         let mut inputs = Value::Object(inputs.clone());
-        turn_members(&mut inputs, self.resource.properties(), "", &unordered);
+        reverse_in_object(&mut inputs, self.resource.properties(), "", &unordered);
         match inputs {
             Value::Object(inputs) => inputs,
             _ => Map::new(),
@@ -146,12 +146,12 @@ pub fn run<T>(future: impl Future<Output = T>) -> T {
     tokio::runtime::Builder::new_current_thread().build().unwrap().block_on(future)
 }
 
-fn tidy_members(model: &mut Json, properties: Properties, path: &str, unordered: &BTreeSet<String>) {
+fn normalize_object(model: &mut Json, properties: Properties, path: &str, unordered: &BTreeSet<String>) {
     let Json::Object(members) = model else { return };
     for property in properties.iter() {
         let Some(member) = members.get_mut(property.cfn_name()) else { continue };
         let path = if path.is_empty() { property.name().to_owned() } else { format!("{path}/{}", property.name()) };
-        tidy(member, property.ty(), &path, unordered);
+        normalize_value(member, property.ty(), &path, unordered);
         let default = property.default().and_then(|text| serde_json::from_str::<Json>(text).ok());
         let empty = match &*member {
             Json::Object(left) => left.is_empty(),
@@ -164,54 +164,54 @@ fn tidy_members(model: &mut Json, properties: Properties, path: &str, unordered:
     }
 }
 
-fn tidy(model: &mut Json, ty: Type, path: &str, unordered: &BTreeSet<String>) {
+fn normalize_value(model: &mut Json, ty: Type, path: &str, unordered: &BTreeSet<String>) {
     let inner = format!("{path}/*");
     match (ty, model) {
         (Type::Array(element), Json::Array(items)) => {
-            items.iter_mut().for_each(|item| tidy(item, element.get(), &inner, unordered));
+            items.iter_mut().for_each(|item| normalize_value(item, element.get(), &inner, unordered));
             if unordered.contains(path) {
                 items.sort_by_key(Json::to_string);
             }
         }
         (Type::Map(element), Json::Object(members)) => {
-            members.values_mut().for_each(|member| tidy(member, element.get(), &inner, unordered));
+            members.values_mut().for_each(|member| normalize_value(member, element.get(), &inner, unordered));
             members.retain(|_, member| member.as_object().is_none_or(|left| !left.is_empty()));
         }
-        (Type::Object(object), model) => tidy_members(model, object.properties(), path, unordered),
-        (Type::Union(arms), model) => arms.iter().for_each(|arm| tidy(model, arm, path, unordered)),
+        (Type::Object(object), model) => normalize_object(model, object.properties(), path, unordered),
+        (Type::Union(arms), model) => arms.iter().for_each(|arm| normalize_value(model, arm, path, unordered)),
         _ => {}
     }
 }
 
-fn turn_members(value: &mut Value, properties: Properties, path: &str, unordered: &BTreeSet<String>) {
+fn reverse_in_object(value: &mut Value, properties: Properties, path: &str, unordered: &BTreeSet<String>) {
     let Value::Object(members) = value else { return };
     for property in properties.iter() {
         let Some(member) = members.get_mut(property.name()) else { continue };
         let path = if path.is_empty() { property.name().to_owned() } else { format!("{path}/{}", property.name()) };
-        turn(member, property.ty(), &path, unordered);
+        reverse_sets(member, property.ty(), &path, unordered);
     }
 }
 
-fn turn(value: &mut Value, ty: Type, path: &str, unordered: &BTreeSet<String>) {
+fn reverse_sets(value: &mut Value, ty: Type, path: &str, unordered: &BTreeSet<String>) {
     let inner = format!("{path}/*");
     match (ty, value) {
-        (ty, Value::Secret(value)) => turn(value, ty, path, unordered),
+        (ty, Value::Secret(value)) => reverse_sets(value, ty, path, unordered),
         (Type::Array(element), Value::Array(items)) => {
-            items.iter_mut().for_each(|item| turn(item, element.get(), &inner, unordered));
+            items.iter_mut().for_each(|item| reverse_sets(item, element.get(), &inner, unordered));
             if unordered.contains(path) {
                 items.reverse();
             }
         }
         (Type::Map(element), Value::Object(members)) => {
-            members.values_mut().for_each(|member| turn(member, element.get(), &inner, unordered));
+            members.values_mut().for_each(|member| reverse_sets(member, element.get(), &inner, unordered));
         }
-        (Type::Object(object), value) => turn_members(value, object.properties(), path, unordered),
-        (Type::Union(arms), value) => arms.iter().for_each(|arm| turn(value, arm, path, unordered)),
+        (Type::Object(object), value) => reverse_in_object(value, object.properties(), path, unordered),
+        (Type::Union(arms), value) => arms.iter().for_each(|arm| reverse_sets(value, arm, path, unordered)),
         _ => {}
     }
 }
 
-/// Marks some values secret, and gives their texts a tail that no other value has, so that they can be looked for.
+/// Marks some values as secret and appends a unique canary to their strings.
 pub fn with_secrets(value: &mut Value, random: &mut Random, count: &mut usize) {
     match value {
         Value::Object(members) => members.values_mut().for_each(|member| with_secrets(member, random, count)),
@@ -227,7 +227,7 @@ pub fn with_secrets(value: &mut Value, random: &mut Random, count: &mut usize) {
     }
 }
 
-/// The canaries below marks of secrecy, and the texts in clear.
+/// Collects secret canaries and plaintext strings.
 fn texts(value: &Value, secret: bool, hidden: &mut BTreeSet<String>, clear: &mut String) {
     match value {
         Value::Secret(inner) => texts(inner, true, hidden, clear),
@@ -244,16 +244,16 @@ fn texts(value: &Value, secret: bool, hidden: &mut BTreeSet<String>, clear: &mut
     }
 }
 
-/// That no secret of `inputs` stands in clear in `state`.
+/// Checks that no secret of `inputs` appears in `state` as plaintext.
 pub fn hidden(state: &Map, inputs: &Map) -> Result<(), String> {
     let (mut wanted, mut clear) = (BTreeSet::new(), String::new());
     texts(&Value::Object(inputs.clone()), false, &mut wanted, &mut String::new());
     texts(&Value::Object(state.clone()), false, &mut BTreeSet::new(), &mut clear);
     let leaked: Vec<_> = wanted.iter().filter(|text| clear.contains(text.as_str())).collect();
-    if leaked.is_empty() { Ok(()) } else { Err(format!("in clear: {leaked:?} in {state:?}")) }
+    if leaked.is_empty() { Ok(()) } else { Err(format!("in plaintext: {leaked:?} in {state:?}")) }
 }
 
-/// That two values are the same; if not, their beginnings.
+/// Checks equality, truncating both values in the error.
 pub fn same<T: PartialEq + std::fmt::Debug>(what: &str, is: T, wanted: T) -> Result<(), String> {
     let short = |value: &T| {
         let text = format!("{value:?}");

@@ -1,4 +1,4 @@
-//! Invariants over resource types and values made up at random, and over every real type.
+//! Property tests over random resource types and over every real type.
 
 use crate::support::faithful_cloud;
 use crate::support::models;

@@ -1,5 +1,5 @@
-//! Invariant 1 with default tags and ignored ones: every style of tags, and tags of every kind, secret and unknown ones
-//! too, made up from seeds.
+//! Check is idempotent with default and ignored tags, for every tag style and random tags, including secrets and
+//! unknowns.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,10 +15,10 @@ use crate::invariants::life::same;
 use crate::invariants::models::{list, map, object, prop, resource};
 use crate::invariants::numbers::Random;
 
-/// How many values of each style are tried.
+/// Samples per style.
 const VALUES: u64 = 500;
 
-/// Every style, and whether default tags go in.
+/// Each style, and whether default tags apply to it.
 const STYLES: [(TagsStyle, bool); 8] = [
     (TagsStyle::Unknown, false),
     (TagsStyle::Untyped, false),
@@ -30,10 +30,10 @@ const STYLES: [(TagsStyle, bool); 8] = [
     (TagsStyle::NestedKeyValueArrayWithResourceType, false),
 ];
 
-/// Keys of tags; some are default tags' too, some are ignored, some both.
+/// Tag keys, overlapping with both the default and the ignored tags.
 const KEYS: [&str; 6] = ["env", "team", "owner", "cost:center", "", "x/y"];
 
-/// A part of every secret text.
+/// A substring of every secret.
 const CANARY: &str = "canary";
 
 fn tagged(style: TagsStyle) -> Resource {
@@ -60,13 +60,13 @@ fn tagged(style: TagsStyle) -> Resource {
     })
 }
 
-/// What a program may give as tags: nothing, tags, or something else.
-struct Maker {
+/// Generates absent, valid and invalid tags.
+struct TagGenerator {
     random: Random,
     style: TagsStyle,
 }
 
-impl Maker {
+impl TagGenerator {
     fn tags(&mut self) -> Option<Value> {
         let tags = match self.random.below(12) {
             0 => return None,
@@ -79,7 +79,7 @@ impl Maker {
             }
             _ => (0..self.random.below(5)).map(|_| self.tag()).collect(),
         };
-        Some(self.perhaps_secret(tags, 6))
+        Some(self.maybe_secret(tags, 6))
     }
 
     fn tag(&mut self) -> Value {
@@ -99,10 +99,10 @@ impl Maker {
                 Value::object([(names.0, key), (names.1, self.text("v"))])
             }
         };
-        self.perhaps_secret(tag, 12)
+        self.maybe_secret(tag, 12)
     }
 
-    /// What is no tag, and no set of tags.
+    /// A value of the wrong type.
     fn wrong(&mut self) -> Value {
         let text = self.text("wrong");
         self.random
@@ -118,12 +118,12 @@ impl Maker {
         }
     }
 
-    fn perhaps_secret(&mut self, value: Value, once_in: usize) -> Value {
+    fn maybe_secret(&mut self, value: Value, once_in: usize) -> Value {
         if self.random.once_in(once_in) { Value::secret(value) } else { value }
     }
 }
 
-/// The texts outside of marks of secrecy.
+/// Collects plaintext strings.
 fn clear(value: &Value, found: &mut String) {
     match value {
         Value::String(text) => found.push_str(text),
@@ -133,7 +133,7 @@ fn clear(value: &Value, found: &mut String) {
     }
 }
 
-/// The keys of a set of tags, as far as they are known.
+/// The known tag keys.
 fn keys(tags: &Value) -> BTreeSet<String> {
     match tags.unsecret() {
         Value::Object(members) => members.keys().cloned().collect(),
@@ -148,13 +148,13 @@ fn keys(tags: &Value) -> BTreeSet<String> {
     }
 }
 
-/// Whether nobody can know yet which tags there are.
-fn is_open(tags: &Value) -> bool {
+/// Whether unknowns hide the set of keys.
+fn has_unknown_keys(tags: &Value) -> bool {
     let tags = tags.unsecret();
     tags.is_unknown() || tags.as_array().is_some_and(|tags| tags.iter().any(|tag| tag.unsecret().is_unknown()))
 }
 
-/// What the program wrote, as Check keeps it: without nulls.
+/// The program's tags without nulls, as Check returns them.
 fn kept(tags: &Value) -> Value {
     match tags {
         Value::Secret(inner) => Value::secret(kept(inner)),
@@ -163,7 +163,7 @@ fn kept(tags: &Value) -> Value {
     }
 }
 
-/// That the tags which the program wrote stand first and unchanged, and that only `added` came.
+/// Checks that `after` is `before` followed only by `added`.
 fn extended(before: &Value, after: &Value, added: &BTreeSet<String>) -> Result<(), String> {
     same("still secret", after.is_secret(), before.is_secret())?;
     match (kept(before).unsecret(), after.unsecret()) {
@@ -204,7 +204,7 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
                 &settings,
             )
         };
-        let given = Maker { random: Random::new(seed), style }.tags();
+        let given = TagGenerator { random: Random::new(seed), style }.tags();
         let inputs: Map = given.iter().map(|tags| ("tags".to_owned(), tags.clone())).collect();
         let shown = || format!("{style:?}, seed {seed}: {given:?}");
         let answer = match ask(inputs) {
@@ -220,12 +220,12 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
         let show = || -> Result<(), String> {
             let tags = answer.inputs.get("tags").cloned().unwrap_or_default();
             let before = given.clone().unwrap_or_default();
-            // Nulls are taken out before tags are looked at, marks around them too.
+            // Nulls, even secret ones, are dropped before tags are merged.
             let before = if before.unsecret().is_null() { Value::Null } else { before };
             let missing: BTreeSet<String> =
                 settings.default_tags.keys().filter(|key| !keys(&before).contains(*key)).cloned().collect();
-            let wanted = if takes && !is_open(&before) { missing } else { BTreeSet::new() };
-            match is_open(&before) || !takes {
+            let wanted = if takes && !has_unknown_keys(&before) { missing } else { BTreeSet::new() };
+            match has_unknown_keys(&before) || !takes {
                 true => same("tags that are left alone", &tags, &kept(&before))?,
                 false => extended(&before, &tags, &wanted)?,
             }
@@ -233,7 +233,7 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
             clear(&tags, &mut found);
             answer.warnings.iter().for_each(|warning| found.push_str(warning));
             answer.failures.iter().for_each(|failure| found.push_str(&failure.reason));
-            same("secrets in clear", found.contains(CANARY), false)?;
+            same("secrets in plaintext", found.contains(CANARY), false)?;
             if answer.failures.is_empty() {
                 let again = ask(answer.inputs.clone()).map_err(|failure| format!("{failure:?}"))?;
                 same("checked again", &again.inputs, &answer.inputs)?;
@@ -243,8 +243,8 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
         };
         show().unwrap_or_else(|problem| panic!("{problem}: {}", shown()));
         for (what, there) in [
-            ("tags that were added", takes && given.as_ref().is_some_and(|tags| !is_open(tags))),
-            ("tags that nobody knows yet", given.as_ref().is_some_and(is_open)),
+            ("tags that were added", takes && given.as_ref().is_some_and(|tags| !has_unknown_keys(tags))),
+            ("tags that nobody knows yet", given.as_ref().is_some_and(has_unknown_keys)),
             ("secret tags", given.as_ref().is_some_and(Value::contains_secret)),
             ("tags that are ignored", answer.warnings.iter().any(|warning| warning.contains("ignored by ignoreTags"))),
         ] {

@@ -1,5 +1,5 @@
-//! Resource types made up from seeds, and values for them. The seeds are always the same; `RANDOM_TYPES=N` tries the first
-//! N instead of 400, and what fails is named by its seed and the number of its value.
+//! Invariants over seeded random types and values. `RANDOM_TYPES=N` sets the number of types (default 400). Failures
+//! report the seed and sample number.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::invariants::life::{Life, hidden, same, with_secrets};
 use crate::invariants::numbers::Random;
 use crate::invariants::random::{Case, NAME};
 
-/// How many values of each type are tried.
+/// Samples per type.
 const VALUES: u64 = 8;
 
 fn members(json: &Json) -> Map {
@@ -34,16 +34,16 @@ fn secret_inputs(case: &Case, number: u64) -> Map {
     inputs
 }
 
-/// Shows something for every type and every value.
+/// Checks a property for every type and sample.
 #[track_caller]
-fn for_random_types(show: impl Fn(&Case, u64) -> Result<(), String>) {
-    #[allow(clippy::disallowed_methods, reason = "how long to search is for the caller of the tests")]
+fn for_random_types(verify: impl Fn(&Case, u64) -> Result<(), String>) {
+    #[allow(clippy::disallowed_methods, reason = "the environment sets the number of cases")]
     let types = std::env::var("RANDOM_TYPES").ok().map_or(400, |text| text.parse().unwrap());
     let mut problems = Vec::new();
     for seed in 0..types {
         let case = Case::new(seed);
         for number in 0..VALUES {
-            problems.extend(show(&case, number).err().map(|problem| format!("seed {seed}, value {number}: {problem}")));
+            problems.extend(verify(&case, number).err().map(|problem| format!("seed {seed}, value {number}: {problem}")));
         }
     }
     assert!(problems.is_empty(), "{} times:\n{}", problems.len(), problems[..problems.len().min(5)].join("\n"));
@@ -63,7 +63,7 @@ fn invariant_1_check_is_idempotent() {
 }
 
 #[test]
-fn invariants_2_3_4_a_faithful_cloud_is_quiet() {
+fn invariants_2_3_4_unchanged_resource_has_no_diff() {
     for_random_types(|case, number| {
         let life = Life::of(case.resource);
         let inputs = secret_inputs(case, number);
@@ -77,7 +77,7 @@ fn invariants_2_3_4_a_faithful_cloud_is_quiet() {
 }
 
 #[test]
-fn invariant_4_refreshes_of_a_changed_cloud_settle() {
+fn invariant_4_refresh_is_idempotent_after_drift() {
     for_random_types(|case, number| {
         let life = Life::of(case.resource);
         let state = life.created(&secret_inputs(case, number));
@@ -93,7 +93,7 @@ fn invariant_4_refreshes_of_a_changed_cloud_settle() {
 }
 
 #[test]
-fn invariant_5_conversion_is_the_identity_there_and_back() {
+fn invariant_5_conversion_round_trips() {
     for_random_types(|case, number| {
         let inputs = members(&case.inputs(number));
         let model = desired(case, &inputs);
@@ -102,7 +102,7 @@ fn invariant_5_conversion_is_the_identity_there_and_back() {
 }
 
 #[test]
-fn invariant_6_secrets_are_never_in_clear() {
+fn invariant_6_secrets_never_appear_in_plaintext() {
     for_random_types(|case, number| {
         let life = Life::of(case.resource);
         let (inputs, news) = (secret_inputs(case, number), secret_inputs(case, number + VALUES));
@@ -121,7 +121,7 @@ fn invariant_6_secrets_are_never_in_clear() {
 }
 
 #[test]
-fn invariant_7_a_patch_makes_the_model_what_is_wanted() {
+fn invariant_7_patch_produces_the_desired_model() {
     for_random_types(|case, number| {
         let life = Life::of(case.resource);
         let (old, new) = (members(&case.inputs(number)), members(&case.inputs(number + VALUES)));
@@ -130,7 +130,7 @@ fn invariant_7_a_patch_makes_the_model_what_is_wanted() {
         let state = life.updated(&state, &new);
         same("after the update", life.changes(&state, &new), Vec::new())?;
         same("the model", life.essence(&life.cloud.model()), life.essence(&desired(case, &new)))?;
-        // And nothing is left to do.
+        // A second update sends nothing.
         let before = life.cloud.patches().len();
         life.updated(&state, &new);
         same("further patches", life.cloud.patches().len(), before)
@@ -153,9 +153,9 @@ fn invariant_8_order_of_sets_never_matters() {
     });
 }
 
-/// The types that are made up are worth the name: marks of every kind, sets, secrets, patches.
+/// Guards against a generator that produces only trivial types.
 #[test]
-fn the_types_have_something_of_everything() {
+fn random_types_cover_all_features() {
     let mut met: BTreeMap<&str, usize> = BTreeMap::new();
     let mut meet = |what, there: bool| *met.entry(what).or_default() += usize::from(there);
     for seed in 0..100 {

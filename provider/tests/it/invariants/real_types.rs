@@ -1,5 +1,4 @@
-//! The same invariants for every real type, on samples that use all of its members: as it is created, with every leaf
-//! changed, and with lists turned around.
+//! Invariants over every real type, using a full sample, one with every leaf changed, and one with reversed lists.
 
 use metadata::view::{Operation, Properties, Property, Resource, Type};
 use provider::convert::{from_cfn, to_cfn};
@@ -11,10 +10,10 @@ use crate::invariants::life::{Life, hidden, same, with_secrets};
 use crate::invariants::numbers::Random;
 use crate::invariants::samples::samples_of;
 
-/// The sample with the first arm of every union, only members that a program may write.
+/// A sample of all input properties, using the first arm of each union.
 fn sample(resource: Resource) -> Map {
     let mut sample = samples_of(resource, Property::input).next().unwrap();
-    // A tag without a key is none: Check refuses it, and states are healed of it.
+    // Check rejects tags without a key, and state repair removes them.
     if let Some(Value::Array(tags)) = resource.tags().and_then(|tags| sample.get_mut(tags.property)) {
         tags.retain(|tag| *tag != Value::Object(Map::new()));
     }
@@ -53,7 +52,7 @@ fn other(value: &Value, ty: Type) -> Value {
     }
 }
 
-/// The sample without every other member that may be left out.
+/// The sample without every second optional property.
 fn thinned(members: &Map, properties: Properties, number: &mut usize) -> Map {
     let keep = |(name, value): (&String, &Value)| {
         let property = properties.get(name)?;
@@ -89,13 +88,13 @@ fn secret_sample(resource: Resource, sample: &Map) -> Map {
     inputs
 }
 
-/// Runs `show` for every type, and tells all types at which something does not hold.
+/// Checks a property for every type and reports all failures.
 #[track_caller]
-fn for_every_type(show: impl Fn(Resource) -> Result<(), String>) {
+fn for_every_type(verify: impl Fn(Resource) -> Result<(), String>) {
     let resources = generated::resources();
     assert!(resources.len() > 1_700, "{}", resources.len());
     let problems: Vec<String> = resources
-        .filter_map(|resource| show(resource).err().map(|problem| format!("{}: {problem}", resource.token())))
+        .filter_map(|resource| verify(resource).err().map(|problem| format!("{}: {problem}", resource.token())))
         .collect();
     assert!(problems.is_empty(), "{} types:\n{}", problems.len(), problems.join("\n"));
 }
@@ -110,7 +109,7 @@ fn invariant_1_check_is_idempotent_for_every_type() {
 }
 
 #[test]
-fn invariants_2_3_4_a_faithful_cloud_is_quiet_for_every_type() {
+fn invariants_2_3_4_unchanged_resource_has_no_diff_for_every_type() {
     for_every_type(|resource| {
         for inputs in [sample(resource), secret_sample(resource, &sample(resource))] {
             let life = Life::of(resource);
@@ -128,7 +127,7 @@ fn invariants_2_3_4_a_faithful_cloud_is_quiet_for_every_type() {
 #[test]
 fn c09_no_import_plans_a_replacement_of_any_type() {
     for_every_type(|resource| {
-        // Two elements in every list: the sample's and another.
+        // Give every list two different elements.
         let one = sample(resource);
         let inputs = joined(&one, &changed(&one, resource.properties()));
         let life = Life::of(resource);
@@ -137,7 +136,7 @@ fn c09_no_import_plans_a_replacement_of_any_type() {
         for program in [inputs.clone(), life.permuted(&inputs)] {
             let answer = life.diff(&state, &program);
             same("replaces", answer.replaces, Vec::new())?;
-            // What no read returns is all that is new.
+            // Only write-only values may show up as additions.
             let object = Object::of(resource);
             let is_hidden = |path: &&String| {
                 let name = path.split(['.', '[']).next().unwrap_or(path);
@@ -156,7 +155,7 @@ fn c09_no_import_plans_a_replacement_of_any_type() {
 }
 
 #[test]
-fn invariant_5_conversion_is_the_identity_for_every_type() {
+fn invariant_5_changed_samples_round_trip_for_every_type() {
     for_every_type(|resource| {
         for inputs in samples_of(resource, Property::input) {
             let model = to_cfn(&inputs, Object::of(resource)).map_err(|error| error.to_string())?;
@@ -171,7 +170,7 @@ fn invariant_5_conversion_is_the_identity_for_every_type() {
 }
 
 #[test]
-fn invariant_6_secrets_are_never_in_clear_for_every_type() {
+fn invariant_6_secrets_never_appear_in_plaintext_for_every_type() {
     for_every_type(|resource| {
         let life = Life::of(resource);
         let inputs = secret_sample(resource, &sample(resource));
@@ -184,7 +183,7 @@ fn invariant_6_secrets_are_never_in_clear_for_every_type() {
 }
 
 #[test]
-fn invariant_7_a_patch_makes_the_model_what_is_wanted_for_every_type() {
+fn invariant_7_patch_produces_the_desired_model_for_every_type() {
     for_every_type(|resource| {
         if resource.handler(Operation::Update).is_none() {
             return Ok(());
@@ -209,7 +208,7 @@ fn invariant_7_a_patch_makes_the_model_what_is_wanted_for_every_type() {
 fn invariant_8_order_of_sets_never_matters_for_every_type() {
     for_every_type(|resource| {
         let life = Life::of(resource);
-        // Two elements in every list: the sample's and another.
+        // Give every list two different elements.
         let (one, two) = (sample(resource), changed(&sample(resource), resource.properties()));
         let inputs = joined(&one, &two);
         let state = life.created(&inputs);

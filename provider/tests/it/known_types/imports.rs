@@ -1,4 +1,4 @@
-//! Values that no program wrote: imported ones and generated names.
+//! Values that do not come from the program: imported values and generated names.
 
 use provider::lifecycle::DiffAnswer;
 use serde_json::json;
@@ -11,7 +11,7 @@ use crate::known_types::values::state;
 
 #[tokio::test]
 async fn f04_an_existing_resource_gets_no_generated_name() {
-    // Without any recorded input, Check takes the resource for a new one.
+    // Without recorded inputs, Check treats the resource as new.
     for program in [json!({ "billingMode": "PROVISIONED" }), json!({})] {
         let mut stack = Stack::new("dynamodb:GlobalTable", state(json!({ "tableName": "Xk3PqT7" }), program.clone()));
         assert_eq!(stack.diff(&program), DiffAnswer::default());

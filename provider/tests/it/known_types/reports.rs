@@ -1,5 +1,4 @@
-//! What reports from the field say about further types by name: replacements and their order, warnings, and siblings of a
-//! change.
+//! Regression tests for reported bugs in specific types: replacement order, warnings and create-only siblings.
 
 use metadata::view::Resource;
 use provider::lifecycle::ChangeKind;
@@ -8,7 +7,7 @@ use serde_json::{Value as Json, json};
 use super::{patched, planned, refreshed, resource};
 
 #[test]
-fn c05_siblings_that_only_creation_takes_stay_out_of_patches() {
+fn c05_create_only_siblings_stay_out_of_patches() {
     let cluster = resource("eks:Cluster");
     let inputs = |version: &str, balanced: bool| {
         let mut network = json!({ "serviceIpv4Cidr": "10.1.0.0/16" });
@@ -41,7 +40,7 @@ fn c05_siblings_that_only_creation_takes_stay_out_of_patches() {
 }
 
 #[test]
-fn c08_known_types_go_first_only_where_they_must() {
+fn c08_known_types_delete_first_only_when_required() {
     let first = |token: &str, old: Json, new: Json| {
         let answer = planned(resource(token), &old, &new, &json!({}));
         assert!(!answer.replaces.is_empty(), "{token}");
@@ -52,22 +51,22 @@ fn c08_known_types_go_first_only_where_they_must() {
     let repository = |name: &str, kind: &str| json!({ "repositoryName": name, "encryptionConfiguration": { "encryptionType": kind } });
     assert!(first("ecr:Repository", repository("mine", "AES256"), repository("mine", "KMS")));
     assert!(!first("ecr:Repository", repository("mine", "AES256"), repository("other", "KMS")));
-    // As the provider would have named it.
+    // An auto-generated name.
     assert!(!first("ecr:Repository", repository("thing-dd5306f", "AES256"), repository("thing-dd5306f", "KMS")));
     let selection = |name: &str| {
         json!({ "restoreTestingPlanName": "p", "restoreTestingSelectionName": name, "iamRoleArn": "r",
             "protectedResourceType": "EBS" })
     };
-    // The schema says so, whatever the name.
+    // The schema requires it, regardless of the name.
     assert!(first("backup:RestoreTestingSelection", selection("a"), selection("b")));
 }
 
 #[test]
-fn c31_types_that_cannot_be_patched_are_announced() {
+fn c31_unpatchable_types_warn() {
     let inputs =
         |name: &str| json!({ "name": name, "domainIdentifier": "d", "projectIdentifier": "p", "type": "GLUE" });
     let answer = planned(resource("datazone:DataSource"), &inputs("a"), &inputs("b"), &json!({ "Name": "a" }));
-    // Today's schema does not demand `type` any more.
+    // The current schema no longer requires `type`.
     assert_eq!(
         answer.warnings,
         [
@@ -113,7 +112,7 @@ fn c60_conditional_properties_of_known_types_may_replace() {
 }
 
 #[test]
-fn c91_what_known_types_take_and_call_read_only_stays_the_users() {
+fn c91_settable_read_only_inputs_of_known_types_are_preserved() {
     for (token, inputs, model) in [
         (
             "codeartifact:Domain",
@@ -139,7 +138,7 @@ fn c91_what_known_types_take_and_call_read_only_stays_the_users() {
 }
 
 #[test]
-fn c38_limits_that_no_schema_states() {
+fn c38_name_limits_missing_from_schemas_apply() {
     for (token, limit) in [
         ("iam:Role", 64),
         ("lambda:Function", 64),

@@ -1,11 +1,11 @@
-//! What the schemas of known types say that services rewrite.
+//! Property transforms of real types.
 
 use serde_json::json;
 
 use super::{changes, differs, refreshed, resource, same};
 
 #[test]
-fn c28_what_known_services_rewrite_is_no_difference() {
+fn c28_transformed_values_of_known_types_have_no_diff() {
     let key = "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab";
     same("rds:DbCluster", json!({ "dbClusterIdentifier": "MyDB" }), json!({ "DBClusterIdentifier": "mydb" }));
     same("rds:DbCluster", json!({ "engineVersion": "13" }), json!({ "EngineVersion": "13.7" }));
@@ -35,7 +35,7 @@ fn c28_what_known_services_rewrite_is_no_difference() {
 }
 
 #[test]
-fn c28_rules_of_nested_objects_see_the_names_of_the_schema() {
+fn c28_nested_transforms_use_cloudformation_names() {
     let key = "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab";
     same(
         "dynamodb:Table",
@@ -60,7 +60,7 @@ fn c28_rules_of_nested_objects_see_the_names_of_the_schema() {
     };
     same("configuration:ConfigRule", inputs("CUSTOM_LAMBDA"), model("CUSTOM_LAMBDA"));
     differs("configuration:ConfigRule", inputs("AWS"), model("AWS"));
-    // The rule spells the name otherwise than the schema.
+    // The transform spells the property name differently from the schema.
     let id = "1234abcd-12ab-34cd-56ef-1234567890ab";
     same("rds:Integration", json!({ "kmsKeyId": id }), json!({ "KMSKeyId": key }));
     differs("rds:Integration", json!({ "kmsKeyId": &id[1..] }), json!({ "KMSKeyId": key }));
@@ -73,7 +73,7 @@ fn c28_rules_of_nested_objects_see_the_names_of_the_schema() {
 }
 
 #[test]
-fn c29_phone_numbers_are_what_their_arns_end_in() {
+fn c29_phone_numbers_match_their_arn_suffix() {
     let arn = |id: &str| format!("arn:aws:sms-voice:eu-west-1:111122223333:phone-number/{id}");
     same(
         "smsvoice:Pool",
@@ -88,7 +88,7 @@ fn c29_phone_numbers_are_what_their_arns_end_in() {
 }
 
 #[test]
-fn c92_rules_that_keep_the_end_of_a_text_hide_no_change() {
+fn c92_suffix_transforms_hide_no_change() {
     let key = |key: &str| json!({ "replicas": [{ "region": "r", "sseSpecification": { "kmsMasterKeyId": key } }] });
     let held = |key: &str| json!({ "Replicas": [{ "Region": "r", "SSESpecification": { "KMSMasterKeyId": key } }] });
     changes("dynamodb:GlobalTable", key("alias/k"), key("key/k"), held("k"));
@@ -101,7 +101,7 @@ fn c92_rules_that_keep_the_end_of_a_text_hide_no_change() {
 }
 
 #[test]
-fn c92_constants_of_known_types_hide_no_change() {
+fn c92_constant_transforms_of_known_types_hide_no_change() {
     let key = |account: &str| format!("arn:aws:kms:eu-west-1:{account}:key/1234abcd-12ab-34cd-56ef-1234567890ab");
     let (one, other) = (key("111122223333"), key("444455556666"));
     changes("efs:FileSystem", json!({ "kmsKeyId": one }), json!({ "kmsKeyId": other }), json!({ "KmsKeyId": one }));
@@ -113,7 +113,7 @@ fn c92_constants_of_known_types_hide_no_change() {
         json!({ "Location": "a" }),
     );
     changes("s3files:FileSystem", json!({ "kmsKeyId": one }), json!({ "kmsKeyId": other }), json!({ "KmsKeyId": one }));
-    // Where the program is as it was, they explain what the service holds.
+    // If the program is unchanged, they still suppress drift.
     let eip = resource("ec2:Eip");
     let inputs = json!({ "domain": "standard" });
     assert_eq!(refreshed(eip, &inputs, &json!({ "Domain": "vpc" })), inputs);

@@ -62,7 +62,7 @@ impl CloudControl for StubCloud {
 pub struct Stack {
     resource: Resource,
     pub state: Map,
-    /// What a read returns.
+    /// The model that reads return.
     pub live: Json,
     /// Whether the next write fails after it has taken effect.
     pub fails: bool,

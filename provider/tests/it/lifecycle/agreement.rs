@@ -1,4 +1,4 @@
-//! What a plan shows and what its update sends are the same: neither has anything that the other has not.
+//! The plan and the patch contain the same changes.
 
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
@@ -11,7 +11,7 @@ use crate::lifecycle::diff_detail::difference;
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::members;
 
-/// Rules in every kind of collection, with members that have defaults.
+/// A type with rules in every kind of collection. Rule properties have defaults.
 fn rules() -> Resource {
     resource(|model| {
         let rule = object(
@@ -34,7 +34,7 @@ fn rules() -> Resource {
     })
 }
 
-/// What the user wrote and writes, and what the service holds; the paths of the plan, and the pointers of the operations.
+/// Asserts the planned paths and patch pointers for an edit from `old` to `new`, given the live model.
 #[track_caller]
 fn check(old: Json, new: Json, model: Json, planned: &[(&str, ChangeKind)], sent: &[(&str, &str)]) {
     let outputs = value::json::to_json(&from_cfn(&model, rules().properties()).unwrap().into()).unwrap();
@@ -51,7 +51,7 @@ fn check(old: Json, new: Json, model: Json, planned: &[(&str, ChangeKind)], sent
 }
 
 #[test]
-fn an_element_that_holds_only_defaults_is_gone_when_it_is_taken_out() {
+fn element_with_only_defaults_can_be_removed() {
     let off = || json!({ "enabled": false });
     let held = || json!({ "Enabled": false, "Port": 443 });
     let named = || json!({ "name": "a" });
@@ -86,7 +86,7 @@ fn an_element_that_holds_only_defaults_is_gone_when_it_is_taken_out() {
 }
 
 #[test]
-fn an_entry_goes_as_a_whole_with_what_the_service_put_into_it() {
+fn removed_entry_takes_service_added_fields_with_it() {
     let held = || json!({ "Enabled": false, "Name": "given by the service", "Port": 443 });
     for entry in [json!({ "enabled": false }), json!({}), json!({ "enabled": true })] {
         check(
@@ -114,8 +114,8 @@ fn an_entry_goes_as_a_whole_with_what_the_service_put_into_it() {
 }
 
 #[test]
-fn nothing_is_planned_where_nothing_is_the_users() {
-    // What the service put into an empty object stays.
+fn unmanaged_values_are_not_planned() {
+    // Fields that the service added to an empty object are preserved.
     check(json!({ "rule": {} }), json!({}), json!({ "Rule": { "Name": "x", "Enabled": false } }), &[], &[]);
     check(json!({ "rule": {} }), json!({}), json!({ "Rule": {} }), &[("rule", Delete)], &[("remove", "/Rule")]);
     check(
@@ -133,8 +133,8 @@ fn nothing_is_planned_where_nothing_is_the_users() {
 }
 
 #[test]
-fn nothing_comes_back_with_what_is_taken_out() {
-    // The service has lost the object; that a part of it is no longer wanted changes nothing.
+fn removal_does_not_recreate_a_missing_parent() {
+    // The live object is gone, so removing one of its fields changes nothing.
     let rule = |members: Json| json!({ "rule": members });
     check(rule(json!({ "name": "a", "enabled": true })), rule(json!({ "enabled": true })), json!({}), &[], &[]);
     check(rule(json!({ "name": "a" })), rule(json!({})), json!({}), &[], &[]);
@@ -149,7 +149,7 @@ fn nothing_comes_back_with_what_is_taken_out() {
 }
 
 #[test]
-fn a_default_that_is_given_where_the_service_holds_the_object_changes_nothing() {
+fn adding_a_default_to_a_live_object_changes_nothing() {
     for held in [json!({}), json!({ "Name": "x" }), json!({ "Name": "x", "Enabled": false })] {
         check(json!({}), json!({ "rule": { "enabled": false } }), json!({ "Rule": held }), &[], &[]);
     }
@@ -163,7 +163,7 @@ fn a_default_that_is_given_where_the_service_holds_the_object_changes_nothing() 
 }
 
 #[test]
-fn a_list_that_is_given_although_the_service_sets_it_is_sent_whole() {
+fn settable_read_only_list_is_sent_whole() {
     check(
         json!({ "files": ["a", "b"] }),
         json!({ "files": ["a"] }),
@@ -171,6 +171,6 @@ fn a_list_that_is_given_although_the_service_sets_it_is_sent_whole() {
         &[("files[1]", Delete)],
         &[("replace", "/Files")],
     );
-    // What is given no more goes back to the service.
+    // A removed input is left to the service.
     check(json!({ "files": ["a"] }), json!({}), json!({ "Files": ["a"] }), &[], &[]);
 }

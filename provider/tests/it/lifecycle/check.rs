@@ -52,7 +52,7 @@ fn failures(news: Json, expected: &[(&str, &str)]) {
 }
 
 #[test]
-fn what_is_wrong_is_said_in_order() {
+fn failures_are_reported_in_order() {
     failures(
         json!({ "size": "big", "opts": { "zz": 1, "mode": "m" }, "list": [1, "a"] }),
         &[
@@ -87,7 +87,7 @@ fn what_is_wrong_is_said_in_order() {
 }
 
 #[test]
-fn names_that_are_almost_right_get_a_suggestion() {
+fn misspelled_names_get_a_suggestion() {
     failures(
         json!({ "name": "n", "lables": {}, "Size": 1 }),
         &[
@@ -98,7 +98,7 @@ fn names_that_are_almost_right_get_a_suggestion() {
 }
 
 #[test]
-fn nested_members_are_required_unless_they_may_come_later() {
+fn nested_required_properties_are_enforced_unless_unknown() {
     failures(json!({ "name": "n", "opts": {} }), &[("opts.mode", "missing required property opts/mode")]);
     failures(
         json!({ "name": "n", "many": [{ "mode": "m" }, {}] }),
@@ -129,7 +129,7 @@ fn unions_accept_what_one_arm_accepts() {
 }
 
 #[test]
-fn values_outside_a_list_only_warn() {
+fn unlisted_enum_values_only_warn() {
     let warned = |engine: Json| run(shapes(), json!({}), json!({ "name": "n", "engine": engine })).unwrap();
     let answer = warned(json!("ora"));
     assert!(answer.failures.is_empty());

@@ -1,4 +1,4 @@
-//! Between SDK and CloudFormation shapes.
+//! Conversion between SDK and CloudFormation values.
 
 use metadata::model::Type::{self, Any, Integer, Number, String as Text};
 use metadata::view::Resource;
@@ -43,7 +43,7 @@ fn shapes() -> Resource {
 }
 
 #[test]
-fn names_change_and_keys_of_users_do_not() {
+fn converts_property_names_but_not_map_keys() {
     check(
         shapes(),
         json!({ "settings": { "maxSize": 5, "labels": { "my-Key": "v" }, "policy": { "Version": "1" } } }),
@@ -59,7 +59,7 @@ fn names_change_and_keys_of_users_do_not() {
 }
 
 #[test]
-fn surprises_surface_and_nulls_do_not() {
+fn unexpected_properties_are_kept_and_nulls_dropped() {
     check_in(
         shapes(),
         json!({ "Id": "x", "PolicyDocument": { "Version": "1" }, "Surprise": { "SubKey": 1 }, "Settings": null }),
@@ -85,7 +85,7 @@ fn c94_integers_are_exact() {
     let text =
         to_cfn(&members(json!({ "list": [3.0, 1e6, 0.5, 123456789012.0] })), Object::of(shapes())).unwrap().to_string();
     assert_eq!(text, r#"{"List":[3,1000000,0.5,123456789012]}"#);
-    // Beyond that, what the service holds is text, to the last digit.
+    // Larger integers become strings, so that no digit is lost.
     let outputs = |size: Json| from_cfn(&json!({ "Settings": { "MaxSize": size } }), shapes().properties()).unwrap();
     for size in [json!(largest + 1), json!(u64::MAX), json!(i64::MIN)] {
         assert_eq!(outputs(size.clone()), members(json!({ "settings": { "maxSize": size.to_string() } })));
@@ -113,7 +113,7 @@ fn unions() -> Resource {
 }
 
 #[test]
-fn c93_unions_take_the_arm_that_recognizes_most_and_never_rename_keys() {
+fn c93_unions_pick_the_best_arm_and_preserve_keys() {
     check(
         unions(),
         json!({ "config": { "redshift": { "roleArn": "r" } } }),
@@ -131,7 +131,7 @@ fn c93_unions_take_the_arm_that_recognizes_most_and_never_rename_keys() {
 }
 
 #[test]
-fn a_surprise_deep_down_does_not_speak_for_another_arm() {
+fn nested_unexpected_property_does_not_change_the_arm() {
     let metadata_of_file = resource(|model| {
         let data_sets = object(model, [metadata::model::Property { required: true, ..prop("dataSets", list(Text)) }]);
         let required = |name| metadata::model::Property { required: true, ..prop(name, Text) };
@@ -153,7 +153,7 @@ fn a_surprise_deep_down_does_not_speak_for_another_arm() {
 }
 
 #[test]
-fn what_is_nested_too_deep_is_refused() {
+fn excessive_nesting_is_rejected() {
     let deep = |levels: usize| (0..levels).fold(json!(1), |inner, _| json!({ "a": inner }));
     let properties = shapes().properties();
     assert!(from_cfn(&json!({ "PolicyDocument": deep(500) }), properties).is_ok());

@@ -1,4 +1,4 @@
-//! Create, and what is left when it fails.
+//! Create, including partial failures.
 
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
@@ -17,7 +17,7 @@ fn request(inputs: Json) -> CreateRequest {
 }
 
 #[tokio::test]
-async fn a_created_resource_has_its_outputs_and_its_checkpoint() {
+async fn create_returns_outputs_and_checkpoint() {
     let cloud = FakeCloud::default();
     cloud.with(|script| {
         script.made = Some(json!({ "Arn": "arn" }));
@@ -50,7 +50,7 @@ async fn c11_an_identifier_once_seen_is_never_lost() {
                 );
                 assert_eq!(inputs, members(json!({ "description": "d" })));
                 assert_eq!(properties, state(expected, json!({ "description": "d" })));
-                // The next refresh reads what is there by then.
+                // The next refresh reads the live state.
                 cloud.with(|script| script.model = Some(json!({ "Description": "d", "Arn": "y" })));
                 let request = ReadRequest {
                     id,
@@ -88,7 +88,7 @@ async fn only_a_custom_timeout_bounds_the_whole_call() {
 }
 
 #[tokio::test]
-async fn inputs_that_cannot_be_sent_are_refused_before_any_call() {
+async fn unserializable_inputs_are_rejected_before_any_call() {
     let cloud = FakeCloud::default();
     let resource = resource(|model| model.properties = vec![prop("n", Integer), prop("s", Text)]);
     let check = async |inputs: Json, expected: &str| match create(resource, request(inputs), &cloud).await {
@@ -108,7 +108,7 @@ async fn inputs_that_cannot_be_sent_are_refused_before_any_call() {
 }
 
 #[tokio::test]
-async fn a_delete_that_fails_says_why() {
+async fn failed_delete_reports_the_cause() {
     let cloud = FakeCloud::holding(json!({}));
     cloud.with(|script| script.delete_error = Some(service_error("ResourceConflict", "in use")));
     let request = DeleteRequest { id: "x".to_owned(), urn: urn("thing"), timeout: None, secrets: None };

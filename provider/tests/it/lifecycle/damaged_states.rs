@@ -1,4 +1,4 @@
-//! States that older versions wrote, or wrote wrong: they heal without a change of the resource.
+//! Legacy and corrupt states are repaired without changing the resource.
 
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
@@ -68,7 +68,7 @@ fn model() -> Json {
     })
 }
 
-/// A state that a good version wrote.
+/// Outputs of a valid state.
 fn outputs() -> Json {
     json!({
         "dbInstanceIdentifier": IDENTIFIER,
@@ -88,8 +88,8 @@ fn layers(value: Value, count: usize) -> Value {
     (0..count).fold(value, |value, _| Value::Secret(Box::new(value)))
 }
 
-/// The program is as it was: nothing is planned, nothing is sent, and what is recorded is as it should be.
-async fn heals(about: &str, damaged: Map, recorded: Option<Map>) {
+/// Asserts that an unchanged program plans nothing, sends nothing and records a valid state.
+async fn assert_repaired(about: &str, damaged: Map, recorded: Option<Map>) {
     let request = DiffRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
@@ -134,13 +134,13 @@ async fn heals(about: &str, damaged: Map, recorded: Option<Map>) {
 }
 
 #[tokio::test]
-async fn states_of_older_versions_heal() {
+async fn legacy_states_are_repaired() {
     let edited = |edit: &dyn Fn(&mut Json, &mut Json)| {
         let (mut outputs, mut inputs) = (outputs(), inputs());
         edit(&mut outputs, &mut inputs);
         state(outputs, inputs)
     };
-    heals("good", edited(&|_, _| {}), None).await;
+    assert_repaired("good", edited(&|_, _| {}), None).await;
 
     let mut deep = edited(&|_, _| {});
     deep.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
@@ -148,9 +148,9 @@ async fn states_of_older_versions_heal() {
     deep_inputs.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
     deep.insert(INPUTS.to_owned(), layers(deep_inputs.into(), 4));
     provider::checkpoint::heal_members(&mut deep);
-    heals("layers of secrecy", deep, None).await;
+    assert_repaired("layers of secrecy", deep, None).await;
 
-    heals(
+    assert_repaired(
         "emptied tags",
         edited(&|_, inputs| {
             inputs["tags"] = json!([{ "key": "b", "value": "1" }, { "key": "a", "value": "2" }, {}]);
@@ -158,7 +158,7 @@ async fn states_of_older_versions_heal() {
         None,
     )
     .await;
-    heals(
+    assert_repaired(
         "gaps in lists",
         edited(&|outputs, inputs| {
             for side in [outputs, inputs] {
@@ -168,7 +168,7 @@ async fn states_of_older_versions_heal() {
         None,
     )
     .await;
-    heals(
+    assert_repaired(
         "old spellings",
         edited(&|outputs, inputs| {
             for side in [outputs, inputs] {
@@ -182,7 +182,7 @@ async fn states_of_older_versions_heal() {
         None,
     )
     .await;
-    heals(
+    assert_repaired(
         "members that no schema has",
         edited(&|_, inputs| {
             inputs["__defaults"] = json!([]);
@@ -192,7 +192,7 @@ async fn states_of_older_versions_heal() {
         None,
     )
     .await;
-    heals(
+    assert_repaired(
         "nulls",
         edited(&|_, inputs| {
             inputs["gone"] = Json::Null;
@@ -204,31 +204,31 @@ async fn states_of_older_versions_heal() {
     )
     .await;
     for text in ["5432", "5432.0"] {
-        heals("a number as text", edited(&|_, inputs| inputs["port"] = json!(text)), None).await;
+        assert_repaired("a number as text", edited(&|_, inputs| inputs["port"] = json!(text)), None).await;
         let recorded = edited(&|outputs, inputs| {
             outputs["port"] = json!(text);
             inputs["port"] = json!(text);
         });
-        heals("a number as text on both sides", recorded.clone(), None).await;
+        assert_repaired("a number as text on both sides", recorded.clone(), None).await;
         let inputs = provider::checkpoint::inputs(&recorded).cloned();
         let mut bare = recorded;
         bare.remove(INPUTS);
-        heals("a number as text that the engine has", bare, inputs).await;
+        assert_repaired("a number as text that the engine has", bare, inputs).await;
     }
-    heals("polluted by a default", edited(&|_, inputs| inputs["deletionProtection"] = json!(false)), None).await;
+    assert_repaired("polluted by a default", edited(&|_, inputs| inputs["deletionProtection"] = json!(false)), None).await;
 
     let mut bare = edited(&|_, _| {});
     bare.insert(INPUTS.to_owned(), members(inputs()).into());
-    heals("a bare checkpoint", bare, None).await;
+    assert_repaired("a bare checkpoint", bare, None).await;
     for absent in [None, Some(Value::Null), Some(Value::secret(Value::Null)), Some("text".into())] {
         let mut without = members(outputs());
         without.extend(absent.map(|absent| (INPUTS.to_owned(), absent)));
-        heals("no checkpoint", without, Some(members(inputs()))).await;
+        assert_repaired("no checkpoint", without, Some(members(inputs()))).await;
     }
 }
 
 #[test]
-fn what_is_ignored_stays_without_recorded_inputs_too() {
+fn ignored_changes_apply_without_recorded_inputs() {
     let request = |ignored: &[&str]| DiffRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
@@ -244,7 +244,7 @@ fn what_is_ignored_stays_without_recorded_inputs_too() {
 }
 
 #[tokio::test]
-async fn imports_stay_imports() {
+async fn import_marker_is_preserved() {
     let mut imported = state(outputs(), inputs());
     imported.insert(IMPORTED.to_owned(), true.into());
     let request = ReadRequest {

@@ -1,4 +1,4 @@
-//! Default tags: what Check makes of the configuration's tags and the program's.
+//! Check merges default tags with the program's tags.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use serde_json::{Value as Json, json};
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{members, urn};
 
-/// `{b: 2, a: 1}`, as in the configuration; keys come out in order.
+/// Runs Check with default tags `{b: 2, a: 1}`, which are merged in key order.
 fn run(resource: Resource, news: Json) -> Result<CheckAnswer, Failure> {
     let defaults = [("b", "2"), ("a", "1")].map(|(key, value)| (key.to_owned(), value.into()));
     let settings = Settings { default_tags: BTreeMap::from(defaults), ..Settings::default() };
@@ -56,14 +56,14 @@ const LISTS: [TagsStyle; 3] =
     [TagsStyle::KeyValueArray, TagsStyle::KeyValueArrayCreateOnly, TagsStyle::KeyValueArrayWithAlternateType];
 
 #[track_caller]
-fn merges(style: TagsStyle, given: Option<Json>, expected: Option<Json>) {
+fn assert_merged(style: TagsStyle, given: Option<Json>, expected: Option<Json>) {
     let inputs = |tags: Option<Json>| tags.map_or(json!({}), |tags| json!({ "tags": tags }));
     let found = run(tagged(style, "tags"), inputs(given.clone())).unwrap().inputs;
     assert_eq!(found, members(inputs(expected)), "{style:?}: {given:?}");
 }
 
 #[track_caller]
-fn refuses(style: TagsStyle, given: Json, expected: &str) {
+fn assert_rejected(style: TagsStyle, given: Json, expected: &str) {
     match run(tagged(style, "tags"), json!({ "tags": given })) {
         Err(Failure::Refused { code: Code::InvalidArgument, message }) => {
             assert_eq!(message, format!("expected tags to be {expected}"), "{style:?}: {given}");
@@ -77,28 +77,28 @@ fn c39_default_tags_fit_every_shape() {
     let (a, b) = (json!({ "key": "a", "value": "1" }), json!({ "key": "b", "value": "2" }));
     for style in LISTS {
         for absent in [None, Some(Json::Null), Some(json!([])), Some(json!([null]))] {
-            merges(style, absent, Some(json!([a, b])));
+            assert_merged(style, absent, Some(json!([a, b])));
         }
-        // Own tags win and stay where they are.
-        merges(
+        // The program's tags win and keep their position.
+        assert_merged(
             style,
             Some(json!([{ "key": "z", "value": "0" }, { "key": "a", "value": "9" }])),
             Some(json!([{ "key": "z", "value": "0" }, { "key": "a", "value": "9" }, b])),
         );
-        // A value that is absent counts as given.
-        merges(style, Some(json!([{ "key": "a" }])), Some(json!([{ "key": "a" }, b])));
-        merges(style, Some(json!([{ "key": "a", "value": null }])), Some(json!([{ "key": "a" }, b])));
+        // A tag without a value still overrides the default.
+        assert_merged(style, Some(json!([{ "key": "a" }])), Some(json!([{ "key": "a" }, b])));
+        assert_merged(style, Some(json!([{ "key": "a", "value": null }])), Some(json!([{ "key": "a" }, b])));
     }
-    merges(TagsStyle::StringMap, None, Some(json!({ "a": "1", "b": "2" })));
-    merges(TagsStyle::StringMap, Some(Json::Null), Some(json!({ "a": "1", "b": "2" })));
-    merges(TagsStyle::StringMap, Some(json!({ "a": "9", "z": "0" })), Some(json!({ "a": "9", "b": "2", "z": "0" })));
-    // The service demands to know whether instances get a tag.
+    assert_merged(TagsStyle::StringMap, None, Some(json!({ "a": "1", "b": "2" })));
+    assert_merged(TagsStyle::StringMap, Some(Json::Null), Some(json!({ "a": "1", "b": "2" })));
+    assert_merged(TagsStyle::StringMap, Some(json!({ "a": "9", "z": "0" })), Some(json!({ "a": "9", "b": "2", "z": "0" })));
+    // The service requires `propagateAtLaunch`.
     let group = TagsStyle::KeyValueArrayWithExtraProperties;
     let own = json!({ "key": "a", "value": "9", "propagateAtLaunch": false });
-    merges(group, Some(json!([own])), Some(json!([own, { "key": "b", "value": "2", "propagateAtLaunch": true }])));
-    // An arm with other names says its key in its own way.
+    assert_merged(group, Some(json!([own])), Some(json!([own, { "key": "b", "value": "2", "propagateAtLaunch": true }])));
+    // This arm has a different name for the key.
     let other = json!({ "tagKey": "a", "tagValue": "9" });
-    merges(TagsStyle::KeyValueArrayWithAlternateType, Some(json!([other])), Some(json!([other, b])));
+    assert_merged(TagsStyle::KeyValueArrayWithAlternateType, Some(json!([other])), Some(json!([other, b])));
 }
 
 #[test]
@@ -114,10 +114,10 @@ fn c39_shapes_that_cannot_be_merged_stay_untouched() {
     use TagsStyle::{NestedKeyValueArrayWithResourceType, Unknown, Untyped};
     for style in [Untyped, Unknown, NestedKeyValueArrayWithResourceType] {
         for given in [None, Some(json!([])), Some(json!([{ "resourceType": "x", "tags": [] }]))] {
-            merges(style, given.clone(), given);
+            assert_merged(style, given.clone(), given);
         }
         // No null is written either.
-        merges(style, Some(Json::Null), None);
+        assert_merged(style, Some(Json::Null), None);
     }
     let untagged = resource(|model| model.properties = vec![prop("name", Text)]);
     assert_eq!(run(untagged, json!({})).unwrap().inputs, members(json!({})));
@@ -129,31 +129,31 @@ fn c39_shapes_that_cannot_be_merged_stay_untouched() {
 }
 
 #[test]
-fn c39_what_is_secret_or_unknown_is_no_mistake() {
+fn c39_secret_and_unknown_tags_are_accepted() {
     let (a, b) = (json!({ "key": "a", "value": "1" }), json!({ "key": "b", "value": "2" }));
     let all = [TagsStyle::StringMap, TagsStyle::KeyValueArrayWithExtraProperties].into_iter().chain(LISTS);
     for style in all {
         for unknown in [json!("$unknown"), json!({ "$secret": "$unknown" })] {
-            merges(style, Some(unknown.clone()), Some(unknown));
+            assert_merged(style, Some(unknown.clone()), Some(unknown));
         }
     }
     let secret = |value: Json| json!({ "$secret": value });
     for style in LISTS {
         for unknown in [json!("$unknown"), secret(json!("$unknown"))] {
             let given = json!([{ "key": "z", "value": "0" }, unknown]);
-            merges(style, Some(given.clone()), Some(given));
+            assert_merged(style, Some(given.clone()), Some(given));
             // An unknown key excludes nothing.
             let given = json!({ "key": unknown, "value": "0" });
-            merges(style, Some(json!([given])), Some(json!([given, a, b])));
+            assert_merged(style, Some(json!([given])), Some(json!([given, a, b])));
         }
-        // Secret lists, elements, keys and values keep their marks.
-        merges(style, Some(secret(json!([b]))), Some(secret(json!([b, a]))));
-        merges(style, Some(secret(json!(null))), Some(json!([a, b])));
-        merges(style, Some(json!([secret(b.clone())])), Some(json!([secret(b.clone()), a])));
+        // Secret lists, elements, keys and values stay secret.
+        assert_merged(style, Some(secret(json!([b]))), Some(secret(json!([b, a]))));
+        assert_merged(style, Some(secret(json!(null))), Some(json!([a, b])));
+        assert_merged(style, Some(json!([secret(b.clone())])), Some(json!([secret(b.clone()), a])));
         let own = json!({ "key": secret(json!("b")), "value": secret(json!("9")) });
-        merges(style, Some(json!([own])), Some(json!([own, a])));
+        assert_merged(style, Some(json!([own])), Some(json!([own, a])));
     }
-    merges(
+    assert_merged(
         TagsStyle::StringMap,
         Some(secret(json!({ "a": "$unknown", "z": secret(json!("0")) }))),
         Some(secret(json!({ "a": "$unknown", "b": "2", "z": secret(json!("0")) }))),
@@ -161,7 +161,7 @@ fn c39_what_is_secret_or_unknown_is_no_mistake() {
 }
 
 #[test]
-fn what_holds_no_tags_is_refused_in_known_words() {
+fn invalid_tags_are_rejected_with_compatible_messages() {
     let secret = |value: Json| json!({ "$secret": value });
     for (given, found) in [
         (json!([]), "[]"),
@@ -170,7 +170,7 @@ fn what_holds_no_tags_is_refused_in_known_words() {
         (json!(true), "bool"),
         (secret(json!([])), "secret<[]>"),
     ] {
-        refuses(TagsStyle::StringMap, given, &format!("an object but found {found}"));
+        assert_rejected(TagsStyle::StringMap, given, &format!("an object but found {found}"));
     }
     for style in LISTS {
         for (given, found) in [
@@ -182,23 +182,23 @@ fn what_holds_no_tags_is_refused_in_known_words() {
             (json!([{ "Key": "a" }]), "an array of objects with 'key' and 'value' properties but found object"),
             (json!([{ "key": null }]), "an array of objects with 'key' and 'value' properties but found object"),
         ] {
-            refuses(style, given, found);
+            assert_rejected(style, given, found);
         }
     }
 }
 
 #[test]
-fn c87_nulls_among_tags_meet_default_tags() {
+fn c87_null_tags_merge_with_default_tags() {
     let style = TagsStyle::StringMap;
-    merges(style, Some(json!({ "env": null })), Some(json!({ "a": "1", "b": "2" })));
-    merges(style, Some(json!({ "a": null })), Some(json!({ "a": "1", "b": "2" })));
-    merges(style, Some(Json::Null), Some(json!({ "a": "1", "b": "2" })));
+    assert_merged(style, Some(json!({ "env": null })), Some(json!({ "a": "1", "b": "2" })));
+    assert_merged(style, Some(json!({ "a": null })), Some(json!({ "a": "1", "b": "2" })));
+    assert_merged(style, Some(Json::Null), Some(json!({ "a": "1", "b": "2" })));
     let found = run(tagged(style, "tags"), json!({ "name": null, "tags": null })).unwrap().inputs;
     assert_eq!(found, members(json!({ "tags": { "a": "1", "b": "2" } })));
 }
 
 #[test]
-fn checked_inputs_come_out_of_check_again() {
+fn merging_is_idempotent() {
     let given = json!([{ "key": "z", "value": { "$secret": "0" } }, { "key": "b" }]);
     let all = LISTS.into_iter().chain([TagsStyle::KeyValueArrayWithExtraProperties]);
     for style in all {
@@ -219,7 +219,7 @@ fn checked_inputs_come_out_of_check_again() {
 }
 
 #[test]
-fn c39_a_replacement_for_tags_alone_is_announced() {
+fn c39_replacement_caused_only_by_tags_warns() {
     let mut model = model::Resource::default();
     tag_list(&mut model);
     let fixed = resource(|found| {
@@ -240,7 +240,7 @@ fn c39_a_replacement_for_tags_alone_is_announced() {
 }
 
 #[test]
-fn c39_default_tags_that_are_secret_stay_secret_in_the_inputs() {
+fn c39_secret_default_tags_stay_secret() {
     let defaults = BTreeMap::from([("a".to_owned(), "1".into()), ("b".to_owned(), value::Value::secret("canary"))]);
     let settings = Settings { default_tags: defaults, ..Settings::default() };
     for style in [TagsStyle::StringMap, TagsStyle::KeyValueArray, TagsStyle::KeyValueArrayWithExtraProperties] {

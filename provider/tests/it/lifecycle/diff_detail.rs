@@ -1,4 +1,4 @@
-//! The detailed difference: full nested paths and true kinds.
+//! Paths and change kinds in the detailed diff.
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
@@ -9,7 +9,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{members, state, urn};
 
-/// The difference between recorded inputs and new ones; the service holds `outputs`.
+/// Diffs recorded and new inputs, given the recorded `outputs`.
 pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> DiffAnswer {
     let request = DiffRequest {
         id: "id-1".to_owned(),
@@ -27,7 +27,7 @@ pub fn check(resource: Resource, old: Json, new: Json, expected: &[(&str, Change
     let answer = difference(resource, old.clone(), old, new);
     let expected = expected.iter().map(|(path, kind)| ((*path).to_owned(), *kind)).collect();
     assert_eq!(answer.detailed, expected);
-    assert!(!answer.record_only, "something is recorded that no path shows");
+    assert!(!answer.record_only, "the diff has changes but no paths");
 }
 
 fn shapes() -> Resource {
@@ -48,7 +48,7 @@ fn shapes() -> Resource {
 }
 
 #[test]
-fn c92_a_rule_by_which_the_service_rewrites_a_value_never_hides_a_change() {
+fn c92_transform_never_hides_a_change() {
     let file_system = resource(|model| {
         model.properties = vec![prop("kmsKeyId", Text)];
         model.property_transforms = vec![("kmsKeyId".to_owned(), "\"arn:.*\"".to_owned())];
@@ -59,7 +59,7 @@ fn c92_a_rule_by_which_the_service_rewrites_a_value_never_hides_a_change() {
 }
 
 #[test]
-fn c21_paths_lead_to_what_changed() {
+fn c21_paths_point_to_the_changed_value() {
     use ChangeKind::{Add, Delete, Update};
     let check = |old, new, expected: &[_]| check(shapes(), old, new, expected);
     check(json!({ "text": "a" }), json!({ "text": "b" }), &[("text", Update)]);
@@ -95,7 +95,7 @@ fn c21_paths_lead_to_what_changed() {
 }
 
 #[test]
-fn c23_order_of_a_set_is_no_change_and_order_of_a_list_is_one() {
+fn c23_order_matters_for_lists_but_not_sets() {
     use ChangeKind::{Add, Delete, Update};
     let role = types::role();
     check(role, json!({ "managedPolicyArns": ["z", "a"] }), json!({ "managedPolicyArns": ["a", "z"] }), &[]);
@@ -129,7 +129,7 @@ fn long_sets_are_compared_in_linear_time() {
 }
 
 #[test]
-fn ignored_changes_are_no_changes() {
+fn ignored_changes_have_no_diff() {
     let request = |ignore: &[&str]| DiffRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),

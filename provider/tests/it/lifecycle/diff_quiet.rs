@@ -1,4 +1,4 @@
-//! What is no change, although something looks different.
+//! Apparent differences that Diff must not report.
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
@@ -11,7 +11,7 @@ use crate::lifecycle::types;
 use crate::lifecycle::values::{members, urn};
 
 #[track_caller]
-fn quiet(resource: Resource, outputs: Json, old: Json, new: Json) {
+fn assert_no_diff(resource: Resource, outputs: Json, old: Json, new: Json) {
     let answer = difference(resource, outputs, old, new);
     assert!(answer.detailed.is_empty() && !answer.record_only, "{answer:?}");
 }
@@ -27,29 +27,29 @@ fn database() -> Resource {
 }
 
 #[test]
-fn what_the_service_says_otherwise_is_no_change_of_the_user() {
+fn differing_outputs_are_not_a_change() {
     let database = database();
-    quiet(database, json!({ "engine": "xyz" }), json!({ "engine": "abc" }), json!({ "engine": "abc" }));
-    quiet(database, json!({ "backup": "region" }), json!({}), json!({}));
-    quiet(database, json!({ "backup": "region" }), json!({}), json!({ "backup": "region" }));
-    quiet(
+    assert_no_diff(database, json!({ "engine": "xyz" }), json!({ "engine": "abc" }), json!({ "engine": "abc" }));
+    assert_no_diff(database, json!({ "backup": "region" }), json!({}), json!({}));
+    assert_no_diff(database, json!({ "backup": "region" }), json!({}), json!({ "backup": "region" }));
+    assert_no_diff(
         database,
         json!({ "tags": { "o": "t", "x": "1" } }),
         json!({ "tags": { "o": "t" } }),
         json!({ "tags": { "o": "t" } }),
     );
-    quiet(
+    assert_no_diff(
         database,
         json!({ "tags": { "o": "t", "aws:m": "1" } }),
         json!({ "tags": { "o": "t" } }),
         json!({ "tags": { "o": "t" } }),
     );
-    quiet(database, json!({}), json!({ "pw": "s" }), json!({ "pw": "s" }));
-    quiet(database, json!({}), json!({ "engine": null }), json!({}));
+    assert_no_diff(database, json!({}), json!({ "pw": "s" }), json!({ "pw": "s" }));
+    assert_no_diff(database, json!({}), json!({ "engine": null }), json!({}));
 }
 
 #[test]
-fn what_the_user_writes_anew_is_a_change() {
+fn edited_inputs_are_a_change() {
     let changed =
         |outputs, old, new| difference(database(), outputs, old, new).detailed.into_iter().collect::<Vec<_>>();
     assert_eq!(
@@ -70,11 +70,11 @@ fn what_the_user_writes_anew_is_a_change() {
 #[test]
 fn c24_tags_are_a_set() {
     let tags = |keys: &[&str]| json!({ "tags": keys.iter().map(|key| json!({ "key": key, "value": "v" })).collect::<Vec<_>>() });
-    quiet(types::log_group(), tags(&["A", "Z"]), tags(&["Z", "A"]), tags(&["A", "Z"]));
+    assert_no_diff(types::log_group(), tags(&["A", "Z"]), tags(&["Z", "A"]), tags(&["A", "Z"]));
 }
 
 #[test]
-fn c90_managed_tags_are_invisible() {
+fn c90_aws_managed_tags_are_ignored() {
     let tags = |keys: &[&str]| {
         json!({ "tags": keys.iter().map(|key| match *key {
         "" => json!({}),
@@ -82,41 +82,41 @@ fn c90_managed_tags_are_invisible() {
     }).collect::<Vec<_>>() })
     };
     let group = types::log_group();
-    quiet(group, tags(&["b", "a", "aws:x"]), tags(&["b", "a"]), tags(&["b", "a"]));
-    quiet(group, tags(&["a", "aws:x", "b"]), tags(&["b", "a"]), tags(&["a", "b"]));
-    // What the Go provider's refresh left in the inputs heals.
-    quiet(group, tags(&["b", "a", "aws:x"]), tags(&["b", "a", ""]), tags(&["b", "a"]));
-    quiet(group, tags(&["b", "aws:x"]), tags(&["b", "aws:x"]), tags(&["b"]));
+    assert_no_diff(group, tags(&["b", "a", "aws:x"]), tags(&["b", "a"]), tags(&["b", "a"]));
+    assert_no_diff(group, tags(&["a", "aws:x", "b"]), tags(&["b", "a"]), tags(&["a", "b"]));
+    // The Go provider's refresh leaves such tags in the inputs.
+    assert_no_diff(group, tags(&["b", "a", "aws:x"]), tags(&["b", "a", ""]), tags(&["b", "a"]));
+    assert_no_diff(group, tags(&["b", "aws:x"]), tags(&["b", "aws:x"]), tags(&["b"]));
     let mapped = |tags: Json| json!({ "tags": tags });
-    quiet(database(), json!({}), mapped(json!({ "a": "1", "aws:x": "2" })), mapped(json!({ "a": "1" })));
+    assert_no_diff(database(), json!({}), mapped(json!({ "a": "1", "aws:x": "2" })), mapped(json!({ "a": "1" })));
 }
 
 #[test]
-fn c03_an_input_that_equals_its_default_may_go() {
+fn c03_removing_a_default_valued_input_has_no_diff() {
     let live = json!({ "logGroupName": "a", "logGroupClass": "STANDARD", "deletionProtectionEnabled": false,
         "bearerTokenAuthenticationEnabled": false, "arn": "arn" });
     let name = json!({ "logGroupName": "a" });
-    quiet(types::log_group(), live.clone(), name.clone(), name.clone());
+    assert_no_diff(types::log_group(), live.clone(), name.clone(), name.clone());
     let polluted =
         json!({ "logGroupName": "a", "bearerTokenAuthenticationEnabled": false, "logGroupClass": "STANDARD" });
-    quiet(types::log_group(), live.clone(), polluted, name.clone());
+    assert_no_diff(types::log_group(), live.clone(), polluted, name.clone());
     let chosen = json!({ "logGroupName": "a", "bearerTokenAuthenticationEnabled": true });
     let answer = difference(types::log_group(), live, chosen, name);
     assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), ["bearerTokenAuthenticationEnabled"]);
 }
 
 #[test]
-fn c91_what_is_settable_and_read_only_causes_no_difference_against_itself() {
+fn c91_unchanged_settable_read_only_input_has_no_diff() {
     let domain = resource(|model| {
         model.properties = vec![prop("domainName", Text), prop("encryptionKey", Text)];
         model.create_only = paths(&["domainName", "encryptionKey"]);
         model.read_only = paths(&["encryptionKey"]);
     });
     let inputs = json!({ "domainName": "d", "encryptionKey": "k" });
-    quiet(domain, json!({ "domainName": "d", "encryptionKey": "arn:k" }), inputs.clone(), inputs.clone());
+    assert_no_diff(domain, json!({ "domainName": "d", "encryptionKey": "arn:k" }), inputs.clone(), inputs.clone());
     let answer = difference(domain, inputs.clone(), inputs, json!({ "domainName": "d", "encryptionKey": "other" }));
     assert_eq!(answer.replaces, ["encryptionKey"]);
-    // Given no more it is the service's again; only what creation fixed needs a new resource for that.
+    // A removed input is left to the service, unless it is create-only.
     let route = resource(|model| {
         model.properties = vec![prop("name", Text), prop("status", Text)];
         model.read_only = paths(&["status"]);
@@ -127,7 +127,7 @@ fn c91_what_is_settable_and_read_only_causes_no_difference_against_itself() {
 }
 
 #[test]
-fn c98_marks_of_secrecy_are_recorded_without_a_change() {
+fn c98_secretness_change_only_updates_state() {
     let check = |old: Json, new: Json| {
         let answer = difference(types::role(), old.clone(), old, new);
         assert!(answer.detailed.is_empty() && answer.record_only && answer.replaces.is_empty(), "{answer:?}");
@@ -146,7 +146,7 @@ fn c98_marks_of_secrecy_are_recorded_without_a_change() {
     );
     let policies = |document: Json| json!({ "policies": [{ "policyName": "p", "policyDocument": document }] });
     check(policies(json!({ "Version": "1" })), policies(secret(json!({ "Version": "1" }))));
-    // A value that the service rewrites by a rule of the schema.
+    // A value with a property transform.
     let cluster = resource(|model| {
         model.properties = vec![prop("identifier", Text)];
         model.property_transforms = vec![("identifier".to_owned(), "$lowercase(Identifier)".to_owned())];
@@ -154,8 +154,8 @@ fn c98_marks_of_secrecy_are_recorded_without_a_change() {
     let (old, new) = (json!({ "identifier": "MyDB" }), json!({ "identifier": secret(json!("MyDB")) }));
     let answer = difference(cluster, json!({ "identifier": "mydb" }), old, new);
     assert!(answer.detailed.is_empty() && answer.record_only && answer.replaces.is_empty(), "{answer:?}");
-    // A secret element that only moved is no change at all.
-    quiet(
+    // Moving a secret element is not a change.
+    assert_no_diff(
         types::role(),
         json!({}),
         json!({ "managedPolicyArns": [secret(json!("A")), "B"] }),
@@ -164,7 +164,7 @@ fn c98_marks_of_secrecy_are_recorded_without_a_change() {
 }
 
 #[test]
-fn c88_states_without_a_checkpoint_show_only_what_the_program_says() {
+fn c88_state_without_checkpoint_diffs_only_program_inputs() {
     let check = |checkpoint: Json, new: Json, expected: &[&str]| {
         let mut olds = members(json!({ "engine": "abc", "backup": "region", "arn": "x" }));
         if checkpoint != json!("none") {

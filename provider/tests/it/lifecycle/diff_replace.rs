@@ -1,4 +1,4 @@
-//! Replacements: when, why, and in which order.
+//! Replacement triggers and ordering.
 
 use metadata::model::ReplacementStrategy;
 use metadata::model::Type::String as Text;
@@ -19,7 +19,7 @@ fn check(resource: Resource, old: Json, new: Json, replaces: &[&str], detailed: 
 }
 
 #[test]
-fn c07_a_changed_create_only_property_replaces_whatever_the_sdk_says() {
+fn c07_changed_create_only_property_replaces() {
     check(
         types::network(),
         json!({ "cidrBlock": "10.20.0.0/16" }),
@@ -124,7 +124,7 @@ fn repository(strategy: Option<ReplacementStrategy>) -> Resource {
 }
 
 #[test]
-fn c08_the_old_resource_goes_first_only_where_it_must() {
+fn c08_deletes_first_only_when_required() {
     use ReplacementStrategy::{CreateThenDelete, DeleteThenCreate};
     let check = |resource, old: Json, new: Json, expected: bool| {
         let answer = difference(resource, old.clone(), old.clone(), new);
@@ -150,8 +150,8 @@ fn c08_the_old_resource_goes_first_only_where_it_must() {
 }
 
 #[test]
-fn c08_the_order_is_said_for_replacements_of_the_users_too() {
-    // `replaceOnChanges` makes a replacement of any change, after this answer.
+fn c08_order_is_reported_for_user_forced_replacements() {
+    // The engine applies `replaceOnChanges` after Diff returns.
     let check = |name: Json, new: Json, expected: bool| {
         let resource = resource(|model| {
             model.properties = vec![prop("repositoryName", Text), prop("lifecyclePolicy", Text)];
@@ -167,17 +167,17 @@ fn c08_the_order_is_said_for_replacements_of_the_users_too() {
     };
     check(json!("mine"), json!("b"), true);
     check(json!("thing-dd5306f"), json!("b"), false);
-    // Something is to be recorded, which counts as a change.
+    // A state-only update counts as a change.
     check(json!("mine"), json!({ "$secret": "a" }), true);
     // Nothing to replace.
     check(json!("mine"), json!("a"), false);
-    // Numbers and years at the end are the user's.
+    // A trailing number or year is not a generated suffix.
     check(json!("thing-1"), json!("b"), true);
     check(json!("thing-2024"), json!("b"), true);
 }
 
 #[test]
-fn c31_an_update_that_cloud_control_may_refuse_is_announced() {
+fn c31_update_that_cloud_control_may_reject_warns() {
     let inputs = |name: &str, kind: &str| json!({ "name": name, "domainIdentifier": "d", "type": kind });
     let warnings = |new: Json| difference(types::data_source(), json!({}), inputs("a", "GLUE"), new).warnings;
     assert_eq!(
@@ -211,7 +211,7 @@ fn c60_a_conditional_property_may_replace() {
 }
 
 #[test]
-fn tags_that_only_creation_takes_are_announced() {
+fn create_only_tags_warn() {
     let fixed_tags = resource(|model| {
         tag_list(model);
         if let Some(tags) = &mut model.tags {
@@ -230,7 +230,7 @@ fn tags_that_only_creation_takes_are_announced() {
 }
 
 #[test]
-fn c03_to_write_what_was_the_default_at_creation_replaces_nothing() {
+fn c03_adding_a_create_only_default_does_not_replace() {
     use metadata::model::Type::Boolean;
     let fixed = |updatable: bool| {
         resource(|model| {
@@ -267,14 +267,14 @@ fn c03_to_write_what_was_the_default_at_creation_replaces_nothing() {
             assert!(quiet.detailed.is_empty() && !quiet.record_only && quiet.replaces.is_empty(), "{name}: {quiet:?}");
             assert_eq!(answer(&other, &old).replaces, [name], "another value");
         }
-        // An empty list says nothing either.
+        // An empty list is equivalent to no value.
         let mut new = old.clone();
         new["groups"] = json!([]);
         let quiet = difference(resource, old.clone(), old.clone(), new.clone());
         assert!(quiet.detailed.is_empty() && !quiet.record_only, "{quiet:?}");
         let quiet = difference(resource, new.clone(), new, old.clone());
         assert!(quiet.detailed.is_empty() && !quiet.record_only, "{quiet:?}");
-        // The service says that it chose otherwise.
+        // The outputs show a different value.
         let mut outputs = old.clone();
         outputs["path"] = json!("/made/");
         let mut new = old.clone();

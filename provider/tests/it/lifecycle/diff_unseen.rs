@@ -1,4 +1,4 @@
-//! What no read returns is unknown after an import, so that it replaces nothing.
+//! Write-only values are unknown after an import and must not force a replacement.
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
@@ -9,7 +9,7 @@ use value::Map;
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{members, state, urn};
 
-/// A rule whose listener no read returns.
+/// A rule with a write-only listener.
 fn listener_rule() -> Resource {
     resource(|model| {
         model.properties = vec![
@@ -26,7 +26,7 @@ fn listener_rule() -> Resource {
 }
 
 #[test]
-fn c09_what_no_read_returns_is_unknown_after_an_import() {
+fn c09_write_only_value_is_unknown_after_import() {
     let request = |imported: bool, news: Json| {
         let mut olds = state(json!({ "priority": "1", "ruleArn": "r" }), json!({ "priority": "1" }));
         if imported {
@@ -44,16 +44,16 @@ fn c09_what_no_read_returns_is_unknown_after_an_import() {
     let supplied = json!({ "priority": "1", "listenerArn": "arn:listener/x" });
     let answer = diff(listener_rule(), &request(true, supplied.clone()));
     assert!(answer.detailed.is_empty() && answer.replaces.is_empty() && answer.record_only, "{answer:?}");
-    // On a resource that was created without it, giving it is a change like any other.
+    // If the resource was created without the value, adding it is a real change.
     let answer = diff(listener_rule(), &request(false, supplied));
     assert_eq!(answer.replaces, ["listenerArn"]);
-    // Unless it is required: then it was given at creation, whatever the state says.
+    // A required value must have been set at creation, even if the state lacks it.
     let answer = diff(listener_rule(), &request(false, json!({ "priority": "1", "requiredArn": "arn:x" })));
     assert!(answer.replaces.is_empty() && answer.record_only, "{answer:?}");
 }
 
-/// A certificate whose zones, and a pipe whose source, no read returns.
-fn hiding() -> Resource {
+/// A type with write-only values nested in lists and objects.
+fn nested_write_only() -> Resource {
     resource(|model| {
         let domain = object(model, [prop("domainName", Text), prop("zoneId", Text)]);
         let source = object(model, [prop("batch", Text), prop("position", Text)]);
@@ -71,16 +71,16 @@ fn hiding() -> Resource {
 }
 
 #[test]
-fn c09_what_parts_of_lists_and_objects_hide_is_unknown_after_an_import() {
+fn c09_nested_write_only_values_are_unknown_after_import() {
     let domain = |name: &str| json!({ "domainName": name });
     let zoned = |name: &str| json!({ "domainName": name, "zoneId": "z" });
-    // what the program gives, what it changes, what replaces
+    // Arguments: new inputs, expected changes, expected replacements.
     check(json!({ "domains": [zoned("a"), domain("b")] }), &[], &[]);
     check(json!({ "domainSet": [zoned("a"), zoned("b")] }), &[], &[]);
     check(json!({ "source": { "position": "p" } }), &[], &[]);
     check(json!({ "source": { "position": "p", "batch": "1" } }), &["source"], &[]);
     check(json!({ "fixed": { "hint": "h" } }), &[], &[]);
-    // What a read would have shown differs.
+    // A readable value differs.
     check(json!({ "fixed": { "hint": "h", "size": "s" } }), &["fixed"], &["fixed"]);
     check(json!({ "domains": [zoned("a"), zoned("c")] }), &["domains[1].domainName"], &["domains"]);
     check(json!({ "domains": [domain("a"), domain("b"), json!({ "zoneId": "z" })] }), &["domains[2]"], &["domains"]);
@@ -98,7 +98,7 @@ fn c09_what_parts_of_lists_and_objects_hide_is_unknown_after_an_import() {
         olds.insert("__imported".to_owned(), true.into());
         let (id, old_inputs) = ("i".to_owned(), None);
         let request = DiffRequest { id, urn: urn("thing"), olds, news, old_inputs, ignore_changes: Vec::new() };
-        let answer = diff(hiding(), &request);
+        let answer = diff(nested_write_only(), &request);
         assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), changes, "{given}");
         assert_eq!(answer.replaces, replaces, "{given}");
         assert!(answer.record_only || !changes.is_empty(), "{given}");
@@ -106,7 +106,7 @@ fn c09_what_parts_of_lists_and_objects_hide_is_unknown_after_an_import() {
 }
 
 #[test]
-fn c09_what_a_type_without_updates_hides_is_unknown_after_an_import() {
+fn c09_write_only_value_of_immutable_type_is_unknown_after_import() {
     let builder = resource(|model| {
         model.properties = vec![prop("name", Text), prop("image", Text)];
         model.write_only = paths(&["image"]);

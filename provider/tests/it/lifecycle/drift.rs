@@ -1,4 +1,4 @@
-//! What a refresh makes of changes that somebody else made.
+//! Refresh after out-of-band changes.
 
 use metadata::model::Type::{self, Integer, String as Text};
 use provider::patch::{Update, patch};
@@ -9,7 +9,7 @@ use crate::lifecycle::refresh::{check, refreshed};
 use crate::lifecycle::values::{members, state};
 
 #[tokio::test]
-async fn another_arm_that_somebody_chose_shows_as_it_is() {
+async fn switched_union_arm_shows_as_drift() {
     let target = resource(|model| {
         let schema = object(model, [required("inline", Text), prop("note", Text)]);
         let lambda = object(model, [required("arn", Text), prop("note", Text)]);
@@ -19,14 +19,14 @@ async fn another_arm_that_somebody_chose_shows_as_it_is() {
     for (own, held, expected) in [
         (json!({ "inline": "x" }), json!({ "Arn": "a" }), json!({ "arn": "a" })),
         (json!({ "inline": "x", "note": "n" }), json!({ "Arn": "a", "Note": "n" }), json!({ "arn": "a", "note": "n" })),
-        // The same arm, with something that the service added.
+        // The same arm, with a field that the service added.
         (json!({ "inline": "x" }), json!({ "Inline": "y", "Note": "n" }), json!({ "inline": "y" })),
     ] {
         let inputs = json!({ "target": own, "targets": { "k": own } });
         let live = json!({ "Target": held, "Targets": { "k": held } });
         check(target, inputs.clone(), inputs, live, json!({ "target": expected, "targets": { "k": expected } })).await;
     }
-    // What stands in place of a secret is one.
+    // A value that replaces a secret is secret.
     let found = refreshed(
         target,
         state(json!({}), json!({ "target": { "inline": { "$secret": "x" } } })),
@@ -37,7 +37,7 @@ async fn another_arm_that_somebody_chose_shows_as_it_is() {
 }
 
 #[tokio::test]
-async fn an_empty_text_is_none_to_services() {
+async fn empty_string_equals_an_absent_value() {
     let described = resource(|model| {
         let rule = object(model, [prop("id", Text), prop("note", Text)]);
         model.properties = vec![prop("description", Text), prop("rule", rule.clone()), prop("rules", list(rule))];
@@ -48,15 +48,15 @@ async fn an_empty_text_is_none_to_services() {
     });
     let live = json!({ "Rule": { "Id": "a" }, "Rules": [{ "Id": "a" }, { "Id": "b" }] });
     check(described, inputs.clone(), inputs.clone(), live, inputs).await;
-    // A text that is gone is gone.
+    // A missing non-empty string is drift.
     let rule = |note: Json| json!({ "rule": note });
     let given = rule(json!({ "id": "a", "note": "n" }));
     check(described, given.clone(), given, json!({ "Rule": { "Id": "a" } }), rule(json!({ "id": "a" }))).await;
 }
 
-/// `AWS::DynamoDB::GlobalTable` has such a list: no member of its elements is called name or id.
+/// Modeled on `AWS::DynamoDB::GlobalTable`, whose replicas have no name or ID property.
 #[tokio::test]
-async fn elements_of_a_set_are_known_by_what_names_something() {
+async fn set_elements_are_matched_by_identifying_fields() {
     let table = resource(|model| {
         let replica = object(
             model,
@@ -85,7 +85,7 @@ async fn elements_of_a_set_are_known_by_what_names_something() {
     let patch = patch(table, update).unwrap().into_operations();
     let sent = json!([held("a", "k", 5), held("b", "o", 6)]);
     assert_eq!(Json::Array(patch), json!([{ "op": "replace", "path": "/Replicas", "value": sent }]));
-    // A name is too little for a secret to go by.
+    // A name match is too weak to decide which element is secret.
     let secret = inputs(json!({ "$secret": "k" }), [1, 1]);
     let found = refreshed(table, state(secret.clone(), secret), live).await;
     assert!(found.properties["replicas"].is_secret(), "{:?}", found.properties);

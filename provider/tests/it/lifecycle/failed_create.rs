@@ -1,4 +1,4 @@
-//! A creation that failed half-way is finished by the next run.
+//! The next run completes a partially failed create.
 
 use metadata::model::Type::{Boolean, String as Text};
 use metadata::view::Resource;
@@ -14,7 +14,7 @@ fn creation(inputs: Json, reads_first: bool) -> CreateRequest {
     CreateRequest { urn: urn("thing"), properties: members(inputs), timeout: None, reads_first, preview: false }
 }
 
-/// A bucket of which a creation may carry out the name alone.
+/// A bucket whose create may fail after setting only the name.
 fn bucket() -> Resource {
     resource(|model| {
         let versioning = object(model, [prop("status", Text), prop("mfa", Text)]);
@@ -33,7 +33,7 @@ fn bucket() -> Resource {
 }
 
 #[tokio::test]
-async fn c11_what_a_failed_create_did_not_carry_out_is_still_to_be_done() {
+async fn c11_unapplied_inputs_of_failed_create_are_planned() {
     let wanted = || {
         json!({
             "name": "n", "class": "c", "versioning": { "status": "on", "mfa": "off" }, "labels": { "a": { "$secret": "1" } },
@@ -43,7 +43,7 @@ async fn c11_what_a_failed_create_did_not_carry_out_is_still_to_be_done() {
     let full = json!({
         "Name": "n", "Versioning": { "Status": "on", "Mfa": "off" }, "Labels": { "a": "1" }, "Rules": ["r"], "Password": "p",
     });
-    // What the service had carried out, and the paths of what is still to be done.
+    // The live model, and the paths that remain to be applied.
     for (model, changes) in [
         (json!({ "Name": "n" }), &["labels", "rules", "versioning"][..]),
         (
@@ -66,7 +66,7 @@ async fn c11_what_a_failed_create_did_not_carry_out_is_still_to_be_done() {
                 other => panic!("{other:?}"),
             };
             assert_eq!(old_inputs, members(wanted()));
-            assert!(!format!("{olds:?}").contains("\"1\""), "a secret in clear: {olds:?}");
+            assert!(!format!("{olds:?}").contains("\"1\""), "a secret in plaintext: {olds:?}");
             if reads_first {
                 let (id, properties) = ("n".to_owned(), Some(olds));
                 let inputs = Some(old_inputs);
@@ -83,7 +83,7 @@ async fn c11_what_a_failed_create_did_not_carry_out_is_still_to_be_done() {
                 ignore_changes: Vec::new(),
             };
             let answer = lifecycle::diff(bucket(), &diff);
-            // An engine that does not read first has nothing to compare with, and asks to go on with the creation.
+            // An engine that does not refresh first sees no diff, but calls Update to finish the create.
             let planned = if reads_first { changes } else { &[] };
             assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), planned, "{model} {reads_first}");
             assert!(answer.replaces.is_empty(), "{answer:?}");

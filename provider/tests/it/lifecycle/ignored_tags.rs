@@ -1,4 +1,4 @@
-//! Tags that `ignoreTags` names: not compared, carried along in patches, not in inputs that a read makes.
+//! Tags that match `ignoreTags` are not compared, survive patches and stay out of refreshed inputs.
 
 use std::sync::LazyLock;
 
@@ -72,7 +72,7 @@ fn differs(subject: Subject, old: Option<Json>, new: Option<Json>, expected: &[&
 }
 
 #[test]
-fn ignored_tags_are_no_difference() {
+fn ignored_tags_have_no_diff() {
     let (own, owner, cost) = (tag("a", "1"), tag("owner", "x"), tag("cost:center", "7"));
     for (old, new) in [
         (Some(json!([own])), Some(json!([own, owner]))),
@@ -97,10 +97,10 @@ fn ignored_tags_are_no_difference() {
 }
 
 #[test]
-fn ignored_tags_in_lists_are_carried_along() {
+fn ignored_tags_survive_list_replacement() {
     let (a, owner, cost) = (cfn_tag("a", "1"), cfn_tag("owner", "team"), cfn_tag("cost:center", "7"));
     let live = || Some(json!([owner, a, cost]));
-    // A list is replaced whole, with the values that the service has.
+    // The list is replaced whole, using the live values.
     patches(
         lists(),
         Some(json!([tag("a", "1"), tag("owner", "mine")])),
@@ -122,11 +122,11 @@ fn ignored_tags_in_lists_are_carried_along() {
         live(),
         json!([{ "op": "replace", "path": "/Tags", "value": [owner, cost] }]),
     );
-    // What only the ignored tags differ in sends nothing.
+    // A change to ignored tags alone sends nothing.
     patches(lists(), Some(json!([tag("a", "1"), tag("owner", "x")])), Some(json!([tag("a", "1")])), live(), json!([]));
     patches(lists(), Some(json!([tag("owner", "x")])), None, live(), json!([]));
     patches(lists(), None, Some(json!([tag("owner", "x")])), None, json!([]));
-    // Where the service has no tags yet, an ignored one is not brought in by an update.
+    // An update does not add an ignored tag to an untagged resource.
     patches(
         lists(),
         None,
@@ -162,7 +162,7 @@ fn reads_and_imports_do_not_show_ignored_tags() {
     assert_eq!(project(maps(), mapped), members(json!({ "tags": { "a": "1" } })));
     assert_eq!(project(maps(), json!({ "tags": { "owner": "x" } })), members(json!({})));
 
-    // A refresh keeps what the program wrote, and shows what others did to the other tags.
+    // Refresh preserves the program's ignored tags and reports drift in the others.
     let refresh = |inputs: Json, live: Json| {
         baseline::refresh::refresh(lists(), &members(inputs), &members(live.clone()), &members(live)).inputs
     };
@@ -174,7 +174,7 @@ fn reads_and_imports_do_not_show_ignored_tags() {
 }
 
 #[test]
-fn ignored_tags_of_the_program_are_worth_a_warning() {
+fn setting_an_ignored_tag_warns() {
     let warnings = |subject: Subject, tags: Json| {
         let request = CheckRequest {
             urn: urn("thing"),

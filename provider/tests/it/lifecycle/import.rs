@@ -1,4 +1,4 @@
-//! Import: a read without anything recorded.
+//! Import: Read without prior state.
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
@@ -19,7 +19,7 @@ async fn imported(resource: Resource, cloud: &FakeCloud) -> ReadFound {
 }
 
 #[tokio::test]
-async fn inputs_are_what_a_program_may_write() {
+async fn imported_inputs_contain_only_writable_properties() {
     let cloud = FakeCloud::holding(
         json!({ "RoleName": "r", "Arn": "a", "RoleId": "i", "AssumeRolePolicyDocument": { "Version": "1" },
         "Tags": [{ "Key": "aws:x", "Value": "1" }, { "Key": "k", "Value": "v" }], "Policies": [] }),
@@ -31,7 +31,7 @@ async fn inputs_are_what_a_program_may_write() {
 }
 
 #[tokio::test]
-async fn an_empty_object_that_is_a_choice_stays() {
+async fn empty_object_that_selects_an_option_is_preserved() {
     let acl = resource(|model| {
         let nothing = object(model, []);
         let action = object(model, [prop("none", nothing.clone()), prop("count", nothing)]);
@@ -42,7 +42,7 @@ async fn an_empty_object_that_is_a_choice_stays() {
 }
 
 #[tokio::test]
-async fn c09_inputs_that_cannot_be_read_are_named_and_recorded_later() {
+async fn c09_write_only_inputs_are_reported_and_recorded_later() {
     let rule = resource(|model| {
         model.properties = vec![prop("listenerArn", Text), prop("priority", Text), output("ruleArn", Text)];
         model.create_only = paths(&["listenerArn"]);
@@ -74,7 +74,7 @@ async fn c09_inputs_that_cannot_be_read_are_named_and_recorded_later() {
 }
 
 #[tokio::test]
-async fn ids_of_wrong_arity_are_refused_with_the_form() {
+async fn wrong_id_arity_reports_the_expected_format() {
     let web_acl = resource(|model| {
         model.cfn_type = "AWS::WAFv2::WebACL".to_owned();
         model.properties = vec![prop("name", Text), output("awsId", Text), prop("scope", Text)];

@@ -1,4 +1,4 @@
-//! Invariants over generated inputs and models of one type that has something of everything.
+//! Property tests on one type that uses every feature.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ use values::{inputs, normalize, permuted, secret_inputs, text, thing};
 
 mod values;
 
-/// Text below marks of secrecy, and text in clear.
+/// Collects secret and plaintext strings.
 fn texts(value: &Value, secret: bool, found: &mut (BTreeSet<String>, BTreeSet<String>)) {
     match value {
         Value::Secret(inner) => texts(inner, true, found),
@@ -34,12 +34,12 @@ fn texts(value: &Value, secret: bool, found: &mut (BTreeSet<String>, BTreeSet<St
     }
 }
 
-fn assert_hidden(state: &Map, inputs: &Map) {
+fn assert_no_leaks(state: &Map, inputs: &Map) {
     let (mut wanted, mut found) = Default::default();
     texts(&Value::Object(inputs.clone()), false, &mut wanted);
     texts(&Value::Object(state.clone()), false, &mut found);
     let leaked: Vec<_> = wanted.0.iter().filter(|text| text.contains("-canary") && found.1.contains(*text)).collect();
-    assert!(leaked.is_empty(), "in clear: {leaked:?} in {state:?}");
+    assert!(leaked.is_empty(), "in plaintext: {leaked:?} in {state:?}");
 }
 
 fn run<T>(future: impl Future<Output = T>) -> T {
@@ -125,7 +125,7 @@ proptest! {
     }
 
     #[test]
-    fn invariants_2_3_4_a_faithful_cloud_is_quiet(inputs in secret_inputs()) {
+    fn invariants_2_3_4_unchanged_resource_has_no_diff(inputs in secret_inputs()) {
         let cloud = cloud();
         let state = created(&cloud, &inputs);
         prop_assert_eq!(changes(&state, &inputs), vec![""; 0]);
@@ -137,7 +137,7 @@ proptest! {
     }
 
     #[test]
-    fn invariant_4_refreshes_of_a_changed_cloud_settle(inputs in secret_inputs(), other in inputs()) {
+    fn invariant_4_refresh_is_idempotent_after_drift(inputs in secret_inputs(), other in inputs()) {
         let cloud = cloud();
         let state = created(&cloud, &inputs);
         cloud.with(|script| script.model = Some(to_cfn(&members(other), Object::of(thing())).unwrap()));
@@ -149,39 +149,39 @@ proptest! {
     }
 
     #[test]
-    fn invariant_5_conversion_is_the_identity_there_and_back(inputs in inputs()) {
+    fn invariant_5_conversion_round_trips(inputs in inputs()) {
         let inputs = members(inputs);
         let model = to_cfn(&inputs, Object::of(thing())).unwrap();
         prop_assert_eq!(from_cfn(&model, thing().properties()).unwrap(), inputs);
     }
 
     #[test]
-    fn invariant_6_secrets_are_never_in_clear(inputs in secret_inputs(), news in secret_inputs()) {
+    fn invariant_6_secrets_never_appear_in_plaintext(inputs in secret_inputs(), news in secret_inputs()) {
         let cloud = cloud();
         let state = created(&cloud, &inputs);
-        assert_hidden(&state, &inputs);
+        assert_no_leaks(&state, &inputs);
         let (state, read) = refreshed(&cloud, &state);
-        assert_hidden(&state, &inputs);
-        assert_hidden(&read, &inputs);
+        assert_no_leaks(&state, &inputs);
+        assert_no_leaks(&read, &inputs);
         let state = updated(&cloud, &state, &news);
-        assert_hidden(&state, &news);
+        assert_no_leaks(&state, &news);
     }
 
     #[test]
-    fn invariant_7_a_patch_makes_the_model_what_is_wanted(old in inputs(), new in inputs()) {
+    fn invariant_7_patch_produces_the_desired_model(old in inputs(), new in inputs()) {
         let (old, new) = (members(old), members(new));
         let cloud = cloud();
         let state = created(&cloud, &old);
         let state = updated(&cloud, &state, &new);
         prop_assert_eq!(changes(&state, &new), vec![""; 0]);
-        // What nobody wants and nobody sees may be gone or stay; what is wanted is there, and nothing of the old is.
+        // Desired values must be present and old ones gone, except for removed write-only values.
         let mut model = cloud.with(|script| script.model.clone()).unwrap();
         let mut wanted = to_cfn(&new, Object::of(thing())).unwrap();
-        // Without another change, nothing is sent, so that a hidden value that was dropped stays.
+        // Removing only a write-only value sends no patch, so the value remains.
         let same = |pointer: &str| (model.pointer(pointer).cloned(), wanted.pointer(pointer).cloned());
         for pointer in ["/Password", "/Nested/Hidden"] {
             if let (Some(_), None) = same(pointer) {
-                prop_assert!(cloud.requests().len() == 1, "a hidden value that was dropped is still there: {}", model);
+                prop_assert!(cloud.requests().len() == 1, "a removed write-only value remains: {}", model);
             }
         }
         for json in [&mut model, &mut wanted] {

@@ -1,11 +1,11 @@
-//! Path lists, compiled.
+//! Lookup of path annotations such as create-only.
 
 use provider::marks::{Cursor, Mark};
 
 use crate::lifecycle::models::*;
 
 #[test]
-fn marks_cover_what_is_below_them_and_are_seen_from_above() {
+fn marks_apply_to_descendants_and_are_visible_from_ancestors() {
     let resource = resource(|model| {
         model.create_only = vec!["template/name".into(), "rules/*/id".into()];
         model.read_only = vec!["rules/0/id/x".into()];
@@ -18,7 +18,7 @@ fn marks_cover_what_is_below_them_and_are_seen_from_above() {
     assert!(template.enter("name").enter("deep").covered(Mark::CreateOnly));
     assert!(!template.enter("other").covered(Mark::CreateOnly));
     assert!(root.enter("rules").unordered() && root.enter("rules").enter("*").enter("tags").unordered());
-    // A wildcard holds beside a named sibling too.
+    // A wildcard also applies next to a named sibling.
     let first = root.enter("rules").enter("0").enter("id");
     assert!(first.covered(Mark::CreateOnly) && first.enter("x").covered(Mark::ReadOnly));
     assert!(!root.enter("nowhere").enter("below").below(Mark::CreateOnly));

@@ -1,4 +1,4 @@
-//! The life cycle as functions over values, against small hand-made types and a cloud that behaves.
+//! Tests the lifecycle functions with small hand-written types and a fake cloud.
 
 use crate::support::fake_cloud;
 use crate::support::models;

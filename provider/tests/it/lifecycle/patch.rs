@@ -1,4 +1,4 @@
-//! Patches: the fewest operations at the smallest paths, valid against the live model.
+//! Patches are minimal and valid against the live model.
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
@@ -30,7 +30,7 @@ pub fn check(resource: Resource, old: Json, new: Json, live: Json, expected: Jso
 }
 
 #[test]
-fn c05_operations_stand_at_the_smallest_path() {
+fn c05_operations_target_the_narrowest_path() {
     let live = json!({ "Name": "c", "Version": "1.33", "KubernetesNetworkConfig": {
         "ServiceIpv4Cidr": "10.1.0.0/16", "IpFamily": "ipv4", "ElasticLoadBalancing": { "Enabled": false } } });
     let inputs = |version: &str| json!({ "name": "c", "version": version, "kubernetesNetworkConfig": { "serviceIpv4Cidr": "10.1.0.0/16" } });
@@ -54,7 +54,7 @@ fn c05_operations_stand_at_the_smallest_path() {
             { "op": "replace", "path": "/KubernetesNetworkConfig/ElasticLoadBalancing/Enabled", "value": true }
         ]),
     );
-    // Create-only leaves are cut even where a parent goes whole.
+    // Create-only leaves are stripped even if their parent is sent whole.
     let new = json!({ "name": "c", "version": "1.33", "accessConfig": {
         "authenticationMode": "API", "bootstrapClusterCreatorAdminPermissions": true } });
     check(
@@ -152,7 +152,7 @@ fn operations_are_decided_on_the_live_model() {
 }
 
 #[test]
-fn an_object_that_could_not_stand_alone_is_removed_whole() {
+fn object_that_would_be_invalid_is_removed_whole() {
     let versioned = resource(|model| {
         let versioning = object(model, [required("status", Text), prop("mfaDelete", Text)]);
         model.properties = vec![prop("versioningConfiguration", versioning)];
@@ -210,7 +210,7 @@ fn c03_an_input_that_equals_its_default_is_not_removed() {
 }
 
 #[test]
-fn another_arm_of_a_union_replaces_the_whole() {
+fn switching_union_arm_replaces_the_whole_value() {
     let union = resource(|model| {
         let glue = object(model, [prop("glue", Text), prop("shared", Text)]);
         let redshift = object(model, [prop("redshift", Text), prop("shared", Text)]);

@@ -44,7 +44,7 @@ async fn updated(resource: Resource, olds: Map, news: Json) -> Map {
 }
 
 #[tokio::test]
-async fn what_the_service_sets_is_unknown_before_creation() {
+async fn read_only_outputs_are_unknown_before_create() {
     let topic = resource(|model| {
         let subscription = object(model, [prop("addr", Text), prop("status", Text)]);
         model.properties = vec![prop("subs", list(subscription)), prop("optional", Text), output("arn", Text)];
@@ -57,7 +57,7 @@ async fn what_the_service_sets_is_unknown_before_creation() {
 }
 
 #[tokio::test]
-async fn c22_what_an_update_cannot_change_stays_known() {
+async fn c22_stable_outputs_stay_known() {
     let key = resource(|model| {
         model.cfn_type = "AWS::KMS::Key".to_owned();
         model.properties =
@@ -82,7 +82,7 @@ async fn c22_what_an_update_cannot_change_stays_known() {
 }
 
 #[tokio::test]
-async fn stable_members_of_objects_stay_known_through_secrets() {
+async fn nested_stable_outputs_stay_known_inside_secrets() {
     let point = resource(|model| {
         model.cfn_type = "AWS::Test::AccessPoint".to_owned();
         let config = object(model, [prop("accessPointArn", Text), prop("arn", Text), prop("set", Text)]);
@@ -109,7 +109,7 @@ async fn stable_members_of_objects_stay_known_through_secrets() {
 }
 
 #[tokio::test]
-async fn c22_what_the_service_chose_at_creation_stays_known() {
+async fn c22_service_chosen_create_only_values_stay_known() {
     let instance = resource(|model| {
         let network = object(model, [prop("family", Text), prop("mode", Text)]);
         model.properties = vec![
@@ -131,13 +131,13 @@ async fn c22_what_the_service_chose_at_creation_stays_known() {
     let expected = json!({ "zone": "a", "size": "2", "network": { "family": "ipv4", "mode": "n" },
         "arn": "x", "state": "$unknown" });
     assert_eq!(updated(instance, olds.clone(), news.clone()).await, members(expected.clone()));
-    // What the program gave then is not the service's choice.
+    // Here the program supplied the value.
     let mut given = inputs.clone();
     given["zone"] = json!("a");
     let mut without = expected.clone();
     without.as_object_mut().unwrap().remove("zone");
     assert_eq!(updated(instance, state(outputs.clone(), given), news.clone()).await, members(without));
-    // Nothing says what it gave.
+    // Without recorded inputs, the value's origin is unknown.
     let mut bare = expected;
     bare.as_object_mut().unwrap().remove("zone");
     bare["network"] = json!({ "mode": "n" });

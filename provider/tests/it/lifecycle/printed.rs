@@ -1,4 +1,4 @@
-//! What services print otherwise, whatever the type: documents, listed values, numbers.
+//! Values that services reformat: JSON documents, enums and numbers.
 
 use metadata::model::Property;
 use metadata::model::Type::{self, Any, Integer, Number, String as Text};
@@ -11,8 +11,8 @@ use crate::lifecycle::refresh::refreshed;
 use crate::lifecycle::rewritten::{differs, patched, planned, refreshed_inputs, same};
 use crate::lifecycle::values::{members, state};
 
-/// Free-form and typed members, texts and listed values.
-fn forms() -> Resource {
+/// A type with free-form, typed, string and enum properties.
+fn mixed_type() -> Resource {
     resource(|model| {
         let redrive = object(model, [Property { cfn_name: "target".to_owned(), ..prop("target", Text) }]);
         let listed = Type::Enum(paths(&["ENABLED", "Disabled", "a", "A"]));
@@ -31,27 +31,27 @@ fn forms() -> Resource {
 }
 
 #[tokio::test]
-async fn c26_a_document_is_the_same_as_value_and_as_text() {
+async fn c26_json_value_equals_its_serialized_string() {
     for (name, cfn_name, document, other) in [
         ("free", "Free", json!({ "a": [1, { "b": true }] }), json!({ "a": [1] })),
         ("redrive", "Redrive", json!({ "target": "t" }), json!({ "target": "u" })),
         ("labels", "Labels", json!({ "a": "1", "b": "2" }), json!({ "a": "1" })),
     ] {
-        same(forms(), json!({ name: document }), json!({ cfn_name: document.to_string() })).await;
-        differs(forms(), json!({ name: document }), json!({ cfn_name: other.to_string() })).await;
+        same(mixed_type(), json!({ name: document }), json!({ cfn_name: document.to_string() })).await;
+        differs(mixed_type(), json!({ name: document }), json!({ cfn_name: other.to_string() })).await;
     }
     let document = json!({ "a": 1 });
-    same(forms(), json!({ "free": document.to_string() }), json!({ "Free": document })).await;
-    same(forms(), json!({ "list": ["[1, 2]", { "a": 1 }] }), json!({ "List": [[1, 2], "{\"a\":1}"] })).await;
-    differs(forms(), json!({ "free": "5" }), json!({ "Free": [5] })).await;
-    // Under a mark of secrecy too.
+    same(mixed_type(), json!({ "free": document.to_string() }), json!({ "Free": document })).await;
+    same(mixed_type(), json!({ "list": ["[1, 2]", { "a": 1 }] }), json!({ "List": [[1, 2], "{\"a\":1}"] })).await;
+    differs(mixed_type(), json!({ "free": "5" }), json!({ "Free": [5] })).await;
+    // Also inside a secret.
     let secret = json!({ "free": { "$secret": document } });
-    let found = refreshed(forms(), state(secret.clone(), secret.clone()), json!({ "Free": "{\"a\": 1}" })).await;
+    let found = refreshed(mixed_type(), state(secret.clone(), secret.clone()), json!({ "Free": "{\"a\": 1}" })).await;
     assert_eq!(found.inputs, members(secret));
 }
 
 #[test]
-fn c21_what_goes_from_a_document_is_planned_although_the_service_shows_a_text() {
+fn c21_removal_is_planned_when_service_returns_a_json_string() {
     use ChangeKind::{Add, Delete, Update};
     let (one, two) = (json!({ "a": "1" }), json!({ "a": "1", "b": { "c": "2" } }));
     let whole = |value: &Json| json!([{ "op": "replace", "path": "/Free", "value": value }]);
@@ -63,59 +63,59 @@ fn c21_what_goes_from_a_document_is_planned_although_the_service_shows_a_text() 
     ] {
         let (before, after) = (json!({ "free": old }), json!({ "free": new }));
         let model = json!({ "Free": old.to_string() });
-        assert_eq!(planned(forms(), &before, &after, &model).detailed.into_iter().collect::<Vec<_>>(), expected);
-        assert_eq!(patched(forms(), &before, &after, &model), whole(new));
+        assert_eq!(planned(mixed_type(), &before, &after, &model).detailed.into_iter().collect::<Vec<_>>(), expected);
+        assert_eq!(patched(mixed_type(), &before, &after, &model), whole(new));
     }
 }
 
 #[tokio::test]
-async fn the_layout_of_a_text_is_the_services_until_the_program_changes_it() {
+async fn json_formatting_is_ignored_unless_the_program_changes_it() {
     let (own, printed) = ("{\"a\": [1, 2]}", "{\n  \"a\":[1,2]}");
     let inputs = |text: &str| json!({ "text": text, "free": text });
     let model = |text: &str| json!({ "Text": text, "Free": text });
-    assert_eq!(refreshed_inputs(forms(), &inputs(own), &model(printed)).await, inputs(own));
-    // To some services the text itself matters.
-    let answer = planned(forms(), &inputs(printed), &inputs(own), &model(printed));
+    assert_eq!(refreshed_inputs(mixed_type(), &inputs(own), &model(printed)).await, inputs(own));
+    // Some services treat the exact string as significant.
+    let answer = planned(mixed_type(), &inputs(printed), &inputs(own), &model(printed));
     assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), ["free", "text"]);
-    let patch = patched(forms(), &inputs(printed), &inputs(own), &model(printed));
+    let patch = patched(mixed_type(), &inputs(printed), &inputs(own), &model(printed));
     assert_eq!(patch.as_array().map(Vec::len), Some(2), "{patch}");
     for other in ["{\"a\": [2, 1]}", "{\"a\": \"[1, 2]\"}", "a: [1, 2]", "[1, 2]"] {
-        differs(forms(), inputs(own), model(other)).await;
+        differs(mixed_type(), inputs(own), model(other)).await;
     }
-    // No documents.
-    differs(forms(), inputs("1.0"), model("1")).await;
-    differs(forms(), inputs(" x"), model("x")).await;
+    // Scalars are not treated as documents.
+    differs(mixed_type(), inputs("1.0"), model("1")).await;
+    differs(mixed_type(), inputs(" x"), model("x")).await;
 }
 
 #[tokio::test]
-async fn c27_letter_case_of_listed_values_is_the_services() {
+async fn c27_enum_case_returned_by_the_service_is_ignored() {
     for (name, cfn_name) in [("mode", "Mode"), ("either", "Either")] {
-        same(forms(), json!({ name: "enabled" }), json!({ cfn_name: "ENABLED" })).await;
-        same(forms(), json!({ name: "DISABLED" }), json!({ cfn_name: "Disabled" })).await;
-        // Of what the schema does not list nothing is known.
-        differs(forms(), json!({ name: "newer" }), json!({ cfn_name: "NEWER" })).await;
-        differs(forms(), json!({ name: "enabled" }), json!({ cfn_name: "Disabled" })).await;
-        // Two values of the list.
-        differs(forms(), json!({ name: "a" }), json!({ cfn_name: "A" })).await;
+        same(mixed_type(), json!({ name: "enabled" }), json!({ cfn_name: "ENABLED" })).await;
+        same(mixed_type(), json!({ name: "DISABLED" }), json!({ cfn_name: "Disabled" })).await;
+        // Unlisted values are compared exactly.
+        differs(mixed_type(), json!({ name: "newer" }), json!({ cfn_name: "NEWER" })).await;
+        differs(mixed_type(), json!({ name: "enabled" }), json!({ cfn_name: "Disabled" })).await;
+        // Both spellings are enum values.
+        differs(mixed_type(), json!({ name: "a" }), json!({ cfn_name: "A" })).await;
         changes(json!({ name: "a" }), json!({ name: "A" }), json!({ cfn_name: "a" }));
     }
-    differs(forms(), json!({ "text": "enabled" }), json!({ "Text": "ENABLED" })).await;
+    differs(mixed_type(), json!({ "text": "enabled" }), json!({ "Text": "ENABLED" })).await;
 
     #[track_caller]
     fn changes(old: Json, new: Json, model: Json) {
-        assert!(!planned(forms(), &old, &new, &model).detailed.is_empty(), "{old} {new}");
-        assert_ne!(patched(forms(), &old, &new, &model), json!([]), "{old} {new}");
+        assert!(!planned(mixed_type(), &old, &new, &model).detailed.is_empty(), "{old} {new}");
+        assert_ne!(patched(mixed_type(), &old, &new, &model), json!([]), "{old} {new}");
     }
 }
 
 #[tokio::test]
-async fn c94_numbers_that_a_service_keeps_in_single_precision_are_the_same() {
-    same(forms(), json!({ "weight": 0.3 }), json!({ "Weight": f64::from(0.3_f32) })).await;
-    same(forms(), json!({ "weight": 1e21 }), json!({ "Weight": f64::from(1e21_f32) })).await;
-    differs(forms(), json!({ "weight": 0.3 }), json!({ "Weight": 0.300_000_02 })).await;
-    differs(forms(), json!({ "weight": 0.3 }), json!({ "Weight": 0.4 })).await;
-    // Whole numbers are exact.
-    differs(forms(), json!({ "count": 16_777_217 }), json!({ "Count": 16_777_216 })).await;
+async fn c94_single_precision_rounding_is_ignored() {
+    same(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": f64::from(0.3_f32) })).await;
+    same(mixed_type(), json!({ "weight": 1e21 }), json!({ "Weight": f64::from(1e21_f32) })).await;
+    differs(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": 0.300_000_02 })).await;
+    differs(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": 0.4 })).await;
+    // Integers are compared exactly.
+    differs(mixed_type(), json!({ "count": 16_777_217 }), json!({ "Count": 16_777_216 })).await;
     for (own, held) in [
         (10_000_000_100.0, 1e10),
         (100_000_001.0, 1e8),
@@ -123,25 +123,25 @@ async fn c94_numbers_that_a_service_keeps_in_single_precision_are_the_same() {
         (1_798_761_630.0, 1_798_761_600.0),
         (0.500_000_01, 0.5),
     ] {
-        differs(forms(), json!({ "weight": own }), json!({ "Weight": held })).await;
+        differs(mixed_type(), json!({ "weight": own }), json!({ "Weight": held })).await;
     }
-    // What the service shows of the old value is no reason to leave the new one out.
+    // The new value is sent even if it matches the rounded live value.
     let (old, new) = (json!({ "weight": 0.3 }), json!({ "weight": 0.31 }));
     let model = json!({ "Weight": f64::from(0.3_f32) });
-    assert_eq!(patched(forms(), &old, &new, &model), json!([{ "op": "replace", "path": "/Weight", "value": 0.31 }]));
+    assert_eq!(patched(mixed_type(), &old, &new, &model), json!([{ "op": "replace", "path": "/Weight", "value": 0.31 }]));
 }
 
 #[test]
-fn another_form_of_a_text_is_a_change_when_the_program_goes_there() {
+fn reformatting_a_string_in_the_program_is_a_change() {
     for (old, new) in
         [("2026-01-01T00:00:00Z", "2026-01-01T01:00:00+01:00"), ("dead::beef", "DEAD::BEEF"), ("::/0", "0::/0")]
     {
         let inputs = |text: &str| json!({ "labels": { "a": text }, "text": text });
         let model = json!({ "Labels": { "a": old }, "Text": old });
-        let plan = planned(forms(), &inputs(old), &inputs(new), &model);
+        let plan = planned(mixed_type(), &inputs(old), &inputs(new), &model);
         assert_eq!(plan.detailed.keys().collect::<Vec<_>>(), ["labels.a", "text"], "{old} {new}");
         assert_eq!(
-            patched(forms(), &inputs(old), &inputs(new), &model).as_array().map(Vec::len),
+            patched(mixed_type(), &inputs(old), &inputs(new), &model).as_array().map(Vec::len),
             Some(2),
             "{old} {new}"
         );

@@ -1,4 +1,4 @@
-//! Refresh: inputs show the cloud only for what the user owns, and only where the difference means something.
+//! Refresh updates only the inputs that the program manages, and only for significant differences.
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
@@ -25,14 +25,14 @@ pub async fn refreshed(resource: Resource, properties: Map, live: Json) -> ReadF
     read(resource, request, &FakeCloud::holding(live)).await.unwrap().unwrap()
 }
 
-/// Checks the inputs after a refresh, that another one changes nothing, and that Diff sees what it should.
+/// Asserts the refreshed inputs, that refresh is idempotent, and that Diff reports the drift.
 pub async fn check(resource: Resource, outputs: Json, inputs: Json, live: Json, expected: Json) {
     let found = refreshed(resource, state(outputs, inputs.clone()), live.clone()).await;
     assert_eq!(found.inputs, members(expected.clone()), "inputs {inputs} live {live}");
     assert_eq!(provider::checkpoint::inputs(&found.properties), Some(&found.inputs));
     let again = refreshed(resource, found.properties.clone(), live).await;
     assert_eq!(again, found, "a second refresh");
-    // How the engine shows drift: recorded inputs against the inputs of before.
+    // The engine displays drift by diffing the refreshed inputs against the previous ones.
     let request = DiffRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
@@ -66,7 +66,7 @@ fn database() -> Resource {
 }
 
 #[tokio::test]
-async fn c27_a_value_that_the_schema_does_not_list_can_be_read() {
+async fn c27_unlisted_enum_value_can_be_read() {
     let file_system = resource(|model| {
         let allowed = metadata::model::Type::Enum(paths(&["ENABLED", "DISABLED"]));
         let protection = object(model, [prop("replicationOverwriteProtection", allowed)]);
@@ -78,7 +78,7 @@ async fn c27_a_value_that_the_schema_does_not_list_can_be_read() {
 }
 
 #[tokio::test]
-async fn a_surprise_is_no_secret_because_the_checkpoint_is_one() {
+async fn unexpected_output_does_not_inherit_checkpoint_secretness() {
     let inputs = json!({ "engine": "pg" });
     let live = json!({ "Engine": "pg", "Surprise": { "SubKey": 1 } });
     let found = refreshed(database(), state(inputs.clone(), inputs), live).await;
@@ -86,7 +86,7 @@ async fn a_surprise_is_no_secret_because_the_checkpoint_is_one() {
 }
 
 #[tokio::test]
-async fn only_what_the_user_owns_drifts() {
+async fn only_managed_inputs_drift() {
     let engine = |name: &str| json!({ "engine": name });
     check(database(), engine("pg"), engine("pg"), json!({ "Engine": "my" }), engine("my")).await;
     check(database(), engine("pg"), engine("pg"), json!({ "Engine": "pg", "Backup": "r" }), engine("pg")).await;
@@ -144,14 +144,14 @@ async fn only_what_the_user_owns_drifts() {
 }
 
 #[tokio::test]
-async fn what_was_never_returned_stays() {
+async fn never_returned_inputs_are_preserved() {
     // Accepted at creation, not in the outputs then, not returned now.
     check(database(), json!({}), json!({ "backup": "x" }), json!({}), json!({ "backup": "x" })).await;
     check(database(), json!({ "backup": "x" }), json!({ "backup": "x" }), json!({}), json!({})).await;
 }
 
 #[tokio::test]
-async fn c03_inputs_never_gain_a_member() {
+async fn c03_refresh_never_adds_inputs() {
     let live = json!({ "LogGroupName": "a", "LogGroupClass": "STANDARD", "DeletionProtectionEnabled": false,
         "BearerTokenAuthenticationEnabled": false, "Arn": "arn" });
     let inputs = json!({ "logGroupName": "a" });
@@ -171,7 +171,7 @@ async fn c90_a_refresh_keeps_tags_whatever_their_order() {
 }
 
 #[tokio::test]
-async fn c23_the_users_order_stays_in_inputs_and_the_services_in_outputs() {
+async fn c23_inputs_keep_program_order_and_outputs_service_order() {
     let inputs = json!({ "assumeRolePolicyDocument": {}, "managedPolicyArns": ["z", "a"] });
     let live = json!({ "AssumeRolePolicyDocument": {}, "ManagedPolicyArns": ["a", "z"] });
     let found = refreshed(types::role(), state(inputs.clone(), inputs.clone()), live).await;
@@ -180,7 +180,7 @@ async fn c23_the_users_order_stays_in_inputs_and_the_services_in_outputs() {
 }
 
 #[tokio::test]
-async fn c02_ten_refreshes_are_one() {
+async fn c02_repeated_refresh_is_idempotent() {
     let canary = resource(|model| {
         let run = object(model, [prop("environmentVariables", map(Text)), prop("timeoutInSeconds", Integer)]);
         model.properties = vec![prop("name", Text), prop("runConfig", run)];
@@ -197,7 +197,7 @@ async fn c02_ten_refreshes_are_one() {
         }
         assert_eq!(found, first);
         assert_eq!(found.inputs, members(once.clone()));
-        // Outputs have the restored value under one mark, too.
+        // The restored output has exactly one secret wrapper, too.
         let mut outputs = once.clone();
         outputs["runConfig"]["timeoutInSeconds"] = json!(60);
         outputs["name"] = json!("c");
@@ -206,7 +206,7 @@ async fn c02_ten_refreshes_are_one() {
 }
 
 #[tokio::test]
-async fn c91_what_is_settable_and_read_only_stays_the_users() {
+async fn c91_refresh_preserves_settable_read_only_inputs() {
     let domain = resource(|model| {
         model.properties = vec![prop("domainName", Text), prop("encryptionKey", Text)];
         model.create_only = paths(&["domainName", "encryptionKey"]);
@@ -217,13 +217,13 @@ async fn c91_what_is_settable_and_read_only_stays_the_users() {
 }
 
 #[tokio::test]
-async fn a_write_only_value_that_comes_back_wins() {
+async fn returned_write_only_value_takes_precedence() {
     check(database(), json!({ "pw": "s" }), json!({ "pw": "s" }), json!({ "Pw": "other" }), json!({ "pw": "other" }))
         .await;
 }
 
 #[tokio::test]
-async fn a_resource_that_is_gone_has_no_answer() {
+async fn deleted_resource_reads_as_none() {
     let request = ReadRequest {
         id: "x".to_owned(),
         urn: urn("thing"),
@@ -235,7 +235,7 @@ async fn a_resource_that_is_gone_has_no_answer() {
 }
 
 #[tokio::test]
-async fn c88_a_state_without_a_checkpoint_is_refreshed_by_the_engines_inputs() {
+async fn c88_state_without_checkpoint_uses_engine_inputs() {
     let request = ReadRequest {
         id: "x".to_owned(),
         urn: urn("thing"),

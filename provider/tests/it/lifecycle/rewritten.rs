@@ -1,4 +1,4 @@
-//! What services answer in another form than it was given: no difference in Diff, Read and the patch together.
+//! Diff, Read and patches all ignore values that the service only normalizes.
 
 use metadata::model::EqualityHint;
 use metadata::model::Type::{self, Any, Boolean, Integer, Number, String as Text};
@@ -15,7 +15,7 @@ use crate::lifecycle::values::{members, state};
 
 mod rules;
 
-/// What Diff says when the user writes `new` after `old`, and the service holds the model.
+/// Diffs `old` against `new`, with the given live model.
 pub fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffAnswer {
     let outputs = value::json::to_json(&from_cfn(model, resource.properties()).unwrap().into()).unwrap();
     difference(resource, outputs, old.clone(), new.clone())
@@ -32,8 +32,8 @@ pub async fn refreshed_inputs(resource: Resource, inputs: &Json, model: &Json) -
     value::json::to_json(&found.inputs.into()).unwrap()
 }
 
-/// `model` is what the service makes of `inputs`: a refresh keeps them as they are, and where inputs were recorded in the
-/// service's form once, the user's own are no change.
+/// Asserts that `model` is equivalent to `inputs`: refresh preserves them, and a state in the service's format has no
+/// diff.
 pub async fn same(resource: Resource, inputs: Json, model: Json) {
     assert_eq!(refreshed_inputs(resource, &inputs, &model).await, inputs, "refresh by {model}");
     let recorded = value::json::to_json(&from_cfn(&model, resource.properties()).unwrap().into()).unwrap();
@@ -44,7 +44,7 @@ pub async fn same(resource: Resource, inputs: Json, model: Json) {
     }
 }
 
-/// The service holds something else than what the inputs mean: a refresh shows it, and to write them again is a change.
+/// Asserts that refresh detects drift and that reapplying `inputs` is a change.
 pub async fn differs(resource: Resource, inputs: Json, model: Json) {
     let found = refreshed_inputs(resource, &inputs, &model).await;
     assert_ne!(found, inputs, "refresh by {model}");
@@ -72,7 +72,7 @@ fn role() -> Resource {
 }
 
 #[tokio::test]
-async fn c26_policies_that_mean_the_same_are_the_same() {
+async fn c26_equivalent_policies_are_equal() {
     let one = json!({ "Version": "2012-10-17", "Statement": [
         { "Effect": "Allow", "Action": "s3:Get*", "Resource": ["r1", "r2"], "Principal": { "AWS": "111122223333" } },
         { "Sid": "b", "Effect": "Deny", "Action": ["s3:Put*", "s3:DeleteObject"], "Resource": "*",
@@ -103,7 +103,7 @@ async fn c26_policies_that_mean_the_same_are_the_same() {
 }
 
 #[tokio::test]
-async fn a_change_of_a_policy_is_shown_and_sent() {
+async fn policy_change_is_planned_and_sent() {
     let document = |actions: Json| json!({ "Statement": [{ "Effect": "Allow", "Action": actions, "Resource": "*" }] });
     let (old, new) = (document(json!("a:A")), document(json!(["b:B"])));
     let inputs = |document: &Json| json!({ "assumeRolePolicyDocument": document });
@@ -114,11 +114,11 @@ async fn a_change_of_a_policy_is_shown_and_sent() {
         [("assumeRolePolicyDocument.Statement[0].Action".to_owned(), ChangeKind::Update)]
     );
     assert_ne!(patched(role(), &inputs(&old), &inputs(&new), &model), json!([]));
-    // The service has it already.
+    // The live policy already matches.
     let model = json!({ "AssumeRolePolicyDocument": document(json!("b:B")) });
     assert!(planned(role(), &inputs(&old), &inputs(&new), &model).detailed.is_empty());
     assert_eq!(patched(role(), &inputs(&old), &inputs(&new), &model), json!([]));
-    // What is unknown may become anything.
+    // An unknown may differ.
     let unknown = inputs(&document(json!(["$unknown"])));
     assert!(!planned(role(), &inputs(&old), &unknown, &model).detailed.is_empty());
 }
@@ -133,7 +133,7 @@ fn a_policy_that_becomes_secret_is_recorded() {
 }
 
 #[tokio::test]
-async fn documents_may_be_printed_otherwise() {
+async fn reformatted_documents_are_equal() {
     let inputs = json!({ "definition": "{\"StartAt\": \"A\", \"States\": {}}" });
     same(role(), inputs.clone(), json!({ "Definition": "{\n  \"States\": {},\n  \"StartAt\": \"A\"\n}" })).await;
     differs(role(), inputs, json!({ "Definition": "{\"StartAt\": \"B\", \"States\": {}}" })).await;
@@ -159,7 +159,7 @@ fn arn(id: &str) -> String {
 }
 
 #[tokio::test]
-async fn c29_an_arn_is_the_thing_that_it_ends_in() {
+async fn c29_arn_equals_its_resource_id() {
     same(pool(), json!({ "key": arn("a") }), json!({ "Key": "a" })).await;
     same(pool(), json!({ "key": "a" }), json!({ "Key": arn("a") })).await;
     same(pool(), json!({ "key": "phone-number/a" }), json!({ "Key": arn("a") })).await;
@@ -181,7 +181,7 @@ async fn c29_an_arn_is_the_thing_that_it_ends_in() {
 }
 
 #[test]
-fn from_one_arn_to_another_is_a_change_whatever_the_service_shows() {
+fn changing_an_arn_is_always_a_change() {
     let other = arn("a").replace("111122223333", "444455556666");
     let cases = [
         (json!({ "key": arn("a") }), json!({ "key": other }), json!({ "Key": "a" })),
@@ -213,7 +213,7 @@ fn scalars() -> Resource {
 }
 
 #[tokio::test]
-async fn numbers_and_flags_as_text_are_what_they_say() {
+async fn stringified_numbers_and_booleans_are_equal() {
     let rules = || json!([{ "port": 80, "protocol": "6" }, { "port": 443, "protocol": "17" }]);
     same(scalars(), json!({ "count": 5 }), json!({ "Count": "5" })).await;
     same(scalars(), json!({ "ratio": 1.5 }), json!({ "Ratio": "1.50" })).await;
@@ -230,10 +230,10 @@ async fn numbers_and_flags_as_text_are_what_they_say() {
     differs(scalars(), json!({ "count": 5 }), json!({ "Count": "6" })).await;
     differs(scalars(), json!({ "label": "08" }), json!({ "Label": 8 })).await;
     differs(scalars(), json!({ "rules": rules() }), json!({ "Rules": held("80", "444") })).await;
-    // The service may print what nobody declared, but the program means what it writes.
+    // The service may stringify untyped values, but a type change in the program is significant.
     same(scalars(), json!({ "document": { "a": 1 } }), json!({ "Document": { "a": "1" } })).await;
     differs(scalars(), json!({ "document": { "a": 1 } }), json!({ "Document": { "a": "2" } })).await;
-    // Where the schema has both kinds, the service may answer in either; a program that changes the kind means it.
+    // The same holds if the schema allows both types.
     assert_eq!(
         refreshed_inputs(scalars(), &json!({ "either": 5 }), &json!({ "Either": "5" })).await,
         json!({ "either": 5 })
@@ -243,7 +243,7 @@ async fn numbers_and_flags_as_text_are_what_they_say() {
 }
 
 #[tokio::test]
-async fn what_a_refresh_takes_over_has_the_kind_that_check_accepts() {
+async fn refreshed_inputs_have_types_that_check_accepts() {
     let held =
         json!({ "Count": "7", "Flag": "true", "Label": 8, "Rules": [{ "Port": "80" }], "Variables": { "A": 2 } });
     let old = json!({ "count": 5, "flag": false, "label": "x", "rules": [], "variables": { "A": "1" } });

@@ -1,4 +1,4 @@
-//! What a schema forbids: every keyword, over small schemas.
+//! Validation of each JSON Schema keyword.
 
 use metadata::model::Type::{self, Any, Boolean, Number, String as Text};
 use metadata::view::Resource;
@@ -30,7 +30,7 @@ fn thing() -> Resource {
     })
 }
 
-/// The warnings about these inputs by a schema with these keywords at its root.
+/// Returns the warnings for `news` under a schema with these root keywords.
 fn warned(schema: &Json, news: Json) -> Vec<String> {
     let schema = Schema::parse(&schema.to_string()).unwrap();
     let request = CheckRequest {
@@ -44,7 +44,7 @@ fn warned(schema: &Json, news: Json) -> Vec<String> {
     check_with(thing(), request, &Settings::default(), facts).unwrap().warnings
 }
 
-/// A schema of one property.
+/// Checks cases against a single-property schema.
 #[track_caller]
 fn rule(property: &str, keywords: Json, cases: &[(Json, &str)]) {
     let cfn_name = property[..1].to_uppercase() + &property[1..];
@@ -52,13 +52,13 @@ fn rule(property: &str, keywords: Json, cases: &[(Json, &str)]) {
     for (value, expected) in cases {
         let said = warned(&schema, json!({ property: value })).join(" | ");
         assert_eq!(said, *expected, "{property}: {value} by {schema}");
-        // What is not known yet is no mistake.
+        // Unknowns are always valid.
         assert_eq!(warned(&schema, json!({ property: "$unknown" })), Vec::<String>::new());
     }
 }
 
 #[test]
-fn texts() {
+fn string_constraints() {
     rule(
         "text",
         json!({ "type": "string", "minLength": 2, "maxLength": 3 }),
@@ -84,7 +84,7 @@ fn texts() {
             (json!({ "$secret": "ba" }), "text: its value does not match the pattern ^a of the schema"),
         ],
     );
-    // No expression, or one that has no answer, says nothing.
+    // Invalid and overly expensive patterns are skipped.
     rule("text", json!({ "pattern": "(" }), &[(json!("x"), "")]);
     rule("text", json!({ "pattern": "^a$" }), &[(json!("a".repeat(100_000)), "")]);
     rule(
@@ -95,13 +95,13 @@ fn texts() {
             &format!("text: \"{}…\" does not match the pattern ^b of the schema", "a".repeat(80)),
         )],
     );
-    // What is of another kind fails already.
+    // Type mismatches are reported separately.
     rule("text", json!({ "type": "integer", "pattern": "^b" }), &[(json!("a"), "")]);
     rule("text", json!({ "format": "date-time" }), &[(json!("yesterday"), "")]);
 }
 
 #[test]
-fn numbers() {
+fn number_constraints() {
     rule(
         "number",
         json!({ "minimum": 1, "maximum": 2.5 }),
@@ -137,7 +137,7 @@ fn numbers() {
 }
 
 #[test]
-fn lists_of_values() {
+fn enum_constraints() {
     rule(
         "text",
         json!({ "enum": ["a", "b"] }),
@@ -162,7 +162,7 @@ fn lists_of_values() {
 }
 
 #[test]
-fn numbers_of_parts() {
+fn size_constraints() {
     rule(
         "items",
         json!({ "minItems": 1, "maxItems": 2 }),
@@ -221,7 +221,7 @@ fn numbers_of_parts() {
 }
 
 #[test]
-fn kinds_where_only_the_schema_knows_them() {
+fn types_declared_only_in_the_schema() {
     rule(
         "free",
         json!({ "type": "object" }),

@@ -1,4 +1,4 @@
-//! No secret is ever in clear, wherever the service echoes it.
+//! Secrets stay secret wherever the service echoes them.
 
 use metadata::model::Type::{Any, String as Text};
 use metadata::view::Resource;
@@ -59,7 +59,7 @@ fn c86_echoes_of_secrets_are_secret_at_the_same_path() {
         json!({ "Free": { "a": [{ "n": "1", "p": "canary" }] } }),
         json!({ "free": { "a": [{ "n": "1", "p": { "$secret": "canary" } }] } }),
     );
-    // The service answers with text where an object was given.
+    // The service returns a string for an object.
     check(
         shapes(),
         json!({ "free": { "password": { "$secret": "canary" } } }),
@@ -69,7 +69,7 @@ fn c86_echoes_of_secrets_are_secret_at_the_same_path() {
 }
 
 #[test]
-fn c86_a_secret_that_changed_its_key_outside_is_secret_there() {
+fn c86_secret_renamed_out_of_band_stays_secret() {
     let variables = |variables: Json| json!({ "environment": { "variables": variables } });
     check(
         types::function(),
@@ -77,7 +77,7 @@ fn c86_a_secret_that_changed_its_key_outside_is_secret_there() {
         json!({ "Environment": { "Variables": { "TOKEN_2": "canary", "A": "1" } } }),
         variables(json!({ "TOKEN_2": { "$secret": "canary" }, "A": "1" })),
     );
-    // As long as it is where it was, strangers are strangers.
+    // While the secret is under its original key, other keys stay plain.
     check(
         types::function(),
         variables(json!({ "TOKEN": { "$secret": "canary" } })),
@@ -103,7 +103,7 @@ fn c86_a_secret_that_changed_its_key_outside_is_secret_there() {
         json!({ "Free": { "a": [{ "name": "x", "env": { "Q": "canary" } }] } }),
         json!({ "free": { "a": [{ "name": "x", "env": { "Q": { "$secret": "canary" } } }] } }),
     );
-    // Names that the schema has mean what they say; others may be the member that is missing.
+    // Declared properties stay plain; an undeclared one may be the missing secret.
     check(
         shapes(),
         json!({ "config": { "header": { "$secret": "canary" } } }),
@@ -113,7 +113,7 @@ fn c86_a_secret_that_changed_its_key_outside_is_secret_there() {
 }
 
 #[test]
-fn marks_follow_elements_that_moved() {
+fn secretness_follows_moved_elements() {
     let tag = |key: &str, value: Json| json!({ "key": key, "value": value });
     check(
         shapes(),
@@ -121,7 +121,7 @@ fn marks_follow_elements_that_moved() {
         json!({ "Tags": [{ "Key": "b", "Value": "1" }, { "Key": "a", "Value": "s" }] }),
         json!({ "tags": [tag("b", json!("1")), tag("a", json!({ "$secret": "s" }))] }),
     );
-    // Hidden values go with their element too, and keep their marks.
+    // Write-only values also follow their element and stay secret.
     check(
         shapes(),
         json!({ "origins": [{ "name": "x", "header": { "$secret": "hx" } }, { "name": "y", "header": "hy" }] }),
@@ -134,7 +134,7 @@ fn marks_follow_elements_that_moved() {
 }
 
 #[test]
-fn when_in_doubt_the_whole_list_is_secret() {
+fn ambiguous_match_makes_the_whole_list_secret() {
     check(
         shapes(),
         json!({ "ordered": [{ "$secret": "one" }, "two"] }),
@@ -150,7 +150,7 @@ fn when_in_doubt_the_whole_list_is_secret() {
 }
 
 #[test]
-fn what_was_removed_is_not_brought_back_by_its_hidden_member() {
+fn write_only_field_does_not_restore_a_removed_parent() {
     let canary = resource(|model| {
         let run = object(model, [prop("env", Text), prop("timeout", Text)]);
         model.properties = vec![prop("run", run)];
@@ -167,7 +167,6 @@ fn what_was_removed_is_not_brought_back_by_its_hidden_member() {
 }
 
 #[test]
-fn debug_text_and_json_of_marks() {
-    // The marks that the tests write are the marks of the value model.
+fn test_notation_produces_secret_values() {
     assert_eq!(val(json!({ "$secret": 1 })), value::Value::secret(1));
 }

@@ -1,4 +1,4 @@
-//! Types that more than one test uses, after the parts of real schemas that matter.
+//! Shared test types, modeled on real schemas.
 
 use metadata::model::Property;
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
@@ -6,7 +6,7 @@ use metadata::view::Resource;
 
 use crate::lifecycle::models::*;
 
-/// A cluster with create-only members inside an object that can be updated.
+/// A cluster with create-only properties inside an updatable object.
 pub fn cluster() -> Resource {
     resource(|model| {
         let balancing = object(model, [prop("enabled", Boolean)]);
@@ -92,7 +92,7 @@ pub fn network() -> Resource {
     })
 }
 
-/// A log group with members that got defaults over the years.
+/// A log group with properties that have defaults.
 pub fn log_group() -> Resource {
     resource(|model| {
         model.properties = vec![
@@ -110,7 +110,7 @@ pub fn log_group() -> Resource {
     })
 }
 
-/// A role: a list without a meaningful order, and documents.
+/// A role with an unordered list and policy documents.
 pub fn role() -> Resource {
     resource(|model| {
         let policy = object(model, [required("policyName", Text), required("policyDocument", Any)]);
@@ -131,7 +131,7 @@ pub fn role() -> Resource {
     })
 }
 
-/// AWS::DataZone::DataSource: what it demands in every update can neither be read nor be patched.
+/// Like `AWS::DataZone::DataSource`: a required property is both write-only and create-only.
 pub fn data_source() -> Resource {
     resource(|model| {
         model.cfn_type = "AWS::DataZone::DataSource".to_owned();

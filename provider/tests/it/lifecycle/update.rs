@@ -1,4 +1,4 @@
-//! Update against a cloud that behaves.
+//! Update against a fake cloud.
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
@@ -45,12 +45,12 @@ async fn write_only_values_survive_an_update() {
 }
 
 #[tokio::test]
-async fn c12_nothing_to_send_sends_nothing() {
+async fn c12_empty_patch_is_not_sent() {
     let cloud = FakeCloud::holding(json!({ "Description": "d", "RoleId": "i" }));
     let outputs =
         run(types::role(), &cloud, json!({ "description": "d" }), json!({ "description": "d" })).await.unwrap();
     assert_eq!(outputs, state(json!({ "description": "d", "roleId": "i" }), json!({ "description": "d" })));
-    // A mark of secrecy is recorded without a call, also on a type that cannot be updated.
+    // A secretness change needs no call, even for a type without an update handler.
     let fixed = resource(|model| {
         model.properties = vec![prop("description", Text)];
         model.handlers.update = None;
@@ -76,7 +76,7 @@ async fn unordered_refresh_then_up_patches_only_what_changed() {
 }
 
 #[tokio::test]
-async fn c60_a_refused_conditional_change_is_explained() {
+async fn c60_rejected_conditional_change_is_explained() {
     let cloud = FakeCloud::holding(json!({ "InstanceTenancy": "dedicated" }));
     cloud.with(|script| script.update_error = Some((service_error("NotUpdatable", "refused"), false)));
     match run(
@@ -102,7 +102,7 @@ async fn c60_a_refused_conditional_change_is_explained() {
 }
 
 #[tokio::test]
-async fn c31_what_cloud_control_cannot_patch_is_explained() {
+async fn c31_unpatchable_type_is_explained() {
     let inputs =
         |name: &str| json!({ "name": name, "domainIdentifier": "d", "projectIdentifier": "p", "type": "GLUE" });
     for (code, text) in [("NotUpdatable", "refused"), ("InvalidRequest", "required key [DomainIdentifier] not found")] {
@@ -125,7 +125,7 @@ async fn c31_what_cloud_control_cannot_patch_is_explained() {
 }
 
 #[tokio::test]
-async fn a_resource_that_is_gone_cannot_be_updated() {
+async fn deleted_resource_cannot_be_updated() {
     match run(types::role(), &FakeCloud::default(), json!({}), json!({ "description": "2" })).await {
         Err(Failure::Refused { code: Code::NotFound, message }) => {
             assert!(message.contains("pulumi refresh"), "{message}")
@@ -146,7 +146,7 @@ async fn ignored_changes_are_not_sent() {
 }
 
 #[tokio::test]
-async fn c05_what_is_ignored_and_create_only_does_not_travel_along() {
+async fn c05_ignored_create_only_values_are_not_sent() {
     let network = |cidr: &str| json!({ "serviceIpv4Cidr": cidr });
     let cloud = FakeCloud::holding(json!({
         "Name": "c", "Version": "1.33", "KubernetesNetworkConfig": { "ServiceIpv4Cidr": "10.1.0.0/16", "IpFamily": "ipv4" },
@@ -163,7 +163,7 @@ async fn c05_what_is_ignored_and_create_only_does_not_travel_along() {
 }
 
 #[tokio::test]
-async fn c88_every_form_of_the_checkpoint_can_be_updated() {
+async fn c88_every_checkpoint_format_can_be_updated() {
     let forms = [
         json!({ "description": "1" }),
         json!({ "$secret": { "$secret": { "description": "1" } } }),
@@ -180,7 +180,7 @@ async fn c88_every_form_of_the_checkpoint_can_be_updated() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_sent_is_named_by_its_path() {
+async fn unserializable_input_reports_its_path() {
     let cloud = FakeCloud::holding(json!({ "Role": "r", "Environment": { "Variables": { "A": "1" } } }));
     let inputs = |value: Json| json!({ "role": "r", "environment": { "variables": { "A": value } } });
     match run(types::function(), &cloud, inputs(json!("1")), inputs(json!("$unknown"))).await {

@@ -1,4 +1,4 @@
-//! What a patch replaces whole: arms of unions, documents, lists with maps in them.
+//! Values that a patch replaces whole: union arms, documents and lists containing maps.
 
 use metadata::model::EqualityHint;
 use metadata::model::Type::{Any, Integer, String as Text, Union};
@@ -7,9 +7,8 @@ use serde_json::{Value as Json, json};
 use crate::lifecycle::models::*;
 use crate::lifecycle::patch::check;
 
-/// What the service holds may be another arm than the one that was written: somebody chose it since.
 #[test]
-fn nothing_of_an_arm_that_somebody_chose_since_stays() {
+fn union_arm_switched_out_of_band_is_fully_replaced() {
     let union = resource(|model| {
         let glue = object(model, [prop("glue", Text), prop("shared", Text)]);
         let redshift = object(model, [prop("redshift", Text), prop("shared", Text)]);
@@ -29,21 +28,21 @@ fn nothing_of_an_arm_that_somebody_chose_since_stays() {
         let (live, expected) = (json!({ "List": [held] }), whole("/List", &json!([sent])));
         check(union, json!({ "list": [old] }), json!({ "list": [glue] }), live, expected);
     }
-    // A member that both know says nothing about the arm, so that what the service added stays.
+    // A shared property does not identify the arm, so service-added fields are preserved.
     let shared = |text: &str| json!({ "config": { "shared": text } });
     let (live, expected) = (json!({ "Config": held }), whole("/Config/Shared", &json!("u")));
     check(union, shared("t"), shared("u"), live, expected);
 }
 
 #[test]
-fn a_document_in_another_form_is_replaced_whole() {
+fn document_in_another_format_is_replaced_whole() {
     let rule = resource(|model| {
         model.properties = vec![prop("pattern", Any), prop("policyDocument", Any), prop("plain", Any)];
         model.equality = vec![("pattern".to_owned(), EqualityHint::JsonDocument)];
     });
     let held = json!({ "source": ["a"], "detail": { "x": [1] } });
     let wanted = json!({ "source": ["a"] });
-    // Nobody knows which keys of a text were the user's.
+    // Ownership is not tracked for keys inside a JSON string.
     for (name, cfn_name) in [("pattern", "Pattern"), ("plain", "Plain")] {
         let (path, text) = (format!("/{cfn_name}"), held.to_string());
         let expected = json!([{ "op": "replace", "path": path, "value": wanted }]);
@@ -53,7 +52,7 @@ fn a_document_in_another_form_is_replaced_whole() {
         let expected = json!([{ "op": "remove", "path": format!("{path}/detail") }]);
         check(rule, json!({ name: held }), json!({ name: wanted }), json!({ cfn_name: held }), expected);
     }
-    // A policy is one thing: nothing of one that the service made up stays in the user's.
+    // Policies are atomic, so service-generated parts are not merged in.
     let statement = |action: &str| json!([{ "Effect": "Allow", "Action": action, "Resource": "*" }]);
     let made = json!({ "Id": "default", "Version": "2012-10-17", "Statement": statement("a:*") });
     let own = json!({ "Version": "2012-10-17", "Statement": statement("a:Get*") });
@@ -67,7 +66,7 @@ fn a_document_in_another_form_is_replaced_whole() {
 }
 
 #[test]
-fn replaced_lists_carry_along_what_the_service_added_to_entries_of_maps() {
+fn replaced_lists_preserve_service_added_fields_in_maps() {
     let plan = resource(|model| {
         let limit = object(model, [prop("burst", Integer), prop("rate", Integer)]);
         let stage = object(model, [prop("stage", Text), prop("throttle", map(limit)), prop("env", map(Text))]);

@@ -1,5 +1,4 @@
-//! A cloud that keeps what it is given, by the marks of the resource type: it returns no write-only value, adds what only
-//! the service sets, and takes a patch apart on what it returns.
+//! A metadata-driven fake cloud. It hides write-only values, fills in read-only ones and patches the readable model.
 
 use std::sync::Mutex;
 
@@ -8,14 +7,14 @@ use provider::cloud::error::CloudErrorKind;
 use provider::cloud::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
 use serde_json::{Value as Json, json};
 
-/// The cloud with its one resource.
+/// Holds a single resource.
 pub struct FaithfulCloud {
     resource: Resource,
-    kept: Mutex<Kept>,
+    kept: Mutex<State>,
 }
 
 #[derive(Default)]
-struct Kept {
+struct State {
     model: Option<Json>,
     patches: Vec<Json>,
 }
@@ -25,12 +24,12 @@ impl FaithfulCloud {
         Self { resource, kept: Mutex::default() }
     }
 
-    /// The whole model, hidden values included.
+    /// The full model, including write-only values.
     pub fn model(&self) -> Json {
         self.kept.lock().unwrap().model.clone().unwrap()
     }
 
-    /// Replaces the model; what the service sets is added.
+    /// Replaces the model and fills in read-only values.
     pub fn set(&self, model: Json) {
         self.kept.lock().unwrap().model = Some(self.completed(model));
     }
@@ -40,19 +39,19 @@ impl FaithfulCloud {
         self.kept.lock().unwrap().patches.clone()
     }
 
-    /// A model with everything that only the service sets.
+    /// Fills in read-only values.
     fn completed(&self, mut model: Json) -> Json {
-        complete_members(&mut model, self.resource.properties());
+        complete_object(&mut model, self.resource.properties());
         model
     }
 
-    /// What a read returns.
+    /// The model that a read returns.
     pub fn visible(&self, model: &Json) -> Json {
         without(model, self.resource, self.resource.write_only())
     }
 }
 
-fn complete_members(model: &mut Json, properties: Properties) {
+fn complete_object(model: &mut Json, properties: Properties) {
     let Json::Object(members) = model else { return };
     for property in properties.iter() {
         match members.get_mut(property.cfn_name()) {
@@ -71,12 +70,12 @@ fn complete(model: &mut Json, ty: Type) {
         (Type::Map(element), Json::Object(members)) => {
             members.values_mut().for_each(|member| complete(member, element.get()));
         }
-        (Type::Object(object), model) => complete_members(model, object.properties()),
+        (Type::Object(object), model) => complete_object(model, object.properties()),
         _ => {}
     }
 }
 
-/// A model without the members at these paths.
+/// Removes these paths from a model.
 pub fn without(model: &Json, resource: Resource, paths: StrList) -> Json {
     let mut model = model.clone();
     for path in paths.iter() {
@@ -86,7 +85,6 @@ pub fn without(model: &Json, resource: Resource, paths: StrList) -> Json {
     model
 }
 
-/// Takes the member at a path out of an object.
 fn hide_in(model: &mut Json, properties: Properties, steps: &[&str]) {
     let (Some((name, rest)), Json::Object(members)) = (steps.split_first(), model) else { return };
     let Some(property) = properties.get(name) else { return };
@@ -95,10 +93,10 @@ fn hide_in(model: &mut Json, properties: Properties, steps: &[&str]) {
             members.remove(property.cfn_name());
         }
         Some(member) => {
-            let had = has_members(member);
+            let had = has_properties(member);
             hide(member, property.ty(), rest);
-            // An object of hidden members only is not returned either.
-            if had && !has_members(member) {
+            // An object with only write-only properties is omitted too.
+            if had && !has_properties(member) {
                 members.remove(property.cfn_name());
             }
         }
@@ -106,7 +104,7 @@ fn hide_in(model: &mut Json, properties: Properties, steps: &[&str]) {
     }
 }
 
-fn has_members(json: &Json) -> bool {
+fn has_properties(json: &Json) -> bool {
     json.as_object().is_none_or(|members| !members.is_empty())
 }
 
@@ -135,7 +133,7 @@ impl CloudControl for FaithfulCloud {
     }
 
     async fn update(&self, _: &Operation<'_>, _: &str, patch: &Json) -> Result<Model, UpdateFailure> {
-        // The service patches what it can read, so that hidden values that are not sent are lost.
+        // Patches apply to the readable model, so write-only values are lost unless resent.
         let mut model = self.visible(&self.model());
         let operations: json_patch::Patch = serde_json::from_value(patch.clone()).unwrap();
         if let Err(error) = json_patch::patch(&mut model, &operations) {

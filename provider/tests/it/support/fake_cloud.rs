@@ -1,5 +1,4 @@
-//! A cloud that behaves: it keeps one resource, hides what is write-only, applies patches to what it returns, and fails
-//! when a test says so.
+//! A fake cloud with one resource, write-only paths and scripted failures.
 
 use std::sync::Mutex;
 
@@ -7,36 +6,30 @@ use provider::cloud::error::CloudErrorKind;
 use provider::cloud::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
 use serde_json::{Value as Json, json};
 
-/// What a test sees and sets.
+/// The fake's state, scripted failures and call log.
 #[derive(Default)]
 pub struct Script {
-    /// The resource as the service keeps it; `None` = gone.
+    /// The stored model, or `None` if the resource does not exist.
     pub model: Option<Json>,
-    /// JSON pointers of what a read leaves out.
+    /// JSON pointers that reads omit.
     pub hidden: Vec<&'static str>,
-    /// Members that the service adds at creation.
+    /// Properties that the service adds on create.
     pub made: Option<Json>,
-    /// What the next create answers.
     pub create_failure: Option<CreateFailure>,
-    /// What the next update answers, and whether it is applied nevertheless.
+    /// The next update's error, and whether the update is applied anyway.
     pub update_error: Option<(CloudError, bool)>,
-    /// Nobody knows what becomes of an update that failed, and the resource cannot be read after it.
+    /// Whether a failed update has an unknown outcome and leaves the resource unreadable.
     pub unsettled: bool,
-    /// What the next read answers.
     pub read_error: Option<CloudError>,
-    /// What the next delete answers.
     pub delete_error: Option<CloudError>,
     /// Every mutation in order: its name and its document.
     pub requests: Vec<(&'static str, Json)>,
-    /// How often the resource was read.
     pub reads: usize,
     /// The deadlines of the calls in order, in seconds.
     pub deadlines: Vec<u64>,
-    /// What was said to the user.
     pub warnings: Vec<String>,
 }
 
-/// The cloud.
 #[derive(Default)]
 pub struct FakeCloud(pub Mutex<Script>);
 
@@ -46,9 +39,9 @@ impl FakeCloud {
         Self(Mutex::new(Script { model: Some(model), ..Script::default() }))
     }
 
-    /// Looks at or changes the script.
-    pub fn with<T>(&self, see: impl FnOnce(&mut Script) -> T) -> T {
-        see(&mut self.0.lock().unwrap())
+    /// Gives access to the script.
+    pub fn with<T>(&self, access: impl FnOnce(&mut Script) -> T) -> T {
+        access(&mut self.0.lock().unwrap())
     }
 
     /// The mutations so far.
@@ -57,7 +50,6 @@ impl FakeCloud {
     }
 }
 
-/// An answer of the service with this code.
 pub fn service_error(code: &str, message: &str) -> CloudError {
     CloudError::new(CloudErrorKind::Service { code: code.to_owned() }, message)
 }
@@ -69,7 +61,7 @@ impl Script {
             let (parent, name) = pointer.rsplit_once('/').unwrap();
             if let Some(Json::Object(members)) = model.pointer_mut(parent) {
                 members.remove(name);
-                // A parent of hidden members only is not returned either.
+                // An object with only write-only properties is omitted too.
                 if members.is_empty()
                     && let Some((grandparent, name)) = parent.rsplit_once('/')
                 {
@@ -118,7 +110,7 @@ impl CloudControl for FakeCloud {
             script.deadlines.push(operation.deadline.as_secs());
             let failure = script.update_error.take();
             if failure.as_ref().is_none_or(|(_, applied)| *applied) {
-                // The service patches what it can read, so that hidden values that are not sent are lost.
+                // Patches apply to the readable model, so write-only values are lost unless resent.
                 let mut model = script.visible().unwrap_or(json!({}));
                 let operations: json_patch::Patch = serde_json::from_value(patch.clone()).unwrap();
                 if let Err(error) = json_patch::patch(&mut model, &operations) {

@@ -1,13 +1,9 @@
-//! Small hand-made resource types.
+//! Builders for small resource types.
 
 use metadata::model::{AutoName, Handler, Handlers, ObjectType, Property, Resource, Tags, TagsStyle, Type};
 use metadata::view;
 
-/// A resource type: what every test shares, changed by `edit`.
-///
-/// # Panics
-///
-/// The model cannot be encoded, which is a mistake in the test.
+/// Builds a resource type from defaults modified by `edit`. Panics if the model is invalid.
 pub fn resource(edit: impl FnOnce(&mut Resource)) -> view::Resource {
     let handler = || Some(Handler::default());
     let mut model = Resource {
@@ -31,12 +27,11 @@ pub fn prop(name: &str, ty: Type) -> Property {
     Property { name: name.to_owned(), cfn_name, ty, input: true, required: false, default: None }
 }
 
-/// A property that only the service sets.
+/// A read-only property.
 pub fn output(name: &str, ty: Type) -> Property {
     Property { input: false, ..prop(name, ty) }
 }
 
-/// A required input.
 pub fn required(name: &str, ty: Type) -> Property {
     Property { required: true, ..prop(name, ty) }
 }
@@ -46,12 +41,10 @@ pub fn with_default(name: &str, ty: Type, default: &str) -> Property {
     Property { default: Some(default.to_owned()), ..prop(name, ty) }
 }
 
-/// A list.
 pub fn list(element: Type) -> Type {
     Type::Array(Box::new(element))
 }
 
-/// A map.
 pub fn map(element: Type) -> Type {
     Type::Map(Box::new(element))
 }
@@ -64,20 +57,19 @@ pub fn object(model: &mut Resource, properties: impl IntoIterator<Item = Propert
     Type::Object(index)
 }
 
-/// Adds a tags property, a list of key and value.
+/// Adds tags as a list of key-value pairs.
 pub fn tag_list(model: &mut Resource) {
     let tag = object(model, [prop("key", Type::String), prop("value", Type::String)]);
     model.properties.push(prop("tags", list(tag)));
     model.tags = Some(Tags { property: "tags".to_owned(), style: TagsStyle::KeyValueArray, updatable: true });
 }
 
-/// Adds a tags property, a map.
+/// Adds tags as a map.
 pub fn tag_map(model: &mut Resource) {
     model.properties.push(prop("tags", map(Type::String)));
     model.tags = Some(Tags { property: "tags".to_owned(), style: TagsStyle::StringMap, updatable: true });
 }
 
-/// Automatic naming of a property.
 pub fn auto_name(property: &str) -> AutoName {
     AutoName {
         property: property.to_owned(),
@@ -88,7 +80,6 @@ pub fn auto_name(property: &str) -> AutoName {
     }
 }
 
-/// Owned paths.
 pub fn paths(paths: &[&str]) -> Vec<String> {
     paths.iter().map(|path| (*path).to_owned()).collect()
 }

@@ -1,6 +1,6 @@
 //! Random numbers from a seed.
 
-/// A source of random numbers; the same seed gives the same ones.
+/// A deterministic random number generator.
 #[derive(Clone)]
 pub struct Random(u64);
 

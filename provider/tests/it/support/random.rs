@@ -1,7 +1,4 @@
-//! Resource types and values made up from a seed: every kind of type, nested three deep, with marks that fit together.
-//!
-//! A seed always gives the same [`Case`], and a case the same values for the same number, so that a failing seed is all
-//! that a report needs.
+//! Generates resource types and values from a seed, nested three levels deep, with consistent path annotations.
 
 use metadata::model::{self, Tags, TagsStyle, Type};
 use metadata::view;
@@ -10,13 +7,13 @@ use serde_json::{Map as JsonMap, Value as Json, json};
 use super::models;
 use super::numbers::Random;
 
-/// A resource type, in both forms.
+/// A resource type, as a model and as a view.
 pub struct Case {
     pub resource: view::Resource,
     pub model: model::Resource,
 }
 
-/// The names of members, so that objects share some and nesting repeats them.
+/// A small pool of property names, so that they repeat across objects.
 const NAMES: [&str; 12] =
     ["alpha", "beta", "gammaRay", "deltaId", "epsilon", "zetaList", "eta", "theta", "iotaArn", "kappa", "lambda", "mu"];
 /// The property that names the resource.
@@ -35,7 +32,7 @@ impl Case {
         Self { resource, model }
     }
 
-    /// Inputs: members present or not, each time others for another `number`.
+    /// Generates sample `number`, with a random subset of properties.
     pub fn inputs(&self, number: u64) -> Json {
         let mut random = Random::new(number.wrapping_mul(0x0101_0101).wrapping_add(7));
         let mut members = JsonMap::new();
@@ -53,7 +50,7 @@ impl Case {
         Json::Object(members)
     }
 
-    /// Tags with keys that differ, as services demand.
+    /// Generates tags with unique keys.
     fn tags(&self, tags: &Tags, random: &mut Random) -> Json {
         let keys: Vec<&str> = ["env", "team", "aws-like", "x/y"].into_iter().filter(|_| random.once_in(2)).collect();
         let pairs: Vec<_> = keys.into_iter().map(|key| (key.to_owned(), self.text(random))).collect();
@@ -134,7 +131,7 @@ impl Builder<'_> {
             }
             let path = name.to_owned();
             if self.random.once_in(6) {
-                // What only the service sets.
+                // Read-only properties.
                 self.resource.properties.push(models::output(name, Type::String));
                 self.resource.read_only.push(path);
                 continue;
@@ -153,7 +150,7 @@ impl Builder<'_> {
                 2 => self.resource.conditional_create_only.push(path),
                 _ => {}
             }
-            // A value that no read returns is never compared with a default.
+            // Write-only values are never compared with a default.
             let default = default.filter(|_| !self.resource.write_only.contains(&property.name));
             self.resource.properties.push(model::Property { default, ..property });
         }
@@ -167,7 +164,7 @@ impl Builder<'_> {
         }
     }
 
-    /// A type at `path`; marks of what is inside are added on the way, where `marks` allows it.
+    /// Generates a type at `path`, annotating nested paths if `marks` allows it.
     fn ty(&mut self, path: &str, depth: usize, marks: bool) -> Type {
         let inner = format!("{path}/*");
         match self.random.below(if depth == 3 { 6 } else { 11 }) {
@@ -185,7 +182,7 @@ impl Builder<'_> {
             }
             8 => models::map(self.ty(&inner, depth + 1, marks)),
             9 => {
-                // Arms that no value can be taken for the other of.
+                // The arms are disjoint.
                 let arm = |this: &mut Self, name: &str| {
                     let other = this.ty(&format!("{path}/{name}Part"), 3, false);
                     let members = [models::required(name, Type::String), models::prop(&format!("{name}Part"), other)];

@@ -1,12 +1,12 @@
-//! Recorded requests to the published provider and its answers, which are no part of this repository.
+//! Reads recorded RPCs of the Go provider, which are not in this repository.
 
 use std::io::{BufRead as _, BufReader};
 use std::path::PathBuf;
 
 use serde_json::Value as Json;
 
-/// The records whose line has `part`; `FACTS=FOLDER` names the folder with `reference/recorded.jsonl.gz`. Without it none, and
-/// a line that says so.
+/// Returns the records in `$FACTS/reference/recorded.jsonl.gz` that contain `part`. Prints a notice and returns `None`
+/// if there is no recording.
 #[allow(clippy::disallowed_methods, clippy::print_stdout, reason = "the recording is located through the environment")]
 pub fn records(part: &'static str) -> Option<impl Iterator<Item = Json>> {
     let Ok(folder) = std::env::var("FACTS") else {

@@ -1,14 +1,13 @@
-//! Samples of a resource type that use all of its members.
+//! Samples that set every property of a resource type.
 
 use std::collections::HashSet;
 
 use metadata::view::{Properties, Property, Resource, Type};
 use value::{Map, Value};
 
-/// Unions have at most this many arms; every sample takes one arm of each.
-const ARMS: usize = 32;
-/// Objects are nested this deep at most: a guard against types that require themselves.
-const DEEPEST: usize = 24;
+const MAX_ARMS: usize = 32;
+/// Guards against types that require themselves.
+const MAX_DEPTH: usize = 24;
 
 /// One sample for each arm that a union of the type has, at least one.
 pub fn samples_of(resource: Resource, wanted: fn(Property) -> bool) -> impl Iterator<Item = Map> {
@@ -18,24 +17,24 @@ pub fn samples_of(resource: Resource, wanted: fn(Property) -> bool) -> impl Iter
         if arm == arms {
             return None;
         }
-        let mut sampler = Sampler { arm, arms: 1, met: HashSet::new(), wanted, depth: 0 };
+        let mut sampler = Sampler { arm, arms: 1, visited: HashSet::new(), wanted, depth: 0 };
         let sample = sampler.members(resource.properties(), wanted);
         // Another arm may lead to unions with more or fewer arms.
         arms = arms.max(sampler.arms);
-        assert!(arms <= ARMS, "{}: a union with {arms} arms", resource.token());
+        assert!(arms <= MAX_ARMS, "{}: a union with {arms} arms", resource.token());
         arm += 1;
         Some(sample)
     })
 }
 
 struct Sampler {
-    /// Which arm to take of every union; unions with fewer arms start again.
+    /// The arm to take in each union, modulo its arm count.
     arm: usize,
-    /// The most arms that a union had.
+    /// The largest arm count seen.
     arms: usize,
-    /// Object types whose members were all given already. From then on they get what they require: giving all again
-    /// would multiply the size of a sample, for types that contain themselves without end.
-    met: HashSet<usize>,
+    /// Object types already expanded in full. Later occurrences get only required properties, which keeps recursive
+    /// types finite.
+    visited: HashSet<usize>,
     wanted: fn(Property) -> bool,
     depth: usize,
 }
@@ -61,11 +60,11 @@ impl Sampler {
             Type::Map(element) => Value::object([("Key-1/a~b", self.value(name, element.get())?)]),
             Type::Object(object) if object.properties().is_empty() => Value::object([("UPPERKey", "v".into())]),
             Type::Object(object) => {
-                if self.depth == DEEPEST {
+                if self.depth == MAX_DEPTH {
                     return None;
                 }
                 self.depth += 1;
-                let (first, wanted) = (self.met.insert(object.index()), self.wanted);
+                let (first, wanted) = (self.visited.insert(object.index()), self.wanted);
                 let members =
                     self.members(object.properties(), |member| wanted(member) && (first || member.required()));
                 self.depth -= 1;

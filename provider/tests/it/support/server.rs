@@ -1,11 +1,10 @@
-//! A small HTTP server that answers from a table and remembers what it was asked.
+//! A stub HTTP server that records its requests.
 
 use std::sync::{Arc, Mutex};
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 
-/// One request as it arrived.
 #[derive(Debug, Clone, Default)]
 pub struct Seen {
     pub target: String,
@@ -13,19 +12,19 @@ pub struct Seen {
     pub body: String,
 }
 
-/// One answer; status 0 is none.
+/// A response. Status 0 means that the server never responds.
 #[derive(Debug, Clone)]
 pub struct Answer {
     pub status: u16,
     pub content_type: &'static str,
     pub body: String,
-    /// The announced length, when it is to differ from the real one.
+    /// Overrides `Content-Length`.
     pub length: Option<usize>,
 }
 
 #[allow(dead_code, reason = "not every test needs every kind")]
 impl Answer {
-    /// No answer ever.
+    /// Never responds.
     pub fn silence() -> Self {
         Self::json(0, "")
     }
@@ -35,7 +34,7 @@ impl Answer {
     }
 }
 
-/// Decides by the operation (the part of X-Amz-Target behind the dot, or the Action of a query).
+/// Chooses a response by operation (from `X-Amz-Target` or `Action`) and by its number of earlier calls.
 type Rule = Arc<dyn Fn(&str, usize) -> Answer + Send + Sync>;
 
 pub struct Server {
@@ -44,7 +43,6 @@ pub struct Server {
 }
 
 impl Server {
-    /// Starts a server whose answers depend on the operation and on how often it was asked before.
     pub async fn start(rule: impl Fn(&str, usize) -> Answer + Send + Sync + 'static) -> Self {
         Self::on(TcpListener::bind("127.0.0.1:0").await.unwrap(), rule)
     }
@@ -56,7 +54,7 @@ impl Server {
         let (rule, log): (Rule, _) = (Arc::new(rule), seen.clone());
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                // Head and body are written one after the other; without this the second waits for an acknowledgment.
+                // Headers and body are separate writes, so avoid delayed-ACK stalls.
                 stream.set_nodelay(true).unwrap();
                 tokio::spawn(serve(stream, rule.clone(), log.clone()));
             }

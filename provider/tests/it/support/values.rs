@@ -3,7 +3,6 @@
 use serde_json::Value as Json;
 use value::{Map, Unknown, Urn, Value};
 
-/// The value that the JSON stands for.
 pub fn val(json: Json) -> Value {
     match json {
         Json::String(text) if text == "$unknown" => Unknown::String.into(),
@@ -16,7 +15,6 @@ pub fn val(json: Json) -> Value {
     }
 }
 
-/// The members that the JSON stands for.
 pub fn members(json: Json) -> Map {
     match val(json) {
         Value::Object(members) => members,

@@ -1,13 +1,13 @@
-//! Comparing what is recorded with what came.
+//! Compares recorded and actual values.
 //!
-//! In recorded texts `{any}` stands for anything. A text that is wholly `{NAME}` or `[secret N]` stands for one text,
-//! the same wherever it occurs in a transcript, and another one than every other name.
+//! `{any}` matches any substring. A string that is exactly `{NAME}` or `[secret N]` is a placeholder: it binds to one
+//! value per transcript, distinct from other placeholders' values.
 
 use std::collections::BTreeMap;
 
 use serde_json::Value as Json;
 
-/// What names stand for.
+/// Placeholder bindings.
 #[derive(Default)]
 pub struct Names {
     known: BTreeMap<String, String>,
@@ -15,66 +15,66 @@ pub struct Names {
 }
 
 impl Names {
-    /// Names in a log, where `[secret N]` is one too: the log numbers secrets as it meets them.
+    /// Also treats `[secret N]` as a placeholder, because the log numbers secrets by first use.
     pub fn with_secrets() -> Self {
         Self { secrets: true, ..Self::default() }
     }
 
-    /// What differs, as lines `PATH: recorded => came`.
-    pub fn differences(&mut self, recorded: &Json, came: &Json) -> Vec<String> {
+    /// Returns mismatches as `PATH: recorded => actual`.
+    pub fn differences(&mut self, recorded: &Json, actual: &Json) -> Vec<String> {
         let mut found = Vec::new();
-        self.compare(recorded, came, "", &mut found);
+        self.compare(recorded, actual, "", &mut found);
         found
     }
 
-    fn compare(&mut self, recorded: &Json, came: &Json, path: &str, found: &mut Vec<String>) {
-        match (recorded, came) {
+    fn compare(&mut self, recorded: &Json, actual: &Json, path: &str, found: &mut Vec<String>) {
+        match (recorded, actual) {
             (Json::Object(one), Json::Object(other)) => {
                 for (name, member) in one {
-                    let came = other.get(name).unwrap_or(&Json::Null);
-                    self.compare(member, came, &format!("{path}.{name}"), found);
+                    let actual = other.get(name).unwrap_or(&Json::Null);
+                    self.compare(member, actual, &format!("{path}.{name}"), found);
                 }
                 let surplus = other.keys().filter(|name| !one.contains_key(*name));
                 found.extend(surplus.map(|name| format!("{path}.{name}: absent => {}", other[name])));
             }
             (Json::Array(one), Json::Array(other)) if one.len() == other.len() => {
-                for (index, (item, came)) in one.iter().zip(other).enumerate() {
-                    self.compare(item, came, &format!("{path}[{index}]"), found);
+                for (index, (item, actual)) in one.iter().zip(other).enumerate() {
+                    self.compare(item, actual, &format!("{path}[{index}]"), found);
                 }
             }
             (Json::String(one), Json::String(other)) if self.fits(one, other) => {}
-            (Json::String(one), _) if one == "{any}" && !came.is_null() => {}
-            _ if recorded == came => {}
-            _ => found.push(format!("{path}: {recorded} => {came}")),
+            (Json::String(one), _) if one == "{any}" && !actual.is_null() => {}
+            _ if recorded == actual => {}
+            _ => found.push(format!("{path}: {recorded} => {actual}")),
         }
     }
 
-    fn fits(&mut self, recorded: &str, came: &str) -> bool {
+    fn fits(&mut self, recorded: &str, actual: &str) -> bool {
         if recorded.contains("{any}") {
-            return fits_pattern(recorded, came);
+            return matches_pattern(recorded, actual);
         }
         let is_name = (recorded.starts_with('{') && recorded.ends_with('}') && !recorded.contains('"'))
             || (self.secrets && recorded.starts_with("[secret ") && recorded.ends_with(']'));
         if !is_name {
-            return recorded == came;
+            return recorded == actual;
         }
-        // The time that was left when an answer came is never quite what the answer said.
+        // Relative times never match exactly.
         if recorded.starts_with("{now+") {
-            return came.starts_with("{now+");
+            return actual.starts_with("{now+");
         }
         match self.known.get(recorded) {
-            Some(known) => known == came,
+            Some(known) => known == actual,
             None => {
-                let is_new = !self.known.values().any(|known| known == came);
-                self.known.insert(recorded.to_owned(), came.to_owned());
+                let is_new = !self.known.values().any(|known| known == actual);
+                self.known.insert(recorded.to_owned(), actual.to_owned());
                 is_new
             }
         }
     }
 }
 
-/// Whether `text` has the fixed parts of `pattern`, in order, and nothing else at its ends.
-fn fits_pattern(pattern: &str, text: &str) -> bool {
+/// Matches a pattern with `{any}` wildcards.
+fn matches_pattern(pattern: &str, text: &str) -> bool {
     let parts: Vec<&str> = pattern.split("{any}").collect();
     let [first, .., last] = parts.as_slice() else { return pattern == text };
     let Some(rest) = text.strip_prefix(first) else { return false };
@@ -89,7 +89,7 @@ fn fits_pattern(pattern: &str, text: &str) -> bool {
 }
 
 #[test]
-fn patterns_and_names() {
+fn wildcards_and_placeholders() {
     for (pattern, text, fits) in [
         ("{any}", "", true),
         ("a{any}c", "abc", true),
@@ -99,10 +99,10 @@ fn patterns_and_names() {
         ("a{any}b{any}c", "axxyyc", false),
         ("aa{any}a", "aa", false),
     ] {
-        assert_eq!(fits_pattern(pattern, text), fits, "{pattern} {text}");
+        assert_eq!(matches_pattern(pattern, text), fits, "{pattern} {text}");
     }
     let mut names = Names::with_secrets();
-    for (recorded, came, fits) in [
+    for (recorded, actual, fits) in [
         ("{token 1}", "x", true),
         ("{token 1}", "x", true),
         ("{token 1}", "y", false),
@@ -112,7 +112,7 @@ fn patterns_and_names() {
         ("plain", "plain", true),
         ("plain", "other", false),
     ] {
-        assert_eq!(names.fits(recorded, came), fits, "{recorded} {came}");
+        assert_eq!(names.fits(recorded, actual), fits, "{recorded} {actual}");
     }
     let differences =
         names.differences(&serde_json::json!({"a": [1, {"b": 2}]}), &serde_json::json!({"a": [1, {"c": 2}]}));

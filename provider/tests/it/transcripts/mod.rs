@@ -1,15 +1,13 @@
-//! Replays the transcripts in `tests/transcripts/`: requests to the provider in order, with the answers of AWS that were
-//! given meanwhile, and what must come out.
+//! Replays the transcripts in `tests/transcripts/`.
 //!
-//! A transcript is a log of RPCs (`PULUMI_AWS_NATIVE_RPC_LOG`) with the particulars taken out; `docs/dev/transcripts.md` says how
-//! to make one. Each line is compared twice: with what the stub of AWS was really asked over HTTP, and with the line that
-//! the provider logs about the same request.
+//! A transcript is an RPC log (`PULUMI_AWS_NATIVE_RPC_LOG`) with placeholders; see `docs/dev/transcripts.md`. Each line
+//! is compared with the HTTP requests that the AWS stub received and with the provider's own log.
 #![cfg(feature = "embedded")]
 #![allow(
     clippy::unwrap_used,
     clippy::panic,
     clippy::disallowed_methods,
-    reason = "a failure here is the test's failure"
+    reason = "tests panic on failure"
 )]
 
 use std::path::{Path, PathBuf};
@@ -18,7 +16,7 @@ mod matching;
 mod player;
 use crate::support::server;
 
-/// A test for each transcript, named after its file, and the list of all.
+/// Defines one test per transcript, and `TRANSCRIPTS`.
 macro_rules! transcripts {
     ($($name:ident)*) => {
         const TRANSCRIPTS: &[&str] = &[$(stringify!($name)),*];
@@ -58,7 +56,7 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/transcripts")
 }
 
-/// The lines of a transcript; those that begin with `#` are for the reader.
+/// Parses a transcript, skipping `#` comments.
 fn lines(name: &str) -> Vec<serde_json::Value> {
     let text = std::fs::read_to_string(folder().join(format!("{}.jsonl", name.replace('_', "-")))).unwrap();
     let lines = text.lines().filter(|line| !line.starts_with('#') && !line.is_empty());

@@ -1,4 +1,4 @@
-//! Plays one transcript: a provider in this process, a stub of AWS that answers as recorded.
+//! Replays a transcript against an in-process provider and an AWS stub.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -26,13 +26,9 @@ thread_local! {
     static FOLDER: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Plays all lines.
-///
-/// # Panics
-///
-/// Something differs from what is recorded.
+/// Replays all lines and panics on a mismatch.
 pub async fn play(lines: &[Json]) {
-    assert!(!lines.is_empty(), "an empty transcript shows nothing");
+    assert!(!lines.is_empty(), "the transcript is empty");
     let answers: Arc<Mutex<VecDeque<Json>>> = Arc::default();
     let queue = answers.clone();
     let server =
@@ -44,7 +40,7 @@ pub async fn play(lines: &[Json]) {
     let (mut wire, mut names) = (Names::default(), Names::with_secrets());
     for line in lines {
         let (id, method) = (line["id"].as_str().unwrap(), line["rpc"].as_str().unwrap());
-        // As every line without a name of a configuration, but a stack's life goes on in one process.
+        // One provider serves the whole transcript.
         if method == "Configure" {
             provider = self::provider();
         }
@@ -54,7 +50,7 @@ pub async fn play(lines: &[Json]) {
         let request = line["req"].to_string().replace("{endpoint}", &server.url);
         let request: Json = serde_json::from_str(&request).unwrap();
         let rpc = send(&provider, method, &request);
-        // When so many calls of this request have arrived, something else happens.
+        // Completes once this RPC has made the given number of AWS calls.
         let arrived = |calls: &Json| {
             let calls = calls.as_u64().map(|calls| before.0 + usize::try_from(calls).unwrap());
             async move {
@@ -75,15 +71,15 @@ pub async fn play(lines: &[Json]) {
         };
         tokio::select! {
             () = rpc => {}
-            // As when the process is killed.
+            // Simulates a killed process.
             () = arrived(&line["drop"]) => {}
             () = cancel => {}
         }
-        let asked: Vec<Json> = server.seen()[before.0..].iter().map(asked).collect();
-        let expected: Vec<Json> = calls.iter().map(without_answer).collect();
-        let mut differences = wire.differences(&json!({ "http": expected }), &json!({ "http": asked }));
+        let to_transcript: Vec<Json> = server.seen()[before.0..].iter().map(to_transcript).collect();
+        let expected: Vec<Json> = calls.iter().map(without_response).collect();
+        let mut differences = wire.differences(&json!({ "http": expected }), &json!({ "http": to_transcript }));
         let logged = log(&file)[before.1..].iter().find(|line| line["rpc"] == method).cloned().unwrap_or_default();
-        // What goes to other services than Cloud Control is not logged.
+        // Only Cloud Control calls are logged.
         let calls: Vec<&Json> = calls.iter().filter(|call| call.get("agent").is_none()).collect();
         let part = |line: &Json, name: &str| line.get(name).cloned().unwrap_or(json!([]));
         let recorded = json!({"res": line["res"], "aws": calls, "log": part(line, "log")});
@@ -112,7 +108,7 @@ fn surplus() -> Answer {
     Answer::json(400, r#"{"__type":"ValidationException","Message":"the transcript has no such call"}"#)
 }
 
-/// What the stub answers to a recorded call.
+/// The stub's response to a recorded call.
 fn answer(call: &Json) -> Answer {
     if let Some(xml) = call["answer"].as_str() {
         return Answer { content_type: "text/xml", ..Answer::json(200, xml) };
@@ -140,14 +136,14 @@ fn answer(call: &Json) -> Answer {
     Answer::json(200, body.to_string())
 }
 
-fn without_answer(call: &Json) -> Json {
+fn without_response(call: &Json) -> Json {
     let mut call = call.clone();
     call.as_object_mut().unwrap().retain(|name, _| !matches!(name.as_str(), "answer" | "error"));
     call
 }
 
-/// A request over HTTP as transcripts write it.
-fn asked(seen: &Seen) -> Json {
+/// Converts an HTTP request to the transcript format.
+fn to_transcript(seen: &Seen) -> Json {
     let Ok(mut body) = serde_json::from_str::<Json>(&seen.body) else {
         let agent = seen.head.lines().find_map(|line| line.strip_prefix("user-agent: ")).unwrap_or_default();
         let action = seen.body.split('&').find_map(|pair| pair.strip_prefix("Action=")).unwrap_or_default();
@@ -176,7 +172,7 @@ fn asked(seen: &Seen) -> Json {
     body
 }
 
-/// Sends one request; what comes out is in the log.
+/// Sends a request. The result is read from the log.
 async fn send(provider: &Provider, method: &str, request: &Json) {
     let text = |name: &str| request[name].as_str().unwrap_or_default().to_owned();
     let texts = |name: &str| -> Vec<String> { serde_json::from_value(request[name].clone()).unwrap_or_default() };
@@ -267,6 +263,6 @@ async fn send(provider: &Provider, method: &str, request: &Json) {
             };
             done(provider.delete(Request::new(delete)).await);
         }
-        other => panic!("transcripts have no {other} yet"),
+        other => panic!("transcripts do not support {other}"),
     }
 }

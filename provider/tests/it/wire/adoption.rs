@@ -1,4 +1,4 @@
-//! Requests that are under way already, on a virtual clock.
+//! Adopting requests that are already in progress. Uses a virtual clock.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ async fn delete(stage: &Stage) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn c43_a_request_in_flight_is_adopted() {
-    // The own delete, whose answer was lost on the wire: the service names it.
+    // The response to our own delete was lost, and the conflict error has its token.
     let stage = Stage::new("delete !ClientTokenConflictException#names r-9\nstatus IN_PROGRESS\nstatus SUCCESS", 25);
     assert_eq!(delete(&stage).await, "deleted");
     assert_eq!(stage.calls(), "delete status status");
@@ -26,51 +26,51 @@ async fn c43_a_request_in_flight_is_adopted() {
     assert_eq!(stage.notices(), ["following the request that is under way already (request token r-9)"]);
 
     for (script, calls, expected) in [
-        // In the service's words.
+        // The token is in the error message.
         ("delete !ClientTokenConflictException#taken (RequestToken: r-9)\nstatus SUCCESS", "delete status", "deleted"),
-        // Found among the requests under way.
+        // The token is found by listing requests.
         (
             "delete !ClientTokenConflictException\nrequests DELETE@q-1=r-9\nstatus SUCCESS",
             "delete requests status",
             "deleted",
         ),
-        // A delete by somebody else, or by a process that was killed.
+        // A delete by another client or a killed process.
         (
             "delete !ConcurrentOperationException\nrequests DELETE@other=r-8 DELETE@q-1=r-9\nstatus FAILED/NotFound",
             "delete requests status",
             "deleted",
         ),
-        // An update is waited for, and the delete sent again.
+        // Wait for an update, then resend the delete.
         (
             "delete !ConcurrentOperationException\nrequests UPDATE@q-1=r-9\nstatus IN_PROGRESS\nstatus SUCCESS\ndelete SUCCESS",
             "delete requests status status delete",
             "deleted",
         ),
-        // It does not matter how that ends.
+        // The update's outcome is irrelevant.
         (
             "delete !ConcurrentOperationException\nrequests UPDATE@q-1=r-9\nstatus FAILED/NotStabilized\ndelete SUCCESS",
             "delete requests status delete",
             "deleted",
         ),
-        // A caller that may not list tries again.
+        // Without permission to list, retry.
         (
             "delete !ConcurrentOperationException\nrequests !AccessDeniedException\ndelete SUCCESS",
             "delete requests delete",
             "deleted",
         ),
-        // Nothing to adopt: the refusal is final.
+        // With nothing to adopt, the error is final.
         (
             "delete !ClientTokenConflictException#taken\nrequests none\nget {}",
             "delete requests get",
             "DeleteResource failed with \"ClientTokenConflictException\": taken",
         ),
-        // A request that is known no more is over, and the delete is sent anew.
+        // An expired request has finished, so resend the delete.
         (
             "delete !ClientTokenConflictException#names r-9\nstatus !RequestTokenNotFoundException\nstatus !RequestTokenNotFoundException\nstatus !RequestTokenNotFoundException\ndelete SUCCESS",
             "delete status status status delete",
             "deleted",
         ),
-        // A request that is followed fails like the own one.
+        // An adopted request's failure is reported as ours.
         (
             "delete !ConcurrentOperationException\nrequests DELETE@q-1=r-9\nstatus FAILED/InvalidRequest#in use\nget {}",
             "delete requests status get",
@@ -87,8 +87,8 @@ async fn c43_a_request_in_flight_is_adopted() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_waited_for_is_no_attempt() {
-    // One attempt only, and yet the second request is sent.
+async fn waiting_does_not_consume_an_attempt() {
+    // The second request is sent despite a limit of one attempt.
     let busy = "update !ConcurrentOperationException#busy\nrequests UPDATE@q-1=";
     let stage =
         Stage::new(&format!("{busy}r-1\nstatus SUCCESS\n{busy}r-2\nstatus SUCCESS\nupdate SUCCESS\nget {{}}"), 1);
@@ -97,7 +97,7 @@ async fn what_is_waited_for_is_no_attempt() {
     assert_eq!(stage.calls(), "update requests status update requests status update get");
     assert_eq!(stage.polled(), ["r-1", "r-2"]);
     assert_eq!(stage.different_tokens(), 3);
-    // A request that is listed for ever does not hold up the end for ever.
+    // A request that stays listed does not block forever.
     let stage = Stage::new(&format!("{busy}r-1\nstatus SUCCESS\n{busy}r-1\nget ?"), 1);
     let error = stage.client.update(&operation(HOUR), "q-1", &patch).await.unwrap_err().error;
     assert!(error.message.starts_with("UpdateResource failed with \"ConcurrentOperationException\": busy"), "{error}");
@@ -105,7 +105,7 @@ async fn what_is_waited_for_is_no_attempt() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn creates_are_not_adopted_by_likeness() {
+async fn similar_creates_are_not_adopted() {
     let script = "create !ClientTokenConflictException#taken\nrequests CREATE@q-1=r-9";
     let stage = Stage::new(script, 25);
     match stage.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await {
@@ -116,7 +116,7 @@ async fn creates_are_not_adopted_by_likeness() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn cancel_ends_the_wait_for_others() {
+async fn cancel_stops_waiting_for_another_request() {
     for script in [
         "delete !ConcurrentOperationException#busy\nrequests ...",
         "delete !ConcurrentOperationException#busy\nrequests UPDATE@q-1=r-9\nstatus ...",
@@ -130,7 +130,7 @@ async fn cancel_ends_the_wait_for_others() {
         let text = delete(&stage).await;
         assert!(text.contains("busy"), "{text}");
         assert!(stage.seconds() < 6.0, "script {script:?}: {} s", stage.seconds());
-        // Somebody else's request is not cancelled.
+        // Another client's request is not cancelled.
         stage.calls();
     }
 }

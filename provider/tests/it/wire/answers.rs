@@ -1,4 +1,4 @@
-//! What comes back over HTTP, honest and hostile, through the real AWS SDK.
+//! Valid and malformed HTTP responses, through the real AWS SDK.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -50,7 +50,7 @@ pub fn operation() -> Operation<'static> {
 }
 
 #[tokio::test]
-async fn a_life_cycle_over_http() {
+async fn lifecycle_over_http() {
     let server = Server::start(|target, before| {
         Answer::json(
             200,
@@ -89,7 +89,7 @@ async fn a_life_cycle_over_http() {
 }
 
 #[tokio::test]
-async fn hostile_answers_are_named_and_not_repeated_for_ever() {
+async fn malformed_responses_are_reported_with_bounded_retries() {
     let deep = format!("{{\"x\":{}{}}}", "[".repeat(100_000), "]".repeat(100_000));
     let deep_model =
         json!({"ResourceDescription": {"Properties": format!("{{\"a\":{}", "[".repeat(10_000))}}).to_string();
@@ -136,7 +136,7 @@ async fn hostile_answers_are_named_and_not_repeated_for_ever() {
             3,
             "GetResource failed: the endpoint answered with a web page (HTTP status 502), which AWS never does",
         ),
-        // A bare 404 is not "gone": only the service's own word is.
+        // A bare 404 does not mean that the resource is gone.
         (Answer::json(404, "{}"), 1, "GetResource failed: HTTP status 404 without an error code"),
     ] {
         let what = format!("{answer:?}").chars().take(80).collect::<String>();
@@ -165,7 +165,7 @@ async fn service_errors_keep_code_message_and_request_id() {
             },
             "GetResource failed: ExpiredTokenException: The security token included in the request is expired",
         ),
-        // New credentials do not help against a clock that is wrong.
+        // New credentials do not fix clock skew.
         (
             r#"{"__type":"InvalidSignatureException","message":"Signature expired: is now earlier than"}"#,
             CloudErrorKind::Credentials {
@@ -191,7 +191,7 @@ async fn service_errors_keep_code_message_and_request_id() {
 }
 
 #[tokio::test]
-async fn throttled_requests_are_repeated_with_their_token() {
+async fn throttled_requests_are_retried_with_the_same_token() {
     let server = Server::start(|target, before| match (target, before) {
         ("deleteresource", 0) => Answer::json(400, r#"{"__type":"ThrottlingException","Message":"Rate exceeded"}"#),
         _ => Answer::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS"}}"#),
@@ -209,7 +209,7 @@ pub const RUNNING: &str =
 pub const DONE: &str = r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","RequestToken":"t","Identifier":"q-1"}}"#;
 pub const MODEL: &str = r#"{"ResourceDescription":{"Identifier":"q-1","Properties":"{}"}}"#;
 
-/// What a create comes to when these are the answers to CreateResource and to the first status call.
+/// Runs a create with these responses to CreateResource and the first poll.
 async fn created(first: Answer, polled: Answer) -> Result<String, String> {
     let server = Server::start(move |target, before| match (target, before) {
         ("createresource", _) => first.clone(),
@@ -223,7 +223,7 @@ async fn created(first: Answer, polled: Answer) -> Result<String, String> {
 }
 
 #[tokio::test]
-async fn one_odd_poll_loses_no_operation() {
+async fn operation_survives_one_malformed_poll() {
     let html = |status| Answer { content_type: "text/html", ..Answer::json(status, "<html>") };
     for polled in [
         Answer::json(429, ""),
@@ -243,7 +243,7 @@ async fn one_odd_poll_loses_no_operation() {
 }
 
 #[tokio::test]
-async fn one_odd_member_loses_no_operation() {
+async fn operation_survives_one_malformed_field() {
     for odd in [
         r#""RetryAfter":"2020-01-01T00:00:00Z""#,
         r#""RetryAfter":"soon""#,
@@ -266,6 +266,6 @@ async fn one_odd_member_loses_no_operation() {
         "ErrorCode":"AccessDenied","StatusMessage":"no"},"HooksProgressEvent":[{"HookStatus":7},null]}"#;
     let error = created(Answer::json(200, RUNNING), Answer::json(200, failed)).await.unwrap_err();
     assert!(error.starts_with("operation CREATE failed with \"AccessDenied\": no"), "{error}");
-    // Also a failure that an event tells has the id of the request that told it.
+    // A failure in a progress event includes the poll's request ID.
     assert!(error.contains("request token: t, request id: id-1"), "{error}");
 }

@@ -1,4 +1,4 @@
-//! Known cases of failures, through the gRPC service and over real HTTP.
+//! Reported failure scenarios, through the gRPC service and real HTTP.
 
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
@@ -14,7 +14,7 @@ fn create() -> Request<pb::CreateRequest> {
 }
 
 #[tokio::test]
-async fn c01_a_name_that_is_taken_owns_nothing() {
+async fn c01_name_collision_records_no_state() {
     let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t","Identifier":"orders",
         "ErrorCode":"AlreadyExists","StatusMessage":"orders is taken"}}"#;
     let server = Server::start(move |_, _| Answer::json(200, failed)).await;
@@ -30,7 +30,7 @@ async fn c01_a_name_that_is_taken_owns_nothing() {
 }
 
 #[tokio::test]
-async fn c50_a_refusal_names_the_caller_when_it_is_known() {
+async fn c50_access_denied_names_the_caller() {
     const IDENTITY: &str = "<GetCallerIdentityResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\">\
         <GetCallerIdentityResult><Account>111122223333</Account><Arn>arn:aws:iam::111122223333:user/u</Arn>\
         </GetCallerIdentityResult></GetCallerIdentityResponse>";
@@ -49,7 +49,7 @@ async fn c50_a_refusal_names_the_caller_when_it_is_known() {
 }
 
 #[tokio::test]
-async fn c50_a_denial_inside_an_operation_names_the_permissions_too() {
+async fn c50_handler_access_denied_lists_permissions() {
     let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t-1","ErrorCode":"AccessDenied",
         "StatusMessage":"User is not authorized to perform: test:CreateThing"}}"#;
     let server = Server::start(move |_, _| Answer::json(200, failed)).await;
@@ -67,10 +67,10 @@ async fn c50_a_denial_inside_an_operation_names_the_permissions_too() {
     );
 }
 
-/// A Cancel, as the engine sends it when somebody interrupts a run: what is still running is named, with the way to pick
-/// it up, and the provider asks no more than to stop it and what is there. How long that takes is shown on a virtual clock.
+/// The error describes the running request and how to resume it. After Cancel, the provider only cancels the request
+/// and reads the resource.
 #[tokio::test]
-async fn c97_a_canceled_create_is_named_in_full() {
+async fn c97_canceled_create_reports_how_to_resume() {
     let server = Server::start(|target, _| match target {
         "getresource" => Answer::json(400, r#"{"__type":"ResourceNotFoundException","Message":"not yet"}"#),
         _ => Answer::json(
@@ -100,16 +100,16 @@ async fn c97_a_canceled_create_is_named_in_full() {
     assert!(String::from_utf8_lossy(status.details()).contains("ErrorResourceInitFailed"));
     assert_eq!(server.count("createresource"), 1);
     assert_eq!(server.count("cancelresourcerequest"), 1);
-    assert_eq!(server.count("getresourcerequeststatus"), polls, "nobody waits any more");
+    assert_eq!(server.count("getresourcerequeststatus"), polls, "polling must stop");
     assert!(provider.inflight().last_words().is_empty());
-    // And nothing begins.
+    // No new operation starts.
     let late = provider.create(create()).await.unwrap_err();
     assert!(late.message().contains("operation CREATE was canceled before it started"), "{}", late.message());
     assert_eq!(server.count("createresource"), 1);
 }
 
 #[tokio::test]
-async fn c18_a_deadline_names_type_resource_request_and_status() {
+async fn c18_timeout_reports_type_resource_request_and_status() {
     let server = Server::start(|target, _| {
         Answer::json(
             200,

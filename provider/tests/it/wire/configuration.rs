@@ -1,4 +1,4 @@
-//! What Configure takes and refuses.
+//! Validation in Configure.
 
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
@@ -9,7 +9,7 @@ use super::server::{Answer, Server};
 use super::service::{configure, plain, provider, refused, structure};
 
 #[tokio::test]
-async fn configurations() {
+async fn accepts_valid_and_rejects_invalid_configurations() {
     let provider = provider();
     let news = |json| pb::CheckRequest { news: structure(json), ..Default::default() };
     let good = json!({"region": "eu-west-1", "version": "1.0.0"});

@@ -1,4 +1,4 @@
-//! An update of which nobody sees the end, through the gRPC service: the engine is told to read first.
+//! Updates with an unknown outcome, through the gRPC service.
 
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
@@ -17,7 +17,7 @@ fn recorded(inputs: &Json) -> Option<bytes::Bytes> {
 }
 
 #[tokio::test]
-async fn the_engine_is_told_to_read_a_resource_whose_update_nobody_saw_the_end_of() {
+async fn interrupted_update_requests_a_refresh() {
     let server = Server::start(|target, _| match target {
         "getresource" => Answer::json(200, r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\"}"}}"#),
         "updateresource" => Answer::json(
@@ -47,7 +47,7 @@ async fn the_engine_is_told_to_read_a_resource_whose_update_nobody_saw_the_end_o
         assert!(detail.reasons[0].contains("request token: t-1"), "{:?}", detail.reasons);
         assert_eq!(plain(&detail.inputs), old);
         let checkpoint = plain(&detail.properties)["__inputs"].clone();
-        // An engine that does not read it first would take what was sent for what there is.
+        // An engine that does not refresh first would assume that the new inputs were applied.
         let expected = if reads_first { json!({"name": "q", "sizes": ["S"]}) } else { old };
         assert_eq!(checkpoint, expected, "reads first: {reads_first}");
     }

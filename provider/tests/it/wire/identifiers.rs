@@ -1,4 +1,4 @@
-//! No identifier is lost on the way, on a virtual clock.
+//! Identifiers survive retries and interruptions. Uses a virtual clock.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use super::script::Stage;
 async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
     let named = "create IN_PROGRESS@a\nstatus FAILED/Throttling+1#slow down\n";
     for (script, canceled_after, owned, text) in [
-        // Canceled in the pause after a second attempt that named nothing.
+        // Canceled during the backoff after a second attempt that returned no identifier.
         (
             "create !ConcurrentOperationException#busy\nrequests none\ncreate FAILED/Throttling+60\nstatus FAILED/Throttling+60",
             None,
@@ -22,21 +22,21 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
             "partial a",
             "operation CREATE failed with \"Throttling\": slow down",
         ),
-        // The deadline in that pause.
+        // Timed out during that backoff.
         (
             "create FAILED/Throttling+60#slow down\nstatus FAILED/Throttling+60#slow down\nget {}",
             None,
             "partial a",
             "operation CREATE failed with \"Throttling\": slow down",
         ),
-        // Canceled while the second attempt is not answered.
+        // Canceled while the second attempt is pending.
         (
             "create ...",
             Some(10),
             "partial a",
             "operation CREATE was canceled while it was running; it may still finish",
         ),
-        // The second attempt fails for good, without and with a name.
+        // The second attempt fails permanently, without and with an identifier.
         (
             "create FAILED/InvalidRequest#bad\nstatus FAILED/InvalidRequest#bad\nget {}",
             None,
@@ -50,7 +50,7 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
             "operation CREATE failed with \"NotStabilized\": slow; note: an earlier attempt of this create failed after \
              naming a; it may have been made",
         ),
-        // A collision owns nothing, but the text tells.
+        // A collision records no state, but the error mentions the identifier.
         (
             "create !AlreadyExistsException#taken",
             None,
@@ -74,7 +74,7 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn success_under_another_identifier_is_told() {
+async fn success_under_another_identifier_is_reported() {
     let named = "create IN_PROGRESS@a\nstatus FAILED/Throttling+1\n";
     for (last, warned) in [("create SUCCESS@b\nget {}", true), ("create SUCCESS@a\nget {}", false)] {
         let stage = Stage::new(&format!("{named}{named}{last}"), 25);
@@ -87,14 +87,14 @@ async fn success_under_another_identifier_is_told() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn two_identifiers_of_one_request_are_both_told() {
+async fn both_identifiers_of_one_request_are_reported() {
     let two = "create IN_PROGRESS@a\nstatus IN_PROGRESS@b\n";
     let before = "the service called the resource a before; look whether there are two of them at AWS";
     for (last, owned, text) in [
         ("status FAILED/NotStabilized#slow\nget {}", "partial b", "failed with \"NotStabilized\": slow"),
         ("status CANCEL_COMPLETE\nget {}", "partial b", "was canceled at the service"),
         ("status !AccessDeniedException\nget {}", "partial b", "getting resource request status"),
-        // A collision owns nothing, and the text still tells of what was named before.
+        // A collision records no state, but the error mentions the earlier identifier.
         ("status FAILED/AlreadyExists#taken", "left out b", "failed with \"AlreadyExists\": taken"),
         (
             "status FAILED@c/InvalidRequest#bad\nget !ResourceNotFoundException",
@@ -113,7 +113,7 @@ async fn two_identifiers_of_one_request_are_both_told() {
     for (script, told) in [
         (format!("{two}status SUCCESS@b\nget {{}}"), Some("a")),
         (format!("{two}status SUCCESS\nget {{}}"), Some("a")),
-        // The same thing under a longer name.
+        // The same resource, identified by its ARN.
         ("create IN_PROGRESS@orders\nstatus SUCCESS@arn:aws:sqs:eu-west-1:1:orders\nget {}".to_owned(), None),
         ("create IN_PROGRESS@orders\nstatus SUCCESS@orders|x\nget {}".to_owned(), None),
         ("create IN_PROGRESS@a\nstatus SUCCESS@a\nget {}".to_owned(), None),

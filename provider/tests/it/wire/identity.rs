@@ -15,7 +15,7 @@ const IDENTITY: &str = "<GetCallerIdentityResponse xmlns=\"https://sts.amazonaws
     </GetCallerIdentityResult></GetCallerIdentityResponse>";
 
 #[tokio::test]
-async fn the_account_is_asked_for_once() {
+async fn account_id_is_fetched_once() {
     let server = Server::start(|_, _| xml(200, IDENTITY)).await;
     let session = identity::connect(&configuration(&server.url, &[])).await.unwrap();
     assert_eq!(session.known_account(), None);
@@ -27,7 +27,7 @@ async fn the_account_is_asked_for_once() {
 }
 
 #[tokio::test]
-async fn refused_credentials_say_what_to_do() {
+async fn rejected_credentials_include_a_hint() {
     let server = Server::start(|_, _| {
         xml(
             403,
@@ -48,7 +48,7 @@ async fn refused_credentials_say_what_to_do() {
 }
 
 #[tokio::test]
-async fn a_busy_sts_is_no_reason_to_renew_credentials() {
+async fn sts_throttling_does_not_suggest_renewing_credentials() {
     let server = Server::start(|_, _| {
         xml(
             400,
@@ -95,7 +95,7 @@ async fn an_assumed_role_signs_requests() {
     assert!(seen[1].head.contains("credential=akidrole/"), "{}", seen[1].head);
 }
 
-/// What STS answers to a call for a role: keys with this name.
+/// An STS response with credentials whose access key is `name`.
 fn role_credentials(call: &str, name: &str) -> Answer {
     xml(
         200,
@@ -108,7 +108,7 @@ fn role_credentials(call: &str, name: &str) -> Answer {
 }
 
 #[tokio::test]
-async fn c46_roles_are_assumed_one_after_the_other() {
+async fn c46_roles_are_chained() {
     let server = Server::start(|target, before| match target {
         "assumerole" => role_credentials("AssumeRole", ["one", "two"][before]),
         _ => xml(200, IDENTITY),
@@ -156,7 +156,7 @@ async fn c46_a_web_identity_signs_requests() {
         let session = identity::connect(&configuration).await.unwrap();
         session.account().await.unwrap();
         let seen = server.seen();
-        // The token is the proof: the first request has no signature.
+        // The token authenticates the first request, so it is unsigned.
         assert!(!seen[0].head.contains("credential="), "{}", seen[0].head);
         for part in ["WebIdentityToken=header.body.signature", "RoleSessionName=ci", "DurationSeconds=900"] {
             assert!(seen[0].body.contains(part), "{part} in {}", seen[0].body);
@@ -167,7 +167,7 @@ async fn c46_a_web_identity_signs_requests() {
 }
 
 #[tokio::test]
-async fn c46_a_web_identity_that_is_none_says_what_to_do() {
+async fn c46_invalid_web_identity_includes_a_hint() {
     for (token, code, expected) in [
         (
             r#""webIdentityToken":"old""#,
@@ -218,7 +218,7 @@ async fn c46_a_web_identity_that_is_none_says_what_to_do() {
 }
 
 #[tokio::test]
-async fn a_refused_role_is_named() {
+async fn assume_role_error_names_the_role() {
     let server = Server::start(|_, _| {
         xml(
             403,
@@ -256,9 +256,9 @@ async fn c46_a_configured_profile_outranks_other_sources() {
     assert!(server.seen()[0].head.contains("credential=akidprofile/"), "{}", server.seen()[0].head);
 }
 
-/// Nothing is asked of anybody for a profile that is in no file, also where nobody asks for the account.
+/// Fails without any request, even if the account lookup is skipped.
 #[tokio::test]
-async fn a_profile_that_is_nowhere_is_named_with_the_files() {
+async fn missing_profile_error_lists_the_searched_files() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("credentials");
     std::fs::write(&file, "[other]\naws_access_key_id = canary\n").unwrap();

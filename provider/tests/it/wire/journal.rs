@@ -1,4 +1,4 @@
-//! Creations that a process left when it was killed, and what the next one makes of them.
+//! Resuming creates that a killed process left in the journal.
 
 use std::fs;
 use std::path::Path;
@@ -25,7 +25,7 @@ fn desired() -> Json {
     json!({"QueueName": "q"})
 }
 
-/// What a create gave, in one line.
+/// Runs a create and summarizes the result.
 async fn create(stage: &Stage, desired: &Json) -> String {
     match stage.client.create(&operation(HOUR), desired).await {
         Ok(created) => format!("created {}", created.identifier),
@@ -34,29 +34,29 @@ async fn create(stage: &Stage, desired: &Json) -> String {
     }
 }
 
-/// A process that creates by `script`, whose last answer never comes, and is killed then. Returns its client tokens.
+/// Runs a create until `script` hangs, then simulates a kill. Returns the client tokens.
 async fn killed(script: &str, folder: &Path) -> Vec<String> {
     let stage = Stage::with_journal(script, folder);
     let ended = tokio::time::timeout(Duration::from_secs(300), create(&stage, &desired())).await;
-    assert!(ended.is_err(), "the script {script:?} came to an end");
+    assert!(ended.is_err(), "the script {script:?} did not hang");
     stage.calls();
     stage.client_tokens()
 }
 
-/// Whether the next process would know of the creation.
+/// Whether the next process would find the create in the journal.
 fn is_kept(folder: &Path) -> bool {
     Journal::open(Some(folder.to_owned()), &Place::default(), || Duration::from_secs(1_000_000))
         .unfinished(URN)
         .is_some()
 }
 
-/// The files of the journal.
+/// Counts the journal files.
 fn files(folder: &Path) -> usize {
     fs::read_dir(folder).map_or(0, Iterator::count)
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_creation_that_was_cut_off_is_picked_up() {
+async fn killed_create_is_resumed() {
     for first in [
         "create ...",
         "create IN_PROGRESS\nstatus ...",
@@ -91,7 +91,7 @@ async fn a_creation_that_was_cut_off_is_picked_up() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_became_of_the_earlier_request_decides() {
+async fn resume_depends_on_the_earlier_outcome() {
     let gone = "get !ResourceNotFoundException\n";
     let anew = "create SUCCESS@q-2\nget {}";
     for (second, expected, requests) in [
@@ -109,14 +109,14 @@ async fn what_became_of_the_earlier_request_decides() {
             "created q-2",
             2,
         ),
-        // It collided: the new request says so again.
+        // It collided, and so does the new request.
         (
             "create FAILED@q/AlreadyExists#taken\nstatus FAILED@q/AlreadyExists#taken\ncreate !AlreadyExistsException#taken"
                 .to_owned(),
             "nothing: CreateResource failed with \"AlreadyExistsException\": taken",
             2,
         ),
-        // It failed and left something of ours.
+        // It failed after creating the resource.
         (
             "create FAILED@q-1/NotStabilized#slow\nstatus FAILED@q-1/NotStabilized#slow\nget {}".to_owned(),
             "partial q-1",
@@ -126,15 +126,15 @@ async fn what_became_of_the_earlier_request_decides() {
         ("create CANCEL_COMPLETE@q-1\nget {}\nget {}".to_owned(), "partial q-1", 1),
         (format!("create CANCEL_COMPLETE@q-1\n{gone}{anew}"), "created q-2", 2),
         (format!("create CANCEL_IN_PROGRESS\nstatus CANCEL_COMPLETE\n{anew}"), "created q-2", 2),
-        // It fails in a way that a new request helps against.
+        // It fails with a retryable error.
         (format!("create FAILED/Throttling+1\nstatus FAILED/Throttling+1\n{anew}"), "created q-2", 2),
-        // It asked for something else after all, and the service names it.
+        // Its inputs differed, and the conflict error has its token.
         (
             "create !ClientTokenConflictException#names r-1\nstatus SUCCESS@q-1\nget {}".to_owned(),
             "created q-1",
             1,
         ),
-        // Or not; then it is told, and a new request is made.
+        // Without the token, warn and submit a new request.
         (
             format!("create !ClientTokenConflictException#taken\nrequests none\nstatus SUCCESS@q-1\nget {{}}\n{anew}"),
             "created q-2",
@@ -151,7 +151,7 @@ async fn what_became_of_the_earlier_request_decides() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refusal_does_not_end_what_runs() {
+async fn rejected_resume_keeps_the_entry() {
     let folder = folder();
     let tokens = killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
     for refusal in ["create !AccessDeniedException#no", "create ?"] {
@@ -165,19 +165,19 @@ async fn a_refusal_does_not_end_what_runs() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_kept_is_what_may_be_there() {
+async fn entry_persists_while_the_resource_may_exist() {
     for (script, kept) in [
-        // Refused or failed for good: nothing.
+        // Rejected or permanently failed.
         ("create !ValidationException#bad", false),
         ("create FAILED/InvalidRequest#bad\nstatus FAILED/InvalidRequest#bad", false),
         ("create IN_PROGRESS@q\nstatus FAILED/AlreadyExists#taken", false),
         ("create CANCEL_COMPLETE", false),
-        // Nobody answered, or not clearly.
+        // No response, or an ambiguous one.
         ("create ?", true),
         ("create IN_PROGRESS\nstatus !AccessDeniedException", true),
         ("create IN_PROGRESS\nstatus WEIRD", true),
         ("create SUCCESS", true),
-        // Made, wholly or partly, and told just now.
+        // Fully or partly created, but the engine may not have saved it.
         ("create SUCCESS@q-1\nget {}", true),
         ("create IN_PROGRESS@q-1\nstatus FAILED/NotStabilized\nget {}", true),
     ] {
@@ -186,7 +186,7 @@ async fn what_is_kept_is_what_may_be_there() {
         create(&stage, &desired()).await;
         stage.calls();
         assert_eq!(is_kept(folder.path()), kept, "{script:?}");
-        // Cancel comes with the end of every run: answered creations stay on file, but are not resumed.
+        // Every run ends with Cancel. Completed creates stay on file but are not resumed.
         stage.journal().settle_answered();
         let told = script.contains("get") && !script.contains("...");
         assert_eq!(is_kept(folder.path()), kept && !told, "{script:?}");
@@ -197,7 +197,7 @@ async fn what_is_kept_is_what_may_be_there() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_creation_that_nobody_asks_for_again_is_named() {
+async fn abandoned_create_is_reported() {
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
     let forsaken = |stage: &Stage| stage.journal().forsaken().into_iter().map(|entry| entry.urn).collect::<Vec<_>>();
@@ -214,7 +214,7 @@ async fn a_creation_that_nobody_asks_for_again_is_named() {
         stage.journal().settle_answered();
         assert_eq!(forsaken(&stage), if named { vec![URN] } else { vec![] }, "{urn}");
     }
-    // Who asks for it again has it, whatever becomes of it.
+    // A repeated create claims the entry, whatever its outcome.
     for script in ["create SUCCESS@q-1\nget {}", "create IN_PROGRESS@q-1\nstatus !AccessDeniedException\nget {}"] {
         let stage = Stage::with_journal(script, folder.path());
         stage.journal().saw(URN);
@@ -224,20 +224,20 @@ async fn a_creation_that_nobody_asks_for_again_is_named() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_forced_replacement_does_not_delete_what_it_was_given() {
+async fn forced_replacement_does_not_delete_the_resumed_resource() {
     let folder = folder();
     // The run was killed after the state had the resource.
     let first = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
     create(&first, &desired()).await;
     drop(first);
-    // `pulumi up --replace` creates without a word about the old resource, then deletes that.
+    // `pulumi up --replace` calls Create without mentioning the old resource, then deletes the old one.
     let stage = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
     assert_eq!(create(&stage, &desired()).await, "created q-1");
     stage.client.delete(&operation(HOUR), "q-1").await.unwrap();
     assert_eq!(stage.calls(), "create get");
     let notice = stage.notices().pop().unwrap();
     assert!(notice.contains("it is neither replaced nor deleted; run the command again to replace it"), "{notice}");
-    // Another resource of that name is deleted as ever, and so is this one by the next process.
+    // Another resource of that name is deleted normally, as is this one in the next process.
     let next = Stage::with_journal("delete SUCCESS\nstatus SUCCESS\ndelete SUCCESS", folder.path());
     next.client.delete(&operation(HOUR), "q-0").await.unwrap();
     next.client.delete(&operation(HOUR), "q-1").await.unwrap();
@@ -245,14 +245,14 @@ async fn a_forced_replacement_does_not_delete_what_it_was_given() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_engine_that_has_the_answer_gets_a_new_resource() {
+async fn repeated_create_from_the_same_engine_is_not_resumed() {
     let folder = folder();
     let stage = Stage::with_journal(&"create SUCCESS@q-1\nget {}\n".repeat(3), folder.path());
     for _ in 0..2 {
         assert_eq!(create(&stage, &desired()).await, "created q-1");
     }
     assert_eq!(stage.different_tokens(), 2);
-    // Another engine in the same process may lack it.
+    // Another engine attached to this process may not have the result.
     stage.journal().reopen(None);
     create(&stage, &desired()).await;
     assert_eq!(stage.client_tokens()[1], stage.client_tokens()[2]);

@@ -1,6 +1,6 @@
-//! A create that is killed at any moment, once and again, against a service that keeps client tokens like AWS does: there is
-//! one resource in the end, and it is the one that is told. On a virtual clock, with a service that makes identifiers up, so
-//! that nothing but the token can tell a second request from the first.
+//! A create that is killed at any moment, even repeatedly, produces and reports exactly one resource.
+//!
+//! The fake service generates identifiers, so only the client token can deduplicate requests. Uses a virtual clock.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -22,17 +22,16 @@ use tokio_util::sync::CancellationToken;
 use super::script::{URN, operation};
 
 const HOUR: Duration = Duration::from_secs(3600);
-/// How long a request or an answer travels.
-const WAY: Duration = Duration::from_millis(60);
-/// How long a creation takes.
-const WORK: Duration = Duration::from_secs(3);
+/// One-way network latency.
+const LATENCY: Duration = Duration::from_millis(60);
+const CREATE_DURATION: Duration = Duration::from_secs(3);
 
 /// One accepted request.
 #[derive(Clone)]
 struct Request {
     accepted: Instant,
     document: String,
-    /// How it ends: with this resource, or throttled.
+    /// The resource that it creates, or `None` if it is throttled.
     resource: Option<String>,
 }
 
@@ -43,7 +42,7 @@ struct Service(Arc<Mutex<State>>);
 struct State {
     /// By client token, which is the request token too.
     requests: BTreeMap<String, Request>,
-    /// So many requests are throttled first.
+    /// The number of initial requests to throttle.
     throttled: usize,
 }
 
@@ -52,7 +51,7 @@ impl Service {
         Self(Arc::new(Mutex::new(State { throttled, ..State::default() })))
     }
 
-    /// The resources that have been begun.
+    /// Resources whose creation has started.
     fn resources(&self) -> Vec<String> {
         self.0.lock().unwrap().requests.values().filter_map(|request| request.resource.clone()).collect()
     }
@@ -60,7 +59,7 @@ impl Service {
     fn event(&self, token: &str) -> Event {
         let request = self.0.lock().unwrap().requests[token].clone();
         let running = request.accepted.elapsed();
-        let status = match (running < WORK, &request.resource) {
+        let status = match (running < CREATE_DURATION, &request.resource) {
             (true, _) => Status::InProgress,
             (false, Some(_)) => Status::Success,
             (false, None) => Status::Failed,
@@ -68,7 +67,7 @@ impl Service {
         Event {
             code: (status == Status::Failed).then(|| "Throttling".to_owned()),
             // The identifier is known only when the handler is half done.
-            identifier: request.resource.filter(|_| running >= WORK / 2),
+            identifier: request.resource.filter(|_| running >= CREATE_DURATION / 2),
             request_token: Some(token.to_owned()),
             ..Event::new(status)
         }
@@ -78,7 +77,7 @@ impl Service {
 impl Api for Service {
     async fn submit(&self, _: &str, mutation: Mutation<'_>, token: &str) -> Result<Event, RequestError> {
         let Mutation::Create { desired } = mutation else { panic!("only creates are sent") };
-        sleep(WAY).await;
+        sleep(LATENCY).await;
         {
             let mut state = self.0.lock().unwrap();
             let number = state.requests.len();
@@ -90,19 +89,19 @@ impl Api for Service {
             });
             assert_eq!(request.document, desired, "the same token with another document");
         }
-        sleep(WAY).await;
+        sleep(LATENCY).await;
         Ok(self.event(token))
     }
 
     async fn status(&self, token: &str) -> Result<Event, RequestError> {
-        sleep(WAY).await;
+        sleep(LATENCY).await;
         let event = self.event(token);
-        sleep(WAY).await;
+        sleep(LATENCY).await;
         Ok(event)
     }
 
     async fn get(&self, _: &str, identifier: &str) -> Result<String, RequestError> {
-        sleep(WAY * 2).await;
+        sleep(LATENCY * 2).await;
         assert!(self.resources().iter().any(|resource| resource == identifier));
         Ok("{}".to_owned())
     }
@@ -131,7 +130,7 @@ impl Notices for Silent {
     }
 }
 
-/// A process of its own: a client and a journal that are read from the folder.
+/// Simulates a new process, with its own client and a journal loaded from `folder`.
 async fn create(service: Service, folder: &Path) -> String {
     let journal = Journal::open(Some(folder.to_owned()), &Place::default(), || Duration::from_secs(1_000_000));
     let (notices, never) = (Arc::new(Silent), CancellationToken::new());
@@ -139,18 +138,18 @@ async fn create(service: Service, folder: &Path) -> String {
     client.create(&operation(HOUR), &json!({"Size": 1})).await.unwrap().identifier
 }
 
-/// 250 moments over all that a create does, the retries of a throttled one included.
+/// 250 kill times that span a create, including throttled retries.
 fn moments() -> impl Iterator<Item = Duration> {
     (0..250).map(|index| Duration::from_millis(index * 31))
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_create_that_is_killed_at_any_moment_makes_one_resource() {
+async fn create_killed_at_any_moment_yields_one_resource() {
     for throttled in [0, 1, 2] {
         for moment in moments() {
             let folder = tempfile::tempdir().unwrap();
             let service = Service::throttling(throttled);
-            // Killed, and the next one too, at another moment.
+            // Kill two runs at different times.
             let first = tokio::time::timeout(moment, create(service.clone(), folder.path())).await;
             let second = tokio::time::timeout(moment / 2, create(service.clone(), folder.path())).await;
             let told = create(service.clone(), folder.path()).await;
@@ -167,7 +166,7 @@ async fn a_create_that_is_killed_at_any_moment_makes_one_resource() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_process_that_outlives_its_engine_and_the_next_one_make_one_resource() {
+async fn orphaned_and_new_process_yield_one_resource() {
     for throttled in [0, 1, 2] {
         for moment in moments() {
             let folder = tempfile::tempdir().unwrap();
@@ -184,14 +183,14 @@ async fn a_process_that_outlives_its_engine_and_the_next_one_make_one_resource()
 }
 
 #[tokio::test(start_paused = true)]
-async fn without_a_journal_the_same_kills_make_two() {
-    // Shows that the service above can be doubled at all.
+async fn without_a_journal_kills_cause_duplicates() {
+    // Control: the fake service can produce duplicates.
     let service = Service::throttling(0);
     for folder in [tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap()] {
         let _ = tokio::time::timeout(Duration::from_secs(1), create(service.clone(), folder.path())).await;
     }
     assert_eq!(service.resources().len(), 2);
-    // And an entry that says "nothing" lets the next one begin anew.
+    // A cleared entry lets the next process start over.
     let folder = tempfile::tempdir().unwrap();
     let _ = tokio::time::timeout(Duration::from_secs(1), create(service.clone(), folder.path())).await;
     let journal = Journal::open(Some(folder.path().to_owned()), &Place::default(), || Duration::from_secs(1_000_000));

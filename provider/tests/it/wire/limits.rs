@@ -1,4 +1,4 @@
-//! The limit of time that a program sets for an operation, on a virtual clock.
+//! Custom timeouts. Uses a virtual clock.
 
 use std::time::Duration;
 
@@ -9,9 +9,8 @@ use super::models;
 use super::script::{Stage, URN, operation};
 use super::waiting::first_line;
 
-/// What the program allows is for the whole operation, however many calls it takes.
 #[tokio::test(start_paused = true)]
-async fn c18_every_operation_has_one_limit_of_time() {
+async fn c18_custom_timeout_covers_the_whole_operation() {
     let thing = models::resource(|model| {
         model.properties.push(models::prop("name", metadata::model::Type::String));
         model.handlers.update = Some(metadata::model::Handler { timeout_minutes: Some(60), permissions: Vec::new() });
@@ -28,7 +27,7 @@ async fn c18_every_operation_has_one_limit_of_time() {
             "get ~1500 {\"Name\":\"a\"}\nupdate ...\nget ?",
             "updating resource: operation UPDATE did not finish within 0.9 s (no answer yet); it may still finish",
         ),
-        // A failure that was seen before the limit stands.
+        // A failure seen before the deadline takes precedence.
         (
             "get ~1500 {\"Name\":\"a\"}\nupdate FAILED/Throttling+60#no\nstatus FAILED/Throttling+60#no\nget {\"Name\":\"a\"}",
             "updating resource: operation UPDATE failed with \"Throttling\": no",

@@ -1,4 +1,4 @@
-//! A type that is not there: in this region, in this version, or in Cloud Control at all.
+//! Types that are unavailable in the region, this provider version or Cloud Control.
 
 use std::sync::OnceLock;
 

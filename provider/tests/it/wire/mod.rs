@@ -1,5 +1,5 @@
-//! The provider against a scripted service: waiting on a virtual clock, answers over real HTTP, and the gRPC service.
-#![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods)] // a failure here is the test's failure
+//! Tests the cloud client and the gRPC service against scripted responses, on a virtual clock or over real HTTP.
+#![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods)] // tests panic on failure
 
 use crate::support::numbers;
 use crate::support::random;

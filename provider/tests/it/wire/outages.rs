@@ -34,7 +34,7 @@ fn reserved_port() -> (TcpSocket, String) {
 }
 
 #[tokio::test]
-async fn an_endpoint_that_nobody_listens_on_is_reported_within_seconds() {
+async fn unreachable_endpoint_is_reported_within_seconds() {
     let (_socket, url) = reserved_port();
     // With all 25 attempts, the read would end as timed out.
     let error = client(&without_max_retries(&url)).await.read(&operation(), "q-1").await.unwrap_err();

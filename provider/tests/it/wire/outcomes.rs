@@ -1,4 +1,4 @@
-//! What an update, a deletion and a read come to, on a virtual clock.
+//! Outcomes of updates, deletes and reads. Uses a virtual clock.
 
 use std::time::Duration;
 
@@ -11,11 +11,11 @@ use super::waiting::first_line;
 const HOUR: Duration = Duration::from_secs(3600);
 
 #[tokio::test(start_paused = true)]
-async fn deletes() {
+async fn delete_outcomes() {
     for (script, expected) in [
         ("delete IN_PROGRESS\nstatus SUCCESS", "deleted"),
         ("delete IN_PROGRESS\nstatus FAILED/NotFound#gone", "deleted"),
-        // Also when the answer is synchronous.
+        // Also for a synchronous error.
         ("delete !ResourceNotFoundException#gone", "deleted"),
         (
             "delete !GeneralServiceException#AWS::SQS::Queue Handler returned status FAILED: gone (HandlerErrorCode: NotFound, RequestToken: x)",
@@ -44,17 +44,17 @@ async fn deletes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn updates_read_what_is_there_now() {
+async fn update_returns_the_live_model() {
     for (script, expected) in [
         ("update IN_PROGRESS\nstatus SUCCESS\nget {\"A\":2}", "updated {\"A\":2}"),
-        // A not-found right after success is waited out.
+        // A not-found right after success is retried.
         ("update SUCCESS\nget !ResourceNotFoundException\nget {\"A\":2}", "updated {\"A\":2}"),
-        // A failed update tells what it left behind.
+        // A failed update returns the resulting model.
         (
             "update IN_PROGRESS\nstatus FAILED/InvalidRequest#bad\nget {\"A\":1}",
             "failed {\"A\":1} operation UPDATE failed with \"InvalidRequest\": bad",
         ),
-        // An update that was applied is not told as one that was not.
+        // An applied update is never reported as unapplied.
         (
             "update SUCCESS\nget !AccessDeniedException#no",
             "failed null the update was applied (`pulumi refresh` will show it); reading resource state: GetResource failed \
@@ -79,21 +79,21 @@ async fn updates_read_what_is_there_now() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_update_of_which_nobody_saw_the_end_is_unsettled() {
+async fn update_with_unknown_outcome_is_unsettled() {
     for (script, canceled_after, unsettled) in [
-        // Refused, failed, cancelled at the service: the resource is what it is.
+        // Rejected, failed or cancelled: the outcome is final.
         ("update !ValidationException#bad\nget ?", None, false),
         ("update IN_PROGRESS\nstatus FAILED/InvalidRequest#bad\nget {}", None, false),
         ("update IN_PROGRESS\nstatus CANCEL_COMPLETE\nget {}", None, false),
-        // But nobody can see what.
+        // The result cannot be read.
         ("update IN_PROGRESS\nstatus FAILED/InvalidRequest#bad\nget ?", None, true),
         ("update IN_PROGRESS\nstatus CANCEL_COMPLETE\nget ?", None, true),
         ("update SUCCESS\nget !AccessDeniedException#no", None, true),
-        // It may go on.
+        // The update may still be running.
         ("update IN_PROGRESS\nstatus !AccessDeniedException#no\nget {}", None, true),
         ("update IN_PROGRESS\nstatus WEIRD\nget {}", None, true),
         ("update PENDING+60\ncancel ok", Some(5), true),
-        // Or was never answered.
+        // The request got no response.
         ("update ...", Some(5), true),
         ("update ?\nget {}", None, true),
         // Nothing was sent.
@@ -120,7 +120,7 @@ async fn an_update_of_which_nobody_saw_the_end_is_unsettled() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn reads() {
+async fn read_outcomes() {
     for (script, expected) in [
         ("get {\"A\":1}", Ok(Some(json!({"A": 1})))),
         ("get !ResourceNotFoundException#gone", Ok(None)),

@@ -1,4 +1,4 @@
-//! What a failed create owns, and that no identifier is lost on the way, on a virtual clock.
+//! Whether a failed create owns the resource. Uses a virtual clock.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use super::script::{Stage, operation};
 
 pub(super) const HOUR: Duration = Duration::from_secs(3600);
 
-/// The outcome of creating the queue `q`: what is owned, then the error's text without what is known about the operation.
+/// Creates queue `q`. Returns the owned resource and the error message without request details.
 pub(super) async fn create(stage: &Stage, deadline: Duration) -> (String, String) {
     let text = |error: &CloudError| {
         let facts = |line: &&str| !line.trim_start().starts_with("type: ");
@@ -25,11 +25,11 @@ pub(super) async fn create(stage: &Stage, deadline: Duration) -> (String, String
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_failed_create_owns_what_it_evidently_made() {
+async fn failed_create_owns_only_what_it_provably_created() {
     for (script, owned, note) in [
         // A collision owns nothing and reads nothing.
         ("create FAILED@orders/AlreadyExists#taken\nstatus FAILED@orders/AlreadyExists#taken", "left out orders", None),
-        // A collision in other words is a doubt; it is settled when nothing is there.
+        // A message that suggests a collision is ambiguous, unless the resource does not exist.
         (
             "create IN_PROGRESS\nstatus FAILED@orders/GeneralServiceException#orders already exists\nget {}",
             "left out orders",
@@ -45,7 +45,7 @@ async fn a_failed_create_owns_what_it_evidently_made() {
             "nothing",
             Some("note: the service named orders, but no such resource exists"),
         ),
-        // A name that the program chose and that first comes with the failure proves nothing.
+        // An explicit name that first appears in the failure proves nothing.
         (
             "create IN_PROGRESS\nstatus FAILED@orders/InvalidRequest#bad\nget {}",
             "left out orders",
@@ -56,7 +56,7 @@ async fn a_failed_create_owns_what_it_evidently_made() {
             "left out orders",
             Some("note: orders exists, but nothing shows that this create made it, so it is not recorded"),
         ),
-        // Something of the resource collided, after the resource itself was made.
+        // A sub-resource collided after the resource itself was created.
         (
             "create IN_PROGRESS@q-1\nstatus FAILED@q-1/ResourceConflict#the policy already exists\nget {}",
             "partial q-1",
@@ -73,7 +73,7 @@ async fn a_failed_create_owns_what_it_evidently_made() {
     }
 }
 
-/// The end of a create after a few seconds: the caller's Cancel or the deadline.
+/// Interrupts a create after a few seconds, by Cancel or by timeout.
 async fn cut_off(script: &str, cancel: bool) -> (String, String) {
     let stage = Stage::new(script, 25);
     if cancel {
@@ -89,7 +89,7 @@ async fn cut_off(script: &str, cancel: bool) -> (String, String) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_create_that_was_cut_off_owns_no_name_that_the_program_chose() {
+async fn interrupted_create_does_not_own_an_explicit_name() {
     let pending = |name: &str| {
         let last_poll = if name.ends_with("orders") { "status PENDING\n" } else { "" };
         format!("create PENDING@{name}\nstatus PENDING\nstatus PENDING\n{last_poll}cancel ok\n")
@@ -105,7 +105,7 @@ async fn a_create_that_was_cut_off_owns_no_name_that_the_program_chose() {
         (pending("orders") + "get !ResourceNotFoundException", false, "left out orders", Some(not_yet)),
         (pending("orders"), true, "left out orders", Some(may)),
         (pending("arn:aws:sqs:eu-west-1:1:orders"), true, "left out arn:aws:sqs:eu-west-1:1:orders", None),
-        // What the service made up for the request is nobody else's.
+        // A service-generated identifier belongs to this request.
         (pending("q-1"), true, "partial q-1", None),
         (pending("q-1") + "get ?", false, "partial q-1", None),
         // Cancelled at the service, before and after the handler began.
@@ -118,7 +118,7 @@ async fn a_create_that_was_cut_off_owns_no_name_that_the_program_chose() {
         ),
         ("create IN_PROGRESS@orders\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "left out orders", None),
         ("create PENDING@q-1\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "partial q-1", None),
-        // Polls that are refused, and a status of tomorrow.
+        // Rejected polls, and an unrecognized status.
         (
             "create PENDING@orders\nstatus !AccessDeniedException#no\nget {}".to_owned(),
             false,
@@ -136,19 +136,19 @@ async fn a_create_that_was_cut_off_owns_no_name_that_the_program_chose() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whose_a_chosen_name_is_the_next_run_asks_the_service() {
+async fn next_run_resolves_ownership_of_an_explicit_name() {
     for (answer, owned) in [
-        // The proof that was missing.
+        // Success proves ownership.
         ("create SUCCESS@orders\nget {}", "created orders"),
-        // It was another's all the time: the request failed, and so does a new one.
+        // The name was already taken, so both requests fail.
         (
             "create FAILED@orders/AlreadyExists#taken\nstatus FAILED@orders/AlreadyExists#taken\n\
              create !AlreadyExistsException#taken",
             "nothing",
         ),
-        // Cancelled before its handler began, and there is one: another's.
+        // Cancelled before the handler began, so the existing resource is foreign.
         ("create CANCEL_COMPLETE@orders\nget {}\nget {}", "left out orders"),
-        // Cancelled, and there is none: made anew.
+        // Cancelled and absent, so it is created again.
         (
             "create CANCEL_COMPLETE@orders\nget !ResourceNotFoundException\ncreate SUCCESS@orders\nget {}",
             "created orders",
@@ -178,7 +178,7 @@ async fn whose_a_chosen_name_is_the_next_run_asks_the_service() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_failure_that_is_asked_for_its_hooks_keeps_its_code() {
+async fn fetching_hook_results_preserves_the_error_code() {
     let stage = Stage::new("create FAILED/Throttling+1#slow down\nstatus FAILED\ncreate SUCCESS@q-1\nget {}", 25);
     assert_eq!(create(&stage, HOUR).await.0, "created q-1");
     let stage = Stage::new("create FAILED@orders/AlreadyExists#taken\nstatus FAILED", 25);
@@ -191,9 +191,9 @@ async fn a_failure_that_is_asked_for_its_hooks_keeps_its_code() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_known_failure_outlives_the_interruption_of_what_comes_after() {
+async fn known_failure_survives_a_later_interruption() {
     for (script, cancel) in [
-        // Only the hooks of the failure are missing; nothing is left to cancel at the service.
+        // Only the hook results are missing, so there is nothing to cancel.
         ("create FAILED/InvalidRequest#bad\nstatus ...", true),
         ("create FAILED/InvalidRequest#bad\nstatus ...", false),
         // A failure that would be retried, had the wait not ended.
@@ -217,7 +217,7 @@ async fn a_known_failure_outlives_the_interruption_of_what_comes_after() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_engine_that_does_not_answer_does_not_hold_up_cancellation() {
+async fn unresponsive_engine_does_not_delay_cancellation() {
     let stage = Stage::with_deaf_engine("");
     let cancellation = stage.cancellation.clone();
     tokio::spawn(async move {

@@ -1,4 +1,4 @@
-//! A creation that was cut off, through the gRPC service: the next provider gives it the same name and finds it again.
+//! Resuming a create through the gRPC service: the next provider reuses the generated name and finds the resource.
 
 use std::sync::{Mutex, OnceLock};
 
@@ -19,14 +19,14 @@ use super::service::{configure, models, plain, structure};
 
 const URN: &str = "urn:pulumi:dev::p::aws-native:test:Thing::q";
 
-/// Where the providers of these tests keep their journal.
+/// The shared journal directory.
 fn folder() -> &'static TempDir {
     static FOLDER: OnceLock<TempDir> = OnceLock::new();
     FOLDER.get_or_init(|| tempfile::tempdir().unwrap())
 }
 
-/// One test at a time: the folder is read when a provider is configured.
-static TURN: Mutex<()> = Mutex::new(());
+/// Serializes the tests, because Configure reads the shared directory.
+static SERIAL: Mutex<()> = Mutex::new(());
 
 fn variable(name: &str) -> Option<String> {
     (name == "PULUMI_AWS_NATIVE_JOURNAL").then(|| folder().path().to_str().unwrap().to_owned())
@@ -51,7 +51,7 @@ async fn provider(url: &str) -> Provider {
     provider
 }
 
-/// The name that Check gives to a resource that has none.
+/// The name that Check generates.
 async fn name(provider: &Provider, olds: Json, news: Json, proposed: Option<(&str, Mode)>) -> String {
     let check = pb::CheckRequest {
         urn: URN.to_owned(),
@@ -72,8 +72,8 @@ fn create(name: &str) -> Request<pb::CreateRequest> {
 
 #[tokio::test]
 #[allow(clippy::await_holding_lock, reason = "the tests of this file wait for each other")]
-async fn a_generated_name_is_given_again_until_the_state_has_the_resource() {
-    let _turn = TURN.lock();
+async fn generated_name_is_reused_until_saved_to_state() {
+    let _guard = SERIAL.lock();
     let server = Server::start(|target, _| {
         Answer::json(
             200,
@@ -90,13 +90,13 @@ async fn a_generated_name_is_given_again_until_the_state_has_the_resource() {
     let first = provider(&server.url).await;
     let given = name(&first, none(), none(), None).await;
     first.create(create(&given)).await.unwrap();
-    // The process is killed before anybody has written a state.
+    // The process is killed before the state is written.
     drop(first);
 
     let second = provider(&server.url).await;
     assert_eq!(name(&second, none(), none(), None).await, given);
     assert_eq!(name(&second, none(), none(), Some(("proposal", Mode::Propose))).await, given);
-    // What the program, the state or the engine demands comes first.
+    // A name from the program, the state or the engine takes precedence.
     assert_eq!(name(&second, none(), json!({"name": "mine"}), None).await, "mine");
     assert_eq!(name(&second, json!({"name": "old"}), none(), None).await, "old");
     assert_eq!(name(&second, none(), none(), Some(("demand", Mode::Enforce))).await, "demand");
@@ -136,8 +136,8 @@ async fn a_generated_name_is_given_again_until_the_state_has_the_resource() {
 
 #[tokio::test]
 #[allow(clippy::await_holding_lock, reason = "the tests of this file wait for each other")]
-async fn a_refresh_that_finds_nothing_yet_does_not_forget_the_request() {
-    let _turn = TURN.lock();
+async fn early_refresh_does_not_forget_a_pending_create() {
+    let _guard = SERIAL.lock();
     let server = Server::start(|target, before| match (target, before) {
         // The first provider loses the request; the second one finds it done.
         ("createresource", 0) => Answer::json(
@@ -161,7 +161,7 @@ async fn a_refresh_that_finds_nothing_yet_does_not_forget_the_request() {
     first.cancel(Request::new(())).await.unwrap();
     drop(first);
 
-    // The next run reads first, as it was told, and finds nothing yet; then it asks for the same request again.
+    // The next run refreshes, finds nothing yet, and resumes the request.
     let second = provider(&server.url).await;
     let read = || {
         Request::new(pb::ReadRequest {
@@ -177,7 +177,7 @@ async fn a_refresh_that_finds_nothing_yet_does_not_forget_the_request() {
     let creates: Vec<_> = server.seen().into_iter().filter(|seen| seen.target == "createresource").collect();
     let token = |index: usize| serde_json::from_str::<Json>(&creates[index].body).unwrap()["ClientToken"].clone();
     assert_eq!((creates.len(), token(0)), (2, token(1)));
-    // Found, and forgotten.
+    // Once the resource is found, the entry is removed.
     assert_eq!(second.read(read()).await.unwrap().into_inner().id, "q");
     assert_eq!(std::fs::read_dir(folder().path()).unwrap().count(), 0);
 }

@@ -1,5 +1,4 @@
-//! Operations whose service answers at random: events of every kind, errors, silence, and a Cancel at a random time, on a
-//! virtual clock.
+//! Operations under random events, errors, hangs and cancellation. Uses a virtual clock.
 
 use std::collections::BTreeSet;
 use std::pin::Pin;
@@ -19,23 +18,21 @@ use tokio_util::sync::CancellationToken;
 use super::script::operation;
 use crate::wire::numbers::Random;
 
-/// How many scripts are tried.
 const SCRIPTS: u64 = 2_000;
 
-/// A service that answers at random.
 #[derive(Clone)]
-struct Moody(Arc<Mutex<State>>);
+struct RandomService(Arc<Mutex<State>>);
 
 struct State {
     random: Random,
-    /// Identifiers in answers that arrived.
+    /// Identifiers in delivered responses.
     named: BTreeSet<String>,
     shown: Vec<String>,
     /// The number in the identifiers of the running request.
     count: usize,
 }
 
-impl Moody {
+impl RandomService {
     fn new(seed: u64) -> Self {
         Self(Arc::new(Mutex::new(State {
             random: Random::new(seed),
@@ -49,8 +46,8 @@ impl Moody {
         self.0.lock().unwrap().random.below(limit)
     }
 
-    /// Waits for as long as the service happens to take, which may be for ever.
-    async fn think(&self) {
+    /// Waits for a random time, possibly forever.
+    async fn delay(&self) {
         match self.below(12) {
             0 => std::future::pending().await,
             1 => sleep(Duration::from_secs(70)).await,
@@ -124,11 +121,11 @@ impl Moody {
     }
 }
 
-impl Api for Moody {
+impl Api for RandomService {
     async fn submit(&self, _: &str, mutation: Mutation<'_>, _: &str) -> Result<Event, RequestError> {
-        self.think().await;
+        self.delay().await;
         {
-            // Mostly the same resource as for the last request, now and then another.
+            // Usually reuse the previous request's resource.
             let mut state = self.0.lock().unwrap();
             if state.count == 0 || state.random.once_in(4) {
                 state.count += 1;
@@ -138,12 +135,12 @@ impl Api for Moody {
     }
 
     async fn status(&self, _: &str) -> Result<Event, RequestError> {
-        self.think().await;
+        self.delay().await;
         if self.below(5) == 0 { Err(self.error("GetResourceRequestStatus")) } else { Ok(self.event()) }
     }
 
     async fn get(&self, _: &str, _: &str) -> Result<String, RequestError> {
-        self.think().await;
+        self.delay().await;
         match self.below(5) {
             0 => Err(self.error("GetResource")),
             1 => Ok("no model".to_owned()),
@@ -152,17 +149,17 @@ impl Api for Moody {
     }
 
     async fn requests(&self) -> Result<Vec<Event>, RequestError> {
-        self.think().await;
+        self.delay().await;
         if self.below(2) == 0 { Err(self.error("ListResourceRequests")) } else { Ok(Vec::new()) }
     }
 
     async fn cancel(&self, _: &str) -> Result<(), RequestError> {
-        self.think().await;
+        self.delay().await;
         if self.below(3) == 0 { Err(self.error("CancelResourceRequest")) } else { Ok(()) }
     }
 }
 
-impl Notices for Moody {
+impl Notices for RandomService {
     fn show<'a>(&'a self, _: NoticeKind, _: &'a str, text: &'a str) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
         self.0.lock().unwrap().shown.push(text.to_owned());
         Box::pin(async move {
@@ -173,12 +170,12 @@ impl Notices for Moody {
     }
 }
 
-fn client(service: &Moody, cancellation: &CancellationToken) -> Client<Moody> {
+fn client(service: &RandomService, cancellation: &CancellationToken) -> Client<RandomService> {
     Client::new(service.clone(), Location::default(), Arc::new(service.clone()), cancellation.clone(), 4)
 }
 
-/// Cancels at a random time in half of the runs; the time of that.
-fn cancel_some_time(service: &Moody, cancellation: &CancellationToken) -> Arc<Mutex<Option<Instant>>> {
+/// In half of the runs, cancels at a random time and records when.
+fn cancel_at_random(service: &RandomService, cancellation: &CancellationToken) -> Arc<Mutex<Option<Instant>>> {
     let at = Arc::new(Mutex::new(None));
     if service.below(2) == 0 {
         let after = Duration::from_millis(service.below(40_000) as u64);
@@ -193,15 +190,15 @@ fn cancel_some_time(service: &Moody, cancellation: &CancellationToken) -> Arc<Mu
 }
 
 #[tokio::test(start_paused = true)]
-async fn invariants_9_and_10_whatever_a_service_answers() {
+async fn invariants_9_and_10_hold_for_random_responses() {
     let (mut canceled, mut named) = (0, 0);
     for seed in 0..SCRIPTS {
-        let service = Moody::new(seed);
+        let service = RandomService::new(seed);
         let cancellation = CancellationToken::new();
         let client = client(&service, &cancellation);
-        let at = cancel_some_time(&service, &cancellation);
+        let at = cancel_at_random(&service, &cancellation);
         let operation = operation(Duration::from_secs(300));
-        // What is kept of the identifiers that the service named: everywhere that a person or the engine looks.
+        // Everything that the user or the engine sees, which must include each identifier.
         let kept = match service.below(3) {
             0 => match client.create(&operation, &json!({"QueueName": "q"})).await {
                 Ok(created) => created.identifier,
@@ -219,7 +216,7 @@ async fn invariants_9_and_10_whatever_a_service_answers() {
         };
         if let Some(at) = *at.lock().unwrap() {
             let took = at.elapsed();
-            assert!(took < Duration::from_secs(1), "seed {seed}: Cancel was answered after {took:?}");
+            assert!(took < Duration::from_secs(1), "seed {seed}: Cancel took {took:?}");
             canceled += 1;
         }
         let state = service.0.lock().unwrap();

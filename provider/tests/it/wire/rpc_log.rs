@@ -1,4 +1,4 @@
-//! The log of RPCs: a line for each, in the form of transcripts, without a secret.
+//! The RPC log: one redacted line per call, in transcript format.
 
 use std::cell::RefCell;
 use std::path::Path;
@@ -87,7 +87,7 @@ fn inputs() -> Json {
 }
 
 #[tokio::test]
-async fn a_line_tells_what_went_in_and_out() {
+async fn line_records_request_and_response() {
     let server = Server::start(|target, _| {
         Answer::json(
             200,
@@ -150,7 +150,7 @@ async fn a_line_tells_what_went_in_and_out() {
 
 #[tokio::test]
 async fn invariant_6_no_secret_reaches_the_log() {
-    // The service repeats the secrets: in its words, in its model, in a hook.
+    // The service echoes the secrets in a message, a model and a hook.
     let server = Server::start(|target, before| match (target, before) {
         ("createresource", _) => Answer::json(
             200,
@@ -195,7 +195,7 @@ async fn invariant_6_no_secret_reaches_the_log() {
         ..Default::default()
     };
     provider.update(Request::new(update)).await.unwrap_err();
-    // Nobody knows what is secret in a struct that cannot be read.
+    // Any part of an undecodable struct may be secret.
     let malformed =
         pb::CreateRequest { urn: urn(), properties: Some((&b"\x0a\x7fbad-canary"[..]).into()), ..Default::default() };
     provider.create(Request::new(malformed)).await.unwrap_err();
@@ -207,7 +207,7 @@ async fn invariant_6_no_secret_reaches_the_log() {
         let line = text.lines().find(|line| line.contains(canary)).unwrap_or_default();
         assert!(line.is_empty(), "{canary} in {line}");
     }
-    // What is equal stays equal: the check's secrets are those of the create, of its request to the cloud and of the state.
+    // A secret has the same placeholder in Check, Create, the AWS request and the state.
     let password = &lines[1]["req"]["news"]["password"]["value"];
     assert!(password.as_str().is_some_and(|text| text.starts_with("[secret ")), "{password}");
     assert_eq!(&lines[2]["aws"][0]["DesiredState"]["Password"], password);
@@ -221,7 +221,7 @@ async fn invariant_6_no_secret_reaches_the_log() {
 }
 
 #[tokio::test]
-async fn an_rpc_whose_caller_went_away_has_its_line() {
+async fn abandoned_rpc_is_logged() {
     let server = Server::start(|_, _| {
         Answer::json(200, r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q"}}"#)
     })
@@ -247,7 +247,7 @@ async fn an_rpc_whose_caller_went_away_has_its_line() {
 }
 
 #[tokio::test]
-async fn a_log_that_cannot_be_written_disturbs_nothing() {
+async fn unwritable_log_does_not_fail_rpcs() {
     let folder = tempfile::tempdir().unwrap();
     let provider = provider(&folder.path().join("no/such/folder/rpc.jsonl"));
     provider.get_plugin_info(Request::new(())).await.unwrap();
@@ -255,7 +255,7 @@ async fn a_log_that_cannot_be_written_disturbs_nothing() {
 }
 
 #[tokio::test]
-async fn credentials_stay_out_of_the_checks_of_a_configuration() {
+async fn credentials_are_redacted_from_config_checks() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("rpc.jsonl");
     let provider = provider(&file);

@@ -1,4 +1,4 @@
-//! A Cloud Control that answers from a script, in order, on the test's clock.
+//! A scripted Cloud Control mock that runs on the test's clock.
 
 use std::collections::VecDeque;
 use std::pin::Pin;
@@ -16,12 +16,11 @@ use provider::redact::Secrets;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-/// What the resources of these tests have to hide.
 static NO_SECRETS: Secrets = Secrets::NONE;
 
 pub const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::q";
 
-/// The client, what it asked and what it showed.
+/// A client under test, with its recorded calls and messages.
 pub struct Stage {
     pub client: Client<Script>,
     pub cancellation: CancellationToken,
@@ -39,14 +38,14 @@ struct Log {
     left: Mutex<VecDeque<String>>,
 }
 
-/// One answer per line: `CALL ANSWER`, where CALL is create, update, delete, status, get, requests or cancel, and ANSWER is
+/// One `CALL RESPONSE` per line. CALL is create, update, delete, status, get, requests or cancel. RESPONSE is:
 ///
-/// - for events: `STATUS[@identifier][/code][+retry-after-seconds][#message]`; the messages `hook` and `warning hook` bring a
-///   hook along that objected
-/// - for get: the model's JSON
-/// - for requests: `OPERATION@identifier=token` for each one that is under way, or `none`
-/// - for all: `!Code[#message]` an exception, `?` nobody answers, `...` no answer ever, `~MILLISECONDS ` before the answer
-///   for one that takes its time
+/// - for events, `STATUS[@identifier][/code][+retry-after-seconds][#message]`; the messages `hook` and `warning hook`
+///   add a failed hook
+/// - for get, the model as JSON
+/// - for requests, `OPERATION@identifier=token` for each request in progress, or `none`
+/// - for any call, `!Code[#message]` (exception), `?` (network error) or `...` (hang); the prefix `~MILLISECONDS ` adds
+///   a delay
 pub struct Script {
     log: Arc<Log>,
 }
@@ -56,7 +55,7 @@ impl Stage {
         Self::with_engine(script, max_attempts, true)
     }
 
-    /// A stage of a process that keeps its creations in `folder`.
+    /// Uses a journal in `folder`.
     pub fn with_journal(script: &str, folder: &std::path::Path) -> Self {
         let journal = Journal::open(Some(folder.to_owned()), &Place::default(), || Duration::from_secs(1_000_000));
         Self::new(script, 25).keeping(Arc::new(journal))
@@ -69,13 +68,13 @@ impl Stage {
         Self::new(script, 25).keeping(Arc::new(journal))
     }
 
-    /// The stage of a client that looks after deletions, or does not.
+    /// Sets whether the client verifies deletes.
     pub fn verifying_deletes(mut self, verify: bool) -> Self {
         self.client = self.client.verifying_deletes(verify);
         self
     }
 
-    /// The stage of a client that shares what was said once.
+    /// Shares the set of warnings that are only issued once.
     pub fn saying_once(mut self, once: &Arc<Once>) -> Self {
         self.client = self.client.saying_once(once.clone());
         self
@@ -87,12 +86,11 @@ impl Stage {
         self
     }
 
-    /// The journal of the stage.
     pub fn journal(&self) -> &Journal {
         self.journal.as_deref().unwrap()
     }
 
-    /// A stage whose engine takes messages and never says so.
+    /// Uses an engine that never acknowledges log messages.
     pub fn with_deaf_engine(script: &str) -> Self {
         Self::with_engine(script, 25, false)
     }
@@ -115,15 +113,15 @@ impl Stage {
         Self { client, cancellation, log, started: Instant::now(), journal: None }
     }
 
-    /// The calls so far, and that the script is used up.
+    /// Returns the calls so far and asserts that the script is exhausted.
     #[track_caller]
     pub fn calls(&self) -> String {
         let left = self.log.left.lock().unwrap().clone();
-        assert!(left.is_empty(), "the script was not used up: {left:?}");
+        assert!(left.is_empty(), "unused script lines: {left:?}");
         self.log.calls.lock().unwrap().join(" ")
     }
 
-    /// How many different client tokens were used.
+    /// The number of distinct client tokens.
     pub fn different_tokens(&self) -> usize {
         let mut tokens = self.log.tokens.lock().unwrap().clone();
         tokens.sort();
@@ -136,7 +134,7 @@ impl Stage {
         self.log.tokens.lock().unwrap().clone()
     }
 
-    /// The tokens of the requests that were polled, each time.
+    /// The request token of each poll.
     pub fn polled(&self) -> Vec<String> {
         self.log.polled.lock().unwrap().clone()
     }
@@ -145,7 +143,7 @@ impl Stage {
         self.log.notices.lock().unwrap().clone()
     }
 
-    /// Virtual seconds since the stage was set.
+    /// Elapsed virtual seconds.
     pub fn seconds(&self) -> f64 {
         self.started.elapsed().as_secs_f64()
     }
@@ -160,7 +158,7 @@ impl Script {
     async fn next(&self, call: &'static str, name: &'static str) -> Result<String, RequestError> {
         self.log.calls.lock().unwrap().push(call.to_owned());
         let line = self.log.left.lock().unwrap().pop_front();
-        let line = line.unwrap_or_else(|| panic!("{call} was not expected any more"));
+        let line = line.unwrap_or_else(|| panic!("unexpected {call} after the end of the script"));
         let (expected, mut answer) = line.split_once(' ').unwrap();
         assert_eq!(call, expected, "another call was expected");
         if let Some((pause, late)) = answer.strip_prefix('~').and_then(|answer| answer.split_once(' ')) {
@@ -173,7 +171,7 @@ impl Script {
             message: message.to_owned(),
             request_id: None,
             transient,
-            // A message may name a request as a service does beside its words.
+            // A message `names TOKEN` sets the error's request token.
             request_token: message.strip_prefix("names ").map(str::to_owned),
         };
         match answer {
@@ -213,7 +211,7 @@ impl Api for Script {
 
     async fn requests(&self) -> Result<Vec<Event>, RequestError> {
         let answer = self.next("requests", "ListResourceRequests").await?;
-        Ok(answer.split_whitespace().filter(|text| *text != "none").map(request_under_way).collect())
+        Ok(answer.split_whitespace().filter(|text| *text != "none").map(request_in_progress).collect())
     }
 
     async fn cancel(&self, _: &str) -> Result<(), RequestError> {
@@ -245,7 +243,7 @@ fn event(text: &str) -> Event {
     }
 }
 
-fn request_under_way(text: &str) -> Event {
+fn request_in_progress(text: &str) -> Event {
     let (operation, rest) = text.split_once('@').unwrap();
     let (identifier, token) = rest.split_once('=').unwrap();
     Event {

@@ -1,6 +1,7 @@
-//! Invariant 6 over everything that leaves the process: what it writes to stderr at the highest `-v` (the operations of
-//! patches among it), what it tells the engine, its answers, the log of RPCs and the journal. Resource types and values
-//! are made up from seeds; their schemas forbid every value, and the cloud quotes all secrets wherever words go.
+//! Checks every output of the process for leaked secrets: verbose stderr, engine logs, responses, the RPC log and the
+//! journal.
+//!
+//! Types and values are random. Their schemas reject every value, and the cloud quotes secrets in every message.
 
 use std::collections::BTreeMap;
 
@@ -17,19 +18,19 @@ use values::{CANARY, PINS, PLAIN, cases, inputs};
 mod stage;
 mod values;
 
-/// How many values each type gets.
+/// Samples per type.
 const VALUES: u64 = 2;
 
 fn structure(map: &Map) -> Option<bytes::Bytes> {
     Some(encode(map, EncodeOptions::KEEP))
 }
 
-/// One resource's life.
-async fn live(stage: &mut Stage, case: &Case, number: u64, count: &mut u32) {
+/// Runs one resource through its lifecycle.
+async fn run_lifecycle(stage: &mut Stage, case: &Case, number: u64, count: &mut u32) {
     let (old, new) = (inputs(case, number, count), inputs(case, number + VALUES, count));
     let resource = case.resource;
     let urn = || format!("urn:pulumi:dev::p::{}::q{number}", resource.token());
-    // Waiting takes real time, so that it is seldom.
+    // Polling takes real time, so few cases use it.
     let seed = number + u64::from(*count);
     let mood = |step: u64| if (seed + step) % 36 == 3 { 3 } else { [0, 1, 2, 4][((seed + step) % 4) as usize] };
     stage.plays(0, resource, &[&old]);
@@ -97,7 +98,7 @@ async fn live(stage: &mut Stage, case: &Case, number: u64, count: &mut u32) {
 async fn interrupt(stage: &mut Stage, case: &Case, count: &mut u32) {
     let mut inputs = inputs(case, 0, count);
     inputs.insert("alpha".to_owned(), Value::secret(format!("last-{CANARY}")));
-    // The engine that listens, and the service, answer on this thread too, so that the wait below yields to them.
+    // The fake engine and service share this thread, so the wait below must yield.
     stage.plays(CANCELED, case.resource, &[&inputs]);
     let urn = format!("urn:pulumi:dev::p::{}::last", case.resource.token());
     let create = pb::CreateRequest { urn, properties: structure(&inputs), ..Default::default() };
@@ -113,12 +114,12 @@ async fn interrupt(stage: &mut Stage, case: &Case, count: &mut u32) {
     assert!(stage.server.count("cancelresourcerequest") > 0);
 }
 
-/// The lines in which a secret stands.
+/// Returns the lines that contain a secret.
 fn leaks(said: &BTreeMap<String, String>) -> Vec<String> {
-    let place = |line: &str| line.find(CANARY).or_else(|| line.find(PINS));
+    let sink = |line: &str| line.find(CANARY).or_else(|| line.find(PINS));
     let leaks = said.iter().flat_map(|(name, text)| {
         text.lines().filter_map(move |line| {
-            let at = place(line)?;
+            let at = sink(line)?;
             let from = line.floor_char_boundary(at.saturating_sub(200));
             let to = line.ceil_char_boundary((at + 100).min(line.len()));
             Some(format!("{name}: {}", &line[from..to]))
@@ -128,12 +129,12 @@ fn leaks(said: &BTreeMap<String, String>) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn invariant_6_no_secret_is_told_by_anything_that_the_process_says() {
+async fn invariant_6_no_output_leaks_a_secret() {
     let (mut count, mut found, mut everything) = (0, Vec::new(), BTreeMap::<String, String>::new());
     for case in cases().values() {
         let mut stage = Stage::new().await;
         for number in 0..VALUES {
-            live(&mut stage, case, number, &mut count).await;
+            run_lifecycle(&mut stage, case, number, &mut count).await;
         }
         if case.resource.cfn_type() == PLAIN {
             interrupt(&mut stage, case, &mut count).await;
@@ -143,8 +144,8 @@ async fn invariant_6_no_secret_is_told_by_anything_that_the_process_says() {
         said.into_iter().for_each(|(name, text)| everything.entry(name).or_default().push_str(&text));
     }
     assert!(found.is_empty(), "{} times:\n{}", found.len(), found[..found.len().min(8)].join("\n"));
-    // And everything was said: patches and their operations, warnings of the schema, words of the service.
-    for (place, part, least) in [
+    // Verify that the output did include patches, schema warnings and service messages.
+    for (sink, part, min_count) in [
         ("stderr", "updating", 50),
         ("stderr", "operations=", 50),
         ("stderr", "[secret]", 50),
@@ -154,8 +155,8 @@ async fn invariant_6_no_secret_is_told_by_anything_that_the_process_says() {
         ("answers", "Acme::Guard", 2),
         ("rpc.jsonl", "[secret ", 300),
     ] {
-        let count = everything.get(place).map_or(0, |text| text.matches(part).count());
-        assert!(count >= least, "{place} has {part:?} {count} times");
+        let count = everything.get(sink).map_or(0, |text| text.matches(part).count());
+        assert!(count >= min_count, "{sink} has {part:?} {count} times");
     }
     let is_journal = |name: &String| !["stderr", "engine", "answers", "rpc.jsonl"].contains(&name.as_str());
     assert!(everything.keys().any(is_journal), "no journal in {:?}", everything.keys());

@@ -1,4 +1,4 @@
-//! The gRPC service: what it answers before and after Configure, and to malformed requests.
+//! The gRPC service before and after Configure, and with malformed requests.
 
 use std::sync::OnceLock;
 
@@ -14,9 +14,9 @@ use tonic::{Code, Request, Status};
 
 use super::server::{Answer, Server};
 
-/// The limit after a cancellation is a second, held on a virtual clock elsewhere; here the machine may be slow. Without it these
-/// calls would last minutes.
-const PROMPT: std::time::Duration = std::time::Duration::from_secs(10);
+/// Generous, for slow machines: uncanceled calls would take minutes. Virtual-clock tests check the real one-second
+/// limit.
+const CANCEL_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(10);
 
 pub(super) use crate::support::models;
 
@@ -108,7 +108,7 @@ async fn c89_before_configure() {
 }
 
 #[tokio::test]
-async fn malformed_requests_are_refused_and_the_process_lives_on() {
+async fn malformed_requests_are_rejected_without_crashing() {
     let provider = provider();
     let check = |urn: &str, news: Option<bytes::Bytes>| {
         provider.check(Request::new(pb::CheckRequest { urn: urn.to_owned(), news, ..Default::default() }))
@@ -130,7 +130,7 @@ async fn malformed_requests_are_refused_and_the_process_lives_on() {
     );
 }
 
-/// A struct with one member that is nested `levels` deep, written from back to front.
+/// Builds a struct nested `levels` deep, back to front.
 fn nested(levels: usize) -> Vec<u8> {
     let mut reversed = Vec::new();
     for _ in 0..levels {
@@ -152,7 +152,7 @@ fn nested(levels: usize) -> Vec<u8> {
 }
 
 #[tokio::test]
-async fn a_resource_lives_and_dies() {
+async fn full_resource_lifecycle() {
     let server = Server::start(|target, _| {
         Answer::json(
             200,
@@ -180,7 +180,7 @@ async fn a_resource_lives_and_dies() {
 }
 
 #[tokio::test]
-async fn a_half_made_resource_is_in_the_detail() {
+async fn partial_create_is_in_the_error_detail() {
     let server = Server::start(|target, _| {
         Answer::json(
             200,
@@ -205,7 +205,7 @@ async fn a_half_made_resource_is_in_the_detail() {
 }
 
 #[tokio::test]
-async fn invariant_9_cancel_ends_what_runs() {
+async fn invariant_9_cancel_stops_running_operations() {
     let server = Server::start(|_, _| {
         Answer::json(
             200,
@@ -229,14 +229,14 @@ async fn invariant_9_cancel_ends_what_runs() {
     provider.cancel(Request::new(())).await.unwrap();
     provider.cancel(Request::new(())).await.unwrap();
     let status = running.await.unwrap().unwrap_err();
-    assert!(canceled.elapsed() < PROMPT, "took {:?}", canceled.elapsed());
+    assert!(canceled.elapsed() < CANCEL_TIMEOUT, "took {:?}", canceled.elapsed());
     // The identifier is not lost.
     assert!(String::from_utf8_lossy(status.details()).contains("ErrorResourceInitFailed"), "{status:?}");
     assert_eq!(server.count("cancelresourcerequest"), 1);
 }
 
 #[tokio::test]
-async fn c50_a_refusal_names_the_permissions_once() {
+async fn c50_access_denied_lists_permissions_once() {
     let server = Server::start(|_, _| {
         Answer::json(400, r#"{"__type":"AccessDeniedException","Message":"User is not authorized"}"#)
     })
@@ -256,8 +256,8 @@ async fn c50_a_refusal_names_the_permissions_once() {
 }
 
 #[tokio::test]
-async fn cancel_ends_the_wait_for_an_engine_that_takes_no_warning() {
-    // Connections are accepted by the system and never answered by anybody.
+async fn cancel_stops_waiting_for_an_unresponsive_engine() {
+    // Connections succeed but never get a response.
     let engine = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = engine.local_addr().unwrap().to_string();
     let catalog = Catalog { resource: find, package_schema: b"" };
@@ -273,5 +273,5 @@ async fn cancel_ends_the_wait_for_an_engine_that_takes_no_warning() {
     let canceled = std::time::Instant::now();
     provider.cancel(Request::new(())).await.unwrap();
     assert!(running.await.unwrap().unwrap().into_inner().failures.is_empty());
-    assert!(canceled.elapsed() < PROMPT, "took {:?}", canceled.elapsed());
+    assert!(canceled.elapsed() < CANCEL_TIMEOUT, "took {:?}", canceled.elapsed());
 }

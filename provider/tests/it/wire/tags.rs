@@ -1,4 +1,4 @@
-//! Default and ignored tags over the wire: from the provider's configuration to the answers of Check and Diff.
+//! Default and ignored tags, from Configure through Check and Diff.
 
 use std::sync::OnceLock;
 
@@ -37,7 +37,7 @@ fn plain(bytes: &Option<bytes::Bytes>) -> Json {
     value::json::map_to_json(&decode(bytes.as_ref().unwrap(), DecodeOptions::KEEP).unwrap()).unwrap()
 }
 
-/// A provider with these keys as typed arguments, or as the text of stack configuration.
+/// Configures a provider with typed arguments or string variables.
 async fn configured(keys: Json, as_text: bool) -> Result<Provider, Status> {
     let catalog = Catalog { resource: find, package_schema: b"" };
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
@@ -91,7 +91,7 @@ async fn configured_tags_reach_check_and_diff() {
 }
 
 #[tokio::test]
-async fn what_holds_no_tags_is_the_callers_mistake() {
+async fn invalid_tags_are_a_caller_error() {
     let provider = configured(json!({ "defaultTags": { "env": "dev" } }), true).await.unwrap();
     let news = structure(json!({ "tags": "x" }));
     let check = pb::CheckRequest { urn: URN.to_owned(), news, ..Default::default() };
@@ -106,7 +106,7 @@ async fn what_holds_no_tags_is_the_callers_mistake() {
 }
 
 #[tokio::test]
-async fn secret_default_tags_stay_secret_on_their_way_into_inputs() {
+async fn secret_default_tags_stay_secret_over_grpc() {
     let secret = json!({ value::json::SIGNATURE_KEY: protocol::codec::SECRET_SIGNATURE, "value": "canary" });
     let provider = configured(json!({ "defaultTags": { "tags": { "env": secret } } }), false).await.unwrap();
     let check = pb::CheckRequest { urn: URN.to_owned(), news: structure(json!({})), ..Default::default() };

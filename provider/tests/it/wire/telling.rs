@@ -1,4 +1,4 @@
-//! What the person who watches is told while an operation runs and after it, on a virtual clock.
+//! Progress messages and warnings. Uses a virtual clock.
 
 use std::time::Duration;
 
@@ -16,29 +16,29 @@ async fn create(stage: &Stage) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn progress_is_shown_in_the_services_words_or_in_ours() {
+async fn progress_shows_service_messages_or_a_default() {
     let polls = |words: &str, times: usize| format!("status IN_PROGRESS+4{words}\n").repeat(times);
     let end = "status SUCCESS@q-1\nget {}";
-    // The service's own words, each once.
+    // Each service message appears once.
     let script = format!("create IN_PROGRESS+4\n{}{}{end}", polls("#Creating queue", 2), polls("#Waiting for it", 2));
     let stage = Stage::new(&script, 25);
     create(&stage).await;
     assert_eq!(stage.notices(), ["Creating queue", "Waiting for it"]);
-    // Without words: after 10 s, then every 15 s.
+    // Without a message: after 10 s, then every 15 s.
     let stage = Stage::new(&format!("create IN_PROGRESS+4\n{}{end}", polls("", 12)), 25);
     create(&stage).await;
     assert_eq!(
         stage.notices(),
         ["create is IN_PROGRESS for 12 s", "create is IN_PROGRESS for 28 s", "create is IN_PROGRESS for 44 s"]
     );
-    // Quick operations say nothing.
+    // Fast operations report nothing.
     let stage = Stage::new("create IN_PROGRESS#Creating\nstatus IN_PROGRESS#Creating\nstatus SUCCESS@q-1\nget {}", 25);
     create(&stage).await;
     assert!(stage.notices().is_empty(), "{:?}", stage.notices());
 }
 
 #[tokio::test(start_paused = true)]
-async fn progress_repeats_no_secret() {
+async fn progress_redacts_secrets() {
     let inputs = [("password".to_owned(), Value::secret(Value::from("hunter22")))].into_iter().collect();
     let secrets = Secrets::of([&inputs]);
     for (secrets, expected) in [(Some(&secrets), "bad [secret]?"), (None, "create is IN_PROGRESS for 12 s")] {
@@ -52,7 +52,7 @@ async fn progress_repeats_no_secret() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_deletion_tells_its_progress_like_a_creation() {
+async fn delete_reports_progress() {
     let state = [("password".to_owned(), Value::secret(Value::from("hunter22")))].into_iter().collect();
     let secrets = Secrets::of([&state]);
     for (secrets, expected) in [(Some(&secrets), "emptying [secret]"), (None, "delete is IN_PROGRESS for 12 s")] {
@@ -65,7 +65,7 @@ async fn a_deletion_tells_its_progress_like_a_creation() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_warning_about_a_type_is_said_once_in_a_process() {
+async fn type_warning_is_issued_once_per_process() {
     let once = std::sync::Arc::default();
     let stages = [(); 2].map(|()| Stage::new("", 25).saying_once(&once));
     for stage in &stages {
@@ -78,7 +78,7 @@ async fn a_warning_about_a_type_is_said_once_in_a_process() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_engine_that_takes_no_progress_holds_up_no_poll() {
+async fn unresponsive_engine_does_not_delay_polling() {
     let script = format!("create IN_PROGRESS\n{}status SUCCESS@q-1\nget {{}}", "status IN_PROGRESS+4#a\n".repeat(3));
     let stage = Stage::with_deaf_engine(&script);
     create(&stage).await;
@@ -87,7 +87,7 @@ async fn an_engine_that_takes_no_progress_holds_up_no_poll() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_hook_that_only_warns_is_a_warning() {
+async fn warn_mode_hook_produces_a_warning() {
     for (last, warned) in [
         ("status SUCCESS@q-1#hook", None),
         ("status SUCCESS@q-1#warning hook", Some("hook Acme::Guard objected, but only warns: not tagged")),
@@ -105,9 +105,9 @@ async fn c53_a_deletion_is_verified_on_demand() {
         (false, "delete SUCCESS", &[][..]),
         (true, "delete SUCCESS\nget {}", &[warning]),
         (true, "delete SUCCESS\nget !ResourceNotFoundException", &[]),
-        // No answer is no reason to alarm anybody.
+        // A network error does not warn.
         (true, "delete SUCCESS\nget ?", &[]),
-        // The service says itself that nothing is there.
+        // The service already reported the resource as missing.
         (true, "delete !ResourceNotFoundException", &[]),
     ] {
         let stage = Stage::new(script, 25).verifying_deletes(verify);
@@ -118,10 +118,10 @@ async fn c53_a_deletion_is_verified_on_demand() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c42_denials_after_a_new_role_are_waited_out() {
+async fn c42_access_denied_is_retried_after_creating_a_role() {
     let denied =
         "create IN_PROGRESS\nstatus FAILED/AccessDenied+40#the role is not authorized to perform: sqs:SendMessage";
-    // Without a new role the word counts.
+    // Without a new role, the denial is final.
     let stage = Stage::new(denied, 25);
     match stage.client.create(&operation(HOUR), &json!({})).await {
         Err(CreateFailure::Nothing(error)) => assert!(error.message.contains("not authorized"), "{error}"),

@@ -1,4 +1,4 @@
-//! Waiting, retries, cancellation and what a failed operation leaves behind, on a virtual clock.
+//! Polling, retries, cancellation and partial failures. Uses a virtual clock.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use super::script::{Stage, operation};
 
 const HOUR: Duration = Duration::from_secs(3600);
 
-/// What a create gave, in one line.
+/// Runs a create and summarizes the result.
 async fn create(stage: &Stage, deadline: Duration) -> String {
     match stage.client.create(&operation(deadline), &json!({"QueueName": "q"})).await {
         Ok(created) => format!("created {} {}", created.identifier, created.model),
@@ -26,10 +26,10 @@ pub(super) fn first_line(text: &str) -> &str {
 }
 
 #[tokio::test(start_paused = true)]
-async fn creates() {
+async fn create_outcomes() {
     for (script, calls, expected) in [
         ("create IN_PROGRESS@q-1\nstatus SUCCESS\nget {\"A\":1}", "create status get", "created q-1 {\"A\":1}"),
-        // A resource that is not there yet appears within seconds.
+        // Eventual consistency: the resource appears within seconds.
         (
             "create SUCCESS@q-1\nget !ResourceNotFoundException\nget !ResourceNotFoundException\nget {}",
             "create get get get",
@@ -46,7 +46,7 @@ async fn creates() {
             "create",
             "nothing: CreateResource failed with \"AlreadyExistsException\": taken",
         ),
-        // What exists after a failure is kept.
+        // A resource that exists after a failure is recorded.
         (
             "create IN_PROGRESS@q-1\nstatus FAILED/NotStabilized#slow\nget {\"A\":1}",
             "create status get",
@@ -68,14 +68,14 @@ async fn creates() {
             "create get",
             "partial q-1 -: reading resource state: GetResource failed with \"AccessDeniedException\": no",
         ),
-        // A failure at once is asked for its hooks once.
+        // An immediate failure is polled once for hook results.
         (
             "create FAILED/GeneralServiceException#blocked\nstatus FAILED/GeneralServiceException#hook",
             "create status",
             "nothing: operation CREATE failed with \"GeneralServiceException\": hook. Hook failures: HookName: Acme::Guard, \
              HookArn: , HookVersion: , Time: N/A, HookMessage: , InvocationPoint: , FailureMode: , HookStatus: HOOK_FAILED",
         ),
-        // Hostile answers.
+        // Malformed responses.
         ("create SUCCESS", "create", "nothing: received nil identifier while awaiting completion"),
         (
             "create IN_PROGRESS@q-1\nstatus WEIRD\nget ?",
@@ -88,13 +88,13 @@ async fn creates() {
             "partial q-1 -: the answer to GetResource cannot be used: the resource's properties are no JSON (expected value \
              at line 1 column 1)",
         ),
-        // Canceled by somebody else.
+        // Canceled by another client.
         (
             "create IN_PROGRESS@q-1\nstatus CANCEL_IN_PROGRESS\nstatus CANCEL_COMPLETE\nget {}",
             "create status status get",
             "partial q-1 {}: operation CREATE was canceled at the service; what it did so far remains",
         ),
-        // A token that is not known everywhere yet loses nothing; one that stays unknown does.
+        // A briefly unknown token is retried; a permanently unknown one fails.
         (
             "create IN_PROGRESS@q-1\nstatus !RequestTokenNotFoundException\nstatus !RequestTokenNotFoundException\nstatus SUCCESS\nget {}",
             "create status status status get",
@@ -105,7 +105,7 @@ async fn creates() {
             "create status status status get",
             "partial q-1 {}: getting resource request status: GetResourceRequestStatus failed with \"RequestTokenNotFoundException\": no",
         ),
-        // A failing poll loses nothing.
+        // A failed poll is retried.
         ("create IN_PROGRESS@q-1\nstatus ?\nstatus SUCCESS\nget {}", "create status status get", "created q-1 {}"),
         (
             "create IN_PROGRESS@q-1\nstatus !AccessDeniedException#no\nget {}",
@@ -128,7 +128,7 @@ async fn c11_a_resource_that_cannot_be_read_yet_is_not_lost() {
         assert!(stage.notices().len() <= 1, "{:?}", stage.notices());
         stage.calls();
     }
-    // For ever: the identifier is in the error, for the state.
+    // If it never becomes readable, the error carries the identifier.
     let stage = Stage::new(&format!("create SUCCESS@rtbassoc-1\n{}", absent.repeat(5)), 25);
     let told = create(&stage, HOUR).await;
     assert!(told.starts_with("partial rtbassoc-1 -: reading resource state: "), "{told}");
@@ -147,10 +147,10 @@ async fn c17_throttled_operations_are_submitted_again_with_new_tokens() {
     assert_eq!(stage.notices().len(), 3);
 }
 
-/// What a failure names may have been made: another request could make a second one.
+/// If the failure has an identifier, a retry could create a duplicate.
 #[tokio::test(start_paused = true)]
-async fn c17_a_failure_that_may_pass_is_tried_again_unless_something_was_made() {
-    const PASSING: [&str; 6] = [
+async fn c17_transient_failure_is_retried_unless_a_resource_was_created() {
+    const TRANSIENT: [&str; 6] = [
         "ServiceInternalError+1",
         "ServiceTimeout+1",
         "NetworkFailure+1",
@@ -158,12 +158,12 @@ async fn c17_a_failure_that_may_pass_is_tried_again_unless_something_was_made() 
         "InternalFailure+1#Connection reset",
         "InvalidRequest+1#Rate exceeded",
     ];
-    for failure in PASSING {
+    for failure in TRANSIENT {
         let failed = |name: &str| format!("create IN_PROGRESS{name}\nstatus FAILED{name}/{failure}\n");
         let made = "create SUCCESS@q-1\nget {}";
         for (script, expected, tokens) in [
             (format!("{}{made}", failed("")), "created q-1 {}", 2),
-            // Of a name that the program chose there cannot be two.
+            // An explicit name cannot be duplicated.
             (
                 format!("{}get !ResourceNotFoundException\n{}", failed("@q"), made.replace("q-1", "q")),
                 "created q {}",
@@ -171,7 +171,7 @@ async fn c17_a_failure_that_may_pass_is_tried_again_unless_something_was_made() 
             ),
             (format!("{}get {{}}\nget {{}}", failed("@q")), "nothing: operation CREATE failed", 1),
             (format!("{}get ?\nget ?", failed("@q")), "nothing: operation CREATE failed", 1),
-            // It is there, or may be and is not seen yet.
+            // The resource exists, or may not be visible yet.
             (format!("{}get {{}}", failed("@q-1")), "partial q-1 {}: operation CREATE failed", 1),
             (format!("{}get ?", failed("@q-1")), "partial q-1 -: operation CREATE failed", 1),
         ] {
@@ -204,8 +204,8 @@ async fn attempts_are_counted() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c45_the_end_of_an_operation_is_seen_soon() {
-    // Progress that is done after 4 s is seen before 5.5 s.
+async fn c45_completion_is_detected_promptly() {
+    // Completion at 4 s is detected before 5.5 s.
     let stage = Stage::new(
         "create IN_PROGRESS@a\nstatus IN_PROGRESS\nstatus IN_PROGRESS\nstatus IN_PROGRESS\nstatus SUCCESS\nget {}",
         25,
@@ -228,9 +228,9 @@ async fn c18_a_deadline_ends_the_wait_and_cancels_the_request() {
     assert!(stage.seconds() < 3.0, "took {} s", stage.seconds());
 }
 
-/// On the test's clock: the deadline of 2 s, and 5 s in all for whoever does not answer.
+/// A 2 s deadline, plus 5 s in total for cleanup calls that hang.
 #[tokio::test(start_paused = true)]
-async fn a_service_that_goes_silent_at_the_deadline_is_waited_for_once() {
+async fn cleanup_after_the_deadline_shares_one_timeout() {
     let deadline = operation(Duration::from_secs(2));
     for (script, ends_at) in [
         ("create IN_PROGRESS@q-1+60\ncancel ...\nget ...", 7.0),
@@ -264,7 +264,7 @@ async fn cancel_ends_every_wait_within_a_second_and_keeps_the_identifier() {
             "create IN_PROGRESS@q-1+60\ncancel ok",
             "partial q-1 -: operation CREATE was canceled while it was running; it may still finish",
         ),
-        // In a poll that does not answer, with a cancel that does not answer either.
+        // During a hung poll, with a cancel request that also hangs.
         (
             "create IN_PROGRESS@q-1\nstatus ...\ncancel ...",
             "partial q-1 -: operation CREATE was canceled while it was running; it may still finish",
@@ -303,34 +303,34 @@ async fn a_canceled_provider_starts_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c42_a_new_role_gets_time_to_be_known() {
+async fn c42_retries_while_a_new_role_propagates() {
     let unknown = "create IN_PROGRESS\nstatus FAILED/InvalidRequest+40#The role defined for the function cannot be assumed by Lambda\n";
     let stage = Stage::new(&format!("{unknown}create SUCCESS@q-1\nget {{}}"), 25);
     assert_eq!(create(&stage, HOUR).await, "created q-1 {}");
     stage.calls();
-    // Also where the failure names the resource that was not made.
+    // Also if the failure has the identifier of a resource that was not created.
     let named = "create IN_PROGRESS@q-1\nstatus FAILED@q-1/InvalidRequest+1#The role cannot be assumed by Lambda.\nget !ResourceNotFoundException\n";
     let stage = Stage::new(&format!("{named}create SUCCESS@q-1\nget {{}}"), 25);
     assert_eq!(create(&stage, HOUR).await, "created q-1 {}");
     assert_eq!(stage.different_tokens(), 2);
     stage.calls();
-    // An update to a new role fails in the same words.
+    // An update that switches to a new role fails the same way.
     let stage = Stage::new(
         "update IN_PROGRESS\nstatus FAILED/InvalidRequest+1#The role defined for the function cannot be assumed by Lambda.\nupdate SUCCESS\nget {}",
         25,
     );
     stage.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
     stage.calls();
-    // But not for ever.
+    // Retries are bounded.
     let stage = Stage::new(&unknown.repeat(4), 25);
     assert!(create(&stage, HOUR).await.contains("cannot be assumed"));
     assert!(stage.seconds() < 150.0, "took {} s", stage.seconds());
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_failure_says_whether_something_of_it_may_remain() {
+async fn failure_reports_whether_a_resource_may_remain() {
     for (script, expected) in [
-        // Refused: nothing happened.
+        // Rejected: nothing happened.
         ("create !ValidationException#bad", false),
         // A failure that owns nothing.
         ("create IN_PROGRESS\nstatus FAILED/InvalidRequest#bad", false),
@@ -338,7 +338,7 @@ async fn a_failure_says_whether_something_of_it_may_remain() {
         ("create IN_PROGRESS\nstatus !AccessDeniedException#no", true),
         ("create IN_PROGRESS\nstatus FAILED@q/AlreadyExists#taken", false),
         ("create IN_PROGRESS@q-1\nstatus FAILED/InvalidRequest#bad\nget !ResourceNotFoundException", false),
-        // Something is there, although nothing shows whose it is.
+        // A resource exists, but its owner is unknown.
         ("create IN_PROGRESS\nstatus FAILED@q/InvalidRequest#bad\nget {}", true),
         // An earlier attempt may have left something.
         ("create IN_PROGRESS@a\nstatus FAILED/Throttling+1\ncreate !AlreadyExistsException#taken", true),

@@ -1,4 +1,4 @@
-//! Names and members of a state that the schema does not have.
+//! State properties that are not in the schema.
 
 use metadata::model::Type::{self, Any, String as Text};
 use provider::checkpoint::{canonical, canonical_inputs};
@@ -11,18 +11,18 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::values::{members, val};
 
 #[test]
-fn names_follow_the_schema_where_only_case_differs() {
+fn name_case_is_corrected_from_the_schema() {
     let check = |recorded: Json, expected: Json| {
         let (recorded, expected) = (members(recorded), members(expected));
         assert_eq!(*canonical(&recorded, Object::of(database())), expected);
     };
     check(json!({ "DBInstanceIdentifier": "a" }), json!({ "dbInstanceIdentifier": "a" }));
-    // The right name is there.
+    // The correct name is already present.
     check(
         json!({ "dBInstanceIdentifier": "a", "dbInstanceIdentifier": "b" }),
         json!({ "dBInstanceIdentifier": "a", "dbInstanceIdentifier": "b" }),
     );
-    // Keys of maps and of free-form values are data, and so are strangers.
+    // Map keys, free-form values and unknown properties are unchanged.
     check(json!({ "env": { "a": "1", "A": "2" } }), json!({ "env": { "a": "1", "A": "2" } }));
     check(json!({ "free": { "KMSKeyId": null } }), json!({ "free": { "KMSKeyId": null } }));
     check(json!({ "other": [null] }), json!({ "other": [null] }));
@@ -30,7 +30,7 @@ fn names_follow_the_schema_where_only_case_differs() {
         json!({ "encryption": { "$secret": { "KmsKeyID": "k" } } }),
         json!({ "encryption": { "$secret": { "kmsKeyId": "k" } } }),
     );
-    // What is secret is the user's, gaps included.
+    // Secret values are unchanged, including their nulls.
     check(json!({ "users": { "$secret": [null] } }), json!({ "users": { "$secret": [null] } }));
     check(json!({ "users": [null] }), json!({ "users": [] }));
     assert!(matches!(canonical(&members(inputs()), Object::of(database())), std::borrow::Cow::Borrowed(_)));
@@ -38,7 +38,7 @@ fn names_follow_the_schema_where_only_case_differs() {
 }
 
 #[test]
-fn what_the_schema_does_not_know_of_an_input_is_forgotten() {
+fn inputs_missing_from_the_schema_are_dropped() {
     let either = resource(|model| {
         let one = object(model, [required("a", Text)]);
         let other = object(model, [required("b", Text)]);
@@ -53,10 +53,10 @@ fn what_the_schema_does_not_know_of_an_input_is_forgotten() {
         json!({ "gone": 1, "free": { "gone": null }, "env": { "A": null } }),
         json!({ "free": { "gone": null }, "env": {} }),
     );
-    // It may be of another arm.
+    // The property may belong to another union arm.
     check(json!({ "either": { "a": "1", "gone": 1 } }), json!({ "either": { "a": "1", "gone": 1 } }));
     check(json!({ "either": { "a": "1", "B": "1" } }), json!({ "either": { "a": "1", "B": "1" } }));
-    // Outputs keep what a service answers besides.
+    // Outputs keep unknown properties.
     let outputs = members(json!({ "surprise": 1, "env": { "A": null } }));
     assert_eq!(*canonical(&outputs, Object::of(either)), outputs);
 }

@@ -1,4 +1,4 @@
-//! A type that has something of everything, and its inputs.
+//! A type that uses every feature, and strategies for its inputs.
 
 use metadata::model::Type::{self, Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
@@ -50,7 +50,7 @@ pub(super) fn text() -> impl Strategy<Value = Json> + Clone {
     prop::sample::select(vec!["a", "b", "c", "Key-1", "x/y~z", ""]).prop_map(|text| json!(text))
 }
 
-/// Members, each present or not.
+/// An object with a random subset of these properties.
 fn optional(members: Vec<(&'static str, BoxedStrategy<Json>)>) -> BoxedStrategy<Json> {
     let parts: Vec<_> =
         members.into_iter().map(|(name, values)| option::of(values).prop_map(move |value| (name, value))).collect();
@@ -139,7 +139,7 @@ pub(super) fn inputs() -> BoxedStrategy<Json> {
     .boxed()
 }
 
-/// Marks some values secret, by a list of choices that is used round and round.
+/// Marks values as secret, cycling through `choices`.
 fn with_secrets(value: &mut Value, choices: &[bool], next: &mut usize) {
     match value {
         Value::Object(members) => members.values_mut().for_each(|member| with_secrets(member, choices, next)),
@@ -148,7 +148,7 @@ fn with_secrets(value: &mut Value, choices: &[bool], next: &mut usize) {
     }
     *next += 1;
     if choices[*next % choices.len()] {
-        // Text that no other value has, so that it can be looked for.
+        // Make the string unique, so that leaks can be detected.
         if let Value::String(text) = value {
             text.push_str("-canary");
             text.push_str(&next.to_string());
@@ -172,7 +172,7 @@ pub(super) fn secret_inputs() -> BoxedStrategy<Map> {
         .boxed()
 }
 
-/// Turns every list of text and every list of rules without a meaningful order around.
+/// Reverses every unordered list.
 pub(super) fn permuted(inputs: &Map) -> Map {
     let mut inputs = inputs.clone();
     for name in ["set", "ruleSet", "tags"] {
@@ -188,8 +188,7 @@ pub(super) fn permuted(inputs: &Map) -> Map {
     inputs
 }
 
-/// Takes away what the service made, what is hidden, what equals its default, and containers without content, and puts
-/// lists without a meaningful order in one order.
+/// Drops read-only, write-only, default and empty values, and sorts unordered lists.
 pub(super) fn normalize(model: &mut Json) {
     let members = model.as_object_mut().unwrap();
     members.remove("Arn");

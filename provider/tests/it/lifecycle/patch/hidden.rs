@@ -1,4 +1,4 @@
-//! What is write-only or only for creation: sent again where it must be, and never where it must not.
+//! Write-only and create-only values in patches.
 
 use metadata::model::Type::{Integer, String as Text};
 use serde_json::json;
@@ -8,7 +8,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 
 #[test]
-fn c13_write_only_values_are_sent_again() {
+fn c13_write_only_values_are_resent() {
     let inputs = |handler: &str, image: &str| json!({ "handler": handler, "code": { "imageUri": image }, "role": "r" });
     let live = json!({ "Handler": "a.h", "Role": "r" });
     check(
@@ -30,7 +30,7 @@ fn c13_write_only_values_are_sent_again() {
             { "op": "add", "path": "/Code", "value": { "ImageUri": "img:2" } },
         ]),
     );
-    // A parent that can be read gets the hidden member alone.
+    // If the parent is readable, only the write-only property is sent.
     let live = json!({ "Handler": "a.h", "Role": "r", "Code": {} });
     check(
         types::function(),
@@ -45,7 +45,7 @@ fn c13_write_only_values_are_sent_again() {
 }
 
 #[test]
-fn write_only_values_go_silently() {
+fn removed_write_only_values_need_no_operation() {
     let resource = resource(|model| {
         let run = object(model, [prop("timeout", Integer), prop("env", map(Text))]);
         model.properties = vec![prop("pw", Text), prop("n", Integer), prop("run", run)];
@@ -64,7 +64,7 @@ fn write_only_values_go_silently() {
             { "op": "add", "path": "/Run/Env", "value": { "A": "1" } },
         ]),
     );
-    // It comes back from a read after all, so that nothing is lost.
+    // The service returns the value despite the schema, so nothing is lost.
     check(
         resource,
         json!({ "pw": "s", "n": 1 }),
@@ -77,7 +77,7 @@ fn write_only_values_go_silently() {
 }
 
 #[test]
-fn write_only_members_of_list_elements_are_sent_with_the_list() {
+fn write_only_fields_of_elements_are_sent_with_the_list() {
     let resource = |create_only: &[&str]| {
         resource(|model| {
             let config = object(model, [prop("name", Text), prop("type", Text)]);
@@ -117,7 +117,7 @@ fn c59_create_only_write_only_paths_are_never_sent() {
 }
 
 #[test]
-fn c91_what_the_user_gives_is_sent_although_the_schema_calls_it_read_only() {
+fn c91_settable_read_only_input_is_sent() {
     let catalog = resource(|model| {
         let grant = object(model, [prop("principal", Text), prop("permissions", list(Text))]);
         let entry = object(model, [prop("domainName", Text), prop("zone", Text)]);
@@ -145,7 +145,7 @@ fn c91_what_the_user_gives_is_sent_although_the_schema_calls_it_read_only() {
             { "op": "replace", "path": "/Entry/DomainName", "value": "e" },
         ]),
     );
-    // What is given no more is the service's again.
+    // A removed input is left to the service.
     check(
         catalog,
         json!({ "grants": [{ "principal": "p", "permissions": ["ALL"] }], "entry": { "domainName": "d", "zone": "z" } }),

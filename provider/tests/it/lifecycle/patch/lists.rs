@@ -1,4 +1,4 @@
-//! Lists and sets: which elements an operation takes along, and by what they are known.
+//! Element matching in patches of lists and sets.
 
 use metadata::model::Type::{Integer, String as Text};
 use serde_json::json;
@@ -8,7 +8,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 
 #[test]
-fn replaced_lists_carry_along_what_the_service_added() {
+fn replaced_lists_preserve_service_added_fields() {
     let rules = resource(|model| {
         let rule = object(model, [prop("id", Text), prop("days", Integer), prop("made", Text), prop("fixed", Text)]);
         model.properties = vec![prop("rules", list(rule))];
@@ -32,9 +32,9 @@ fn replaced_lists_carry_along_what_the_service_added() {
     );
 }
 
-/// `AWS::MSK::Replicator` is such a type: its elements have no name, and where they copy from is fixed.
+/// Modeled on `AWS::MSK::Replicator`, whose elements have no name but a create-only source.
 #[test]
-fn an_element_of_a_set_is_known_by_what_only_creation_can_set() {
+fn set_elements_are_matched_by_create_only_fields() {
     let replicator = resource(|model| {
         let topics = object(model, [prop("exclude", list(Text)), prop("start", Text)]);
         let info = object(model, [prop("source", Text), prop("target", Text), prop("topics", topics)]);
@@ -53,7 +53,7 @@ fn an_element_of_a_set_is_known_by_what_only_creation_can_set() {
             { "op": "replace", "path": "/Infos", "value": [held("a", "y"), held("b", "z")] },
         ]),
     );
-    // Two that are made alike are not told apart, and one that was made otherwise is another one.
+    // Elements with duplicate or changed create-only fields are not matched.
     check(
         replicator,
         json!({ "infos": [info("a", "x"), info("a", "w")] }),
@@ -66,7 +66,7 @@ fn an_element_of_a_set_is_known_by_what_only_creation_can_set() {
 }
 
 #[test]
-fn an_element_that_only_creation_may_set_keeps_its_place() {
+fn create_only_element_keeps_its_index() {
     let pool = resource(|model| {
         let member = object(model, [prop("fixed", Text)]);
         model.properties = vec![prop("members", list(member))];

@@ -1,4 +1,4 @@
-//! Tags in patches: those of AWS are never touched.
+//! Patches never modify AWS-managed tags.
 
 use serde_json::json;
 

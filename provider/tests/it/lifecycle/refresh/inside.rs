@@ -1,4 +1,4 @@
-//! What changes inside of lists, maps and objects, and the marks that it had.
+//! Drift and secretness inside lists, maps and objects.
 
 use metadata::model::Type::{self, String as Text};
 use serde_json::{Value as Json, json};
@@ -9,7 +9,7 @@ use crate::lifecycle::types;
 use crate::lifecycle::values::{members, state};
 
 #[tokio::test]
-async fn c86_a_secret_that_moved_outside_stays_secret() {
+async fn c86_secret_moved_out_of_band_stays_secret() {
     let environment = |value: Json| json!({ "environment": { "variables": value } });
     let live = |value: Json| json!({ "Environment": { "Variables": value } });
     let cases = [
@@ -31,7 +31,7 @@ async fn c86_a_secret_that_moved_outside_stays_secret() {
             json!({ "Free": { "a": [{ "name": "x", "env": { "Q": "canary" } }] } }),
             json!({ "free": { "a": [{ "name": "x", "env": { "Q": { "$secret": "canary" } } }] } }),
         ),
-        // Both elements changed, and their places too: no index says which is which.
+        // Both elements changed and moved, so they cannot be matched by index.
         (
             database(),
             json!({ "ordered": [{ "$secret": "old" }, "plain"] }),
@@ -48,7 +48,7 @@ async fn c86_a_secret_that_moved_outside_stays_secret() {
 }
 
 #[tokio::test]
-async fn what_the_service_adds_inside_is_no_drift_wherever_it_is() {
+async fn nested_service_added_fields_are_not_drift() {
     let fleet = resource(|model| {
         let rule = object(model, [prop("name", Text), prop("mode", Text), prop("ruleId", Text)]);
         let glue = object(model, [prop("glue", Text), prop("catalog", Text)]);
@@ -89,7 +89,7 @@ async fn what_the_service_adds_inside_is_no_drift_wherever_it_is() {
         own.as_object().unwrap().iter().map(|(name, value)| (name.clone(), json!({ "$secret": value }))).collect();
     let secret = Json::Object(secret);
     check(fleet, outputs.clone(), secret.clone(), live.clone(), secret).await;
-    // What changed in one element shows there, under the mark that it had.
+    // A changed element shows as drift and keeps its secretness.
     let mut changed = live;
     changed["Rules"][1]["Name"] = json!("c");
     changed["ByName"]["k"]["Name"] = json!("d");

@@ -1,4 +1,4 @@
-//! What schemas say that services rewrite.
+//! Property transforms.
 
 use metadata::model::EqualityHint;
 use metadata::model::Type::{Any, Integer, String as Text};
@@ -12,8 +12,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::refreshed;
 use crate::lifecycle::values::{members, state, urn};
 
-/// A type with rules of its schema: plain ones, alternatives, patterns, constants, a rule over siblings, one that cannot
-/// be read.
+/// A type with simple, alternative, pattern, constant, sibling-dependent and unparsable transforms.
 fn cluster() -> Resource {
     resource(|model| {
         let encryption = object(model, [prop("keyId", Text), prop("mode", Text)]);
@@ -63,7 +62,7 @@ fn cluster() -> Resource {
 const KEY: &str = "arn:aws:kms:eu-west-1:111122223333:key/1234-abcd";
 
 #[tokio::test]
-async fn c27_disabled_is_replicating() {
+async fn c27_disabled_equals_replicating() {
     same(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "REPLICATING" })).await;
     same(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "DISABLED" })).await;
     same(cluster(), json!({ "mode": "ENABLED" }), json!({ "Mode": "ENABLED" })).await;
@@ -72,7 +71,7 @@ async fn c27_disabled_is_replicating() {
 }
 
 #[tokio::test]
-async fn c28_what_the_service_rewrites_is_no_difference() {
+async fn c28_transformed_values_have_no_diff() {
     same(cluster(), json!({ "identifier": "MyDB" }), json!({ "Identifier": "mydb" })).await;
     same(cluster(), json!({ "identifier": "mydb" }), json!({ "Identifier": "MYDB" })).await;
     differs(cluster(), json!({ "identifier": "MyDB" }), json!({ "Identifier": "mydb2" })).await;
@@ -82,19 +81,19 @@ async fn c28_what_the_service_rewrites_is_no_difference() {
     differs(cluster(), json!({ "arnOrKey": "1234-abc" }), json!({ "ArnOrKey": KEY })).await;
     same(cluster(), json!({ "encryption": { "keyId": KEY } }), json!({ "Encryption": { "KeyId": "1234-abcd" } })).await;
     same(cluster(), json!({ "source": "a/role/r" }), json!({ "Source": "r" })).await;
-    // Groups of the pattern that take no part count.
+    // Unmatched capture groups keep their index.
     for function in ["orders", "orders:live", "function:orders", "arn:aws:lambda:function:orders:live"] {
         same(cluster(), json!({ "function": function }), json!({ "Function": "orders" })).await;
     }
     differs(cluster(), json!({ "function": "function:orders:live" }), json!({ "Function": "live" })).await;
-    // Secrets are looked through.
+    // Transforms apply inside secrets.
     let secret = json!({ "identifier": { "$secret": "MyDB" } });
     let found = refreshed(cluster(), state(json!({}), secret.clone()), json!({ "Identifier": "mydb" })).await;
     assert_eq!(found.inputs, members(secret));
 }
 
 #[tokio::test]
-async fn an_alias_that_nobody_changed_is_its_key() {
+async fn unchanged_kms_alias_matches_its_key() {
     let disk = || {
         resource(|model| {
             model.properties = vec![prop("kmsKeyId", Text), prop("arguments", Any)];
@@ -103,17 +102,17 @@ async fn an_alias_that_nobody_changed_is_its_key() {
     };
     let (alias, key) = (json!({ "kmsKeyId": "alias/mine" }), json!({ "KmsKeyId": KEY }));
     assert_eq!(refreshed_inputs(disk(), &alias, &key).await, alias);
-    // To go from a key to an alias is a change.
+    // Switching from a key to an alias is a change.
     let answer = planned(disk(), &json!({ "kmsKeyId": KEY }), &alias, &key);
     assert!(answer.detailed.contains_key("kmsKeyId"), "{answer:?}");
-    // Nothing declares that these are no texts, and the service has texts.
+    // These values are untyped, and the service returns strings.
     let arguments = json!({ "arguments": { "--n": 7, "--on": true, "--name": "a" } });
     same(disk(), arguments.clone(), json!({ "Arguments": { "--n": "7", "--on": "true", "--name": "a" } })).await;
     differs(disk(), arguments, json!({ "Arguments": { "--n": "8", "--on": "true", "--name": "a" } })).await;
 }
 
 #[tokio::test]
-async fn rules_look_at_what_is_around_a_value() {
+async fn transforms_can_read_sibling_properties() {
     let rule = |protocol: &str, port: i32, cidr: &str| json!({ "protocol": protocol, "fromPort": port, "cidr": cidr });
     let held = |protocol: &str, port: i32, cidr: &str| json!({ "Protocol": protocol, "FromPort": port, "Cidr": cidr });
     let inputs = json!({ "rules": [rule("6", 80, "b"), rule("-1", 0, "a"), rule("TCP", 443, "c")] });
@@ -123,8 +122,8 @@ async fn rules_look_at_what_is_around_a_value() {
 }
 
 #[tokio::test]
-async fn c92_constants_explain_what_the_service_holds() {
-    // Nobody changed the program: a refresh shows nothing.
+async fn c92_constant_transforms_suppress_drift() {
+    // The program is unchanged, so refresh reports nothing.
     for (inputs, model) in [
         (json!({ "domain": "standard" }), json!({ "Domain": "vpc" })),
         (json!({ "key": "alias/mine" }), json!({ "Key": KEY })),
@@ -136,7 +135,7 @@ async fn c92_constants_explain_what_the_service_holds() {
     assert_eq!(refreshed_inputs(cluster(), &inputs, &model).await, json!({ "domain": "standard" }));
 }
 
-/// What the program changed, the service holding `model`, is planned and sent.
+/// Asserts that the program's edit is planned and sent, given the live `model`.
 #[track_caller]
 fn changes(old: Json, new: Json, model: Json) {
     let answer = planned(cluster(), &old, &new, &model);
@@ -145,7 +144,7 @@ fn changes(old: Json, new: Json, model: Json) {
 }
 
 #[test]
-fn the_rules_of_an_operation_end_together_and_that_is_told_once() {
+fn transforms_share_a_budget_and_exhaustion_is_reported_once() {
     let rules = |letter: &str| (0..10_000).map(|n| json!({ "protocol": format!("{letter}{n}") })).collect::<Vec<_>>();
     let held: Vec<Json> = (0..10_000).map(|n| json!({ "Protocol": format!("c{n}") })).collect();
     let (old, new) = (json!({ "rules": rules("A") }), json!({ "rules": rules("B") }));
@@ -158,8 +157,8 @@ fn the_rules_of_an_operation_end_together_and_that_is_told_once() {
 }
 
 #[test]
-fn a_transform_never_hides_what_the_program_changed() {
-    // One function by two aliases.
+fn transform_never_hides_a_program_edit() {
+    // Two aliases of one function.
     changes(json!({ "function": "orders:live" }), json!({ "function": "orders:test" }), json!({}));
     let other = KEY.replace("1111", "4444");
     changes(json!({ "domain": "vpc" }), json!({ "domain": "standard" }), json!({ "Domain": "vpc" }));
@@ -171,17 +170,17 @@ fn a_transform_never_hides_what_the_program_changed() {
     changes(json!({ "version": "13" }), json!({ "version": "13.7" }), json!({ "Version": "13.4" }));
     changes(json!({ "version": "13.10" }), json!({ "version": "13.1" }), json!({ "Version": "13.10" }));
     changes(json!({ "version": "13" }), json!({ "version": "14" }), json!({ "Version": "13.4" }));
-    // The tail of an ARN says nothing about its account.
+    // The ARNs share a suffix but differ in account.
     let roles = ["arn:aws:iam::111122223333:role/r", "arn:aws:iam::444455556666:role/r"];
     changes(json!({ "source": roles[0] }), json!({ "source": roles[1] }), json!({ "Source": roles[0] }));
     changes(json!({ "source": roles[0] }), json!({ "source": roles[1] }), json!({ "Source": "r" }));
-    // The port counts for nothing here, but the program may know better.
+    // The transform ignores the port, but an explicit edit still counts.
     let rules = |port: i32| json!({ "rules": [{ "protocol": "6", "fromPort": port }] });
     changes(rules(80), rules(443), json!({ "Rules": [{ "Protocol": "tcp", "FromPort": 80 }] }));
 }
 
 #[test]
-fn what_comes_to_the_same_is_no_change() {
+fn edit_with_the_same_transformed_value_has_no_diff() {
     for (old, new, model) in [
         (json!({ "identifier": "MyDB" }), json!({ "identifier": "MYDB" }), json!({ "Identifier": "mydb" })),
         (json!({ "version": "13.4" }), json!({ "version": "13" }), json!({ "Version": "13.4" })),
@@ -194,12 +193,12 @@ fn what_comes_to_the_same_is_no_change() {
 }
 
 #[test]
-fn what_is_not_known_yet_explains_nothing() {
+fn unknown_operands_do_not_suppress_a_diff() {
     let rules = |protocol: &str, port: i32| json!({ "rules": [{ "protocol": protocol, "fromPort": port }] });
     let model = json!({ "Rules": [{ "Protocol": "-1", "FromPort": -1 }] });
     let answer = planned(cluster(), &rules("6", 0), &rules("$unknown", 0), &model);
     assert!(!answer.detailed.is_empty());
-    // What the rule does not read may be unknown.
+    // Properties that the transform does not read may be unknown.
     let inputs = |domain: &str| json!({ "domain": domain, "identifier": "MyDB" });
     let old = json!({ "domain": "a", "identifier": "mydb" });
     let answer = planned(cluster(), &old, &inputs("$unknown"), &json!({ "Domain": "a", "Identifier": "mydb" }));
@@ -207,7 +206,7 @@ fn what_is_not_known_yet_explains_nothing() {
 }
 
 #[tokio::test]
-async fn c28_a_rule_that_cannot_be_read_is_told_by_diff_read_and_update() {
+async fn c28_unparsable_transform_is_reported_by_diff_read_and_update() {
     let told = ["AWS::Test::Thing: the rule for broken cannot be read and is left out: $lowercase(Broken"];
     let (old, new) = (json!({ "broken": "a" }), json!({ "broken": "b" }));
     let answer = planned(cluster(), &old, &new, &json!({ "Broken": "A" }));

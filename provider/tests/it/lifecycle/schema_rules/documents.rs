@@ -1,4 +1,4 @@
-//! Schemas as whole documents: references, what is none, where its rules fail the check, how many are kept.
+//! Schema references, invalid schemas, strict validation and caching.
 
 use provider::lifecycle::{Absence, CheckRequest, Facts, Settings, check_with};
 use provider::validate::{Schema, Schemas};
@@ -8,13 +8,13 @@ use super::{thing, warned};
 use crate::lifecycle::values::{members, urn};
 
 #[test]
-fn the_whole_has_no_path() {
+fn root_violation_has_no_path() {
     let schema = json!({ "requiredXor": ["Text", "Number"], "properties": {} });
     assert_eq!(warned(&schema, json!({})), ["exactly one of text, number must be given"]);
 }
 
 #[test]
-fn references_are_followed_and_circles_end() {
+fn references_are_followed_and_cycles_terminate() {
     let schema = json!({
         "definitions": {
             "Short": { "maxLength": 1 },
@@ -37,14 +37,14 @@ fn references_are_followed_and_circles_end() {
     }
     let said = warned(&schema, json!({ "text": "ab", "number": 1, "flag": true, "free": deep }));
     assert_eq!(said, ["text: 2 characters, where the schema allows at most 1"]);
-    // A schema of itself twice would never end; what is left unsaid for it is said elsewhere.
+    // A schema that includes itself twice must still terminate.
     assert_eq!(warned(&schema, json!({ "items": [1] })), Vec::<String>::new());
     let said = warned(&schema, json!({ "free": { "Free": { "Text": "ab" } } }));
     assert_eq!(said, ["free.Free.Text: 2 characters, where the schema allows at most 1"]);
 }
 
 #[test]
-fn what_is_no_schema_says_nothing() {
+fn invalid_schema_produces_no_warnings() {
     for text in ["", "[]", "1", "{"] {
         assert!(Schema::parse(text).is_none(), "{text}");
     }
@@ -54,7 +54,7 @@ fn what_is_no_schema_says_nothing() {
 }
 
 #[test]
-fn strict_validation_fails_in_the_same_words() {
+fn strict_validation_turns_warnings_into_failures() {
     let schema = Schema::parse(
         &json!({ "properties": { "Inner": { "properties": { "One": { "maxLength": 1 } } } } }).to_string(),
     )
@@ -94,7 +94,7 @@ fn c51_a_region_without_the_type_is_a_warning() {
 }
 
 #[test]
-fn recent_schemas_are_kept() {
+fn recent_schemas_are_cached() {
     use std::sync::atomic::{AtomicUsize, Ordering};
     static READ: AtomicUsize = AtomicUsize::new(0);
     let schemas = Schemas::new(|name| {

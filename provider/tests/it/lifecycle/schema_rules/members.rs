@@ -1,11 +1,11 @@
-//! Keywords that say which members belong together.
+//! Keywords that constrain combinations of properties.
 
 use serde_json::{Value as Json, json};
 
 use super::rule;
 
 #[test]
-fn members_that_belong_together() {
+fn property_groups_and_dependencies() {
     let inner = |keywords: Json, cases: &[(Json, &str)]| rule("inner", keywords, cases);
     inner(
         json!({ "requiredXor": ["One", "Two"] }),
@@ -39,7 +39,7 @@ fn members_that_belong_together() {
         json!({ "dependentExcluded": { "One": ["Two"], "Two": ["One"] } }),
         &[(json!({ "one": "a" }), ""), (json!({ "one": "a", "two": "b" }), "inner: one excludes two")],
     );
-    // What the service sets is not the program's to give.
+    // Read-only properties are not required of the program.
     inner(json!({ "requiredOr": ["One", "Made"] }), &[(json!({}), "")]);
 }
 
@@ -91,7 +91,7 @@ fn alternatives() {
             json!({ "one": "a", "two": "b" }),
             "inner: the schema rules out these values of one, two together",
         ),
-        // Of several rules the one that is broken.
+        // Only the violated rule is reported.
         (
             json!({ "anyOf": [{ "required": ["Two"] }, { "required": ["One", "Three"] }] }),
             json!({ "one": "a", "three": 1 }),
@@ -155,7 +155,7 @@ fn alternatives() {
         json!({ "oneOf": [{ "minimum": 1 }, { "maximum": 5 }] }),
         &[(json!(0), ""), (json!(3), "number: fits more than one of the 2 forms of the schema")],
     );
-    // Where only one form can be meant, its own rules are told.
+    // If only one alternative can apply, its violations are reported.
     let either = json!({ "oneOf": [
         { "type": "object", "properties": { "One": { "maxLength": 1 } }, "additionalProperties": false },
         { "type": "object", "properties": { "Kind": { "enum": ["k"] }, "Size": {} }, "required": ["Kind"], "additionalProperties": false },

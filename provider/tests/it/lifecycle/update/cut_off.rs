@@ -1,4 +1,4 @@
-//! Updates that fail or are cut off: what the state says of them, and what the next run does.
+//! State and recovery after failed or interrupted updates.
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
@@ -15,7 +15,7 @@ use crate::lifecycle::types;
 use crate::lifecycle::values::{members, state, urn};
 
 #[tokio::test]
-async fn a_failed_update_keeps_the_state_or_shows_what_became_of_it() {
+async fn failed_update_keeps_old_state_or_returns_partial_state() {
     let check = async |applied: bool| {
         let cloud = FakeCloud::holding(json!({ "Description": "1" }));
         cloud.with(|script| script.update_error = Some((service_error("NotStabilized", "slow"), applied)));
@@ -37,7 +37,7 @@ async fn a_failed_update_keeps_the_state_or_shows_what_became_of_it() {
     }
 }
 
-/// A resource with what an update may add, change and take away, seen and unseen.
+/// A type with readable and write-only properties to add, change and remove.
 fn cut_off_type() -> Resource {
     resource(|model| {
         let inner = object(model, [prop("kept", Text), prop("added", Text)]);
@@ -57,7 +57,7 @@ fn cut_off_type() -> Resource {
     })
 }
 
-/// The update from `old` to `new` of which nobody saw the end; `applied`: the service carried it out. Its answer to the engine.
+/// Runs an update whose outcome the provider never learns. `applied` is whether the service applied it.
 async fn cut_off(cloud: &FakeCloud, applied: bool, reads_first: bool, old: Map, new: Json) -> Failure {
     let error = CloudError { accepted: true, ..CloudError::new(CloudErrorKind::Canceled, "canceled") };
     cloud.with(|script| {
@@ -70,7 +70,7 @@ async fn cut_off(cloud: &FakeCloud, applied: bool, reads_first: bool, old: Map, 
 }
 
 #[tokio::test]
-async fn an_update_that_was_cut_off_heals_whatever_the_program_wants_then() {
+async fn interrupted_update_converges_on_retry_or_revert() {
     let old = || {
         json!({
             "name": "n", "size": "1", "gone": "g", "labels": { "a": "1" }, "inner": { "kept": "k" },
@@ -133,14 +133,14 @@ async fn an_update_that_was_cut_off_heals_whatever_the_program_wants_then() {
             assert!(answer.replaces.is_empty(), "{answer:?}");
             answer.detailed.into_keys().collect::<Vec<_>>()
         };
-        // What nobody can read is sent again; else the plan is what is really missing.
+        // Write-only values are resent; otherwise the plan contains only real differences.
         let (same, back) = match applied {
             true => (&["password"][..], &["extra", "gone", "inner.added", "labels.b", "password", "size"][..]),
             false => (&["extra", "gone", "inner.added", "labels.b", "password", "size"][..], &["password"][..]),
         };
         assert_eq!(plan(new()), same, "the same program, applied: {applied}");
-        assert_eq!(plan(old()), back, "the change taken back, applied: {applied}");
-        // And the update makes the service what the program wants.
+        assert_eq!(plan(old()), back, "reverted, applied: {applied}");
+        // The next update converges to the program.
         for (wanted, password) in [(new(), "new"), (old(), "old")] {
             let cloud = FakeCloud::holding(cloud.with(|script| script.model.clone()).unwrap());
             cloud.with(|script| script.hidden = vec!["/Password"]);
@@ -158,7 +158,7 @@ async fn an_update_that_was_cut_off_heals_whatever_the_program_wants_then() {
 }
 
 #[tokio::test]
-async fn an_engine_that_does_not_read_first_keeps_the_old_inputs_alone() {
+async fn engine_without_refresh_keeps_only_the_old_inputs() {
     let old = || json!({ "name": "n", "size": "1", "password": { "$secret": "old" } });
     let new = json!({ "name": "n", "size": "2", "extra": "e", "password": { "$secret": "new" } });
     let cloud = FakeCloud::holding(json!({ "Name": "n", "Size": "1" }));
@@ -166,7 +166,7 @@ async fn an_engine_that_does_not_read_first_keeps_the_old_inputs_alone() {
         Failure::InitFailed { properties, .. } => assert_eq!(properties, state(old(), old())),
         other => panic!("{other:?}"),
     }
-    // The mark of an import outlives an update that failed.
+    // The import marker survives a failed update.
     let mut imported = state(json!({ "size": "1" }), json!({ "size": "1" }));
     imported.insert(checkpoint::IMPORTED.to_owned(), true.into());
     let cloud = FakeCloud::holding(json!({ "Size": "1" }));
@@ -177,7 +177,7 @@ async fn an_engine_that_does_not_read_first_keeps_the_old_inputs_alone() {
 }
 
 #[tokio::test]
-async fn what_a_failed_update_has_set_is_secret_if_the_program_says_so() {
+async fn partial_state_preserves_new_secrets() {
     let cloud = FakeCloud::holding(json!({ "Description": "1" }));
     cloud.with(|script| script.update_error = Some((service_error("NotStabilized", "slow"), true)));
     let secret = json!({ "description": { "$secret": "canary" } });

@@ -1,4 +1,4 @@
-//! The files of the journal: damaged, of processes that live, of other stacks.
+//! Journal files that are corrupt, in use, or owned by another stack.
 
 use std::fs;
 use std::time::Duration;
@@ -10,7 +10,7 @@ use super::{HOUR, create, desired, files, folder, is_kept, killed};
 use crate::wire::script::{Stage, URN, operation};
 
 #[tokio::test(start_paused = true)]
-async fn what_could_not_be_written_is_not_promised() {
+async fn unwritable_journal_does_not_promise_resumption() {
     let home = folder();
     let file = home.path().join("file");
     fs::write(&file, "no folder").unwrap();
@@ -25,7 +25,7 @@ async fn what_could_not_be_written_is_not_promised() {
 }
 
 #[test]
-fn a_clock_that_was_set_back_does_not_bring_old_entries_back() {
+fn clock_rollback_does_not_revive_entries() {
     let folder = folder();
     let at = |clock: fn() -> Duration| Journal::open(Some(folder.path().to_owned()), &Place::default(), clock);
     let entry = |token: &str| Entry::new(URN, "AWS::SQS::Queue", token, "{}", 1000);
@@ -36,7 +36,7 @@ fn a_clock_that_was_set_back_does_not_bring_old_entries_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_journal_that_cannot_be_used_is_none() {
+async fn unusable_journal_is_ignored() {
     let home = folder();
     let file = home.path().join("file");
     fs::write(&file, "no folder").unwrap();
@@ -48,7 +48,7 @@ async fn a_journal_that_cannot_be_used_is_none() {
         assert!(stage.notices().is_empty(), "{:?}", stage.notices());
         stage.calls();
     }
-    // Files that are damaged.
+    // Corrupt files.
     for text in ["", "{", "null", "\u{0}\u{1}", &"[".repeat(60_000), &"x".repeat(100_000)] {
         let folder = folder();
         killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
@@ -58,11 +58,11 @@ async fn a_journal_that_cannot_be_used_is_none() {
         stage.journal().settle(URN, "q-1");
         assert_eq!(create(&stage, &desired()).await, "created q-1");
         assert!(stage.notices().is_empty(), "{:?}", stage.notices());
-        // And it works again.
+        // The journal recovers.
         stage.journal().settle(URN, "q-1");
         assert_eq!(files(folder.path()), 0);
     }
-    // A line that was cut off costs that line alone.
+    // A truncated line does not affect the others.
     let folder = folder();
     let tokens = killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
     let file = fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().path();
@@ -76,7 +76,7 @@ async fn a_journal_that_cannot_be_used_is_none() {
 #[tokio::test(start_paused = true)]
 async fn two_processes_do_not_lose_each_others_entries() {
     let folder = folder();
-    // The engine was killed; its provider lives on for a while.
+    // The provider outlives its killed engine.
     let orphan =
         Stage::with_journal("create IN_PROGRESS\nstatus IN_PROGRESS+60\nstatus SUCCESS@q-1\nget {}", folder.path());
     let next = async {
@@ -89,7 +89,7 @@ async fn two_processes_do_not_lose_each_others_entries() {
     let (of_orphan, next) = tokio::join!(create(&orphan, &wanted), next);
     assert_eq!(of_orphan, "created q-1");
     assert_eq!(orphan.client_tokens(), next.client_tokens());
-    // The run ends as it should; the orphan's file does not bring the entry back, neither while it lives nor afterwards.
+    // After a successful run, the orphaned process's file must not revive the entry.
     next.journal().settle(URN, "q-1");
     next.journal().settle_answered();
     assert!(!is_kept(folder.path()));
@@ -100,13 +100,13 @@ async fn two_processes_do_not_lose_each_others_entries() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn two_stacks_of_one_name_do_not_take_each_others_resources() {
-    const MADE: &str = "create SUCCESS@q-2\nget {}";
+async fn same_named_stacks_do_not_share_entries() {
+    const CREATED: &str = "create SUCCESS@q-2\nget {}";
     for (theirs, ours, picked_up) in [
         (Some("one"), Some("one"), true),
-        // Two backends, which differ in nothing that the environment tells.
+        // Two backends that the environment does not distinguish.
         (Some("one"), Some("two"), false),
-        // Engines that do not tell the id.
+        // Engines that do not send the provider ID.
         (None, Some("two"), true),
         (Some("one"), None, true),
     ] {
@@ -117,7 +117,7 @@ async fn two_stacks_of_one_name_do_not_take_each_others_resources() {
         let token = first.client_tokens()[0].clone();
         drop(first);
 
-        let other = Stage::of_stack(MADE, folder.path(), ours);
+        let other = Stage::of_stack(CREATED, folder.path(), ours);
         assert_eq!(create(&other, &desired()).await, "created q-2");
         assert_eq!(other.client_tokens() == [token.clone()], picked_up, "{theirs:?} {ours:?}");
         if picked_up {
@@ -125,10 +125,10 @@ async fn two_stacks_of_one_name_do_not_take_each_others_resources() {
         }
         let told = other.notices();
         assert!(told[0].contains("under another provider resource: request token r-1, identifier q-1"), "{told:?}");
-        // It is named, and not as one that the next run of this stack would pick up.
+        // The entry is reported, but not as resumable by this stack.
         let entry = other.journal().of_another(URN).unwrap();
         assert!(other.journal().is_of_another(&entry) && other.journal().unfinished(URN).is_none());
-        // Neither its success nor its end takes away what the first stack needs.
+        // The first stack's entry survives the other's success and shutdown.
         other.journal().settle(URN, "q-1");
         other.journal().settle_answered();
         drop(other);

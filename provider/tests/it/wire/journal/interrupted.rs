@@ -1,4 +1,4 @@
-//! Creations that were interrupted, and deletions of what is still being made.
+//! Interrupted creates, and deletes of resources that are still being created.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use super::{HOUR, create, desired, folder, is_kept, killed};
 use crate::wire::script::{Stage, URN, operation};
 
 #[tokio::test(start_paused = true)]
-async fn a_creation_that_is_interrupted_is_picked_up_later() {
+async fn interrupted_create_is_resumed() {
     let folder = folder();
     let stage = Stage::with_journal("create IN_PROGRESS\nstatus ...\ncancel ok", folder.path());
     let cancellation = stage.cancellation.clone();
@@ -24,7 +24,7 @@ async fn a_creation_that_is_interrupted_is_picked_up_later() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_interrupted_creation_is_asked_for_again_until_it_is_found() {
+async fn interrupted_create_stays_resumable_until_found() {
     // The engine has the identifier, but the service may not show the resource before the creation ends.
     for (script, cancel) in [
         ("create IN_PROGRESS@q-1\nstatus ...\ncancel !AccessDeniedException", true),
@@ -47,19 +47,19 @@ async fn an_interrupted_creation_is_asked_for_again_until_it_is_found() {
         let next = Stage::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS@q-1\nget {}", folder.path());
         assert_eq!(create(&next, &desired()).await, "created q-1");
         assert_eq!(next.client_tokens().len(), 1);
-        // A call that carries the identifier ends that.
+        // A call with the identifier settles the entry.
         next.journal().settle(URN, "q-1");
         assert!(!is_kept(folder.path()));
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_still_being_made_is_deleted_afterwards() {
+async fn delete_waits_for_a_pending_create() {
     for (script, waits) in [
         ("status IN_PROGRESS\nstatus IN_PROGRESS\nstatus SUCCESS\ndelete SUCCESS", true),
         ("status IN_PROGRESS\nstatus FAILED/InvalidRequest\ndelete !ResourceNotFoundException", true),
         ("status SUCCESS\ndelete SUCCESS", false),
-        // Not to be found out.
+        // The create's status is unavailable.
         ("status !RequestTokenNotFoundException\ndelete SUCCESS", false),
         ("status ?\ndelete SUCCESS", false),
     ] {
@@ -71,7 +71,7 @@ async fn what_is_still_being_made_is_deleted_afterwards() {
         assert_eq!(stage.notices().iter().any(|notice| notice == told), waits, "{script:?}");
         stage.calls();
     }
-    // Cancel ends it, and nothing is deleted.
+    // Cancel stops the wait, and nothing is deleted.
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
     let stage = Stage::with_journal("status IN_PROGRESS\nstatus ...", folder.path());

@@ -1,4 +1,4 @@
-//! A creation that was cut off and is asked for again with other inputs.
+//! An interrupted create that is retried with different inputs.
 
 use provider::cloud::{CloudControl, CreateFailure};
 use serde_json::json;
@@ -7,7 +7,7 @@ use super::{HOUR, create, folder, is_kept, killed};
 use crate::wire::script::{Stage, operation};
 
 #[tokio::test(start_paused = true)]
-async fn what_was_begun_with_other_inputs_is_told() {
+async fn earlier_create_with_different_inputs_is_reported() {
     let start = "an earlier creation of this resource was cut off at 1970-01-12T13:46:40Z, with other inputs: ";
     let import = "run `pulumi import aws-native:sqs:Queue q 'q-1'` to keep it, or delete it at AWS";
     let taken = "create !AlreadyExistsException#taken";
@@ -22,7 +22,7 @@ async fn what_was_begun_with_other_inputs_is_told() {
             "status !RequestTokenNotFoundException\nget !ResourceNotFoundException\n",
             Some(format!("request token r-1, identifier q-1, which may exist; {import}")),
         ),
-        // It left nothing.
+        // It created nothing.
         ("create IN_PROGRESS\nstatus ...", "status FAILED/InvalidRequest\n", None),
         ("create IN_PROGRESS@q-1\nstatus ...", "status FAILED\nget !ResourceNotFoundException\n", None),
     ] {
@@ -35,7 +35,7 @@ async fn what_was_begun_with_other_inputs_is_told() {
         assert_eq!(stage.notices(), told.into_iter().map(|told| format!("{start}{told}")).collect::<Vec<_>>());
         stage.calls();
     }
-    // Killed before the service answered: nothing but our own token names it.
+    // Killed before the response, so only the client token is known.
     let folder = folder();
     let tokens = killed("create ...", folder.path()).await;
     let stage = Stage::with_journal(taken, folder.path());
@@ -50,9 +50,9 @@ async fn what_was_begun_with_other_inputs_is_told() {
     );
 }
 
-/// Without this a generated name, which is given again, would collide with the resource for ever.
+/// Otherwise the reused generated name would collide with the resource on every run.
 #[tokio::test(start_paused = true)]
-async fn what_was_made_with_other_inputs_goes_into_the_state() {
+async fn resource_created_with_different_inputs_is_saved_to_state() {
     let waiting = "waiting for the creation that was cut off at 1970-01-12T13:46:40Z (request token r-1)".to_owned();
     for (first, second, told) in [
         ("create IN_PROGRESS@q-1\nstatus ...", "status SUCCESS\nget {}", None),
@@ -72,13 +72,13 @@ async fn what_was_made_with_other_inputs_goes_into_the_state() {
                  has it now"
             )
         );
-        assert!(error.accepted && stage.client_tokens().is_empty(), "nothing is made");
+        assert!(error.accepted && stage.client_tokens().is_empty(), "nothing is created");
         assert_eq!(stage.notices(), told.into_iter().collect::<Vec<_>>());
         stage.calls();
-        // The same process does not delete it as what it replaces; an engine that has it ends the entry.
+        // This process does not delete it as a replaced resource. The entry is settled once the engine has it.
         assert!(is_kept(folder.path()));
     }
-    // Nobody waits beyond the deadline, and nothing is made meanwhile.
+    // The wait stops at the deadline, without creating anything.
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
     let stage = Stage::with_journal("status IN_PROGRESS\nstatus ...", folder.path());

@@ -1,4 +1,4 @@
-//! A provider before a cloud that quotes secrets, and everything that leaves the process.
+//! Runs a provider against a cloud that echoes secrets, and captures all output.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -24,7 +24,7 @@ use super::values::{clear, find, quoted, schema};
 use crate::wire::server::{Answer, Server};
 use crate::wire::service::configure;
 
-/// What the cloud answers next.
+/// The cloud's next responses.
 #[derive(Default)]
 struct Script {
     words: String,
@@ -76,12 +76,12 @@ impl Script {
 /// Operations never end, and cannot be stopped.
 pub(super) const CANCELED: u64 = 5;
 
-/// An engine that keeps what it is told.
+/// An engine that records log messages.
 #[derive(Clone, Default)]
-struct Listening(Arc<Mutex<String>>);
+struct RecordingEngine(Arc<Mutex<String>>);
 
 #[tonic::async_trait]
-impl Engine for Listening {
+impl Engine for RecordingEngine {
     async fn log(&self, request: Request<pb::LogRequest>) -> Result<Response<()>, Status> {
         let message = request.into_inner().message;
         self.0.lock().unwrap().push_str(&format!("{message}\n"));
@@ -114,7 +114,7 @@ impl Engine for Listening {
     }
 }
 
-/// What the process writes to stderr.
+/// Captured stderr.
 #[derive(Clone, Default)]
 struct Lines(Arc<Mutex<Vec<u8>>>);
 
@@ -130,7 +130,7 @@ impl std::io::Write for Lines {
 }
 
 impl Lines {
-    /// The lines without their times, which have any digits.
+    /// Strips timestamps, whose digits could match a secret.
     fn text(&self) -> String {
         let text = String::from_utf8(self.0.lock().unwrap().clone()).unwrap();
         let timeless = |line: &'_ str| {
@@ -156,7 +156,7 @@ fn variable(name: &str) -> Option<String> {
     }
 }
 
-/// The texts of all files below a folder.
+/// Reads all files under `folder`.
 fn files(folder: &Path) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     for path in std::fs::read_dir(folder).into_iter().flatten().map(|entry| entry.unwrap().path()) {
@@ -171,14 +171,14 @@ fn files(folder: &Path) -> BTreeMap<String, String> {
     found
 }
 
-/// A configured provider, and everything that it says.
+/// A configured provider with captured output.
 pub(super) struct Stage {
     pub(super) provider: Provider,
     script: Arc<Mutex<Script>>,
-    engine: Listening,
+    engine: RecordingEngine,
     lines: Lines,
     folder: tempfile::TempDir,
-    /// What was in clear in the answers so far.
+    /// The plaintext of all responses so far.
     pub(super) answers: String,
     pub(super) server: Server,
     _engine: CancellationToken,
@@ -194,7 +194,7 @@ impl Stage {
         let script: Arc<Mutex<Script>> = Arc::default();
         let shared = Arc::clone(&script);
         let server = Server::start(move |target, _| shared.lock().unwrap().answer(target)).await;
-        let (engine, stop) = (Listening::default(), CancellationToken::new());
+        let (engine, stop) = (RecordingEngine::default(), CancellationToken::new());
         let listener = listen::bind(None).await.unwrap();
         let client = EngineClient::attached(&listener.local_addr().unwrap().to_string());
         tokio::spawn(serve(listener, EngineServer::new(engine.clone()), stop.clone()));
@@ -205,17 +205,16 @@ impl Stage {
         Self { provider, script, engine, lines, folder, answers: String::new(), server, _engine: stop, _log: log }
     }
 
-    /// Sets what the cloud answers to requests with these values: it holds the first, after an
-    /// update the last, and quotes the secrets of all.
+    /// Scripts the cloud to return the first value, or the last after an update, and to quote the secrets of all.
     pub(super) fn plays(&self, mood: u64, resource: Resource, maps: &[&Map]) {
-        // A service of which nobody knows what it hides: its model has everything.
+        // The service returns write-only values too.
         let model =
             |map: &Map| to_cfn(map, Object::of(resource)).map_or_else(|_| "{}".to_owned(), |model| model.to_string());
         let (model, next) = (model(maps[0]), model(maps[maps.len() - 1]));
         *self.script.lock().unwrap() = Script { words: quoted(maps), model, next, mood };
     }
 
-    /// Keeps what is in clear in an answer, and gives the state in it.
+    /// Records a response's plaintext and returns its state.
     pub(super) fn heard<T>(
         &mut self,
         method: &str,
@@ -240,12 +239,12 @@ impl Stage {
         let maps: Vec<Map> =
             values.into_iter().flatten().map(|bytes| decode(&bytes, DecodeOptions::KEEP).unwrap()).collect();
         maps.iter().for_each(|map| clear(&Value::Object(map.clone()), &mut told));
-        // A line for each answer, so that a leak tells whose it is.
+        // One line per response, to locate leaks.
         self.answers.push_str(&told.replace('\n', " ⏎ "));
         maps.into_iter().next()
     }
 
-    /// Everything that was said so far, by where.
+    /// All captured output, by destination.
     pub(super) fn said(&self) -> BTreeMap<String, String> {
         let mut said = files(self.folder.path());
         said.insert("stderr".to_owned(), self.lines.text());

@@ -1,4 +1,4 @@
-//! Types and values that are made up from seeds, with secrets in them that can be looked for.
+//! Random types and values with detectable secrets.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -12,21 +12,20 @@ use crate::wire::numbers::Random;
 use crate::wire::random::{Case, NAME};
 use crate::wire::service::models;
 
-/// How many types are made up.
 const TYPES: u64 = 48;
 
-/// How many secrets a service quotes at once.
+/// The number of secrets quoted per message.
 const QUOTED: usize = 12;
 
-/// Every secret text holds it, in every spelling.
+/// A substring of every secret string, in every encoding.
 pub(super) const CANARY: &str = "canary";
 
-/// Secret numbers begin with it; so many digits are in no token by chance.
+/// The base of secret numbers, long enough not to occur by chance.
 const PIN: u32 = 471_140_000;
-/// The digits by which they are found.
+/// The prefix that identifies secret numbers.
 pub(super) const PINS: &str = "47114";
 
-/// Types made up from seeds, each with a name of its own.
+/// Random types by name.
 pub(super) fn cases() -> &'static BTreeMap<String, Case> {
     static CASES: OnceLock<BTreeMap<String, Case>> = OnceLock::new();
     CASES.get_or_init(|| {
@@ -44,7 +43,7 @@ pub(super) fn cases() -> &'static BTreeMap<String, Case> {
     })
 }
 
-/// A type without surprises, with a text that can be secret.
+/// A simple type with a string that can be secret.
 fn plain() -> (String, Case) {
     let mut made = None;
     let resource = models::resource(|model| {
@@ -62,7 +61,7 @@ pub(super) fn find(token: &str) -> Option<Resource> {
     cases().values().map(|case| case.resource).find(|resource| resource.token() == token)
 }
 
-/// A schema that forbids whatever is there.
+/// A schema that rejects every value.
 pub(super) fn schema(type_name: &str) -> Option<String> {
     let nothing = json!({
         "enum": ["none"], "pattern": "^none$", "maxLength": 0, "maximum": -1e9, "multipleOf": 3.7, "maxItems": 0,
@@ -75,7 +74,7 @@ pub(super) fn schema(type_name: &str) -> Option<String> {
     Some(json!({"typeName": type_name, "definitions": {"Nothing": nothing}, "properties": properties}).to_string())
 }
 
-/// Marks some values secret and makes them ones that can be looked for.
+/// Replaces some values with secret canaries.
 fn with_secrets(value: &mut Value, random: &mut Random, count: &mut u32) {
     if random.once_in(7) {
         canaries(value, random, count);
@@ -143,18 +142,18 @@ pub(super) fn quoted(maps: &[&Map]) -> String {
     }
     let mut found = Vec::new();
     maps.iter().for_each(|map| map.values().for_each(|value| collect(value, false, &mut found)));
-    // Of many only some, since every word is looked for in every place.
+    // Sample the secrets, because redaction cost grows with their number.
     let step = found.len().div_ceil(QUOTED).max(1);
     format!("bad: {}", found.into_iter().step_by(step).collect::<Vec<_>>().join(" or "))
 }
 
-/// What stands in clear in a value: everything outside of marks of secrecy.
+/// Collects everything outside secret wrappers.
 pub(super) fn clear(value: &Value, found: &mut String) {
     match value {
         Value::Object(members) => {
             for (name, member) in members {
                 found.push_str(name);
-                // The checkpoint is secret as a whole; marks inside it count.
+                // Unwrap the checkpoint, so that its contents are checked too.
                 clear(if name == "__inputs" { member.unsecret() } else { member }, found);
             }
         }
