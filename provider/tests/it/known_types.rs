@@ -12,8 +12,8 @@ use value::Map;
 mod imports;
 mod last_write;
 mod plans;
-mod reports;
-mod rewrites;
+mod regressions;
+mod transforms;
 mod stack;
 use crate::support::values;
 

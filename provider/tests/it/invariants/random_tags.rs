@@ -11,9 +11,9 @@ use provider::subject::Subject;
 use provider::tags::TagRules;
 use value::{Map, Unknown, Urn, Value};
 
-use crate::invariants::life::same;
+use crate::invariants::driver::same;
 use crate::invariants::models::{list, map, object, prop, resource};
-use crate::invariants::numbers::Random;
+use crate::invariants::rng::Random;
 
 /// Samples per style.
 const VALUES: u64 = 500;

@@ -8,8 +8,8 @@ use provider::place::Object;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
-use crate::invariants::life::{Life, hidden, same, with_secrets};
-use crate::invariants::numbers::Random;
+use crate::invariants::driver::{Life, hidden, same, with_secrets};
+use crate::invariants::rng::Random;
 use crate::invariants::random::{Case, NAME};
 
 /// Samples per type.

@@ -6,8 +6,8 @@ use provider::marks::Mark;
 use provider::place::Object;
 use value::{Map, Value};
 
-use crate::invariants::life::{Life, hidden, same, with_secrets};
-use crate::invariants::numbers::Random;
+use crate::invariants::driver::{Life, hidden, same, with_secrets};
+use crate::invariants::rng::Random;
 use crate::invariants::samples::samples_of;
 
 /// A sample of all input properties, using the first arm of each union.

@@ -9,7 +9,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::members;
 
-mod hidden;
+mod write_only;
 mod lists;
 mod tags;
 

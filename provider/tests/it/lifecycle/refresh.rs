@@ -11,7 +11,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{members, state, urn};
 
-mod inside;
+mod nested;
 
 /// Refreshes a recorded state.
 pub async fn refreshed(resource: Resource, properties: Map, live: Json) -> ReadFound {

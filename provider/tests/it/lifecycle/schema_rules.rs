@@ -10,7 +10,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::values::{members, urn};
 
 mod documents;
-mod members;
+mod property_groups;
 
 fn thing() -> Resource {
     resource(|model| {

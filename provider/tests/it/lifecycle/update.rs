@@ -11,7 +11,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{members, state, urn};
 
-mod cut_off;
+mod interrupted;
 
 fn request(olds: Map, news: Json) -> UpdateRequest {
     UpdateRequest {

@@ -3,7 +3,7 @@
 pub mod faithful_cloud;
 pub mod fake_cloud;
 pub mod models;
-pub mod numbers;
+pub mod rng;
 pub mod random;
 pub mod recording;
 #[cfg(feature = "embedded")]

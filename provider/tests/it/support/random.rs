@@ -5,7 +5,7 @@ use metadata::view;
 use serde_json::{Map as JsonMap, Value as Json, json};
 
 use super::models;
-use super::numbers::Random;
+use super::rng::Random;
 
 /// A resource type, as a model and as a view.
 pub struct Case {

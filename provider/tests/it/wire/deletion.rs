@@ -6,7 +6,7 @@ use provider::cloud::CloudControl as _;
 use serde_json::json;
 use tonic::Request;
 
-use super::answers::{DONE, MODEL};
+use super::http_responses::{DONE, MODEL};
 use super::ownership::HOUR;
 use super::script::{Stage, operation};
 use super::server::{Answer, Server};

@@ -3,7 +3,7 @@
 use provider::config;
 use provider::identity::{self, IdentityError};
 
-use super::answers::configuration;
+use super::http_responses::configuration;
 use super::server::{Answer, Server};
 
 fn xml(status: u16, body: &str) -> Answer {

@@ -8,7 +8,7 @@ use provider::identity;
 use serde_json::json;
 use tokio::net::TcpSocket;
 
-use super::answers::{DONE, MODEL, RUNNING, client, configuration, operation};
+use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, operation};
 use super::server::{Answer, Server};
 
 fn gateway_page() -> Answer {

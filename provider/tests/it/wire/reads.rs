@@ -5,7 +5,7 @@ use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use serde_json::json;
 use tonic::Request;
 
-use super::answers::MODEL;
+use super::http_responses::MODEL;
 use super::server::{Answer, Server};
 use super::service::{URN, configure, provider, structure};
 

@@ -12,10 +12,10 @@ use tonic::Request;
 use value::{Map, Value};
 
 use crate::wire::random::Case;
-use stage::{CANCELED, Stage};
+use harness::{CANCELED, Stage};
 use values::{CANARY, PINS, PLAIN, cases, inputs};
 
-mod stage;
+mod harness;
 mod values;
 
 /// Samples per type.

@@ -8,7 +8,7 @@ use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
-use crate::wire::numbers::Random;
+use crate::wire::rng::Random;
 use crate::wire::random::{Case, NAME};
 use crate::wire::service::models;
 

@@ -143,7 +143,7 @@ async fn f06_a_rejected_update_explains_how_to_replace() {
         let failed =
             json!({"ProgressEvent": {"OperationStatus": "FAILED", "ErrorCode": code, "StatusMessage": message}});
         let server = Server::start(move |target, _| match target {
-            "getresource" => Answer::json(200, super::answers::MODEL),
+            "getresource" => Answer::json(200, super::http_responses::MODEL),
             _ => Answer::json(200, failed.to_string()),
         })
         .await;

@@ -13,7 +13,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::refreshed;
 use crate::lifecycle::values::{members, state};
 
-mod rules;
+mod transforms;
 
 /// Diffs `old` against `new`, with the given live model.
 pub fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffAnswer {

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::refreshed;
-use crate::lifecycle::rewritten::{differs, patched, planned, refreshed_inputs, same};
+use crate::lifecycle::equivalence::{differs, patched, planned, refreshed_inputs, same};
 use crate::lifecycle::values::{members, state};
 
 /// A type with free-form, typed, string and enum properties.

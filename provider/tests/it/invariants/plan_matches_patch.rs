@@ -4,7 +4,7 @@ use provider::place::{Object, Place, Shape};
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Value};
 
-use crate::invariants::life::{Life, same};
+use crate::invariants::driver::{Life, same};
 use crate::invariants::random::{Case, NAME};
 
 /// All values that are one edit away from `value`.
