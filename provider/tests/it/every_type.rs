@@ -36,8 +36,8 @@ fn converted_properties_use_schema_names() {
         let schema: serde_json::Value =
             serde_json::from_str(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
         let names: HashSet<&str> = names(&schema).collect();
-        let members = resource.object_types().iter().flat_map(|object| object.properties().iter());
-        for property in resource.properties().iter().chain(members) {
+        let props = resource.object_types().iter().flat_map(|object| object.properties().iter());
+        for property in resource.properties().iter().chain(props) {
             let name = property.cfn_name();
             assert!(names.contains(name), "{}: the schema has no member {name}", resource.token());
         }
@@ -59,10 +59,10 @@ fn c39_default_tags_fit_every_type() {
             naming: None,
         };
         let Some(tags) = resource.tags() else { continue };
-        let answer = check(resource, request(Map::new()), &settings).unwrap();
-        let about_tags = answer.failures.iter().filter(|failure| failure.property.starts_with(tags.property));
-        assert_eq!(about_tags.count(), 0, "{}: {:?}", resource.token(), answer.failures);
-        let count = match answer.inputs.get(tags.property) {
+        let response = check(resource, request(Map::new()), &settings).unwrap();
+        let about_tags = response.failures.iter().filter(|failure| failure.property.starts_with(tags.property));
+        assert_eq!(about_tags.count(), 0, "{}: {:?}", resource.token(), response.failures);
+        let count = match response.inputs.get(tags.property) {
             Some(Value::Array(tags)) => tags.len(),
             Some(Value::Object(tags)) => tags.len(),
             _ => continue,
@@ -70,7 +70,7 @@ fn c39_default_tags_fit_every_type() {
         assert_eq!(count, 2, "{}", resource.token());
         tagged += 1;
         // Check is idempotent.
-        assert_eq!(check(resource, request(answer.inputs.clone()), &settings).unwrap().inputs, answer.inputs);
+        assert_eq!(check(resource, request(response.inputs.clone()), &settings).unwrap().inputs, response.inputs);
     }
     assert!(tagged > 1_200, "{tagged}");
 }
@@ -104,8 +104,8 @@ fn c24_tags_are_a_set_in_every_type() {
             old_inputs: None,
             ignore_changes: Vec::new(),
         };
-        let answer = diff(resource, &request);
-        assert!(answer.detailed.is_empty() && answer.replaces.is_empty(), "{}: {answer:?}", resource.token());
+        let response = diff(resource, &request);
+        assert!(response.detailed.is_empty() && response.replaces.is_empty(), "{}: {response:?}", resource.token());
         tagged += 1;
     }
     assert!(tagged > 800, "{tagged}");
@@ -118,8 +118,8 @@ fn check_accepts_whatever_the_schema_allows() {
         for news in samples_of(resource, Property::input) {
             let request =
                 CheckRequest { urn: urn.clone(), olds: Map::new(), news, random_seed: vec![1; 32], naming: None };
-            let answer = check(resource, request, &Settings::default()).unwrap();
-            let failures: Vec<_> = answer.failures.iter().map(|failure| &failure.reason).collect();
+            let response = check(resource, request, &Settings::default()).unwrap();
+            let failures: Vec<_> = response.failures.iter().map(|failure| &failure.reason).collect();
             assert!(failures.is_empty(), "{}: {failures:?}", resource.token());
         }
     }
@@ -129,10 +129,10 @@ fn check_accepts_whatever_the_schema_allows() {
 fn names(schema: &serde_json::Value) -> Box<dyn Iterator<Item = &str> + '_> {
     use serde_json::Value::{Array, Object};
     match schema {
-        Object(members) => {
-            let declared = members.get("properties").and_then(serde_json::Value::as_object);
+        Object(props) => {
+            let declared = props.get("properties").and_then(serde_json::Value::as_object);
             let declared = declared.into_iter().flat_map(|declared| declared.keys().map(String::as_str));
-            Box::new(declared.chain(members.values().flat_map(names)))
+            Box::new(declared.chain(props.values().flat_map(names)))
         }
         Array(items) => Box::new(items.iter().flat_map(names)),
         _ => Box::new(std::iter::empty()),

@@ -13,11 +13,11 @@ mod imports;
 mod last_write;
 mod plans;
 mod regressions;
-mod transforms;
 mod stack;
+mod transforms;
 use crate::support::values;
 
-use values::{members, state, urn};
+use values::{props, state, urn};
 
 fn resource(token: &str) -> Resource {
     generated::resource(&format!("aws-native:{token}")).unwrap_or_else(|| panic!("unknown type {token}"))
@@ -27,8 +27,8 @@ fn outputs(resource: Resource, model: &Json) -> Map {
     from_cfn(model, resource.properties()).unwrap()
 }
 
-fn json_of(members: Map) -> Json {
-    value::json::to_json(&members.into()).unwrap()
+fn json_of(props: Map) -> Json {
+    value::json::to_json(&props.into()).unwrap()
 }
 
 /// Diffs `old` against `new`, with the given live model.
@@ -37,41 +37,41 @@ fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffAnsw
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds: state(json_of(outputs(resource, model)), old.clone()),
-        news: members(new.clone()),
-        old_inputs: Some(members(old.clone())),
+        news: props(new.clone()),
+        old_inputs: Some(props(old.clone())),
         ignore_changes: Vec::new(),
     };
     diff(resource, &request)
 }
 
 fn patched(resource: Resource, old: &Json, new: &Json, model: &Json) -> Json {
-    let (old, new) = (members(old.clone()), members(new.clone()));
+    let (old, new) = (props(old.clone()), props(new.clone()));
     Json::Array(patch(resource, Update { old: Some(&old), new: &new, model }).unwrap().into_operations())
 }
 
 fn refreshed(resource: Resource, inputs: &Json, model: &Json) -> Json {
     let live = outputs(resource, model);
-    json_of(refresh(resource, &members(inputs.clone()), &live, &live).inputs)
+    json_of(refresh(resource, &props(inputs.clone()), &live, &live).inputs)
 }
 
 /// Asserts that `model` is equivalent to `inputs` in Diff, patch and refresh, even if the state recorded the service's
 /// format.
 #[track_caller]
-fn same(token: &str, inputs: Json, model: Json) {
+fn assert_equivalent(token: &str, inputs: Json, model: Json) {
     let resource = resource(token);
     assert_eq!(refreshed(resource, &inputs, &model), inputs, "{token}: refresh by {model}");
     let mut recorded = json_of(outputs(resource, &model));
     recorded.as_object_mut().unwrap().retain(|name, _| inputs.get(name).is_some());
     for old in [&inputs, &recorded] {
-        let answer = planned(resource, old, &inputs, &model);
-        assert!(answer.detailed.is_empty() && !answer.record_only, "{token}: {old} {inputs} {model}: {answer:?}");
+        let response = planned(resource, old, &inputs, &model);
+        assert!(response.detailed.is_empty() && !response.record_only, "{token}: {old} {inputs} {model}: {response:?}");
         assert_eq!(patched(resource, old, &inputs, &model), json!([]), "{token}: {old} {inputs} {model}");
     }
 }
 
 /// Asserts that refresh detects drift and that reapplying `inputs` is a change.
 #[track_caller]
-fn differs(token: &str, inputs: Json, model: Json) {
+fn assert_drift(token: &str, inputs: Json, model: Json) {
     let resource = resource(token);
     let found = refreshed(resource, &inputs, &model);
     assert_ne!(found, inputs, "{token}: refresh by {model}");
@@ -81,8 +81,8 @@ fn differs(token: &str, inputs: Json, model: Json) {
 /// Asserts that the program's edit is planned, given the live `model`.
 #[track_caller]
 fn changes(token: &str, old: Json, new: Json, model: Json) {
-    let answer = planned(resource(token), &old, &new, &model);
-    assert!(!answer.detailed.is_empty(), "{token}: {old} {new} {model}");
+    let response = planned(resource(token), &old, &new, &model);
+    assert!(!response.detailed.is_empty(), "{token}: {old} {new} {model}");
 }
 
 #[test]
@@ -101,20 +101,20 @@ fn c07_create_only_properties_of_known_types_replace() {
     #[track_caller]
     fn check(token: &str, name: &str, old: Json, new: Json, path: Option<&str>) {
         let with = |value: &Json| json!({ name: value });
-        let answer = planned(resource(token), &with(&old), &with(&new), &json!({}));
-        assert_eq!(answer.replaces, [name], "{token}");
-        assert!(answer.stables.is_empty(), "{token}");
+        let response = planned(resource(token), &with(&old), &with(&new), &json!({}));
+        assert_eq!(response.replaces, [name], "{token}");
+        assert!(response.stables.is_empty(), "{token}");
         if let Some(path) = path {
-            let detailed: Vec<_> = answer.detailed.into_iter().collect();
+            let detailed: Vec<_> = response.detailed.into_iter().collect();
             assert_eq!(detailed, [(path.to_owned(), ChangeKind::UpdateReplace)], "{token}");
         } else {
             let replaces = |kind: &ChangeKind| {
                 matches!(kind, ChangeKind::AddReplace | ChangeKind::DeleteReplace | ChangeKind::UpdateReplace)
             };
             assert!(
-                answer.detailed.values().all(replaces) && !answer.detailed.is_empty(),
+                response.detailed.values().all(replaces) && !response.detailed.is_empty(),
                 "{token}: {:?}",
-                answer.detailed
+                response.detailed
             );
         }
     }
@@ -124,19 +124,23 @@ fn c07_create_only_properties_of_known_types_replace() {
 fn c24_reordered_sets_have_no_diff() {
     let tag = |key: &str| json!({ "key": key, "value": "v" });
     let held = |key: &str| json!({ "Key": key, "Value": "v" });
-    same("cloudwatch:Alarm", json!({ "tags": [tag("Z"), tag("A")] }), json!({ "Tags": [held("A"), held("Z")] }));
-    same(
+    assert_equivalent(
+        "cloudwatch:Alarm",
+        json!({ "tags": [tag("Z"), tag("A")] }),
+        json!({ "Tags": [held("A"), held("Z")] }),
+    );
+    assert_equivalent(
         "lambda:Function",
         json!({ "vpcConfig": { "subnetIds": ["subnet-b", "subnet-a"], "securityGroupIds": ["sg-b", "sg-a"] } }),
         json!({ "VpcConfig": { "SubnetIds": ["subnet-a", "subnet-b"], "SecurityGroupIds": ["sg-a", "sg-b"] } }),
     );
-    differs(
+    assert_drift(
         "lambda:Function",
         json!({ "vpcConfig": { "subnetIds": ["subnet-b", "subnet-a"] } }),
         json!({ "VpcConfig": { "SubnetIds": ["subnet-a", "subnet-c"] } }),
     );
     // Layer order is significant.
-    differs("lambda:Function", json!({ "layers": ["b", "a"] }), json!({ "Layers": ["a", "b"] }));
+    assert_drift("lambda:Function", json!({ "layers": ["b", "a"] }), json!({ "Layers": ["a", "b"] }));
 }
 
 #[test]
@@ -176,21 +180,25 @@ fn c26_known_policies_are_compared_semantically() {
         ("ecr:Repository", "repositoryPolicyText", "RepositoryPolicyText"),
         ("secretsmanager:ResourcePolicy", "resourcePolicy", "ResourcePolicy"),
     ] {
-        same(token, json!({ name: own(json!({})) }), json!({ cfn_name: held(json!({})) }));
-        differs(token, json!({ name: own(json!({})) }), json!({ cfn_name: held(json!({ "Action": ["a:Put*"] })) }));
+        assert_equivalent(token, json!({ name: own(json!({})) }), json!({ cfn_name: held(json!({})) }));
+        assert_drift(
+            token,
+            json!({ name: own(json!({})) }),
+            json!({ cfn_name: held(json!({ "Action": ["a:Put*"] })) }),
+        );
     }
     let inline = |document: Json| json!({ "policies": [{ "policyName": "p", "policyDocument": document }] });
     let held_inline = |document: Json| json!({ "Policies": [{ "PolicyName": "p", "PolicyDocument": document }] });
-    same("iam:Role", inline(own(json!({}))), held_inline(held(json!({}))));
+    assert_equivalent("iam:Role", inline(own(json!({}))), held_inline(held(json!({}))));
 }
 
 #[test]
 fn c27_replica_protection_has_no_false_diff() {
     let inputs = |mode: &str| json!({ "fileSystemProtection": { "replicationOverwriteProtection": mode } });
     let model = |mode: &str| json!({ "FileSystemProtection": { "ReplicationOverwriteProtection": mode } });
-    same("efs:FileSystem", inputs("DISABLED"), model("REPLICATING"));
-    same("efs:FileSystem", inputs("DISABLED"), model("DISABLED"));
-    differs("efs:FileSystem", inputs("DISABLED"), model("ENABLED"));
+    assert_equivalent("efs:FileSystem", inputs("DISABLED"), model("REPLICATING"));
+    assert_equivalent("efs:FileSystem", inputs("DISABLED"), model("DISABLED"));
+    assert_drift("efs:FileSystem", inputs("DISABLED"), model("ENABLED"));
 }
 
 #[test]
@@ -201,8 +209,8 @@ fn c26_policies_under_other_names_are_compared_semantically() {
         ("opensearchservice:Domain", "accessPolicies", "AccessPolicies"),
         ("ecr:RegistryPolicy", "policyText", "PolicyText"),
     ] {
-        same(token, json!({ sdk_name: own }), json!({ cfn_name: held }));
-        same(token, json!({ sdk_name: own.to_string() }), json!({ cfn_name: held }));
+        assert_equivalent(token, json!({ sdk_name: own }), json!({ cfn_name: held }));
+        assert_equivalent(token, json!({ sdk_name: own.to_string() }), json!({ cfn_name: held }));
         changes(token, json!({ sdk_name: own }), json!({ sdk_name: { "Statement": [] } }), json!({ cfn_name: own }));
     }
 }
@@ -219,7 +227,11 @@ fn c26_null_in_a_json_string_is_significant() {
         assert_ne!(patched(state_machine, &inputs(old), &inputs(new), &model), json!([]));
     }
     let loose = discards.replace(',', " ,\n ");
-    same("stepfunctions:StateMachine", json!({ "definitionString": discards }), json!({ "DefinitionString": loose }));
+    assert_equivalent(
+        "stepfunctions:StateMachine",
+        json!({ "definitionString": discards }),
+        json!({ "DefinitionString": loose }),
+    );
 }
 
 #[test]
@@ -246,7 +258,7 @@ fn c22_stable_outputs_of_known_types_stay_known() {
     ] {
         let mut olds = state(json!({ "arn": "known", fixed: "known" }), json!({}));
         olds.extend(other.map(|other| (other.to_owned(), "known".into())));
-        let outputs = provider::predict::update(resource(token), &olds, &members(own));
+        let outputs = provider::predict::update(resource(token), &olds, &props(own));
         assert_eq!(outputs.get(fixed), Some(&"known".into()), "{token}");
         if let Some(other) = other {
             assert!(outputs[other].is_unknown(), "{token}.{other}");

@@ -4,12 +4,7 @@
 //!
 //! `make replay` compares responses line by line. These tests check properties that its patterns cannot express.
 #![cfg(feature = "embedded")]
-#![allow(
-    clippy::unwrap_used,
-    clippy::panic,
-    clippy::disallowed_methods,
-    reason = "tests panic on failure"
-)]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, reason = "tests panic on failure")]
 #![allow(clippy::print_stdout, reason = "prints counts and skip notices")]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -118,8 +113,8 @@ fn listed(file: &str) -> BTreeMap<String, String> {
 fn assert_listed(what: &str, found: &BTreeSet<String>, listed: &BTreeMap<String, String>) {
     let missing: Vec<_> = found.iter().filter(|id| !listed.contains_key(*id)).collect();
     assert!(missing.is_empty(), "{what}, {} times: {missing:#?}", missing.len());
-    let idle: Vec<_> = listed.keys().filter(|id| !found.contains(*id)).collect();
-    assert!(idle.is_empty(), "stale entries: {idle:#?}");
+    let stale: Vec<_> = listed.keys().filter(|id| !found.contains(*id)).collect();
+    assert!(stale.is_empty(), "stale entries: {stale:#?}");
 }
 
 /// The Go provider usually returns `DIFF_UNKNOWN`, and the engine compares the inputs. Equal inputs must therefore have
@@ -200,8 +195,8 @@ fn detailed_diff_paths_are_valid() {
         if let Some(resource) = resource.filter(|resource| resource.handler(Operation::Update).is_some()) {
             let create_only: BTreeSet<&str> =
                 resource.create_only().iter().map(|path| path.split('/').next().unwrap()).collect();
-            let surprise: Vec<_> = named.iter().filter(|name| !create_only.contains(name.as_str())).collect();
-            assert!(surprise.is_empty(), "{}: replaces for {surprise:?}", diff.id);
+            let unexpected: Vec<_> = named.iter().filter(|name| !create_only.contains(name.as_str())).collect();
+            assert!(unexpected.is_empty(), "{}: replaces for {unexpected:?}", diff.id);
         }
         assert_eq!(diff.ours.has_detailed_diff, !diff.ours.detailed_diff.is_empty(), "{}", diff.id);
     }
@@ -211,8 +206,8 @@ fn detailed_diff_paths_are_valid() {
 
 /// Whether the path exists, looking inside secrets.
 fn present(value: &Value, path: &PropertyPath) -> bool {
-    let Value::Object(members) = value else { return false };
-    let bytes = encode(members, EncodeOptions::KEEP);
+    let Value::Object(props) = value else { return false };
+    let bytes = encode(props, EncodeOptions::KEEP);
     let plain = decode(&bytes, DecodeOptions::UNWRAP_SECRETS).unwrap();
     path.get(&Value::Object(plain)).is_some()
 }
@@ -277,10 +272,10 @@ fn invariant_11_mutated_requests_cause_no_internal_error() {
 /// Replaces a random part of `json` with `odd`.
 fn replace(json: &mut Json, odd: Json, next: &mut impl FnMut(usize) -> usize) {
     match json {
-        Json::Object(members) if !members.is_empty() => {
-            let place = next(members.len());
-            let member = members.values_mut().nth(place).unwrap();
-            if next(3) == 0 { *member = odd } else { replace(member, odd, next) }
+        Json::Object(props) if !props.is_empty() => {
+            let place = next(props.len());
+            let field = props.values_mut().nth(place).unwrap();
+            if next(3) == 0 { *field = odd } else { replace(field, odd, next) }
         }
         Json::Array(items) if !items.is_empty() => {
             let place = next(items.len());

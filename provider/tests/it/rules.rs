@@ -24,11 +24,11 @@ fn schema_violations_match_the_vectors() {
     let mut count = 0;
     for row in rows {
         let [token, inputs, expected, _] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("{row}") };
-        let news = values::members(serde_json::from_str(inputs).unwrap());
-        let answer = checked(token, news.clone(), &Settings::default());
-        assert!(answer.failures.is_empty(), "{row}: {:?}", answer.failures);
-        if answer.warnings.join(" | ") != expected {
-            wrong.push(format!("{token} {inputs}: {:?}", answer.warnings));
+        let news = values::props(serde_json::from_str(inputs).unwrap());
+        let response = checked(token, news.clone(), &Settings::default());
+        assert!(response.failures.is_empty(), "{row}: {:?}", response.failures);
+        if response.warnings.join(" | ") != expected {
+            wrong.push(format!("{token} {inputs}: {:?}", response.warnings));
         }
         // Strict mode reports the same messages as failures.
         let strict = checked(token, news, &Settings { strict: true, ..Settings::default() });
@@ -66,8 +66,8 @@ fn named(resource: metadata::view::Resource, schema: &Schema, logical_name: &str
             random_seed: vec![1; 32],
             naming: None,
         };
-        let answer = check_with(resource, request, &settings, Facts { schema, absent: None }).unwrap();
-        answer.inputs[spec.property].as_str().unwrap().to_owned()
+        let response = check_with(resource, request, &settings, Facts { schema, absent: None }).unwrap();
+        response.inputs[spec.property].as_str().unwrap().to_owned()
     };
     let (name, published) = (made(Some(schema)), made(None));
     let taken = schema.characters(property.cfn_name()).is_none_or(|characters| characters.take(&name));

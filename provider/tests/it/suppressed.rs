@@ -2,12 +2,7 @@
 //!
 //! Set `FACTS` to the directory that contains `reference/recorded.jsonl.gz`.
 #![cfg(feature = "embedded")]
-#![allow(
-    clippy::unwrap_used,
-    clippy::panic,
-    clippy::disallowed_methods,
-    reason = "tests panic on failure"
-)]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, reason = "tests panic on failure")]
 #![allow(clippy::print_stdout, reason = "prints counts and skip notices")]
 
 use std::collections::BTreeSet;
@@ -21,14 +16,14 @@ use value::Map;
 use crate::support::recording;
 use recording::records;
 
-const CONSTANT: &str = "the rule is a constant, which neither value is";
-const HIDDEN: &str = "the schema calls it write-only, and yet it is returned";
-const MEANINGLESS: &str = "both values come to one meaningless text";
+const CONSTANT: &str = "the transform is a constant that matches neither value";
+const WRITE_ONLY: &str = "the schema calls it write-only, and yet it is returned";
+const MEANINGLESS: &str = "both values transform to the same meaningless string";
 const SIBLINGS: &str = "the rule's result does not depend on the value";
-const CASE: &str = "a pattern that finds a value anywhere, and another letter case";
+const CASE: &str = "an unanchored pattern, and a difference in case";
 
 /// Diffs that the Go provider suppresses and we report, with reasons.
-const NOT_EXPLAINED: [(&str, &str); 26] = [
+const NOT_SUPPRESSED: [(&str, &str); 26] = [
     ("directconnect:Connection/transform-location", CONSTANT),
     ("directconnect:Lag/transform-location", CONSTANT),
     ("dms:Endpoint/transform-extraConnectionAttributes", CASE),
@@ -45,15 +40,15 @@ const NOT_EXPLAINED: [(&str, &str); 26] = [
     ),
     ("mediaconnect:RouterInput/transform-maintenanceConfiguration.preferredDayTime.time", MEANINGLESS),
     ("mediaconnect:RouterOutputResource/transform-maintenanceConfiguration.preferredDayTime.time", MEANINGLESS),
-    ("neptune:DbCluster/transform-snapshotIdentifier", HIDDEN),
-    ("neptune:DbCluster/transform-sourceDbClusterIdentifier", HIDDEN),
-    ("neptune:DbInstance/transform-dbSnapshotIdentifier", HIDDEN),
+    ("neptune:DbCluster/transform-snapshotIdentifier", WRITE_ONLY),
+    ("neptune:DbCluster/transform-sourceDbClusterIdentifier", WRITE_ONLY),
+    ("neptune:DbInstance/transform-dbSnapshotIdentifier", WRITE_ONLY),
     ("rds:DbCluster/transform-enableHttpEndpoint", SIBLINGS),
-    ("rds:DbCluster/transform-snapshotIdentifier", HIDDEN),
-    ("rds:DbCluster/transform-sourceDbClusterIdentifier", HIDDEN),
-    ("rds:DbInstance/transform-dbSnapshotIdentifier", HIDDEN),
-    ("rds:DbInstance/transform-sourceDbInstanceAutomatedBackupsArn", HIDDEN),
-    ("rds:DbInstance/transform-sourceDbInstanceIdentifier", HIDDEN),
+    ("rds:DbCluster/transform-snapshotIdentifier", WRITE_ONLY),
+    ("rds:DbCluster/transform-sourceDbClusterIdentifier", WRITE_ONLY),
+    ("rds:DbInstance/transform-dbSnapshotIdentifier", WRITE_ONLY),
+    ("rds:DbInstance/transform-sourceDbInstanceAutomatedBackupsArn", WRITE_ONLY),
+    ("rds:DbInstance/transform-sourceDbInstanceIdentifier", WRITE_ONLY),
     ("rds:Integration/transform-kmsKeyId", MEANINGLESS),
     ("redshift:Integration/transform-kmsKeyId", MEANINGLESS),
     ("route53:RecordSet/transform-aliasTarget.dnsName", MEANINGLESS),
@@ -77,7 +72,7 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
             continue;
         }
         let path = id.rsplit_once('-').unwrap().0.trim_start_matches("diff/aws-native:");
-        match NOT_EXPLAINED.iter().find(|(known, _)| *known == path) {
+        match NOT_SUPPRESSED.iter().find(|(known, _)| *known == path) {
             Some((known, _)) => drop(used.insert(*known)),
             None => left.push(id.to_owned()),
         }
@@ -85,11 +80,11 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
     println!("{explained} explained");
     assert!(left.is_empty(), "{left:#?}");
     assert!(explained >= 233, "{explained}");
-    assert_eq!(used.len(), NOT_EXPLAINED.len(), "stale entries");
+    assert_eq!(used.len(), NOT_SUPPRESSED.len(), "stale entries");
 }
 
 /// Decodes a recorded struct, including secrets and unknowns.
 fn decoded(json: &Json) -> Map {
-    let members = value::json::from_json(json).as_object().cloned().unwrap_or_default();
-    decode(&encode(&members, EncodeOptions::KEEP), DecodeOptions::KEEP).unwrap()
+    let props = value::json::from_json(json).as_object().cloned().unwrap_or_default();
+    decode(&encode(&props, EncodeOptions::KEEP), DecodeOptions::KEEP).unwrap()
 }

@@ -32,7 +32,7 @@ fn filled(text: &str) -> String {
     text.replace("{detail}", "the bucket is not empty")
 }
 
-fn refusal(code: &str, message: &str) -> RequestError {
+fn rejection(code: &str, message: &str) -> RequestError {
     RequestError {
         kind: CloudErrorKind::Service { code: code.to_owned() },
         call: "GetResource",
@@ -96,13 +96,13 @@ fn only_service_errors_count_as_not_found() {
              00000000-0000-4000-8000-000000000000)",
             filled(text)
         );
-        assert_eq!(refusal(exception, &wrapped).is_gone(), code == "NotFound", "{code}");
+        assert_eq!(rejection(exception, &wrapped).is_gone(), code == "NotFound", "{code}");
         // Some types wrap it in another exception.
-        assert_eq!(refusal("HandlerFailureException", &wrapped).is_gone(), code == "NotFound", "{code}");
+        assert_eq!(rejection("HandlerFailureException", &wrapped).is_gone(), code == "NotFound", "{code}");
     }
     for row in rows("errors.tsv") {
         let code = &row[0];
-        assert_eq!(refusal(code, "").is_gone(), code == "ResourceNotFoundException", "{code}");
+        assert_eq!(rejection(code, "").is_gone(), code == "ResourceNotFoundException", "{code}");
     }
 }
 
@@ -140,8 +140,8 @@ fn transforms_match_the_vectors() {
         let [alternative] = alternatives.as_slice() else { panic!("{expression}") };
         for case in cases.into_iter().filter(|case| !case.partial) {
             seen += 1;
-            let members = case.on.as_object().unwrap();
-            let found = evaluate(&alternative.text, members).unwrap_or_else(|_| panic!("cannot read {expression}"));
+            let props = case.on.as_object().unwrap();
+            let found = evaluate(&alternative.text, props).unwrap_or_else(|_| panic!("cannot read {expression}"));
             let expected = case.value.clone().or(case.pattern.clone().map(Json::String));
             let is_same = same(found.as_ref(), expected.as_ref());
             assert!(is_same, "{expression} on {} evaluates to {found:?}", case.on);
@@ -180,7 +180,7 @@ fn odd_value() -> impl Strategy<Value = Json> {
         prop_oneof![
             proptest::collection::vec(inner.clone(), 0..4).prop_map(Json::from),
             proptest::collection::btree_map(name, inner, 0..4)
-                .prop_map(|members| Json::Object(members.into_iter().collect())),
+                .prop_map(|props| Json::Object(props.into_iter().collect())),
         ]
     })
 }
@@ -191,12 +191,12 @@ fn transforms_terminate_on_arbitrary_input() {
     let mut runner = TestRunner::deterministic();
     for Transform { expression, cases } in &transforms {
         let alternatives = split::alternatives(expression);
-        let names = cases.iter().filter_map(|case| case.on.as_object()).flat_map(|members| members.keys());
+        let names = cases.iter().filter_map(|case| case.on.as_object()).flat_map(|props| props.keys());
         let names: std::collections::BTreeSet<&String> = names.collect();
         for _ in 0..16 {
             let mut odd = || odd_value().new_tree(&mut runner).unwrap().current();
-            let members = names.iter().map(|name| ((*name).clone(), odd())).collect();
-            assert!(evaluate(&alternatives[0].text, &members).is_ok(), "{expression} on {members:?}");
+            let props = names.iter().map(|name| ((*name).clone(), odd())).collect();
+            assert!(evaluate(&alternatives[0].text, &props).is_ok(), "{expression} on {props:?}");
         }
     }
 }

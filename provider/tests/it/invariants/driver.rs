@@ -14,12 +14,12 @@ use crate::invariants::faithful_cloud::{FaithfulCloud, without};
 use crate::invariants::rng::Random;
 
 /// A resource type and the cloud that holds its one resource.
-pub struct Life {
+pub struct Driver {
     pub resource: Resource,
     pub cloud: FaithfulCloud,
 }
 
-impl Life {
+impl Driver {
     pub fn of(resource: Resource) -> Self {
         Self { resource, cloud: FaithfulCloud::of(resource) }
     }
@@ -36,10 +36,10 @@ impl Life {
     /// Runs Check and returns the inputs or the failures.
     pub fn checked(&self, news: Map) -> Result<Map, String> {
         let request = CheckRequest { urn: self.urn(), olds: Map::new(), news, random_seed: vec![1; 32], naming: None };
-        let answer = check(self.resource, request, &Settings::default()).unwrap();
-        match answer.failures.is_empty() {
-            true => Ok(answer.inputs),
-            false => Err(answer.failures.into_iter().map(|failure| failure.reason).collect::<Vec<_>>().join("; ")),
+        let response = check(self.resource, request, &Settings::default()).unwrap();
+        match response.failures.is_empty() {
+            true => Ok(response.inputs),
+            false => Err(response.failures.into_iter().map(|failure| failure.reason).collect::<Vec<_>>().join("; ")),
         }
     }
 
@@ -89,9 +89,9 @@ impl Life {
 
     /// Describes the diff, or returns `None` if there are no changes.
     pub fn changes(&self, state: &Map, news: &Map) -> Vec<String> {
-        let answer = self.diff(state, news);
-        let mut changes: Vec<String> = answer.detailed.into_keys().collect();
-        changes.extend(answer.record_only.then(|| "(recorded)".to_owned()));
+        let response = self.diff(state, news);
+        let mut changes: Vec<String> = response.detailed.into_keys().collect();
+        changes.extend(response.record_only.then(|| "(recorded)".to_owned()));
         changes
     }
 
@@ -123,7 +123,7 @@ impl Life {
 
     /// Normalizes a model for comparison: drops read-only, write-only, default and empty values, and sorts unordered
     /// lists.
-    pub fn essence(&self, model: &Json) -> Json {
+    pub fn normalized(&self, model: &Json) -> Json {
         let mut model = without(&self.cloud.visible(model), self.resource, self.resource.read_only());
         let unordered: BTreeSet<String> = self.resource.unordered().iter().map(str::to_owned).collect();
         normalize_object(&mut model, self.resource.properties(), "", &unordered);
@@ -147,19 +147,19 @@ pub fn run<T>(future: impl Future<Output = T>) -> T {
 }
 
 fn normalize_object(model: &mut Json, properties: Properties, path: &str, unordered: &BTreeSet<String>) {
-    let Json::Object(members) = model else { return };
+    let Json::Object(props) = model else { return };
     for property in properties.iter() {
-        let Some(member) = members.get_mut(property.cfn_name()) else { continue };
+        let Some(field) = props.get_mut(property.cfn_name()) else { continue };
         let path = if path.is_empty() { property.name().to_owned() } else { format!("{path}/{}", property.name()) };
-        normalize_value(member, property.ty(), &path, unordered);
+        normalize_value(field, property.ty(), &path, unordered);
         let default = property.default().and_then(|text| serde_json::from_str::<Json>(text).ok());
-        let empty = match &*member {
+        let empty = match &*field {
             Json::Object(left) => left.is_empty(),
             Json::Array(left) => left.is_empty(),
             _ => false,
         };
-        if !property.input() || empty || default.as_ref() == Some(member) {
-            members.remove(property.cfn_name());
+        if !property.input() || empty || default.as_ref() == Some(field) {
+            props.remove(property.cfn_name());
         }
     }
 }
@@ -173,9 +173,9 @@ fn normalize_value(model: &mut Json, ty: Type, path: &str, unordered: &BTreeSet<
                 items.sort_by_key(Json::to_string);
             }
         }
-        (Type::Map(element), Json::Object(members)) => {
-            members.values_mut().for_each(|member| normalize_value(member, element.get(), &inner, unordered));
-            members.retain(|_, member| member.as_object().is_none_or(|left| !left.is_empty()));
+        (Type::Map(element), Json::Object(props)) => {
+            props.values_mut().for_each(|field| normalize_value(field, element.get(), &inner, unordered));
+            props.retain(|_, field| field.as_object().is_none_or(|left| !left.is_empty()));
         }
         (Type::Object(object), model) => normalize_object(model, object.properties(), path, unordered),
         (Type::Union(arms), model) => arms.iter().for_each(|arm| normalize_value(model, arm, path, unordered)),
@@ -184,11 +184,11 @@ fn normalize_value(model: &mut Json, ty: Type, path: &str, unordered: &BTreeSet<
 }
 
 fn reverse_in_object(value: &mut Value, properties: Properties, path: &str, unordered: &BTreeSet<String>) {
-    let Value::Object(members) = value else { return };
+    let Value::Object(props) = value else { return };
     for property in properties.iter() {
-        let Some(member) = members.get_mut(property.name()) else { continue };
+        let Some(field) = props.get_mut(property.name()) else { continue };
         let path = if path.is_empty() { property.name().to_owned() } else { format!("{path}/{}", property.name()) };
-        reverse_sets(member, property.ty(), &path, unordered);
+        reverse_sets(field, property.ty(), &path, unordered);
     }
 }
 
@@ -202,8 +202,8 @@ fn reverse_sets(value: &mut Value, ty: Type, path: &str, unordered: &BTreeSet<St
                 items.reverse();
             }
         }
-        (Type::Map(element), Value::Object(members)) => {
-            members.values_mut().for_each(|member| reverse_sets(member, element.get(), &inner, unordered));
+        (Type::Map(element), Value::Object(props)) => {
+            props.values_mut().for_each(|field| reverse_sets(field, element.get(), &inner, unordered));
         }
         (Type::Object(object), value) => reverse_in_object(value, object.properties(), path, unordered),
         (Type::Union(arms), value) => arms.iter().for_each(|arm| reverse_sets(value, arm, path, unordered)),
@@ -214,7 +214,7 @@ fn reverse_sets(value: &mut Value, ty: Type, path: &str, unordered: &BTreeSet<St
 /// Marks some values as secret and appends a unique canary to their strings.
 pub fn with_secrets(value: &mut Value, random: &mut Random, count: &mut usize) {
     match value {
-        Value::Object(members) => members.values_mut().for_each(|member| with_secrets(member, random, count)),
+        Value::Object(props) => props.values_mut().for_each(|field| with_secrets(field, random, count)),
         Value::Array(items) => items.iter_mut().for_each(|item| with_secrets(item, random, count)),
         _ => {}
     }
@@ -228,17 +228,19 @@ pub fn with_secrets(value: &mut Value, random: &mut Random, count: &mut usize) {
 }
 
 /// Collects secret canaries and plaintext strings.
-fn texts(value: &Value, secret: bool, hidden: &mut BTreeSet<String>, clear: &mut String) {
+fn collect_strings(value: &Value, secret: bool, hidden: &mut BTreeSet<String>, collect_plaintext: &mut String) {
     match value {
-        Value::Secret(inner) => texts(inner, true, hidden, clear),
-        Value::Object(members) => members.values().for_each(|member| texts(member, secret, hidden, clear)),
-        Value::Array(items) => items.iter().for_each(|item| texts(item, secret, hidden, clear)),
+        Value::Secret(inner) => collect_strings(inner, true, hidden, collect_plaintext),
+        Value::Object(props) => {
+            props.values().for_each(|field| collect_strings(field, secret, hidden, collect_plaintext))
+        }
+        Value::Array(items) => items.iter().for_each(|item| collect_strings(item, secret, hidden, collect_plaintext)),
         Value::String(text) if secret && text.contains("-canary") => {
             hidden.insert(text.clone());
         }
         Value::String(text) if !secret => {
-            clear.push_str(text);
-            clear.push('\n');
+            collect_plaintext.push_str(text);
+            collect_plaintext.push('\n');
         }
         _ => {}
     }
@@ -246,10 +248,10 @@ fn texts(value: &Value, secret: bool, hidden: &mut BTreeSet<String>, clear: &mut
 
 /// Checks that no secret of `inputs` appears in `state` as plaintext.
 pub fn hidden(state: &Map, inputs: &Map) -> Result<(), String> {
-    let (mut wanted, mut clear) = (BTreeSet::new(), String::new());
-    texts(&Value::Object(inputs.clone()), false, &mut wanted, &mut String::new());
-    texts(&Value::Object(state.clone()), false, &mut BTreeSet::new(), &mut clear);
-    let leaked: Vec<_> = wanted.iter().filter(|text| clear.contains(text.as_str())).collect();
+    let (mut wanted, mut collect_plaintext) = (BTreeSet::new(), String::new());
+    collect_strings(&Value::Object(inputs.clone()), false, &mut wanted, &mut String::new());
+    collect_strings(&Value::Object(state.clone()), false, &mut BTreeSet::new(), &mut collect_plaintext);
+    let leaked: Vec<_> = wanted.iter().filter(|text| collect_plaintext.contains(text.as_str())).collect();
     if leaked.is_empty() { Ok(()) } else { Err(format!("in plaintext: {leaked:?} in {state:?}")) }
 }
 

@@ -7,8 +7,8 @@ use crate::support::random;
 #[cfg(feature = "embedded")]
 use crate::support::samples;
 
-mod plan_matches_patch;
 mod driver;
+mod plan_matches_patch;
 mod random_tags;
 mod random_types;
 #[cfg(feature = "embedded")]

@@ -4,13 +4,13 @@ use provider::place::{Object, Place, Shape};
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Value};
 
-use crate::invariants::driver::{Life, same};
+use crate::invariants::driver::{Driver, same};
 use crate::invariants::random::{Case, NAME};
 
 /// All values that are one edit away from `value`.
 fn edits(value: &Value) -> Vec<Value> {
     match value {
-        Value::Object(members) => edited_properties(members).into_iter().map(Value::Object).collect(),
+        Value::Object(props) => edited_properties(props).into_iter().map(Value::Object).collect(),
         Value::Array(items) => (0..items.len()).flat_map(|index| edited_at(items, index)).map(Value::Array).collect(),
         Value::String(text) => vec![format!("{text}-2").into()],
         Value::Bool(flag) => vec![(!flag).into()],
@@ -19,16 +19,16 @@ fn edits(value: &Value) -> Vec<Value> {
     }
 }
 
-fn edited_properties(members: &Map) -> Vec<Map> {
+fn edited_properties(props: &Map) -> Vec<Map> {
     let with = |name: &String, edited: Option<Value>| {
-        let mut copy = members.clone();
+        let mut copy = props.clone();
         match edited {
             Some(edited) => copy.insert(name.clone(), edited),
             None => copy.remove(name),
         };
         copy
     };
-    let edited = members.iter().filter(|(name, _)| *name != NAME);
+    let edited = props.iter().filter(|(name, _)| *name != NAME);
     edited
         .flat_map(|(name, value)| edits(value).into_iter().map(Some).chain([None]).map(|one| with(name, one)))
         .collect()
@@ -92,23 +92,24 @@ fn is_write_only(case: &Case, pointer: &[String]) -> bool {
 }
 
 fn agree(case: &Case, old: &Map, new: &Map) -> Result<usize, String> {
-    let life = Life::of(case.resource);
-    let state = life.created(old);
-    let answer = life.diff(&state, new);
-    same("asked again", &life.diff(&state, new), &answer)?;
-    if !answer.replaces.is_empty() {
+    let driver = Driver::of(case.resource);
+    let state = driver.created(old);
+    let response = driver.diff(&state, new);
+    same("asked again", &driver.diff(&state, new), &response)?;
+    if !response.replaces.is_empty() {
         return Ok(0);
     }
-    life.updated(&state, new);
+    driver.updated(&state, new);
     let object = Object::of(case.resource);
-    let planned: Vec<_> = answer.detailed.keys().map(|path| steps(path, object, [new, old])).collect();
-    let patches = life.cloud.patches();
+    let planned: Vec<_> = response.detailed.keys().map(|path| steps(path, object, [new, old])).collect();
+    let patches = driver.cloud.patches();
     let sent = patches.iter().filter_map(Json::as_array).flatten().filter_map(|operation| operation["path"].as_str());
     let sent: Vec<Vec<String>> = sent
         .map(|path| path.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~")).collect())
         .collect();
     let lacks = |some: &[Vec<String>], others: &[Vec<String>]| -> Vec<Vec<String>> {
-        let alone = some.iter().filter(|path| !is_write_only(case, path) && !others.iter().any(|other| overlaps(path, other)));
+        let alone =
+            some.iter().filter(|path| !is_write_only(case, path) && !others.iter().any(|other| overlaps(path, other)));
         alone.cloned().collect()
     };
     same(&format!("planned and not sent, {old:?} {new:?}"), lacks(&planned, &sent), Vec::new())?;

@@ -124,11 +124,11 @@ impl TagGenerator {
 }
 
 /// Collects plaintext strings.
-fn clear(value: &Value, found: &mut String) {
+fn collect_plaintext(value: &Value, found: &mut String) {
     match value {
         Value::String(text) => found.push_str(text),
-        Value::Object(members) => members.values().for_each(|member| clear(member, found)),
-        Value::Array(items) => items.iter().for_each(|item| clear(item, found)),
+        Value::Object(props) => props.values().for_each(|field| collect_plaintext(field, found)),
+        Value::Array(items) => items.iter().for_each(|item| collect_plaintext(item, found)),
         _ => {}
     }
 }
@@ -136,7 +136,7 @@ fn clear(value: &Value, found: &mut String) {
 /// The known tag keys.
 fn keys(tags: &Value) -> BTreeSet<String> {
     match tags.unsecret() {
-        Value::Object(members) => members.keys().cloned().collect(),
+        Value::Object(props) => props.keys().cloned().collect(),
         Value::Array(items) => {
             let key = |tag: &Value| {
                 let names = ["key", "tagKey"].iter();
@@ -207,8 +207,8 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
         let given = TagGenerator { random: Random::new(seed), style }.tags();
         let inputs: Map = given.iter().map(|tags| ("tags".to_owned(), tags.clone())).collect();
         let shown = || format!("{style:?}, seed {seed}: {given:?}");
-        let answer = match ask(inputs) {
-            Ok(answer) => answer,
+        let response = match ask(inputs) {
+            Ok(response) => response,
             Err(Failure::Refused { code: Code::InvalidArgument, message }) => {
                 assert!(takes && message.starts_with("expected tags to be "), "{message}: {}", shown());
                 assert!(!message.contains(CANARY), "{message}");
@@ -218,7 +218,7 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
             Err(other) => panic!("{other:?}: {}", shown()),
         };
         let show = || -> Result<(), String> {
-            let tags = answer.inputs.get("tags").cloned().unwrap_or_default();
+            let tags = response.inputs.get("tags").cloned().unwrap_or_default();
             let before = given.clone().unwrap_or_default();
             // Nulls, even secret ones, are dropped before tags are merged.
             let before = if before.unsecret().is_null() { Value::Null } else { before };
@@ -230,13 +230,13 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
                 false => extended(&before, &tags, &wanted)?,
             }
             let mut found = String::new();
-            clear(&tags, &mut found);
-            answer.warnings.iter().for_each(|warning| found.push_str(warning));
-            answer.failures.iter().for_each(|failure| found.push_str(&failure.reason));
+            collect_plaintext(&tags, &mut found);
+            response.warnings.iter().for_each(|warning| found.push_str(warning));
+            response.failures.iter().for_each(|failure| found.push_str(&failure.reason));
             same("secrets in plaintext", found.contains(CANARY), false)?;
-            if answer.failures.is_empty() {
-                let again = ask(answer.inputs.clone()).map_err(|failure| format!("{failure:?}"))?;
-                same("checked again", &again.inputs, &answer.inputs)?;
+            if response.failures.is_empty() {
+                let again = ask(response.inputs.clone()).map_err(|failure| format!("{failure:?}"))?;
+                same("checked again", &again.inputs, &response.inputs)?;
                 same("failures of the second", again.failures.len(), 0)?;
             }
             Ok(())
@@ -246,7 +246,10 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
             ("tags that were added", takes && given.as_ref().is_some_and(|tags| !has_unknown_keys(tags))),
             ("tags that nobody knows yet", given.as_ref().is_some_and(has_unknown_keys)),
             ("secret tags", given.as_ref().is_some_and(Value::contains_secret)),
-            ("tags that are ignored", answer.warnings.iter().any(|warning| warning.contains("ignored by ignoreTags"))),
+            (
+                "tags that are ignored",
+                response.warnings.iter().any(|warning| warning.contains("ignored by ignoreTags")),
+            ),
         ] {
             *met.entry(what).or_default() += usize::from(there);
         }

@@ -8,16 +8,16 @@ use provider::place::Object;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
-use crate::invariants::driver::{Life, hidden, same, with_secrets};
-use crate::invariants::rng::Random;
+use crate::invariants::driver::{Driver, hidden, same, with_secrets};
 use crate::invariants::random::{Case, NAME};
+use crate::invariants::rng::Random;
 
 /// Samples per type.
 const VALUES: u64 = 8;
 
-fn members(json: &Json) -> Map {
+fn props(json: &Json) -> Map {
     match value::json::from_json(json) {
-        Value::Object(members) => members,
+        Value::Object(props) => props,
         other => panic!("expected an object, found {}", other.type_name()),
     }
 }
@@ -25,7 +25,7 @@ fn members(json: &Json) -> Map {
 /// Inputs with some values secret.
 fn secret_inputs(case: &Case, number: u64) -> Map {
     let mut random = Random::new(number);
-    let (mut inputs, mut count) = (members(&case.inputs(number)), number as usize * 1000);
+    let (mut inputs, mut count) = (props(&case.inputs(number)), number as usize * 1000);
     for (name, value) in &mut inputs {
         if name != NAME {
             with_secrets(value, &mut random, &mut count);
@@ -43,7 +43,8 @@ fn for_random_types(verify: impl Fn(&Case, u64) -> Result<(), String>) {
     for seed in 0..types {
         let case = Case::new(seed);
         for number in 0..VALUES {
-            problems.extend(verify(&case, number).err().map(|problem| format!("seed {seed}, value {number}: {problem}")));
+            problems
+                .extend(verify(&case, number).err().map(|problem| format!("seed {seed}, value {number}: {problem}")));
         }
     }
     assert!(problems.is_empty(), "{} times:\n{}", problems.len(), problems[..problems.len().min(5)].join("\n"));
@@ -56,37 +57,37 @@ fn desired(case: &Case, inputs: &Map) -> Json {
 #[test]
 fn invariant_1_check_is_idempotent() {
     for_random_types(|case, number| {
-        let life = Life::of(case.resource);
-        let once = life.checked(secret_inputs(case, number))?;
-        same("checked again", life.checked(once.clone())?, once)
+        let driver = Driver::of(case.resource);
+        let once = driver.checked(secret_inputs(case, number))?;
+        same("checked again", driver.checked(once.clone())?, once)
     });
 }
 
 #[test]
 fn invariants_2_3_4_unchanged_resource_has_no_diff() {
     for_random_types(|case, number| {
-        let life = Life::of(case.resource);
+        let driver = Driver::of(case.resource);
         let inputs = secret_inputs(case, number);
-        let state = life.created(&inputs);
-        same("after create", life.changes(&state, &inputs), Vec::new())?;
-        let (first, read) = life.refreshed(&state);
+        let state = driver.created(&inputs);
+        same("after create", driver.changes(&state, &inputs), Vec::new())?;
+        let (first, read) = driver.refreshed(&state);
         same("inputs read", &read, &inputs)?;
-        same("after refresh", life.changes(&first, &inputs), Vec::new())?;
-        same("refreshed again", &life.refreshed(&first).0, &first)
+        same("after refresh", driver.changes(&first, &inputs), Vec::new())?;
+        same("refreshed again", &driver.refreshed(&first).0, &first)
     });
 }
 
 #[test]
 fn invariant_4_refresh_is_idempotent_after_drift() {
     for_random_types(|case, number| {
-        let life = Life::of(case.resource);
-        let state = life.created(&secret_inputs(case, number));
-        life.cloud.set(desired(case, &members(&case.inputs(number + VALUES))));
-        let (first, _) = life.refreshed(&state);
-        let (mut last, _) = life.refreshed(&first);
+        let driver = Driver::of(case.resource);
+        let state = driver.created(&secret_inputs(case, number));
+        driver.cloud.set(desired(case, &props(&case.inputs(number + VALUES))));
+        let (first, _) = driver.refreshed(&state);
+        let (mut last, _) = driver.refreshed(&first);
         same("the second refresh", &last, &first)?;
         for _ in 2..10 {
-            last = life.refreshed(&last).0;
+            last = driver.refreshed(&last).0;
         }
         same("the tenth refresh", &last, &first)
     });
@@ -95,7 +96,7 @@ fn invariant_4_refresh_is_idempotent_after_drift() {
 #[test]
 fn invariant_5_conversion_round_trips() {
     for_random_types(|case, number| {
-        let inputs = members(&case.inputs(number));
+        let inputs = props(&case.inputs(number));
         let model = desired(case, &inputs);
         same("there and back", from_cfn(&model, case.resource.properties()).unwrap(), inputs)
     });
@@ -104,17 +105,17 @@ fn invariant_5_conversion_round_trips() {
 #[test]
 fn invariant_6_secrets_never_appear_in_plaintext() {
     for_random_types(|case, number| {
-        let life = Life::of(case.resource);
+        let driver = Driver::of(case.resource);
         let (inputs, news) = (secret_inputs(case, number), secret_inputs(case, number + VALUES));
-        let state = life.created(&inputs);
+        let state = driver.created(&inputs);
         hidden(&state, &inputs)?;
-        let (state, read) = life.refreshed(&state);
+        let (state, read) = driver.refreshed(&state);
         hidden(&state, &inputs)?;
         hidden(&read, &inputs)?;
-        let news = life.without_replacement(&state, &inputs, news);
-        let state = life.updated(&state, &news);
+        let news = driver.without_replacement(&state, &inputs, news);
+        let state = driver.updated(&state, &news);
         hidden(&state, &news)?;
-        let (state, read) = life.refreshed(&state);
+        let (state, read) = driver.refreshed(&state);
         hidden(&state, &news)?;
         hidden(&read, &news)
     });
@@ -123,33 +124,33 @@ fn invariant_6_secrets_never_appear_in_plaintext() {
 #[test]
 fn invariant_7_patch_produces_the_desired_model() {
     for_random_types(|case, number| {
-        let life = Life::of(case.resource);
-        let (old, new) = (members(&case.inputs(number)), members(&case.inputs(number + VALUES)));
-        let state = life.created(&old);
-        let new = life.without_replacement(&state, &old, new);
-        let state = life.updated(&state, &new);
-        same("after the update", life.changes(&state, &new), Vec::new())?;
-        same("the model", life.essence(&life.cloud.model()), life.essence(&desired(case, &new)))?;
+        let driver = Driver::of(case.resource);
+        let (old, new) = (props(&case.inputs(number)), props(&case.inputs(number + VALUES)));
+        let state = driver.created(&old);
+        let new = driver.without_replacement(&state, &old, new);
+        let state = driver.updated(&state, &new);
+        same("after the update", driver.changes(&state, &new), Vec::new())?;
+        same("the model", driver.normalized(&driver.cloud.model()), driver.normalized(&desired(case, &new)))?;
         // A second update sends nothing.
-        let before = life.cloud.patches().len();
-        life.updated(&state, &new);
-        same("further patches", life.cloud.patches().len(), before)
+        let before = driver.cloud.patches().len();
+        driver.updated(&state, &new);
+        same("further patches", driver.cloud.patches().len(), before)
     });
 }
 
 #[test]
 fn invariant_8_order_of_sets_never_matters() {
     for_random_types(|case, number| {
-        let life = Life::of(case.resource);
+        let driver = Driver::of(case.resource);
         let inputs = secret_inputs(case, number);
-        let state = life.created(&inputs);
-        let turned = life.permuted(&inputs);
-        same("another order", life.changes(&state, &turned), Vec::new())?;
-        life.cloud.set(desired(case, &turned));
-        let (state, read) = life.refreshed(&state);
+        let state = driver.created(&inputs);
+        let reversed = driver.permuted(&inputs);
+        same("another order", driver.changes(&state, &reversed), Vec::new())?;
+        driver.cloud.set(desired(case, &reversed));
+        let (state, read) = driver.refreshed(&state);
         same("inputs read", &read, &inputs)?;
-        life.updated(&state, &turned);
-        same("patches", life.cloud.patches(), Vec::new())
+        driver.updated(&state, &reversed);
+        same("patches", driver.cloud.patches(), Vec::new())
     });
 }
 
@@ -168,12 +169,12 @@ fn random_types_cover_all_features() {
         meet("tags", case.model.tags.is_some());
         let inputs = secret_inputs(&case, seed);
         meet("secrets", Value::Object(inputs.clone()).contains_secret());
-        let life = Life::of(case.resource);
-        meet("sets that can be turned", life.permuted(&inputs) != inputs);
-        let state = life.created(&inputs);
-        let news = life.without_replacement(&state, &inputs, secret_inputs(&case, seed + 1));
-        life.updated(&state, &news);
-        meet("patches", !life.cloud.patches().is_empty());
+        let driver = Driver::of(case.resource);
+        meet("sets that can be turned", driver.permuted(&inputs) != inputs);
+        let state = driver.created(&inputs);
+        let news = driver.without_replacement(&state, &inputs, secret_inputs(&case, seed + 1));
+        driver.updated(&state, &news);
+        meet("patches", !driver.cloud.patches().is_empty());
     }
     assert!(met.values().all(|count| *count >= 12), "{met:?}");
 }

@@ -6,7 +6,7 @@ use provider::marks::Mark;
 use provider::place::Object;
 use value::{Map, Value};
 
-use crate::invariants::driver::{Life, hidden, same, with_secrets};
+use crate::invariants::driver::{Driver, hidden, same, with_secrets};
 use crate::invariants::rng::Random;
 use crate::invariants::samples::samples_of;
 
@@ -21,22 +21,22 @@ fn sample(resource: Resource) -> Map {
 }
 
 /// The sample with every leaf changed, in lists, maps and free-form documents too.
-fn changed(members: &Map, properties: Properties) -> Map {
+fn changed(props: &Map, properties: Properties) -> Map {
     let change = |(name, value): (&String, &Value)| {
         let value = properties.get(name).map_or_else(|| value.clone(), |property| other(value, property.ty()));
         (name.clone(), value)
     };
-    members.iter().map(change).collect()
+    props.iter().map(change).collect()
 }
 
 fn other(value: &Value, ty: Type) -> Value {
     match (ty, value) {
         (Type::Array(element), Value::Array(items)) => items.iter().map(|item| other(item, element.get())).collect(),
-        (Type::Map(element), Value::Object(members)) => {
-            members.iter().map(|(key, member)| (key.clone(), other(member, element.get()))).collect()
+        (Type::Map(element), Value::Object(props)) => {
+            props.iter().map(|(key, field)| (key.clone(), other(field, element.get()))).collect()
         }
-        (Type::Object(object), Value::Object(members)) if !object.properties().is_empty() => {
-            Value::Object(changed(members, object.properties()))
+        (Type::Object(object), Value::Object(props)) if !object.properties().is_empty() => {
+            Value::Object(changed(props, object.properties()))
         }
         (Type::Union(arms), value) => arms.iter().next().map_or_else(|| value.clone(), |arm| other(value, arm)),
         (Type::Enum(values), Value::String(text)) => {
@@ -45,22 +45,20 @@ fn other(value: &Value, ty: Type) -> Value {
         (_, Value::String(text)) => Value::from(format!("{text}-2")),
         (_, Value::Bool(flag)) => Value::Bool(!flag),
         (_, Value::Number(number)) => Value::Number(number - 1.0),
-        (_, Value::Object(members)) => {
-            members.iter().map(|(key, member)| (key.clone(), other(member, Type::Any))).collect()
-        }
+        (_, Value::Object(props)) => props.iter().map(|(key, field)| (key.clone(), other(field, Type::Any))).collect(),
         (_, other) => other.clone(),
     }
 }
 
 /// The sample without every second optional property.
-fn thinned(members: &Map, properties: Properties, number: &mut usize) -> Map {
+fn thinned(props: &Map, properties: Properties, number: &mut usize) -> Map {
     let keep = |(name, value): (&String, &Value)| {
         let property = properties.get(name)?;
         *number += 1;
         let kept = property.required() || !number.is_multiple_of(2);
         kept.then(|| (name.clone(), thin(value, property.ty(), number)))
     };
-    members.iter().filter_map(keep).collect()
+    props.iter().filter_map(keep).collect()
 }
 
 fn thin(value: &Value, ty: Type, number: &mut usize) -> Value {
@@ -68,8 +66,8 @@ fn thin(value: &Value, ty: Type, number: &mut usize) -> Value {
         (Type::Array(element), Value::Array(items)) => {
             items.iter().map(|item| thin(item, element.get(), number)).collect()
         }
-        (Type::Object(object), Value::Object(members)) if !object.properties().is_empty() => {
-            Value::Object(thinned(members, object.properties(), number))
+        (Type::Object(object), Value::Object(props)) if !object.properties().is_empty() => {
+            Value::Object(thinned(props, object.properties(), number))
         }
         _ => value.clone(),
     }
@@ -102,9 +100,9 @@ fn for_every_type(verify: impl Fn(Resource) -> Result<(), String>) {
 #[test]
 fn invariant_1_check_is_idempotent_for_every_type() {
     for_every_type(|resource| {
-        let life = Life::of(resource);
-        let once = life.checked(secret_sample(resource, &sample(resource)))?;
-        same("checked again", life.checked(once.clone())?, once)
+        let driver = Driver::of(resource);
+        let once = driver.checked(secret_sample(resource, &sample(resource)))?;
+        same("checked again", driver.checked(once.clone())?, once)
     });
 }
 
@@ -112,13 +110,13 @@ fn invariant_1_check_is_idempotent_for_every_type() {
 fn invariants_2_3_4_unchanged_resource_has_no_diff_for_every_type() {
     for_every_type(|resource| {
         for inputs in [sample(resource), secret_sample(resource, &sample(resource))] {
-            let life = Life::of(resource);
-            let state = life.created(&inputs);
-            same("after create", life.changes(&state, &inputs), Vec::new())?;
-            let (first, read) = life.refreshed(&state);
+            let driver = Driver::of(resource);
+            let state = driver.created(&inputs);
+            same("after create", driver.changes(&state, &inputs), Vec::new())?;
+            let (first, read) = driver.refreshed(&state);
             same("inputs read", &read, &inputs)?;
-            same("after refresh", life.changes(&first, &inputs), Vec::new())?;
-            same("refreshed again", &life.refreshed(&first).0, &first)?;
+            same("after refresh", driver.changes(&first, &inputs), Vec::new())?;
+            same("refreshed again", &driver.refreshed(&first).0, &first)?;
         }
         Ok(())
     });
@@ -130,12 +128,12 @@ fn c09_no_import_plans_a_replacement_of_any_type() {
         // Give every list two different elements.
         let one = sample(resource);
         let inputs = joined(&one, &changed(&one, resource.properties()));
-        let life = Life::of(resource);
-        life.cloud.set(to_cfn(&inputs, Object::of(resource)).map_err(|error| error.to_string())?);
-        let state = life.imported();
-        for program in [inputs.clone(), life.permuted(&inputs)] {
-            let answer = life.diff(&state, &program);
-            same("replaces", answer.replaces, Vec::new())?;
+        let driver = Driver::of(resource);
+        driver.cloud.set(to_cfn(&inputs, Object::of(resource)).map_err(|error| error.to_string())?);
+        let state = driver.imported();
+        for program in [inputs.clone(), driver.permuted(&inputs)] {
+            let response = driver.diff(&state, &program);
+            same("replaces", response.replaces, Vec::new())?;
             // Only write-only values may show up as additions.
             let object = Object::of(resource);
             let is_hidden = |path: &&String| {
@@ -143,11 +141,11 @@ fn c09_no_import_plans_a_replacement_of_any_type() {
                 let place = object.member(name).1;
                 place.hidden() || place.marks.below(Mark::WriteOnly)
             };
-            same("changes", answer.detailed.keys().filter(|path| !is_hidden(path)).collect(), Vec::<&String>::new())?;
-            if answer.detailed.is_empty() && answer.record_only {
-                let state = life.updated(&state, &program);
-                same("requests", life.cloud.patches(), Vec::new())?;
-                same("after it is recorded", life.changes(&state, &program), Vec::new())?;
+            same("changes", response.detailed.keys().filter(|path| !is_hidden(path)).collect(), Vec::<&String>::new())?;
+            if response.detailed.is_empty() && response.record_only {
+                let state = driver.updated(&state, &program);
+                same("requests", driver.cloud.patches(), Vec::new())?;
+                same("after it is recorded", driver.changes(&state, &program), Vec::new())?;
             }
         }
         Ok(())
@@ -172,11 +170,11 @@ fn invariant_5_changed_samples_round_trip_for_every_type() {
 #[test]
 fn invariant_6_secrets_never_appear_in_plaintext_for_every_type() {
     for_every_type(|resource| {
-        let life = Life::of(resource);
+        let driver = Driver::of(resource);
         let inputs = secret_sample(resource, &sample(resource));
-        let state = life.created(&inputs);
+        let state = driver.created(&inputs);
         hidden(&state, &inputs)?;
-        let (state, read) = life.refreshed(&state);
+        let (state, read) = driver.refreshed(&state);
         hidden(&state, &inputs)?;
         hidden(&read, &inputs)
     });
@@ -192,13 +190,13 @@ fn invariant_7_patch_produces_the_desired_model_for_every_type() {
         let thin = thinned(&full, resource.properties(), &mut number);
         for (old, new) in [(&full, changed(&full, resource.properties())), (&full, thin.clone()), (&thin, full.clone())]
         {
-            let life = Life::of(resource);
-            let state = life.created(old);
-            let new = life.without_replacement(&state, old, new);
-            let state = life.updated(&state, &new);
-            same("after the update", life.changes(&state, &new), Vec::new())?;
+            let driver = Driver::of(resource);
+            let state = driver.created(old);
+            let new = driver.without_replacement(&state, old, new);
+            let state = driver.updated(&state, &new);
+            same("after the update", driver.changes(&state, &new), Vec::new())?;
             let wanted = to_cfn(&new, Object::of(resource)).map_err(|error| error.to_string())?;
-            same("the model", life.essence(&life.cloud.model()), life.essence(&wanted))?;
+            same("the model", driver.normalized(&driver.cloud.model()), driver.normalized(&wanted))?;
         }
         Ok(())
     });
@@ -207,19 +205,19 @@ fn invariant_7_patch_produces_the_desired_model_for_every_type() {
 #[test]
 fn invariant_8_order_of_sets_never_matters_for_every_type() {
     for_every_type(|resource| {
-        let life = Life::of(resource);
+        let driver = Driver::of(resource);
         // Give every list two different elements.
         let (one, two) = (sample(resource), changed(&sample(resource), resource.properties()));
         let inputs = joined(&one, &two);
-        let state = life.created(&inputs);
-        let turned = life.permuted(&inputs);
-        same("another order", life.changes(&state, &turned), Vec::new())?;
-        life.cloud.set(to_cfn(&turned, Object::of(resource)).map_err(|error| error.to_string())?);
-        let (state, read) = life.refreshed(&state);
+        let state = driver.created(&inputs);
+        let reversed = driver.permuted(&inputs);
+        same("another order", driver.changes(&state, &reversed), Vec::new())?;
+        driver.cloud.set(to_cfn(&reversed, Object::of(resource)).map_err(|error| error.to_string())?);
+        let (state, read) = driver.refreshed(&state);
         same("inputs read", &read, &inputs)?;
         if resource.handler(Operation::Update).is_some() {
-            life.updated(&state, &turned);
-            same("patches", life.cloud.patches(), Vec::new())?;
+            driver.updated(&state, &reversed);
+            same("patches", driver.cloud.patches(), Vec::new())?;
         }
         Ok(())
     });

@@ -4,7 +4,7 @@ use serde_json::{Value as Json, json};
 use value::Map;
 
 use crate::known_types::stack::{NOTHING, Stack};
-use crate::known_types::values::{members, state};
+use crate::known_types::values::{props, state};
 
 const CANARY: &str = "synthetics:Canary";
 const GROUP: &str = "elasticloadbalancingv2:TargetGroup";
@@ -35,7 +35,7 @@ pub fn live_attributes(text: &str) -> Json {
 async fn l1_a_rewritten_value_is_not_drift_but_a_later_change_is() {
     let (program, live) = (schedule("60 minutes", "0"), live_schedule("1 hour", "0"));
     let mut stack = Stack::created(CANARY, &program, &live).await;
-    assert_eq!(stack.refresh(&live).await.inputs(), members(program.clone()));
+    assert_eq!(stack.refresh(&live).await.inputs(), props(program.clone()));
     assert_eq!(stack.plan(&schedule("5 minutes", "0")), ["Update schedule.expression"]);
     let drifted = stack.refresh(&live_schedule("1 hour", "9")).await;
     assert_eq!(drifted.plan(&program), ["Update schedule.durationInSeconds"]);
@@ -57,7 +57,7 @@ async fn l2_entries_that_the_service_added_are_not_drift_but_later_ones_are() {
         ("x=0 y=0", ""),
         ("x=0 a=1 y=0", "a=1"),
     ] {
-        assert_eq!(stack.refresh(&live_attributes(live)).await.inputs(), members(attributes(inputs)), "{live}");
+        assert_eq!(stack.refresh(&live_attributes(live)).await.inputs(), props(attributes(inputs)), "{live}");
     }
     let program = json!({ "providerDetails": { "client_id": "c" } });
     let live = json!({ "ProviderDetails": { "client_id": "c", "token_url": "u" } });
@@ -115,7 +115,7 @@ async fn an_update_of_a_list_hides_no_element_that_it_failed_to_change() {
         let mut stack = Stack::created(GROUP, &attributes("a=1 b=1"), &live_attributes("x=0 a=1 b=1")).await;
         stack.update(&attributes(program), &live_attributes(after)).await;
         let found = stack.refresh(&live_attributes(later)).await.inputs();
-        assert_eq!(found, members(attributes(inputs)), "{program}; {after}; {later}");
+        assert_eq!(found, props(attributes(inputs)), "{program}; {after}; {later}");
     }
 }
 
@@ -170,7 +170,7 @@ async fn a_former_secret_that_a_stale_read_returns_stays_secret() {
 
 /// Stacks contain these states, so later versions must keep reading them.
 pub fn fixture(name: &str) -> Map {
-    members(serde_json::from_str::<Json>(include_str!("../../fixtures/known/state-keys.json")).unwrap()[name].take())
+    props(serde_json::from_str::<Json>(include_str!("../../fixtures/known/state-keys.json")).unwrap()[name].take())
 }
 
 #[tokio::test]
@@ -180,7 +180,7 @@ async fn the_stored_record_keeps_its_format_and_a_damaged_one_hides_nothing() {
     assert_eq!(Stack::new(CANARY, fixture("rewritten")).refresh(&live).await.state, fixture("rewritten"));
     for damaged in [json!(1), json!({ "inputs": [] }), json!({ "inputs": program, "outputs": { "schedule": [1] } })] {
         let mut stack = Stack::new(CANARY, fixture("rewritten"));
-        stack.state.extend(members(json!({ "__lastWrite": damaged })));
+        stack.state.extend(props(json!({ "__lastWrite": damaged })));
         assert_eq!(stack.refresh(&live).await.plan(&program), ["Update schedule.expression"]);
     }
 }

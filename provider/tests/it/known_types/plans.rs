@@ -5,7 +5,7 @@ use serde_json::{Value as Json, json};
 use value::Map;
 
 use crate::known_types::stack::{NOTHING, Stack};
-use crate::known_types::values::{members, state, urn};
+use crate::known_types::values::{props, state, urn};
 use crate::known_types::{json_of, patched, planned, refreshed, resource};
 
 fn deletes_first(token: &str, old: &Json, change: Json) -> bool {
@@ -61,8 +61,8 @@ fn an_edit_that_the_go_provider_suppressed_does_not_replace_the_resource_later()
             id: "fs-1".to_owned(),
             urn: urn("thing"),
             olds: state(key("a"), key("a")),
-            news: members(key("b")),
-            old_inputs: Some(members(key(last_run))),
+            news: props(key("b")),
+            old_inputs: Some(props(key(last_run))),
             ignore_changes: Vec::new(),
         };
         assert_eq!(diff(resource("efs:FileSystem"), &request).replaces.len(), usize::from(replaces));

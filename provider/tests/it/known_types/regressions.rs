@@ -42,9 +42,9 @@ fn c05_create_only_siblings_stay_out_of_patches() {
 #[test]
 fn c08_known_types_delete_first_only_when_required() {
     let first = |token: &str, old: Json, new: Json| {
-        let answer = planned(resource(token), &old, &new, &json!({}));
-        assert!(!answer.replaces.is_empty(), "{token}");
-        answer.delete_before_replace
+        let response = planned(resource(token), &old, &new, &json!({}));
+        assert!(!response.replaces.is_empty(), "{token}");
+        response.delete_before_replace
     };
     let cidr = |block: &str| json!({ "cidrBlock": block });
     assert!(!first("ec2:Vpc", cidr("10.20.0.0/16"), cidr("10.21.0.0/16")));
@@ -65,16 +65,16 @@ fn c08_known_types_delete_first_only_when_required() {
 fn c31_unpatchable_types_warn() {
     let inputs =
         |name: &str| json!({ "name": name, "domainIdentifier": "d", "projectIdentifier": "p", "type": "GLUE" });
-    let answer = planned(resource("datazone:DataSource"), &inputs("a"), &inputs("b"), &json!({ "Name": "a" }));
+    let response = planned(resource("datazone:DataSource"), &inputs("a"), &inputs("b"), &json!({ "Name": "a" }));
     // The current schema no longer requires `type`.
     assert_eq!(
-        answer.warnings,
+        response.warnings,
         [
             "this update may fail: the type demands domainIdentifier, projectIdentifier in every update, but never returns \
              them and takes them at creation only, so that it may have to be replaced"
         ]
     );
-    assert!(answer.replaces.is_empty());
+    assert!(response.replaces.is_empty());
     assert_eq!(
         patched(resource("datazone:DataSource"), &inputs("a"), &inputs("b"), &json!({ "Name": "a" })),
         json!([{ "op": "replace", "path": "/Name", "value": "b" }])
@@ -91,22 +91,22 @@ fn c60_conditional_properties_of_known_types_may_replace() {
         ("autoscaling:AutoScalingGroup", "launchTemplate", template("1"), template("2")),
         ("lambda:Function", "durableConfig", json!({ "executionTimeout": 1 }), json!({ "executionTimeout": 2 })),
     ] {
-        let answer = planned(resource(token), &json!({ name: old }), &json!({ name: new }), &json!({}));
-        assert!(answer.replaces.is_empty(), "{token}");
+        let response = planned(resource(token), &json!({ name: old }), &json!({ name: new }), &json!({}));
+        assert!(response.replaces.is_empty(), "{token}");
         let is_update = |kind: &ChangeKind| matches!(kind, ChangeKind::Update);
         assert!(
-            !answer.detailed.is_empty() && answer.detailed.values().all(is_update),
+            !response.detailed.is_empty() && response.detailed.values().all(is_update),
             "{token}: {:?}",
-            answer.detailed
+            response.detailed
         );
         let warning = format!("changing {name}");
         assert!(
-            answer
+            response
                 .warnings
                 .iter()
                 .any(|text| text.starts_with(&warning) && text.contains("may replace the resource: ")),
             "{token}: {:?}",
-            answer.warnings
+            response.warnings
         );
     }
 }
@@ -132,8 +132,8 @@ fn c91_settable_read_only_inputs_of_known_types_are_preserved() {
     ] {
         let resource: Resource = resource(token);
         assert_eq!(refreshed(resource, &inputs, &model), inputs, "{token}");
-        let answer = planned(resource, &inputs, &inputs, &model);
-        assert!(answer.replaces.is_empty() && answer.detailed.is_empty(), "{token}: {answer:?}");
+        let response = planned(resource, &inputs, &inputs, &model);
+        assert!(response.replaces.is_empty() && response.detailed.is_empty(), "{token}: {response:?}");
     }
 }
 

@@ -14,7 +14,7 @@ use serde_json::{Value as Json, json};
 use value::Map;
 
 use crate::known_types::resource;
-use crate::known_types::values::{members, urn};
+use crate::known_types::values::{props, urn};
 
 /// Has enough parts for every type.
 const ID: &str = "a|b|c";
@@ -90,13 +90,13 @@ impl Stack {
     }
 
     pub fn check(&self, program: &Json) -> CheckAnswer {
-        let (olds, news) = (self.inputs(), members(program.clone()));
+        let (olds, news) = (self.inputs(), props(program.clone()));
         let request = CheckRequest { urn: urn("thing"), olds, news, random_seed: vec![1; 32], naming: None };
         lifecycle::check(self.resource, request, &Settings::default()).unwrap()
     }
 
     pub async fn create(&mut self, program: &Json, after: &Json) {
-        let properties = members(program.clone());
+        let properties = props(program.clone());
         let request = CreateRequest { urn: urn("thing"), properties, timeout: None, reads_first: true, preview: false };
         let result = lifecycle::create(self.resource, request, &self.cloud(after)).await;
         self.record(result.map(|created| created.properties));

@@ -2,34 +2,42 @@
 
 use serde_json::json;
 
-use super::{changes, differs, refreshed, resource, same};
+use super::{assert_drift, assert_equivalent, changes, refreshed, resource};
 
 #[test]
 fn c28_transformed_values_of_known_types_have_no_diff() {
     let key = "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab";
-    same("rds:DbCluster", json!({ "dbClusterIdentifier": "MyDB" }), json!({ "DBClusterIdentifier": "mydb" }));
-    same("rds:DbCluster", json!({ "engineVersion": "13" }), json!({ "EngineVersion": "13.7" }));
-    differs("rds:DbCluster", json!({ "engineVersion": "13" }), json!({ "EngineVersion": "14.1" }));
-    same("rds:DbCluster", json!({ "kmsKeyId": "1234abcd-12ab-34cd-56ef-1234567890ab" }), json!({ "KmsKeyId": key }));
-    same("cloudtrail:Trail", json!({ "kmsKeyId": "alias/mine" }), {
+    assert_equivalent(
+        "rds:DbCluster",
+        json!({ "dbClusterIdentifier": "MyDB" }),
+        json!({ "DBClusterIdentifier": "mydb" }),
+    );
+    assert_equivalent("rds:DbCluster", json!({ "engineVersion": "13" }), json!({ "EngineVersion": "13.7" }));
+    assert_drift("rds:DbCluster", json!({ "engineVersion": "13" }), json!({ "EngineVersion": "14.1" }));
+    assert_equivalent(
+        "rds:DbCluster",
+        json!({ "kmsKeyId": "1234abcd-12ab-34cd-56ef-1234567890ab" }),
+        json!({ "KmsKeyId": key }),
+    );
+    assert_equivalent("cloudtrail:Trail", json!({ "kmsKeyId": "alias/mine" }), {
         json!({ "KMSKeyId": "arn:aws:kms:eu-west-1:111122223333:alias/mine" })
     });
-    same("ec2:Subnet", json!({ "cidrBlock": "10.0.1.17/24" }), json!({ "CidrBlock": "10.0.1.0/24" }));
-    differs("ec2:Subnet", json!({ "cidrBlock": "10.0.1.17/24" }), json!({ "CidrBlock": "10.0.2.0/24" }));
-    same("route53:HostedZone", json!({ "name": "Example.com" }), json!({ "Name": "example.com." }));
+    assert_equivalent("ec2:Subnet", json!({ "cidrBlock": "10.0.1.17/24" }), json!({ "CidrBlock": "10.0.1.0/24" }));
+    assert_drift("ec2:Subnet", json!({ "cidrBlock": "10.0.1.17/24" }), json!({ "CidrBlock": "10.0.2.0/24" }));
+    assert_equivalent("route53:HostedZone", json!({ "name": "Example.com" }), json!({ "Name": "example.com." }));
     let rule = |protocol: &str, port: i32| json!({ "ipProtocol": protocol, "fromPort": port, "toPort": port, "cidrIp": "10.0.0.0/8" });
     let held = |protocol: &str, port: i32| json!({ "IpProtocol": protocol, "FromPort": port, "ToPort": port, "CidrIp": "10.0.0.0/8" });
-    same(
+    assert_equivalent(
         "ec2:SecurityGroup",
         json!({ "securityGroupIngress": [rule("6", 80), rule("-1", 0)] }),
         json!({ "SecurityGroupIngress": [held("-1", -1), held("tcp", 80)] }),
     );
-    differs(
+    assert_drift(
         "ec2:SecurityGroup",
         json!({ "securityGroupIngress": [rule("6", 80)] }),
         json!({ "SecurityGroupIngress": [held("tcp", 81)] }),
     );
-    same("sqs:Queue", json!({ "kmsMasterKeyId": "alias/mine" }), {
+    assert_equivalent("sqs:Queue", json!({ "kmsMasterKeyId": "alias/mine" }), {
         json!({ "KmsMasterKeyId": "arn:aws:kms:eu-west-1:111122223333:alias/mine" })
     });
 }
@@ -37,12 +45,12 @@ fn c28_transformed_values_of_known_types_have_no_diff() {
 #[test]
 fn c28_nested_transforms_use_cloudformation_names() {
     let key = "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab";
-    same(
+    assert_equivalent(
         "dynamodb:Table",
         json!({ "sseSpecification": { "sseEnabled": true, "kmsMasterKeyId": "1234abcd-12ab-34cd-56ef-1234567890ab" } }),
         json!({ "SSESpecification": { "SSEEnabled": true, "KMSMasterKeyId": key } }),
     );
-    differs(
+    assert_drift(
         "dynamodb:Table",
         json!({ "sseSpecification": { "kmsMasterKeyId": "0234abcd-12ab-34cd-56ef-1234567890ab" } }),
         json!({ "SSESpecification": { "KMSMasterKeyId": key } }),
@@ -58,29 +66,29 @@ fn c28_nested_transforms_use_cloudformation_names() {
         let details = [held("Configuration"), held("OversizedConfiguration")];
         json!({ "Source": { "Owner": owner, "SourceIdentifier": "f", "SourceDetails": details } })
     };
-    same("configuration:ConfigRule", inputs("CUSTOM_LAMBDA"), model("CUSTOM_LAMBDA"));
-    differs("configuration:ConfigRule", inputs("AWS"), model("AWS"));
+    assert_equivalent("configuration:ConfigRule", inputs("CUSTOM_LAMBDA"), model("CUSTOM_LAMBDA"));
+    assert_drift("configuration:ConfigRule", inputs("AWS"), model("AWS"));
     // The transform spells the property name differently from the schema.
     let id = "1234abcd-12ab-34cd-56ef-1234567890ab";
-    same("rds:Integration", json!({ "kmsKeyId": id }), json!({ "KMSKeyId": key }));
-    differs("rds:Integration", json!({ "kmsKeyId": &id[1..] }), json!({ "KMSKeyId": key }));
+    assert_equivalent("rds:Integration", json!({ "kmsKeyId": id }), json!({ "KMSKeyId": key }));
+    assert_drift("rds:Integration", json!({ "kmsKeyId": &id[1..] }), json!({ "KMSKeyId": key }));
     // A look-ahead in a regular expression.
     let url = |arn: &str| json!({ "targetFunctionArn": arn });
     let function = "arn:aws:lambda:eu-west-1:111122223333:function:orders";
-    same("lambda:Url", url("orders"), json!({ "TargetFunctionArn": function }));
-    differs("lambda:Url", url("others"), json!({ "TargetFunctionArn": function }));
-    differs("lambda:Url", url(&format!("{function}-2")), json!({ "TargetFunctionArn": function }));
+    assert_equivalent("lambda:Url", url("orders"), json!({ "TargetFunctionArn": function }));
+    assert_drift("lambda:Url", url("others"), json!({ "TargetFunctionArn": function }));
+    assert_drift("lambda:Url", url(&format!("{function}-2")), json!({ "TargetFunctionArn": function }));
 }
 
 #[test]
 fn c29_phone_numbers_match_their_arn_suffix() {
     let arn = |id: &str| format!("arn:aws:sms-voice:eu-west-1:111122223333:phone-number/{id}");
-    same(
+    assert_equivalent(
         "smsvoice:Pool",
         json!({ "originationIdentities": [arn("phone-2"), arn("phone-1")] }),
         json!({ "OriginationIdentities": ["phone-1", "phone-2"] }),
     );
-    differs(
+    assert_drift(
         "smsvoice:Pool",
         json!({ "originationIdentities": [arn("phone-2")] }),
         json!({ "OriginationIdentities": ["phone-1"] }),
@@ -97,7 +105,7 @@ fn c92_suffix_transforms_hide_no_change() {
         let (old, new) = (name("111122223333"), name("444455556666"));
         changes("lambda:Version", old, new, json!({ "FunctionName": live }));
     }
-    same("lambda:Version", name("111122223333"), json!({ "FunctionName": "f" }));
+    assert_equivalent("lambda:Version", name("111122223333"), json!({ "FunctionName": "f" }));
 }
 
 #[test]

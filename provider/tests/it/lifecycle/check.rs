@@ -6,13 +6,13 @@ use provider::lifecycle::{CheckAnswer, CheckRequest, Code, Failure, Settings, ch
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 fn run(resource: Resource, olds: Json, news: Json) -> Result<CheckAnswer, Failure> {
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: members(olds),
-        news: members(news),
+        olds: props(olds),
+        news: props(news),
         random_seed: vec![0; 32],
         naming: None,
     };
@@ -45,9 +45,9 @@ fn shapes() -> Resource {
 
 #[track_caller]
 fn failures(news: Json, expected: &[(&str, &str)]) {
-    let answer = run(shapes(), json!({}), news).unwrap();
+    let response = run(shapes(), json!({}), news).unwrap();
     let found: Vec<_> =
-        answer.failures.iter().map(|failure| (failure.property.as_str(), failure.reason.as_str())).collect();
+        response.failures.iter().map(|failure| (failure.property.as_str(), failure.reason.as_str())).collect();
     assert_eq!(found, expected);
 }
 
@@ -131,9 +131,9 @@ fn unions_accept_what_one_arm_accepts() {
 #[test]
 fn unlisted_enum_values_only_warn() {
     let warned = |engine: Json| run(shapes(), json!({}), json!({ "name": "n", "engine": engine })).unwrap();
-    let answer = warned(json!("ora"));
-    assert!(answer.failures.is_empty());
-    assert_eq!(answer.warnings, ["engine: \"ora\" is not among the values in the schema: \"pg\", \"my\""]);
+    let response = warned(json!("ora"));
+    assert!(response.failures.is_empty());
+    assert_eq!(response.warnings, ["engine: \"ora\" is not among the values in the schema: \"pg\", \"my\""]);
     assert_eq!(
         warned(json!({ "$secret": "ora" })).warnings,
         ["engine: its value is not among the values in the schema: \"pg\", \"my\""]
@@ -144,7 +144,7 @@ fn unlisted_enum_values_only_warn() {
 #[test]
 fn c87_nulls_are_dropped_at_every_level() {
     let inputs = |news: Json| run(shapes(), json!({}), news).unwrap().inputs;
-    let check = |news: Json, expected: Json| assert_eq!(inputs(news), members(expected));
+    let check = |news: Json, expected: Json| assert_eq!(inputs(news), props(expected));
     check(json!({ "name": null, "size": null }), json!({}));
     check(json!({ "labels": { "env": null } }), json!({ "labels": {} }));
     check(
@@ -170,8 +170,8 @@ fn without_a_seed_names_differ() {
     let name = || {
         let request = CheckRequest {
             urn: urn("thing"),
-            olds: members(json!({})),
-            news: members(json!({})),
+            olds: props(json!({})),
+            news: props(json!({})),
             random_seed: Vec::new(),
             naming: None,
         };
@@ -184,10 +184,10 @@ fn without_a_seed_names_differ() {
 #[test]
 fn resources_without_a_name_get_one() {
     let inputs = |olds: Json, news: Json| run(named(), olds, news).unwrap().inputs;
-    assert_eq!(inputs(json!({}), json!({})), members(json!({ "bucketName": "thing-dd5306f" })));
+    assert_eq!(inputs(json!({}), json!({})), props(json!({ "bucketName": "thing-dd5306f" })));
     assert_eq!(
         inputs(json!({ "bucketName": "old" }), json!({ "bucketName": null })),
-        members(json!({ "bucketName": "old" }))
+        props(json!({ "bucketName": "old" }))
     );
     let too_long = resource(|model| {
         model.properties = vec![prop("bucketName", Text)];

@@ -7,7 +7,7 @@ use provider::place::Object;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::members;
+use crate::lifecycle::values::props;
 
 #[track_caller]
 fn check(resource: Resource, sdk: Json, cfn: Json) {
@@ -17,12 +17,12 @@ fn check(resource: Resource, sdk: Json, cfn: Json) {
 
 #[track_caller]
 fn check_out(resource: Resource, sdk: Json, cfn: Json) {
-    assert_eq!(to_cfn(&members(sdk), Object::of(resource)).unwrap(), cfn);
+    assert_eq!(to_cfn(&props(sdk), Object::of(resource)).unwrap(), cfn);
 }
 
 #[track_caller]
 fn check_in(resource: Resource, cfn: Json, sdk: Json) {
-    assert_eq!(from_cfn(&cfn, resource.properties()).unwrap(), members(sdk));
+    assert_eq!(from_cfn(&cfn, resource.properties()).unwrap(), props(sdk));
 }
 
 fn shapes() -> Resource {
@@ -83,17 +83,17 @@ fn c94_integers_are_exact() {
     );
     check(shapes(), json!({ "settings": { "maxSize": largest } }), json!({ "Settings": { "MaxSize": largest } }));
     let text =
-        to_cfn(&members(json!({ "list": [3.0, 1e6, 0.5, 123456789012.0] })), Object::of(shapes())).unwrap().to_string();
+        to_cfn(&props(json!({ "list": [3.0, 1e6, 0.5, 123456789012.0] })), Object::of(shapes())).unwrap().to_string();
     assert_eq!(text, r#"{"List":[3,1000000,0.5,123456789012]}"#);
     // Larger integers become strings, so that no digit is lost.
     let outputs = |size: Json| from_cfn(&json!({ "Settings": { "MaxSize": size } }), shapes().properties()).unwrap();
     for size in [json!(largest + 1), json!(u64::MAX), json!(i64::MIN)] {
-        assert_eq!(outputs(size.clone()), members(json!({ "settings": { "maxSize": size.to_string() } })));
+        assert_eq!(outputs(size.clone()), props(json!({ "settings": { "maxSize": size.to_string() } })));
         check_in(unions(), json!({ "Config": { "Glue": size } }), json!({ "config": { "glue": size.to_string() } }));
     }
     assert_eq!(
         outputs(json!(-9_007_199_254_740_992_i64)),
-        members(json!({ "settings": { "maxSize": -9_007_199_254_740_992.0 } }))
+        props(json!({ "settings": { "maxSize": -9_007_199_254_740_992.0 } }))
     );
 }
 

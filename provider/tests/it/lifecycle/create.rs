@@ -10,10 +10,10 @@ use std::time::Duration;
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 fn request(inputs: Json) -> CreateRequest {
-    CreateRequest { urn: urn("thing"), properties: members(inputs), timeout: None, reads_first: false, preview: false }
+    CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, reads_first: false, preview: false }
 }
 
 #[tokio::test]
@@ -24,10 +24,10 @@ async fn create_returns_outputs_and_checkpoint() {
         script.hidden = vec!["/Code/ImageUri"];
     });
     let inputs = json!({ "code": { "imageUri": "img" }, "role": "r" });
-    let answer = create(types::function(), request(inputs.clone()), &cloud).await.unwrap();
-    assert_eq!(answer.id, "id-1");
+    let response = create(types::function(), request(inputs.clone()), &cloud).await.unwrap();
+    assert_eq!(response.id, "id-1");
     let outputs = json!({ "code": { "imageUri": "img" }, "role": "r", "arn": "arn" });
-    assert_eq!(answer.properties, state(outputs, inputs));
+    assert_eq!(response.properties, state(outputs, inputs));
     assert_eq!(cloud.requests(), [("create", json!({ "Code": { "ImageUri": "img" }, "Role": "r" }))]);
 }
 
@@ -48,7 +48,7 @@ async fn c11_an_identifier_once_seen_is_never_lost() {
                     message.starts_with("creating resource: did not stabilize\n  next step: look at AWS"),
                     "{message}"
                 );
-                assert_eq!(inputs, members(json!({ "description": "d" })));
+                assert_eq!(inputs, props(json!({ "description": "d" })));
                 assert_eq!(properties, state(expected, json!({ "description": "d" })));
                 // The next refresh reads the live state.
                 cloud.with(|script| script.model = Some(json!({ "Description": "d", "Arn": "y" })));

@@ -10,7 +10,7 @@ use provider::tags::defaults::replacement_warning;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 /// Runs Check with default tags `{b: 2, a: 1}`, which are merged in key order.
 fn run(resource: Resource, news: Json) -> Result<CheckAnswer, Failure> {
@@ -18,8 +18,8 @@ fn run(resource: Resource, news: Json) -> Result<CheckAnswer, Failure> {
     let settings = Settings { default_tags: BTreeMap::from(defaults), ..Settings::default() };
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: members(json!({})),
-        news: members(news),
+        olds: props(json!({})),
+        news: props(news),
         random_seed: vec![0; 32],
         naming: None,
     };
@@ -59,7 +59,7 @@ const LISTS: [TagsStyle; 3] =
 fn assert_merged(style: TagsStyle, given: Option<Json>, expected: Option<Json>) {
     let inputs = |tags: Option<Json>| tags.map_or(json!({}), |tags| json!({ "tags": tags }));
     let found = run(tagged(style, "tags"), inputs(given.clone())).unwrap().inputs;
-    assert_eq!(found, members(inputs(expected)), "{style:?}: {given:?}");
+    assert_eq!(found, props(inputs(expected)), "{style:?}: {given:?}");
 }
 
 #[track_caller]
@@ -91,11 +91,19 @@ fn c39_default_tags_fit_every_shape() {
     }
     assert_merged(TagsStyle::StringMap, None, Some(json!({ "a": "1", "b": "2" })));
     assert_merged(TagsStyle::StringMap, Some(Json::Null), Some(json!({ "a": "1", "b": "2" })));
-    assert_merged(TagsStyle::StringMap, Some(json!({ "a": "9", "z": "0" })), Some(json!({ "a": "9", "b": "2", "z": "0" })));
+    assert_merged(
+        TagsStyle::StringMap,
+        Some(json!({ "a": "9", "z": "0" })),
+        Some(json!({ "a": "9", "b": "2", "z": "0" })),
+    );
     // The service requires `propagateAtLaunch`.
     let group = TagsStyle::KeyValueArrayWithExtraProperties;
     let own = json!({ "key": "a", "value": "9", "propagateAtLaunch": false });
-    assert_merged(group, Some(json!([own])), Some(json!([own, { "key": "b", "value": "2", "propagateAtLaunch": true }])));
+    assert_merged(
+        group,
+        Some(json!([own])),
+        Some(json!([own, { "key": "b", "value": "2", "propagateAtLaunch": true }])),
+    );
     // This arm has a different name for the key.
     let other = json!({ "tagKey": "a", "tagValue": "9" });
     assert_merged(TagsStyle::KeyValueArrayWithAlternateType, Some(json!([other])), Some(json!([other, b])));
@@ -105,7 +113,7 @@ fn c39_default_tags_fit_every_shape() {
 fn c39_the_tags_property_may_have_another_name() {
     for property in ["resourceTags", "userPoolTags"] {
         let found = run(tagged(TagsStyle::StringMap, property), json!({ "name": "n" })).unwrap().inputs;
-        assert_eq!(found, members(json!({ "name": "n", property: { "a": "1", "b": "2" } })));
+        assert_eq!(found, props(json!({ "name": "n", property: { "a": "1", "b": "2" } })));
     }
 }
 
@@ -120,12 +128,12 @@ fn c39_shapes_that_cannot_be_merged_stay_untouched() {
         assert_merged(style, Some(Json::Null), None);
     }
     let untagged = resource(|model| model.properties = vec![prop("name", Text)]);
-    assert_eq!(run(untagged, json!({})).unwrap().inputs, members(json!({})));
+    assert_eq!(run(untagged, json!({})).unwrap().inputs, props(json!({})));
     let read_only = resource(|model| {
         model.properties = vec![output("tags", map(Text))];
         model.tags = Some(Tags { property: "tags".to_owned(), style: TagsStyle::StringMap, updatable: false });
     });
-    assert_eq!(run(read_only, json!({})).unwrap().inputs, members(json!({})));
+    assert_eq!(run(read_only, json!({})).unwrap().inputs, props(json!({})));
 }
 
 #[test]
@@ -194,7 +202,7 @@ fn c87_null_tags_merge_with_default_tags() {
     assert_merged(style, Some(json!({ "a": null })), Some(json!({ "a": "1", "b": "2" })));
     assert_merged(style, Some(Json::Null), Some(json!({ "a": "1", "b": "2" })));
     let found = run(tagged(style, "tags"), json!({ "name": null, "tags": null })).unwrap().inputs;
-    assert_eq!(found, members(json!({ "tags": { "a": "1", "b": "2" } })));
+    assert_eq!(found, props(json!({ "tags": { "a": "1", "b": "2" } })));
 }
 
 #[test]
@@ -247,8 +255,8 @@ fn c39_secret_default_tags_stay_secret() {
         for given in [json!({}), json!({ "tags": null })] {
             let request = CheckRequest {
                 urn: urn("thing"),
-                olds: members(json!({})),
-                news: members(given),
+                olds: props(json!({})),
+                news: props(given),
                 random_seed: vec![0; 32],
                 naming: None,
             };

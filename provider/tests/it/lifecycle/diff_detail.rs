@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 /// Diffs recorded and new inputs, given the recorded `outputs`.
 pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> DiffAnswer {
@@ -15,8 +15,8 @@ pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> Di
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds: state(outputs, old.clone()),
-        news: members(new),
-        old_inputs: Some(members(old)),
+        news: props(new),
+        old_inputs: Some(props(old)),
         ignore_changes: Vec::new(),
     };
     diff(resource, &request)
@@ -24,10 +24,10 @@ pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> Di
 
 #[track_caller]
 pub fn check(resource: Resource, old: Json, new: Json, expected: &[(&str, ChangeKind)]) {
-    let answer = difference(resource, old.clone(), old, new);
+    let response = difference(resource, old.clone(), old, new);
     let expected = expected.iter().map(|(path, kind)| ((*path).to_owned(), *kind)).collect();
-    assert_eq!(answer.detailed, expected);
-    assert!(!answer.record_only, "the diff has changes but no paths");
+    assert_eq!(response.detailed, expected);
+    assert!(!response.record_only, "the diff has changes but no paths");
 }
 
 fn shapes() -> Resource {
@@ -134,7 +134,7 @@ fn ignored_changes_have_no_diff() {
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds: state(json!({}), json!({ "text": "a", "labels": { "x": "1" }, "rules": [{ "id": "1" }] })),
-        news: members(json!({ "text": "b", "labels": { "x": "2", "y": "1" }, "rules": [{ "id": "2" }] })),
+        news: props(json!({ "text": "b", "labels": { "x": "2", "y": "1" }, "rules": [{ "id": "2" }] })),
         old_inputs: None,
         ignore_changes: paths(ignore),
     };

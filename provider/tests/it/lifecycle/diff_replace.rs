@@ -12,10 +12,10 @@ use crate::lifecycle::types;
 
 #[track_caller]
 fn check(resource: Resource, old: Json, new: Json, replaces: &[&str], detailed: &[(&str, ChangeKind)]) {
-    let answer = difference(resource, old.clone(), old, new);
+    let response = difference(resource, old.clone(), old, new);
     let detailed: std::collections::BTreeMap<_, _> =
         detailed.iter().map(|(path, kind)| ((*path).to_owned(), *kind)).collect();
-    assert_eq!((answer.replaces, answer.detailed), (paths(replaces), detailed));
+    assert_eq!((response.replaces, response.detailed), (paths(replaces), detailed));
 }
 
 #[test]
@@ -127,9 +127,9 @@ fn repository(strategy: Option<ReplacementStrategy>) -> Resource {
 fn c08_deletes_first_only_when_required() {
     use ReplacementStrategy::{CreateThenDelete, DeleteThenCreate};
     let check = |resource, old: Json, new: Json, expected: bool| {
-        let answer = difference(resource, old.clone(), old.clone(), new);
-        assert!(!answer.replaces.is_empty());
-        assert_eq!(answer.delete_before_replace, expected, "{old}");
+        let response = difference(resource, old.clone(), old.clone(), new);
+        assert!(!response.replaces.is_empty());
+        assert_eq!(response.delete_before_replace, expected, "{old}");
     };
     let named = |name: &str, setting: &str| json!({ "repositoryName": name, "encryptionConfiguration": setting });
     check(types::network(), json!({ "cidrBlock": "a" }), json!({ "cidrBlock": "b" }), false);
@@ -161,9 +161,9 @@ fn c08_order_is_reported_for_user_forced_replacements() {
         });
         let old = json!({ "repositoryName": name, "lifecyclePolicy": "a" });
         let new = json!({ "repositoryName": name, "lifecyclePolicy": new });
-        let answer = difference(resource, old.clone(), old.clone(), new);
-        assert!(answer.replaces.is_empty());
-        assert_eq!(answer.delete_before_replace, expected, "{old}");
+        let response = difference(resource, old.clone(), old.clone(), new);
+        assert!(response.replaces.is_empty());
+        assert_eq!(response.delete_before_replace, expected, "{old}");
     };
     check(json!("mine"), json!("b"), true);
     check(json!("thing-dd5306f"), json!("b"), false);
@@ -193,16 +193,16 @@ fn c31_update_that_cloud_control_may_reject_warns() {
 
 #[test]
 fn c60_a_conditional_property_may_replace() {
-    let answer = difference(
+    let response = difference(
         types::network(),
         json!({}),
         json!({ "instanceTenancy": "dedicated" }),
         json!({ "instanceTenancy": "default" }),
     );
-    assert_eq!(answer.detailed.into_iter().collect::<Vec<_>>(), [("instanceTenancy".to_owned(), Update)]);
-    assert!(answer.replaces.is_empty());
+    assert_eq!(response.detailed.into_iter().collect::<Vec<_>>(), [("instanceTenancy".to_owned(), Update)]);
+    assert!(response.replaces.is_empty());
     assert_eq!(
-        answer.warnings,
+        response.warnings,
         [
             "changing instanceTenancy may replace the resource: AWS::EC2::VPC allows it in place only under conditions that \
          the service decides"
@@ -219,9 +219,9 @@ fn create_only_tags_warn() {
         }
     });
     let tags = |value: &str| json!({ "tags": [{ "key": "a", "value": value }] });
-    let answer = difference(fixed_tags, tags("1"), tags("1"), tags("2"));
+    let response = difference(fixed_tags, tags("1"), tags("1"), tags("2"));
     assert_eq!(
-        answer.warnings,
+        response.warnings,
         [
             "changing tags may fail: by its schema, AWS::Test::Thing cannot change tags after creation; if it does, replace the \
           resource with `pulumi up --replace`"
@@ -258,14 +258,14 @@ fn c03_adding_a_create_only_default_does_not_replace() {
             ("encrypted", json!(false), json!(true)),
             ("config", json!({ "port": "80", "protocol": "HTTP1" }), json!({ "port": "80", "protocol": "HTTP2" })),
         ] {
-            let answer = |value: &Json, outputs: &Json| {
+            let response = |value: &Json, outputs: &Json| {
                 let mut new = old.clone();
                 new[name] = value.clone();
                 difference(resource, outputs.clone(), old.clone(), new)
             };
-            let quiet = answer(&usual, &old);
+            let quiet = response(&usual, &old);
             assert!(quiet.detailed.is_empty() && !quiet.record_only && quiet.replaces.is_empty(), "{name}: {quiet:?}");
-            assert_eq!(answer(&other, &old).replaces, [name], "another value");
+            assert_eq!(response(&other, &old).replaces, [name], "another value");
         }
         // An empty list is equivalent to no value.
         let mut new = old.clone();

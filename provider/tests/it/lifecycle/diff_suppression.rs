@@ -8,12 +8,12 @@ use serde_json::{Value as Json, json};
 use crate::lifecycle::diff_detail::difference;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 #[track_caller]
 fn assert_no_diff(resource: Resource, outputs: Json, old: Json, new: Json) {
-    let answer = difference(resource, outputs, old, new);
-    assert!(answer.detailed.is_empty() && !answer.record_only, "{answer:?}");
+    let response = difference(resource, outputs, old, new);
+    assert!(response.detailed.is_empty() && !response.record_only, "{response:?}");
 }
 
 fn database() -> Resource {
@@ -101,8 +101,8 @@ fn c03_removing_a_default_valued_input_has_no_diff() {
         json!({ "logGroupName": "a", "bearerTokenAuthenticationEnabled": false, "logGroupClass": "STANDARD" });
     assert_no_diff(types::log_group(), live.clone(), polluted, name.clone());
     let chosen = json!({ "logGroupName": "a", "bearerTokenAuthenticationEnabled": true });
-    let answer = difference(types::log_group(), live, chosen, name);
-    assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), ["bearerTokenAuthenticationEnabled"]);
+    let response = difference(types::log_group(), live, chosen, name);
+    assert_eq!(response.detailed.keys().collect::<Vec<_>>(), ["bearerTokenAuthenticationEnabled"]);
 }
 
 #[test]
@@ -114,23 +114,23 @@ fn c91_unchanged_settable_read_only_input_has_no_diff() {
     });
     let inputs = json!({ "domainName": "d", "encryptionKey": "k" });
     assert_no_diff(domain, json!({ "domainName": "d", "encryptionKey": "arn:k" }), inputs.clone(), inputs.clone());
-    let answer = difference(domain, inputs.clone(), inputs, json!({ "domainName": "d", "encryptionKey": "other" }));
-    assert_eq!(answer.replaces, ["encryptionKey"]);
+    let response = difference(domain, inputs.clone(), inputs, json!({ "domainName": "d", "encryptionKey": "other" }));
+    assert_eq!(response.replaces, ["encryptionKey"]);
     // A removed input is left to the service, unless it is create-only.
     let route = resource(|model| {
         model.properties = vec![prop("name", Text), prop("status", Text)];
         model.read_only = paths(&["status"]);
     });
     let given = json!({ "name": "n", "status": "s" });
-    let answer = difference(route, given.clone(), given, json!({ "name": "n" }));
-    assert!(answer.detailed.is_empty() && answer.record_only, "{answer:?}");
+    let response = difference(route, given.clone(), given, json!({ "name": "n" }));
+    assert!(response.detailed.is_empty() && response.record_only, "{response:?}");
 }
 
 #[test]
 fn c98_secretness_change_only_updates_state() {
     let check = |old: Json, new: Json| {
-        let answer = difference(types::role(), old.clone(), old, new);
-        assert!(answer.detailed.is_empty() && answer.record_only && answer.replaces.is_empty(), "{answer:?}");
+        let response = difference(types::role(), old.clone(), old, new);
+        assert!(response.detailed.is_empty() && response.record_only && response.replaces.is_empty(), "{response:?}");
     };
     let secret = |json: Json| json!({ "$secret": json });
     check(json!({ "description": "d" }), json!({ "description": secret(json!("d")) }));
@@ -152,8 +152,8 @@ fn c98_secretness_change_only_updates_state() {
         model.property_transforms = vec![("identifier".to_owned(), "$lowercase(Identifier)".to_owned())];
     });
     let (old, new) = (json!({ "identifier": "MyDB" }), json!({ "identifier": secret(json!("MyDB")) }));
-    let answer = difference(cluster, json!({ "identifier": "mydb" }), old, new);
-    assert!(answer.detailed.is_empty() && answer.record_only && answer.replaces.is_empty(), "{answer:?}");
+    let response = difference(cluster, json!({ "identifier": "mydb" }), old, new);
+    assert!(response.detailed.is_empty() && response.record_only && response.replaces.is_empty(), "{response:?}");
     // Moving a secret element is not a change.
     assert_no_diff(
         types::role(),
@@ -166,7 +166,7 @@ fn c98_secretness_change_only_updates_state() {
 #[test]
 fn c88_state_without_checkpoint_diffs_only_program_inputs() {
     let check = |checkpoint: Json, new: Json, expected: &[&str]| {
-        let mut olds = members(json!({ "engine": "abc", "backup": "region", "arn": "x" }));
+        let mut olds = props(json!({ "engine": "abc", "backup": "region", "arn": "x" }));
         if checkpoint != json!("none") {
             olds.insert("__inputs".to_owned(), crate::lifecycle::values::val(checkpoint));
         }
@@ -174,12 +174,12 @@ fn c88_state_without_checkpoint_diffs_only_program_inputs() {
             id: "id-1".to_owned(),
             urn: urn("thing"),
             olds,
-            news: members(new),
+            news: props(new),
             old_inputs: None,
             ignore_changes: Vec::new(),
         };
-        let answer = diff(database(), &request);
-        assert_eq!(answer.detailed.keys().map(String::as_str).collect::<Vec<_>>(), expected);
+        let response = diff(database(), &request);
+        assert_eq!(response.detailed.keys().map(String::as_str).collect::<Vec<_>>(), expected);
     };
     check(json!("none"), json!({ "engine": "abc" }), &[]);
     check(json!("none"), json!({ "engine": "new" }), &["engine"]);

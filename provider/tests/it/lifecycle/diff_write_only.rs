@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 use value::Map;
 
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 /// A rule with a write-only listener.
 fn listener_rule() -> Resource {
@@ -36,20 +36,20 @@ fn c09_write_only_value_is_unknown_after_import() {
             id: "r".to_owned(),
             urn: urn("rule"),
             olds,
-            news: members(news),
+            news: props(news),
             old_inputs: None,
             ignore_changes: Vec::new(),
         }
     };
     let supplied = json!({ "priority": "1", "listenerArn": "arn:listener/x" });
-    let answer = diff(listener_rule(), &request(true, supplied.clone()));
-    assert!(answer.detailed.is_empty() && answer.replaces.is_empty() && answer.record_only, "{answer:?}");
+    let response = diff(listener_rule(), &request(true, supplied.clone()));
+    assert!(response.detailed.is_empty() && response.replaces.is_empty() && response.record_only, "{response:?}");
     // If the resource was created without the value, adding it is a real change.
-    let answer = diff(listener_rule(), &request(false, supplied));
-    assert_eq!(answer.replaces, ["listenerArn"]);
+    let response = diff(listener_rule(), &request(false, supplied));
+    assert_eq!(response.replaces, ["listenerArn"]);
     // A required value must have been set at creation, even if the state lacks it.
-    let answer = diff(listener_rule(), &request(false, json!({ "priority": "1", "requiredArn": "arn:x" })));
-    assert!(answer.replaces.is_empty() && answer.record_only, "{answer:?}");
+    let response = diff(listener_rule(), &request(false, json!({ "priority": "1", "requiredArn": "arn:x" })));
+    assert!(response.replaces.is_empty() && response.record_only, "{response:?}");
 }
 
 /// A type with write-only values nested in lists and objects.
@@ -92,16 +92,16 @@ fn c09_nested_write_only_values_are_unknown_after_import() {
             "domains": [{ "domainName": "a" }, { "domainName": "b" }],
             "domainSet": [{ "domainName": "b" }, { "domainName": "a" }],
         });
-        let mut news = members(read.clone());
-        news.extend(members(given.clone()));
+        let mut news = props(read.clone());
+        news.extend(props(given.clone()));
         let mut olds = state(read.clone(), read);
         olds.insert("__imported".to_owned(), true.into());
         let (id, old_inputs) = ("i".to_owned(), None);
         let request = DiffRequest { id, urn: urn("thing"), olds, news, old_inputs, ignore_changes: Vec::new() };
-        let answer = diff(nested_write_only(), &request);
-        assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), changes, "{given}");
-        assert_eq!(answer.replaces, replaces, "{given}");
-        assert!(answer.record_only || !changes.is_empty(), "{given}");
+        let response = diff(nested_write_only(), &request);
+        assert_eq!(response.detailed.keys().collect::<Vec<_>>(), changes, "{given}");
+        assert_eq!(response.replaces, replaces, "{given}");
+        assert!(response.record_only || !changes.is_empty(), "{given}");
     }
 }
 
@@ -117,13 +117,13 @@ fn c09_write_only_value_of_immutable_type_is_unknown_after_import() {
         id: "n".to_owned(),
         urn: urn("builder"),
         olds: olds.clone(),
-        news: members(news),
+        news: props(news),
         old_inputs: None,
         ignore_changes: Vec::new(),
     };
     assert_eq!(diff(builder, &request(&olds, json!({ "name": "n", "image": "i" }))).replaces, ["image"]);
     olds.insert("__imported".to_owned(), true.into());
-    let answer = diff(builder, &request(&olds, json!({ "name": "n", "image": "i" })));
-    assert!(answer.replaces.is_empty() && answer.record_only, "{answer:?}");
+    let response = diff(builder, &request(&olds, json!({ "name": "n", "image": "i" })));
+    assert!(response.replaces.is_empty() && response.record_only, "{response:?}");
     assert_eq!(diff(builder, &request(&olds, json!({ "name": "m", "image": "i" }))).replaces, ["name"]);
 }

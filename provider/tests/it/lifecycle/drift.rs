@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::{check, refreshed};
-use crate::lifecycle::values::{members, state};
+use crate::lifecycle::values::{props, state};
 
 #[tokio::test]
 async fn switched_union_arm_shows_as_drift() {
@@ -80,7 +80,7 @@ async fn set_elements_are_matched_by_identifying_fields() {
     // Both changed, and moved.
     let live = json!({ "Replicas": [held("b", "o", 2), held("a", "k", 3)] });
     check(table, json!({}), inputs(json!("k"), [1, 1]), live.clone(), inputs(json!("k"), [3, 2])).await;
-    let (old, new) = (members(inputs(json!("k"), [3, 2])), members(inputs(json!("k"), [5, 6])));
+    let (old, new) = (props(inputs(json!("k"), [3, 2])), props(inputs(json!("k"), [5, 6])));
     let update = Update { old: Some(&old), new: &new, model: &live };
     let patch = patch(table, update).unwrap().into_operations();
     let sent = json!([held("a", "k", 5), held("b", "o", 6)]);

@@ -11,7 +11,7 @@ use serde_json::{Value as Json, json};
 use crate::lifecycle::diff_detail::difference;
 use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::refreshed;
-use crate::lifecycle::values::{members, state};
+use crate::lifecycle::values::{props, state};
 
 mod transforms;
 
@@ -22,7 +22,7 @@ pub fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> Diff
 }
 
 pub fn patched(resource: Resource, old: &Json, new: &Json, model: &Json) -> Json {
-    let (old, new) = (members(old.clone()), members(new.clone()));
+    let (old, new) = (props(old.clone()), props(new.clone()));
     Json::Array(patch(resource, Update { old: Some(&old), new: &new, model }).unwrap().into_operations())
 }
 
@@ -34,22 +34,22 @@ pub async fn refreshed_inputs(resource: Resource, inputs: &Json, model: &Json) -
 
 /// Asserts that `model` is equivalent to `inputs`: refresh preserves them, and a state in the service's format has no
 /// diff.
-pub async fn same(resource: Resource, inputs: Json, model: Json) {
+pub async fn assert_equivalent(resource: Resource, inputs: Json, model: Json) {
     assert_eq!(refreshed_inputs(resource, &inputs, &model).await, inputs, "refresh by {model}");
     let recorded = value::json::to_json(&from_cfn(&model, resource.properties()).unwrap().into()).unwrap();
     for old in [&inputs, &recorded] {
-        let answer = planned(resource, old, &inputs, &model);
-        assert!(answer.detailed.is_empty() && !answer.record_only, "{old} {inputs} {model}: {answer:?}");
+        let response = planned(resource, old, &inputs, &model);
+        assert!(response.detailed.is_empty() && !response.record_only, "{old} {inputs} {model}: {response:?}");
         assert_eq!(patched(resource, old, &inputs, &model), json!([]), "{old} {inputs} {model}");
     }
 }
 
 /// Asserts that refresh detects drift and that reapplying `inputs` is a change.
-pub async fn differs(resource: Resource, inputs: Json, model: Json) {
+pub async fn assert_drift(resource: Resource, inputs: Json, model: Json) {
     let found = refreshed_inputs(resource, &inputs, &model).await;
     assert_ne!(found, inputs, "refresh by {model}");
-    let answer = planned(resource, &found, &inputs, &model);
-    assert!(!answer.detailed.is_empty(), "{found} {inputs} {model}");
+    let response = planned(resource, &found, &inputs, &model);
+    assert!(!response.detailed.is_empty(), "{found} {inputs} {model}");
     assert_ne!(patched(resource, &found, &inputs, &model), json!([]), "{found} {inputs} {model}");
 }
 
@@ -83,13 +83,24 @@ async fn c26_equivalent_policies_are_equal() {
         { "Effect": "Allow", "Action": ["s3:Get*"], "Resource": ["r2", "r1"],
           "Principal": { "AWS": "arn:aws:iam::111122223333:root" } } ] });
     let (text, other_text) = (one.to_string(), serde_json::to_string_pretty(&other).unwrap());
-    same(role(), json!({ "assumeRolePolicyDocument": one }), json!({ "AssumeRolePolicyDocument": other })).await;
-    same(role(), json!({ "assumeRolePolicyDocument": text }), json!({ "AssumeRolePolicyDocument": other })).await;
-    same(role(), json!({ "assumeRolePolicyDocument": one }), json!({ "AssumeRolePolicyDocument": other_text })).await;
-    same(role(), json!({ "policyText": text }), json!({ "PolicyText": other_text })).await;
+    assert_equivalent(role(), json!({ "assumeRolePolicyDocument": one }), json!({ "AssumeRolePolicyDocument": other }))
+        .await;
+    assert_equivalent(
+        role(),
+        json!({ "assumeRolePolicyDocument": text }),
+        json!({ "AssumeRolePolicyDocument": other }),
+    )
+    .await;
+    assert_equivalent(
+        role(),
+        json!({ "assumeRolePolicyDocument": one }),
+        json!({ "AssumeRolePolicyDocument": other_text }),
+    )
+    .await;
+    assert_equivalent(role(), json!({ "policyText": text }), json!({ "PolicyText": other_text })).await;
     let policies = |name: &str, document: &Json| json!({ "policyName": name, "policyDocument": document });
     let held = |name: &str, document: &Json| json!({ "PolicyName": name, "PolicyDocument": document });
-    same(
+    assert_equivalent(
         role(),
         json!({ "policies": [policies("b", &one), policies("a", &other)] }),
         json!({ "Policies": [held("a", &one), held("b", &other)] }),
@@ -98,8 +109,8 @@ async fn c26_equivalent_policies_are_equal() {
 
     let mut less = other.clone();
     less["Statement"][1]["Resource"] = json!(["r1"]);
-    differs(role(), json!({ "assumeRolePolicyDocument": one }), json!({ "AssumeRolePolicyDocument": less })).await;
-    differs(role(), json!({ "policies": [policies("b", &one)] }), json!({ "Policies": [held("b", &less)] })).await;
+    assert_drift(role(), json!({ "assumeRolePolicyDocument": one }), json!({ "AssumeRolePolicyDocument": less })).await;
+    assert_drift(role(), json!({ "policies": [policies("b", &one)] }), json!({ "Policies": [held("b", &less)] })).await;
 }
 
 #[tokio::test]
@@ -108,9 +119,9 @@ async fn policy_change_is_planned_and_sent() {
     let (old, new) = (document(json!("a:A")), document(json!(["b:B"])));
     let inputs = |document: &Json| json!({ "assumeRolePolicyDocument": document });
     let model = json!({ "AssumeRolePolicyDocument": document(json!(["a:A"])) });
-    let answer = planned(role(), &inputs(&old), &inputs(&new), &model);
+    let response = planned(role(), &inputs(&old), &inputs(&new), &model);
     assert_eq!(
-        answer.detailed.into_iter().collect::<Vec<_>>(),
+        response.detailed.into_iter().collect::<Vec<_>>(),
         [("assumeRolePolicyDocument.Statement[0].Action".to_owned(), ChangeKind::Update)]
     );
     assert_ne!(patched(role(), &inputs(&old), &inputs(&new), &model), json!([]));
@@ -128,15 +139,16 @@ fn a_policy_that_becomes_secret_is_recorded() {
     let document = json!({ "Statement": [{ "Effect": "Allow", "Action": "a:A", "Resource": "*" }] });
     let other = json!({ "Statement": { "Effect": "Allow", "Action": ["a:A"], "Resource": "*" } });
     let (old, new) = (json!({ "policyText": document }), json!({ "policyText": { "$secret": other } }));
-    let answer = planned(role(), &old, &new, &json!({ "PolicyText": document }));
-    assert!(answer.detailed.is_empty() && answer.record_only, "{answer:?}");
+    let response = planned(role(), &old, &new, &json!({ "PolicyText": document }));
+    assert!(response.detailed.is_empty() && response.record_only, "{response:?}");
 }
 
 #[tokio::test]
 async fn reformatted_documents_are_equal() {
     let inputs = json!({ "definition": "{\"StartAt\": \"A\", \"States\": {}}" });
-    same(role(), inputs.clone(), json!({ "Definition": "{\n  \"States\": {},\n  \"StartAt\": \"A\"\n}" })).await;
-    differs(role(), inputs, json!({ "Definition": "{\"StartAt\": \"B\", \"States\": {}}" })).await;
+    assert_equivalent(role(), inputs.clone(), json!({ "Definition": "{\n  \"States\": {},\n  \"StartAt\": \"A\"\n}" }))
+        .await;
+    assert_drift(role(), inputs, json!({ "Definition": "{\"StartAt\": \"B\", \"States\": {}}" })).await;
 }
 
 fn pool() -> Resource {
@@ -160,24 +172,24 @@ fn arn(id: &str) -> String {
 
 #[tokio::test]
 async fn c29_arn_equals_its_resource_id() {
-    same(pool(), json!({ "key": arn("a") }), json!({ "Key": "a" })).await;
-    same(pool(), json!({ "key": "a" }), json!({ "Key": arn("a") })).await;
-    same(pool(), json!({ "key": "phone-number/a" }), json!({ "Key": arn("a") })).await;
-    same(pool(), json!({ "identities": [arn("b"), arn("a")] }), json!({ "Identities": ["a", "b"] })).await;
-    same(pool(), json!({ "identities": ["b", "a"] }), json!({ "Identities": [arn("a"), arn("b")] })).await;
-    same(pool(), json!({ "ordered": [arn("b"), "a"] }), json!({ "Ordered": ["b", arn("a")] })).await;
-    same(
+    assert_equivalent(pool(), json!({ "key": arn("a") }), json!({ "Key": "a" })).await;
+    assert_equivalent(pool(), json!({ "key": "a" }), json!({ "Key": arn("a") })).await;
+    assert_equivalent(pool(), json!({ "key": "phone-number/a" }), json!({ "Key": arn("a") })).await;
+    assert_equivalent(pool(), json!({ "identities": [arn("b"), arn("a")] }), json!({ "Identities": ["a", "b"] })).await;
+    assert_equivalent(pool(), json!({ "identities": ["b", "a"] }), json!({ "Identities": [arn("a"), arn("b")] })).await;
+    assert_equivalent(pool(), json!({ "ordered": [arn("b"), "a"] }), json!({ "Ordered": ["b", arn("a")] })).await;
+    assert_equivalent(
         pool(),
         json!({ "targets": [{ "arn": arn("b"), "weight": "1" }, { "arn": arn("a") }] }),
         json!({ "Targets": [{ "Arn": "a" }, { "Arn": "b", "Weight": "1" }] }),
     )
     .await;
 
-    differs(pool(), json!({ "key": arn("a") }), json!({ "Key": "b" })).await;
-    differs(pool(), json!({ "key": arn("a") }), json!({ "Key": "" })).await;
-    differs(pool(), json!({ "key": arn("a") }), json!({ "Key": arn("a").replace("1111", "4444") })).await;
-    differs(pool(), json!({ "identities": [arn("b"), arn("a")] }), json!({ "Identities": ["a"] })).await;
-    differs(pool(), json!({ "ordered": [arn("b"), arn("a")] }), json!({ "Ordered": ["a", "b"] })).await;
+    assert_drift(pool(), json!({ "key": arn("a") }), json!({ "Key": "b" })).await;
+    assert_drift(pool(), json!({ "key": arn("a") }), json!({ "Key": "" })).await;
+    assert_drift(pool(), json!({ "key": arn("a") }), json!({ "Key": arn("a").replace("1111", "4444") })).await;
+    assert_drift(pool(), json!({ "identities": [arn("b"), arn("a")] }), json!({ "Identities": ["a"] })).await;
+    assert_drift(pool(), json!({ "ordered": [arn("b"), arn("a")] }), json!({ "Ordered": ["a", "b"] })).await;
 }
 
 #[test]
@@ -215,24 +227,28 @@ fn scalars() -> Resource {
 #[tokio::test]
 async fn stringified_numbers_and_booleans_are_equal() {
     let rules = || json!([{ "port": 80, "protocol": "6" }, { "port": 443, "protocol": "17" }]);
-    same(scalars(), json!({ "count": 5 }), json!({ "Count": "5" })).await;
-    same(scalars(), json!({ "ratio": 1.5 }), json!({ "Ratio": "1.50" })).await;
-    same(scalars(), json!({ "flag": false }), json!({ "Flag": "False" })).await;
-    same(scalars(), json!({ "label": "8080" }), json!({ "Label": 8080 })).await;
-    same(scalars(), json!({ "variables": { "A": "1", "B": "true" } }), json!({ "Variables": { "A": 1, "B": true } }))
-        .await;
+    assert_equivalent(scalars(), json!({ "count": 5 }), json!({ "Count": "5" })).await;
+    assert_equivalent(scalars(), json!({ "ratio": 1.5 }), json!({ "Ratio": "1.50" })).await;
+    assert_equivalent(scalars(), json!({ "flag": false }), json!({ "Flag": "False" })).await;
+    assert_equivalent(scalars(), json!({ "label": "8080" }), json!({ "Label": 8080 })).await;
+    assert_equivalent(
+        scalars(),
+        json!({ "variables": { "A": "1", "B": "true" } }),
+        json!({ "Variables": { "A": 1, "B": true } }),
+    )
+    .await;
     let held =
         |first: &str, second: &str| json!([{ "Port": first, "Protocol": 6 }, { "Port": second, "Protocol": 17 }]);
-    same(scalars(), json!({ "rules": rules() }), json!({ "Rules": held("80", "443") })).await;
+    assert_equivalent(scalars(), json!({ "rules": rules() }), json!({ "Rules": held("80", "443") })).await;
     let turned = json!([{ "Port": "443", "Protocol": 17 }, { "Port": "80", "Protocol": 6 }]);
-    same(scalars(), json!({ "ruleSet": rules() }), json!({ "RuleSet": turned })).await;
+    assert_equivalent(scalars(), json!({ "ruleSet": rules() }), json!({ "RuleSet": turned })).await;
 
-    differs(scalars(), json!({ "count": 5 }), json!({ "Count": "6" })).await;
-    differs(scalars(), json!({ "label": "08" }), json!({ "Label": 8 })).await;
-    differs(scalars(), json!({ "rules": rules() }), json!({ "Rules": held("80", "444") })).await;
+    assert_drift(scalars(), json!({ "count": 5 }), json!({ "Count": "6" })).await;
+    assert_drift(scalars(), json!({ "label": "08" }), json!({ "Label": 8 })).await;
+    assert_drift(scalars(), json!({ "rules": rules() }), json!({ "Rules": held("80", "444") })).await;
     // The service may stringify untyped values, but a type change in the program is significant.
-    same(scalars(), json!({ "document": { "a": 1 } }), json!({ "Document": { "a": "1" } })).await;
-    differs(scalars(), json!({ "document": { "a": 1 } }), json!({ "Document": { "a": "2" } })).await;
+    assert_equivalent(scalars(), json!({ "document": { "a": 1 } }), json!({ "Document": { "a": "1" } })).await;
+    assert_drift(scalars(), json!({ "document": { "a": 1 } }), json!({ "Document": { "a": "2" } })).await;
     // The same holds if the schema allows both types.
     assert_eq!(
         refreshed_inputs(scalars(), &json!({ "either": 5 }), &json!({ "Either": "5" })).await,

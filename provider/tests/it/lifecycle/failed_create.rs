@@ -8,10 +8,10 @@ use serde_json::{Value as Json, json};
 
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 fn creation(inputs: Json, reads_first: bool) -> CreateRequest {
-    CreateRequest { urn: urn("thing"), properties: members(inputs), timeout: None, reads_first, preview: false }
+    CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, reads_first, preview: false }
 }
 
 /// A bucket whose create may fail after setting only the name.
@@ -65,7 +65,7 @@ async fn c11_unapplied_inputs_of_failed_create_are_planned() {
                 Err(Failure::InitFailed { properties, inputs, .. }) => (properties, inputs),
                 other => panic!("{other:?}"),
             };
-            assert_eq!(old_inputs, members(wanted()));
+            assert_eq!(old_inputs, props(wanted()));
             assert!(!format!("{olds:?}").contains("\"1\""), "a secret in plaintext: {olds:?}");
             if reads_first {
                 let (id, properties) = ("n".to_owned(), Some(olds));
@@ -78,20 +78,20 @@ async fn c11_unapplied_inputs_of_failed_create_are_planned() {
                 id: "n".to_owned(),
                 urn: urn("thing"),
                 olds: olds.clone(),
-                news: members(wanted()),
+                news: props(wanted()),
                 old_inputs: Some(old_inputs.clone()),
                 ignore_changes: Vec::new(),
             };
-            let answer = lifecycle::diff(bucket(), &diff);
+            let response = lifecycle::diff(bucket(), &diff);
             // An engine that does not refresh first sees no diff, but calls Update to finish the create.
             let planned = if reads_first { changes } else { &[] };
-            assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), planned, "{model} {reads_first}");
-            assert!(answer.replaces.is_empty(), "{answer:?}");
+            assert_eq!(response.detailed.keys().collect::<Vec<_>>(), planned, "{model} {reads_first}");
+            assert!(response.replaces.is_empty(), "{response:?}");
             let update = UpdateRequest {
                 id: "n".to_owned(),
                 urn: urn("thing"),
                 olds,
-                news: members(wanted()),
+                news: props(wanted()),
                 old_inputs: Some(old_inputs),
                 ignore_changes: Vec::new(),
                 timeout: None,

@@ -14,7 +14,7 @@ use serde_json::{Value as Json, json};
 use value::Map;
 
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 static RULES: LazyLock<TagRules> = LazyLock::new(|| TagRules::new(paths(&["owner"]), paths(&["cost:"])));
 
@@ -51,7 +51,7 @@ fn inputs(tags: Option<Json>) -> Json {
 #[track_caller]
 fn patches(subject: Subject, old: Option<Json>, new: Option<Json>, live: Option<Json>, expected: Json) {
     let model = live.map_or(json!({}), |live| json!({ "Tags": live }));
-    let (old, new) = (members(inputs(old)), members(inputs(new)));
+    let (old, new) = (props(inputs(old)), props(inputs(new)));
     let made =
         Json::Array(patch(subject, Update { old: Some(&old), new: &new, model: &model }).unwrap().into_operations());
     assert_eq!(made, expected);
@@ -63,7 +63,7 @@ fn differs(subject: Subject, old: Option<Json>, new: Option<Json>, expected: &[&
         id: "id".to_owned(),
         urn: urn("thing"),
         olds: state(inputs(old.clone()), inputs(old)),
-        news: members(inputs(new)),
+        news: props(inputs(new)),
         old_inputs: None,
         ignore_changes: Vec::new(),
     };
@@ -155,22 +155,22 @@ fn ignored_tags_in_maps_are_not_touched() {
 
 #[test]
 fn reads_and_imports_do_not_show_ignored_tags() {
-    let project = |subject: Subject, live: Json| baseline::projection::project(&members(live), Object::of(subject));
+    let project = |subject: Subject, live: Json| baseline::projection::project(&props(live), Object::of(subject));
     let live = json!({ "name": "n", "tags": [tag("owner", "x"), tag("a", "1"), tag("cost:y", "2")] });
-    assert_eq!(project(lists(), live.clone()), members(json!({ "name": "n", "tags": [tag("a", "1")] })));
+    assert_eq!(project(lists(), live.clone()), props(json!({ "name": "n", "tags": [tag("a", "1")] })));
     let mapped = json!({ "tags": { "owner": "x", "a": "1" } });
-    assert_eq!(project(maps(), mapped), members(json!({ "tags": { "a": "1" } })));
-    assert_eq!(project(maps(), json!({ "tags": { "owner": "x" } })), members(json!({})));
+    assert_eq!(project(maps(), mapped), props(json!({ "tags": { "a": "1" } })));
+    assert_eq!(project(maps(), json!({ "tags": { "owner": "x" } })), props(json!({})));
 
     // Refresh preserves the program's ignored tags and reports drift in the others.
     let refresh = |inputs: Json, live: Json| {
-        baseline::refresh::refresh(lists(), &members(inputs), &members(live.clone()), &members(live)).inputs
+        baseline::refresh::refresh(lists(), &props(inputs), &props(live.clone()), &props(live)).inputs
     };
     let own = json!({ "tags": [tag("a", "1"), tag("owner", "mine")] });
-    assert_eq!(refresh(own.clone(), live), members(own));
+    assert_eq!(refresh(own.clone(), live), props(own));
     let drifted = json!({ "tags": [tag("owner", "x"), tag("a", "2")] });
     let refreshed = refresh(json!({ "tags": [tag("a", "1")] }), drifted);
-    assert_eq!(refreshed, members(json!({ "tags": [tag("a", "2")] })));
+    assert_eq!(refreshed, props(json!({ "tags": [tag("a", "2")] })));
 }
 
 #[test]
@@ -179,18 +179,18 @@ fn setting_an_ignored_tag_warns() {
         let request = CheckRequest {
             urn: urn("thing"),
             olds: Map::new(),
-            news: members(json!({ "tags": tags })),
+            news: props(json!({ "tags": tags })),
             random_seed: Vec::new(),
             naming: None,
         };
         check(subject, request, &Settings::default()).unwrap().warnings
     };
-    let says = |path: &str, tag: &str| {
+    let mentions = |path: &str, tag: &str| {
         vec![format!("{path}: {tag} is ignored by ignoreTags: it is neither compared nor changed after creation")]
     };
-    assert_eq!(warnings(lists(), json!([tag("a", "1"), tag("owner", "x")])), says("tags[1]", "the tag owner"));
+    assert_eq!(warnings(lists(), json!([tag("a", "1"), tag("owner", "x")])), mentions("tags[1]", "the tag owner"));
     let secret = json!([{ "key": { "$secret": "owner" }, "value": "x" }]);
-    assert_eq!(warnings(lists(), secret), says("tags[0]", "the tag"));
-    assert_eq!(warnings(maps(), json!({ "cost:x": "1" })), says("tags[\"cost:x\"]", "the tag cost:x"));
+    assert_eq!(warnings(lists(), secret), mentions("tags[0]", "the tag"));
+    assert_eq!(warnings(maps(), json!({ "cost:x": "1" })), mentions("tags[\"cost:x\"]", "the tag cost:x"));
     assert!(warnings(lists(), json!([tag("a", "1"), tag("aws:x", "1")])).is_empty());
 }

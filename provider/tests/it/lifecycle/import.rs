@@ -8,7 +8,7 @@ use serde_json::json;
 use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 fn request(id: &str) -> ReadRequest {
     ReadRequest { id: id.to_owned(), urn: urn("thing"), properties: None, inputs: None, timeout: None }
@@ -26,7 +26,7 @@ async fn imported_inputs_contain_only_writable_properties() {
     );
     let found = imported(types::role(), &cloud).await;
     let expected = json!({ "roleName": "r", "assumeRolePolicyDocument": { "Version": "1" }, "tags": [{ "key": "k", "value": "v" }] });
-    assert_eq!(found.inputs, members(expected));
+    assert_eq!(found.inputs, props(expected));
     assert_eq!(cloud.with(|script| script.warnings.clone()), [""; 0]);
 }
 
@@ -38,7 +38,7 @@ async fn empty_object_that_selects_an_option_is_preserved() {
         model.properties = vec![prop("overrideAction", action), prop("rules", list(Text))];
     });
     let cloud = FakeCloud::holding(json!({ "OverrideAction": { "None": {} }, "Rules": [] }));
-    assert_eq!(imported(acl, &cloud).await.inputs, members(json!({ "overrideAction": { "none": {} } })));
+    assert_eq!(imported(acl, &cloud).await.inputs, props(json!({ "overrideAction": { "none": {} } })));
 }
 
 #[tokio::test]
@@ -52,9 +52,9 @@ async fn c09_write_only_inputs_are_reported_and_recorded_later() {
     });
     let cloud = FakeCloud::holding(json!({ "Priority": "1", "RuleArn": "r" }));
     let found = imported(rule, &cloud).await;
-    assert_eq!(found.inputs, members(json!({ "priority": "1" })));
+    assert_eq!(found.inputs, props(json!({ "priority": "1" })));
     assert_eq!(cloud.with(|script| script.warnings.clone()), ["Can't import write-only properties: listenerArn"]);
-    let news = members(json!({ "priority": "1", "listenerArn": "arn:x" }));
+    let news = props(json!({ "priority": "1", "listenerArn": "arn:x" }));
     let request = UpdateRequest {
         id: "r".to_owned(),
         urn: urn("rule"),
@@ -82,12 +82,12 @@ async fn wrong_id_arity_reports_the_expected_format() {
     });
     let check = async |id: &str, expected: Option<&str>| {
         let cloud = FakeCloud::holding(json!({ "Name": "n" }));
-        let answer = read(web_acl, request(id), &cloud).await;
+        let response = read(web_acl, request(id), &cloud).await;
         assert_eq!(cloud.with(|script| script.reads), usize::from(expected.is_none()), "{id}");
-        match (answer, expected) {
+        match (response, expected) {
             (Ok(Some(_)), None) => {}
             (Err(Failure::Refused { message, .. }), Some(expected)) => assert_eq!(message, expected),
-            (answer, _) => panic!("{id}: {answer:?}"),
+            (response, _) => panic!("{id}: {response:?}"),
         }
     };
     check("n", Some("the id `n` has 1 part where AWS::WAFv2::WebACL has 3: give it as `Name|Id|Scope`")).await;

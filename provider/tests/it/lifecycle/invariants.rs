@@ -12,18 +12,18 @@ use serde_json::json;
 use value::{Map, Value};
 
 use crate::lifecycle::fake_cloud::FakeCloud;
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 use values::{inputs, normalize, permuted, secret_inputs, text, thing};
 
 mod values;
 
 /// Collects secret and plaintext strings.
-fn texts(value: &Value, secret: bool, found: &mut (BTreeSet<String>, BTreeSet<String>)) {
+fn collect_strings(value: &Value, secret: bool, found: &mut (BTreeSet<String>, BTreeSet<String>)) {
     match value {
-        Value::Secret(inner) => texts(inner, true, found),
-        Value::Object(members) => members.values().for_each(|member| texts(member, secret, found)),
-        Value::Array(items) => items.iter().for_each(|item| texts(item, secret, found)),
+        Value::Secret(inner) => collect_strings(inner, true, found),
+        Value::Object(props) => props.values().for_each(|field| collect_strings(field, secret, found)),
+        Value::Array(items) => items.iter().for_each(|item| collect_strings(item, secret, found)),
         Value::String(text) if secret => {
             found.0.insert(text.clone());
         }
@@ -36,8 +36,8 @@ fn texts(value: &Value, secret: bool, found: &mut (BTreeSet<String>, BTreeSet<St
 
 fn assert_no_leaks(state: &Map, inputs: &Map) {
     let (mut wanted, mut found) = Default::default();
-    texts(&Value::Object(inputs.clone()), false, &mut wanted);
-    texts(&Value::Object(state.clone()), false, &mut found);
+    collect_strings(&Value::Object(inputs.clone()), false, &mut wanted);
+    collect_strings(&Value::Object(state.clone()), false, &mut found);
     let leaked: Vec<_> = wanted.0.iter().filter(|text| text.contains("-canary") && found.1.contains(*text)).collect();
     assert!(leaked.is_empty(), "in plaintext: {leaked:?} in {state:?}");
 }
@@ -87,9 +87,9 @@ fn changes(state: &Map, news: &Map) -> Vec<String> {
         old_inputs: None,
         ignore_changes: Vec::new(),
     };
-    let answer = diff(thing(), &request);
-    let mut changes: Vec<String> = answer.detailed.into_keys().collect();
-    if answer.record_only {
+    let response = diff(thing(), &request);
+    let mut changes: Vec<String> = response.detailed.into_keys().collect();
+    if response.record_only {
         changes.push("(recorded)".to_owned());
     }
     changes
@@ -140,7 +140,7 @@ proptest! {
     fn invariant_4_refresh_is_idempotent_after_drift(inputs in secret_inputs(), other in inputs()) {
         let cloud = cloud();
         let state = created(&cloud, &inputs);
-        cloud.with(|script| script.model = Some(to_cfn(&members(other), Object::of(thing())).unwrap()));
+        cloud.with(|script| script.model = Some(to_cfn(&props(other), Object::of(thing())).unwrap()));
         let (first, _) = refreshed(&cloud, &state);
         let (second, _) = refreshed(&cloud, &first);
         let (third, _) = refreshed(&cloud, &second);
@@ -150,7 +150,7 @@ proptest! {
 
     #[test]
     fn invariant_5_conversion_round_trips(inputs in inputs()) {
-        let inputs = members(inputs);
+        let inputs = props(inputs);
         let model = to_cfn(&inputs, Object::of(thing())).unwrap();
         prop_assert_eq!(from_cfn(&model, thing().properties()).unwrap(), inputs);
     }
@@ -169,7 +169,7 @@ proptest! {
 
     #[test]
     fn invariant_7_patch_produces_the_desired_model(old in inputs(), new in inputs()) {
-        let (old, new) = (members(old), members(new));
+        let (old, new) = (props(old), props(new));
         let cloud = cloud();
         let state = created(&cloud, &old);
         let state = updated(&cloud, &state, &new);

@@ -15,7 +15,7 @@ use serde_json::{Value as Json, json};
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 fn thing() -> Resource {
     let handler = |actions: &[&str]| Some(Handler { timeout_minutes: None, permissions: paths(actions) });
@@ -112,7 +112,7 @@ fn creates() {
             Some("run the command again".to_owned()),
         ),
     ] {
-        let text = advice::create(thing(), &urn("thing"), &members(inputs), &error);
+        let text = advice::create(thing(), &urn("thing"), &props(inputs), &error);
         assert_eq!(next_step(&text), expected, "{error:?}");
     }
 }
@@ -126,7 +126,7 @@ fn interrupted_creates() {
     let look = "look what became of it, with `aws cloudcontrol list-resource-requests`; if it is there, run `pulumi import \
                 aws-native:test:Thing thing 'a|7'`";
     for (kind, before) in [(CloudErrorKind::TimedOut, longer), (CloudErrorKind::Canceled, "")] {
-        let inputs = members(json!({ "name": "a", "n": 7 }));
+        let inputs = props(json!({ "name": "a", "n": 7 }));
         let error = |kept| CloudError { kept, ..CloudError::new(kind.clone(), "m") };
         let create = |kept| next_step(&advice::create(thing(), &urn("thing"), &inputs, &error(kept)));
         assert_eq!(create(true), Some(format!("{before}{picked_up}")));
@@ -306,7 +306,7 @@ fn what_is_refused_is_named_as_the_program_has_it() {
     ] {
         for code in ["ValidationException", "ValidationError"] {
             let error = service_error(code, &format!("{words}\n  type: AWS::Test::Thing, identifier: #/N"));
-            let text = advice::create(thing(), &urn("thing"), &members(json!({})), &error);
+            let text = advice::create(thing(), &urn("thing"), &props(json!({})), &error);
             assert_eq!(text.split_once("\n  next step: ").map(|(_, next)| next), Some(expected.as_str()), "{words}");
         }
     }
@@ -359,7 +359,7 @@ fn every_answer_of_the_service_is_on_the_page_with_its_next_step() {
 fn told(code: &str) -> [String; 4] {
     let error = service_error(code, "m");
     [
-        advice::create(thing(), &urn("thing"), &members(json!({ "name": "a", "n": 7 })), &error),
+        advice::create(thing(), &urn("thing"), &props(json!({ "name": "a", "n": 7 })), &error),
         advice::read(thing(), "a|7", &error),
         advice::update(types::role(), &Plan::default(), &urn("thing"), &error),
         advice::delete(thing(), "a|7", &error),
@@ -431,7 +431,7 @@ async fn the_code_says_what_the_caller_should_do() {
         let request: Json = json!({ "name": "a", "n": 7 });
         let request = CreateRequest {
             urn: urn("thing"),
-            properties: members(request),
+            properties: props(request),
             timeout: None,
             reads_first: false,
             preview: false,

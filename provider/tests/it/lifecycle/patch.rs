@@ -7,16 +7,16 @@ use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::members;
+use crate::lifecycle::values::props;
 
-mod write_only;
 mod lists;
 mod tags;
+mod write_only;
 
 /// Checks the patch, in any order, and that it can be applied.
 #[track_caller]
 pub fn check(resource: Resource, old: Json, new: Json, live: Json, expected: Json) {
-    let (old, new) = (members(old), members(new));
+    let (old, new) = (props(old), props(new));
     let made =
         Json::Array(patch(resource, Update { old: Some(&old), new: &new, model: &live }).unwrap().into_operations());
     let sorted = |json: &Json| {

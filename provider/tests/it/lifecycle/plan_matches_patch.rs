@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 
 use crate::lifecycle::diff_detail::difference;
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::members;
+use crate::lifecycle::values::props;
 
 /// A type with rules in every kind of collection. Rule properties have defaults.
 fn rules() -> Resource {
@@ -38,10 +38,10 @@ fn rules() -> Resource {
 #[track_caller]
 fn check(old: Json, new: Json, model: Json, planned: &[(&str, ChangeKind)], sent: &[(&str, &str)]) {
     let outputs = value::json::to_json(&from_cfn(&model, rules().properties()).unwrap().into()).unwrap();
-    let answer = difference(rules(), outputs, old.clone(), new.clone());
-    let found: Vec<_> = answer.detailed.iter().map(|(path, kind)| (path.as_str(), *kind)).collect();
+    let response = difference(rules(), outputs, old.clone(), new.clone());
+    let found: Vec<_> = response.detailed.iter().map(|(path, kind)| (path.as_str(), *kind)).collect();
     assert_eq!(found, planned, "{old} {new}");
-    let (before, after) = (members(old.clone()), members(new.clone()));
+    let (before, after) = (props(old.clone()), props(new.clone()));
     let update = Update { old: Some(&before), new: &after, model: &model };
     let operations = patch(rules(), update).unwrap().into_operations();
     let text = |operation: &Json, name: &str| operation[name].as_str().unwrap_or_default().to_owned();
@@ -135,7 +135,7 @@ fn unmanaged_values_are_not_planned() {
 #[test]
 fn removal_does_not_recreate_a_missing_parent() {
     // The live object is gone, so removing one of its fields changes nothing.
-    let rule = |members: Json| json!({ "rule": members });
+    let rule = |props: Json| json!({ "rule": props });
     check(rule(json!({ "name": "a", "enabled": true })), rule(json!({ "enabled": true })), json!({}), &[], &[]);
     check(rule(json!({ "name": "a" })), rule(json!({})), json!({}), &[], &[]);
     check(json!({ "byKey": { "a": {}, "b": {} } }), json!({ "byKey": { "b": {} } }), json!({}), &[], &[]);

@@ -9,20 +9,20 @@ use value::Map;
 use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 async fn created(resource: Resource, inputs: Json) -> Map {
     let request = CreateRequest {
         urn: urn("thing"),
-        properties: members(inputs),
+        properties: props(inputs),
         timeout: None,
         reads_first: false,
         preview: true,
     };
     let cloud = FakeCloud::default();
-    let answer = create(resource, request, &cloud).await.unwrap();
-    assert!(answer.id.is_empty() && cloud.requests().is_empty());
-    answer.properties
+    let response = create(resource, request, &cloud).await.unwrap();
+    assert!(response.id.is_empty() && cloud.requests().is_empty());
+    response.properties
 }
 
 async fn updated(resource: Resource, olds: Map, news: Json) -> Map {
@@ -30,7 +30,7 @@ async fn updated(resource: Resource, olds: Map, news: Json) -> Map {
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds,
-        news: members(news),
+        news: props(news),
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
@@ -51,9 +51,9 @@ async fn read_only_outputs_are_unknown_before_create() {
         model.read_only = paths(&["arn", "subs/*/status"]);
     });
     let expected = json!({ "arn": "$unknown", "subs": [{ "addr": "a", "status": "$unknown" }] });
-    assert_eq!(created(topic, json!({ "subs": [{ "addr": "a" }] })).await, members(expected));
+    assert_eq!(created(topic, json!({ "subs": [{ "addr": "a" }] })).await, props(expected));
     let expected = json!({ "arn": "$unknown", "subs": { "$secret": [{ "addr": "$unknown", "status": "$unknown" }] } });
-    assert_eq!(created(topic, json!({ "subs": { "$secret": [{ "addr": "$unknown" }] } })).await, members(expected));
+    assert_eq!(created(topic, json!({ "subs": { "$secret": [{ "addr": "$unknown" }] } })).await, props(expected));
 }
 
 #[tokio::test]
@@ -67,7 +67,7 @@ async fn c22_stable_outputs_stay_known() {
     });
     let olds = state(json!({ "keyPolicy": "1", "arn": "a", "keyId": "k", "state": "on" }), json!({ "keyPolicy": "1" }));
     let expected = json!({ "keyPolicy": "2", "arn": "a", "keyId": "k", "state": "$unknown" });
-    assert_eq!(updated(key, olds, json!({ "keyPolicy": "2" })).await, members(expected));
+    assert_eq!(updated(key, olds, json!({ "keyPolicy": "2" })).await, props(expected));
 
     let fixed = json!({ "name": "c", "arn": "a", "endpoint": "e", "certificateAuthorityData": "d",
         "openIdConnectIssuerUrl": "u", "clusterSecurityGroupId": "s" });
@@ -78,7 +78,7 @@ async fn c22_stable_outputs_stay_known() {
     expected["version"] = json!("1.34");
     expected["status"] = json!("$unknown");
     let news = json!({ "name": "c", "version": "1.34" });
-    assert_eq!(updated(types::cluster(), state(olds, json!({})), news).await, members(expected));
+    assert_eq!(updated(types::cluster(), state(olds, json!({})), news).await, props(expected));
 }
 
 #[tokio::test]
@@ -94,7 +94,7 @@ async fn nested_stable_outputs_stay_known_inside_secrets() {
     let known = json!({ "accessPointArn": "b", "arn": "c", "set": "1" });
     let check = async |olds: Map, cfg: Json, expected: Json| {
         let outputs = updated(point, olds, json!({ "cfg": cfg })).await;
-        assert_eq!(outputs, members(json!({ "arn": "a", "accessPointName": "n", "cfg": expected })));
+        assert_eq!(outputs, props(json!({ "arn": "a", "accessPointName": "n", "cfg": expected })));
     };
     let expected = json!({ "accessPointArn": "b", "arn": "$unknown", "set": "2" });
     check(olds(known.clone()), json!({ "set": "2" }), expected.clone()).await;
@@ -130,24 +130,24 @@ async fn c22_service_chosen_create_only_values_stay_known() {
     let news = json!({ "size": "2", "network": { "mode": "n" } });
     let expected = json!({ "zone": "a", "size": "2", "network": { "family": "ipv4", "mode": "n" },
         "arn": "x", "state": "$unknown" });
-    assert_eq!(updated(instance, olds.clone(), news.clone()).await, members(expected.clone()));
+    assert_eq!(updated(instance, olds.clone(), news.clone()).await, props(expected.clone()));
     // Here the program supplied the value.
     let mut given = inputs.clone();
     given["zone"] = json!("a");
     let mut without = expected.clone();
     without.as_object_mut().unwrap().remove("zone");
-    assert_eq!(updated(instance, state(outputs.clone(), given), news.clone()).await, members(without));
+    assert_eq!(updated(instance, state(outputs.clone(), given), news.clone()).await, props(without));
     // Without recorded inputs, the value's origin is unknown.
     let mut bare = expected;
     bare.as_object_mut().unwrap().remove("zone");
     bare["network"] = json!({ "mode": "n" });
-    assert_eq!(updated(instance, members(outputs), news.clone()).await, members(bare));
+    assert_eq!(updated(instance, props(outputs), news.clone()).await, props(bare));
 
     let request = |news: Json| DiffRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds: olds.clone(),
-        news: members(news),
+        news: props(news),
         old_inputs: None,
         ignore_changes: Vec::new(),
     };

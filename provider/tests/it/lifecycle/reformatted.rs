@@ -6,10 +6,10 @@ use metadata::view::Resource;
 use provider::lifecycle::ChangeKind;
 use serde_json::{Value as Json, json};
 
+use crate::lifecycle::equivalence::{assert_drift, assert_equivalent, patched, planned, refreshed_inputs};
 use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::refreshed;
-use crate::lifecycle::equivalence::{differs, patched, planned, refreshed_inputs, same};
-use crate::lifecycle::values::{members, state};
+use crate::lifecycle::values::{props, state};
 
 /// A type with free-form, typed, string and enum properties.
 fn mixed_type() -> Resource {
@@ -37,17 +37,22 @@ async fn c26_json_value_equals_its_serialized_string() {
         ("redrive", "Redrive", json!({ "target": "t" }), json!({ "target": "u" })),
         ("labels", "Labels", json!({ "a": "1", "b": "2" }), json!({ "a": "1" })),
     ] {
-        same(mixed_type(), json!({ name: document }), json!({ cfn_name: document.to_string() })).await;
-        differs(mixed_type(), json!({ name: document }), json!({ cfn_name: other.to_string() })).await;
+        assert_equivalent(mixed_type(), json!({ name: document }), json!({ cfn_name: document.to_string() })).await;
+        assert_drift(mixed_type(), json!({ name: document }), json!({ cfn_name: other.to_string() })).await;
     }
     let document = json!({ "a": 1 });
-    same(mixed_type(), json!({ "free": document.to_string() }), json!({ "Free": document })).await;
-    same(mixed_type(), json!({ "list": ["[1, 2]", { "a": 1 }] }), json!({ "List": [[1, 2], "{\"a\":1}"] })).await;
-    differs(mixed_type(), json!({ "free": "5" }), json!({ "Free": [5] })).await;
+    assert_equivalent(mixed_type(), json!({ "free": document.to_string() }), json!({ "Free": document })).await;
+    assert_equivalent(
+        mixed_type(),
+        json!({ "list": ["[1, 2]", { "a": 1 }] }),
+        json!({ "List": [[1, 2], "{\"a\":1}"] }),
+    )
+    .await;
+    assert_drift(mixed_type(), json!({ "free": "5" }), json!({ "Free": [5] })).await;
     // Also inside a secret.
     let secret = json!({ "free": { "$secret": document } });
     let found = refreshed(mixed_type(), state(secret.clone(), secret.clone()), json!({ "Free": "{\"a\": 1}" })).await;
-    assert_eq!(found.inputs, members(secret));
+    assert_eq!(found.inputs, props(secret));
 }
 
 #[test]
@@ -75,31 +80,31 @@ async fn json_formatting_is_ignored_unless_the_program_changes_it() {
     let model = |text: &str| json!({ "Text": text, "Free": text });
     assert_eq!(refreshed_inputs(mixed_type(), &inputs(own), &model(printed)).await, inputs(own));
     // Some services treat the exact string as significant.
-    let answer = planned(mixed_type(), &inputs(printed), &inputs(own), &model(printed));
-    assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), ["free", "text"]);
+    let response = planned(mixed_type(), &inputs(printed), &inputs(own), &model(printed));
+    assert_eq!(response.detailed.keys().collect::<Vec<_>>(), ["free", "text"]);
     let patch = patched(mixed_type(), &inputs(printed), &inputs(own), &model(printed));
     assert_eq!(patch.as_array().map(Vec::len), Some(2), "{patch}");
     for other in ["{\"a\": [2, 1]}", "{\"a\": \"[1, 2]\"}", "a: [1, 2]", "[1, 2]"] {
-        differs(mixed_type(), inputs(own), model(other)).await;
+        assert_drift(mixed_type(), inputs(own), model(other)).await;
     }
     // Scalars are not treated as documents.
-    differs(mixed_type(), inputs("1.0"), model("1")).await;
-    differs(mixed_type(), inputs(" x"), model("x")).await;
+    assert_drift(mixed_type(), inputs("1.0"), model("1")).await;
+    assert_drift(mixed_type(), inputs(" x"), model("x")).await;
 }
 
 #[tokio::test]
 async fn c27_enum_case_returned_by_the_service_is_ignored() {
     for (name, cfn_name) in [("mode", "Mode"), ("either", "Either")] {
-        same(mixed_type(), json!({ name: "enabled" }), json!({ cfn_name: "ENABLED" })).await;
-        same(mixed_type(), json!({ name: "DISABLED" }), json!({ cfn_name: "Disabled" })).await;
+        assert_equivalent(mixed_type(), json!({ name: "enabled" }), json!({ cfn_name: "ENABLED" })).await;
+        assert_equivalent(mixed_type(), json!({ name: "DISABLED" }), json!({ cfn_name: "Disabled" })).await;
         // Unlisted values are compared exactly.
-        differs(mixed_type(), json!({ name: "newer" }), json!({ cfn_name: "NEWER" })).await;
-        differs(mixed_type(), json!({ name: "enabled" }), json!({ cfn_name: "Disabled" })).await;
+        assert_drift(mixed_type(), json!({ name: "newer" }), json!({ cfn_name: "NEWER" })).await;
+        assert_drift(mixed_type(), json!({ name: "enabled" }), json!({ cfn_name: "Disabled" })).await;
         // Both spellings are enum values.
-        differs(mixed_type(), json!({ name: "a" }), json!({ cfn_name: "A" })).await;
+        assert_drift(mixed_type(), json!({ name: "a" }), json!({ cfn_name: "A" })).await;
         changes(json!({ name: "a" }), json!({ name: "A" }), json!({ cfn_name: "a" }));
     }
-    differs(mixed_type(), json!({ "text": "enabled" }), json!({ "Text": "ENABLED" })).await;
+    assert_drift(mixed_type(), json!({ "text": "enabled" }), json!({ "Text": "ENABLED" })).await;
 
     #[track_caller]
     fn changes(old: Json, new: Json, model: Json) {
@@ -110,12 +115,12 @@ async fn c27_enum_case_returned_by_the_service_is_ignored() {
 
 #[tokio::test]
 async fn c94_single_precision_rounding_is_ignored() {
-    same(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": f64::from(0.3_f32) })).await;
-    same(mixed_type(), json!({ "weight": 1e21 }), json!({ "Weight": f64::from(1e21_f32) })).await;
-    differs(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": 0.300_000_02 })).await;
-    differs(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": 0.4 })).await;
+    assert_equivalent(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": f64::from(0.3_f32) })).await;
+    assert_equivalent(mixed_type(), json!({ "weight": 1e21 }), json!({ "Weight": f64::from(1e21_f32) })).await;
+    assert_drift(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": 0.300_000_02 })).await;
+    assert_drift(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": 0.4 })).await;
     // Integers are compared exactly.
-    differs(mixed_type(), json!({ "count": 16_777_217 }), json!({ "Count": 16_777_216 })).await;
+    assert_drift(mixed_type(), json!({ "count": 16_777_217 }), json!({ "Count": 16_777_216 })).await;
     for (own, held) in [
         (10_000_000_100.0, 1e10),
         (100_000_001.0, 1e8),
@@ -123,12 +128,15 @@ async fn c94_single_precision_rounding_is_ignored() {
         (1_798_761_630.0, 1_798_761_600.0),
         (0.500_000_01, 0.5),
     ] {
-        differs(mixed_type(), json!({ "weight": own }), json!({ "Weight": held })).await;
+        assert_drift(mixed_type(), json!({ "weight": own }), json!({ "Weight": held })).await;
     }
     // The new value is sent even if it matches the rounded live value.
     let (old, new) = (json!({ "weight": 0.3 }), json!({ "weight": 0.31 }));
     let model = json!({ "Weight": f64::from(0.3_f32) });
-    assert_eq!(patched(mixed_type(), &old, &new, &model), json!([{ "op": "replace", "path": "/Weight", "value": 0.31 }]));
+    assert_eq!(
+        patched(mixed_type(), &old, &new, &model),
+        json!([{ "op": "replace", "path": "/Weight", "value": 0.31 }])
+    );
 }
 
 #[test]

@@ -9,7 +9,7 @@ use value::Map;
 use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 mod nested;
 
@@ -28,7 +28,7 @@ pub async fn refreshed(resource: Resource, properties: Map, live: Json) -> ReadF
 /// Asserts the refreshed inputs, that refresh is idempotent, and that Diff reports the drift.
 pub async fn check(resource: Resource, outputs: Json, inputs: Json, live: Json, expected: Json) {
     let found = refreshed(resource, state(outputs, inputs.clone()), live.clone()).await;
-    assert_eq!(found.inputs, members(expected.clone()), "inputs {inputs} live {live}");
+    assert_eq!(found.inputs, props(expected.clone()), "inputs {inputs} live {live}");
     assert_eq!(provider::checkpoint::inputs(&found.properties), Some(&found.inputs));
     let again = refreshed(resource, found.properties.clone(), live).await;
     assert_eq!(again, found, "a second refresh");
@@ -37,12 +37,12 @@ pub async fn check(resource: Resource, outputs: Json, inputs: Json, live: Json, 
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds: found.properties,
-        news: members(inputs.clone()),
+        news: props(inputs.clone()),
         old_inputs: Some(found.inputs),
         ignore_changes: Vec::new(),
     };
-    let answer = diff(resource, &request);
-    assert_eq!(answer.detailed.is_empty(), inputs == expected, "{answer:?}");
+    let response = diff(resource, &request);
+    assert_eq!(response.detailed.is_empty(), inputs == expected, "{response:?}");
 }
 
 fn database() -> Resource {
@@ -156,7 +156,7 @@ async fn c03_refresh_never_adds_inputs() {
         "BearerTokenAuthenticationEnabled": false, "Arn": "arn" });
     let inputs = json!({ "logGroupName": "a" });
     let found = refreshed(types::log_group(), state(inputs.clone(), inputs.clone()), live).await;
-    assert_eq!(found.inputs, members(inputs));
+    assert_eq!(found.inputs, props(inputs));
     assert_eq!(found.properties.len(), 6, "all five and the checkpoint");
 }
 
@@ -175,7 +175,7 @@ async fn c23_inputs_keep_program_order_and_outputs_service_order() {
     let inputs = json!({ "assumeRolePolicyDocument": {}, "managedPolicyArns": ["z", "a"] });
     let live = json!({ "AssumeRolePolicyDocument": {}, "ManagedPolicyArns": ["a", "z"] });
     let found = refreshed(types::role(), state(inputs.clone(), inputs.clone()), live).await;
-    assert_eq!(found.inputs, members(inputs));
+    assert_eq!(found.inputs, props(inputs));
     assert_eq!(found.properties["managedPolicyArns"], crate::lifecycle::values::val(json!(["a", "z"])));
 }
 
@@ -196,7 +196,7 @@ async fn c02_repeated_refresh_is_idempotent() {
             found = refreshed(canary, found.properties, live.clone()).await;
         }
         assert_eq!(found, first);
-        assert_eq!(found.inputs, members(once.clone()));
+        assert_eq!(found.inputs, props(once.clone()));
         // The restored output has exactly one secret wrapper, too.
         let mut outputs = once.clone();
         outputs["runConfig"]["timeoutInSeconds"] = json!(60);
@@ -239,13 +239,13 @@ async fn c88_state_without_checkpoint_uses_engine_inputs() {
     let request = ReadRequest {
         id: "x".to_owned(),
         urn: urn("thing"),
-        properties: Some(members(json!({ "engine": "pg", "__inputs": null }))),
-        inputs: Some(members(json!({ "engine": "pg" }))),
+        properties: Some(props(json!({ "engine": "pg", "__inputs": null }))),
+        inputs: Some(props(json!({ "engine": "pg" }))),
         timeout: None,
     };
     let found = read(database(), request, &FakeCloud::holding(json!({ "Engine": "my", "Backup": "r" })))
         .await
         .unwrap()
         .unwrap();
-    assert_eq!(found.inputs, members(json!({ "engine": "my" })));
+    assert_eq!(found.inputs, props(json!({ "engine": "my" })));
 }

@@ -7,7 +7,7 @@ use provider::validate::Schema;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 mod documents;
 mod property_groups;
@@ -35,8 +35,8 @@ fn warned(schema: &Json, news: Json) -> Vec<String> {
     let schema = Schema::parse(&schema.to_string()).unwrap();
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: members(json!({})),
-        news: members(news),
+        olds: props(json!({})),
+        news: props(news),
         random_seed: vec![0; 32],
         naming: None,
     };
@@ -50,8 +50,8 @@ fn rule(property: &str, keywords: Json, cases: &[(Json, &str)]) {
     let cfn_name = property[..1].to_uppercase() + &property[1..];
     let schema = json!({ "properties": { cfn_name: keywords } });
     for (value, expected) in cases {
-        let said = warned(&schema, json!({ property: value })).join(" | ");
-        assert_eq!(said, *expected, "{property}: {value} by {schema}");
+        let warnings = warned(&schema, json!({ property: value })).join(" | ");
+        assert_eq!(warnings, *expected, "{property}: {value} by {schema}");
         // Unknowns are always valid.
         assert_eq!(warned(&schema, json!({ property: "$unknown" })), Vec::<String>::new());
     }

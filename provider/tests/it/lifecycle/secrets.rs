@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, val};
+use crate::lifecycle::values::{props, val};
 
 fn shapes() -> Resource {
     resource(|model| {
@@ -27,9 +27,9 @@ fn shapes() -> Resource {
 
 #[track_caller]
 fn check(resource: Resource, inputs: Json, model: Json, expected: Json) {
-    let mut found = outputs(resource, &model, &members(inputs)).unwrap();
+    let mut found = outputs(resource, &model, &props(inputs)).unwrap();
     found.remove("__inputs");
-    assert_eq!(found, members(expected));
+    assert_eq!(found, props(expected));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use value::{Map, Value};
 
 use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 mod names;
 
@@ -94,12 +94,12 @@ async fn assert_repaired(about: &str, damaged: Map, recorded: Option<Map>) {
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds: damaged.clone(),
-        news: members(inputs()),
+        news: props(inputs()),
         old_inputs: recorded.clone(),
         ignore_changes: Vec::new(),
     };
-    let answer = diff(database(), &request);
-    assert!(answer.detailed.is_empty() && answer.replaces.is_empty(), "{about}: {answer:?}");
+    let response = diff(database(), &request);
+    assert!(response.detailed.is_empty() && response.replaces.is_empty(), "{about}: {response:?}");
 
     let cloud = FakeCloud::holding(model());
     let request = ReadRequest {
@@ -110,9 +110,9 @@ async fn assert_repaired(about: &str, damaged: Map, recorded: Option<Map>) {
         timeout: None,
     };
     let found = read(database(), request, &cloud).await.unwrap().unwrap();
-    let mut healed = found.inputs.clone();
-    healed.remove("deletionProtection");
-    assert_eq!(healed, members(inputs()), "{about}");
+    let mut repaired = found.inputs.clone();
+    repaired.remove("deletionProtection");
+    assert_eq!(repaired, props(inputs()), "{about}");
     let mut expected = state(outputs(), inputs());
     expected.insert(INPUTS.to_owned(), Value::secret(found.inputs.clone()));
     assert_eq!(found.properties, expected, "{about}");
@@ -121,7 +121,7 @@ async fn assert_repaired(about: &str, damaged: Map, recorded: Option<Map>) {
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds: damaged,
-        news: members(inputs()),
+        news: props(inputs()),
         old_inputs: recorded,
         ignore_changes: Vec::new(),
         timeout: None,
@@ -144,7 +144,7 @@ async fn legacy_states_are_repaired() {
 
     let mut deep = edited(&|_, _| {});
     deep.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
-    let mut deep_inputs = members(inputs());
+    let mut deep_inputs = props(inputs());
     deep_inputs.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
     deep.insert(INPUTS.to_owned(), layers(deep_inputs.into(), 4));
     provider::checkpoint::heal_members(&mut deep);
@@ -172,9 +172,9 @@ async fn legacy_states_are_repaired() {
         "old spellings",
         edited(&|outputs, inputs| {
             for side in [outputs, inputs] {
-                let members = side.as_object_mut().unwrap();
-                let identifier = members.remove("dbInstanceIdentifier").unwrap();
-                members.insert("dBInstanceIdentifier".to_owned(), identifier);
+                let props = side.as_object_mut().unwrap();
+                let identifier = props.remove("dbInstanceIdentifier").unwrap();
+                props.insert("dBInstanceIdentifier".to_owned(), identifier);
                 side["encryption"] = json!({ "kMSKeyId": "k" });
                 side["replicas"] = json!([{ "KMSKeyId": "r" }]);
             }
@@ -215,15 +215,16 @@ async fn legacy_states_are_repaired() {
         bare.remove(INPUTS);
         assert_repaired("a number as text that the engine has", bare, inputs).await;
     }
-    assert_repaired("polluted by a default", edited(&|_, inputs| inputs["deletionProtection"] = json!(false)), None).await;
+    assert_repaired("polluted by a default", edited(&|_, inputs| inputs["deletionProtection"] = json!(false)), None)
+        .await;
 
     let mut bare = edited(&|_, _| {});
-    bare.insert(INPUTS.to_owned(), members(inputs()).into());
+    bare.insert(INPUTS.to_owned(), props(inputs()).into());
     assert_repaired("a bare checkpoint", bare, None).await;
     for absent in [None, Some(Value::Null), Some(Value::secret(Value::Null)), Some("text".into())] {
-        let mut without = members(outputs());
+        let mut without = props(outputs());
         without.extend(absent.map(|absent| (INPUTS.to_owned(), absent)));
-        assert_repaired("no checkpoint", without, Some(members(inputs()))).await;
+        assert_repaired("no checkpoint", without, Some(props(inputs()))).await;
     }
 }
 
@@ -232,8 +233,8 @@ fn ignored_changes_apply_without_recorded_inputs() {
     let request = |ignored: &[&str]| DiffRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
-        olds: members(outputs()),
-        news: members(json!({ "port": 1, "encryption": { "kmsKeyId": "other" } })),
+        olds: props(outputs()),
+        news: props(json!({ "port": 1, "encryption": { "kmsKeyId": "other" } })),
         old_inputs: None,
         ignore_changes: paths(ignored),
     };

@@ -9,7 +9,7 @@ use value::Map;
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 mod interrupted;
 
@@ -18,7 +18,7 @@ fn request(olds: Map, news: Json) -> UpdateRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds,
-        news: members(news),
+        news: props(news),
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
@@ -172,7 +172,7 @@ async fn c88_every_checkpoint_format_can_be_updated() {
     ];
     for form in forms {
         let cloud = FakeCloud::holding(json!({ "Description": "1" }));
-        let olds = members(json!({ "description": "1", "__inputs": form }));
+        let olds = props(json!({ "description": "1", "__inputs": form }));
         let outputs = update(types::role(), request(olds, json!({ "description": "2" })), &cloud).await.unwrap();
         assert_eq!(outputs, state(json!({ "description": "2" }), json!({ "description": "2" })));
         assert_eq!(cloud.requests(), [("update", json!([{ "op": "replace", "path": "/Description", "value": "2" }]))]);

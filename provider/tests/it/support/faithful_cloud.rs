@@ -52,12 +52,12 @@ impl FaithfulCloud {
 }
 
 fn complete_object(model: &mut Json, properties: Properties) {
-    let Json::Object(members) = model else { return };
+    let Json::Object(props) = model else { return };
     for property in properties.iter() {
-        match members.get_mut(property.cfn_name()) {
-            Some(member) => complete(member, property.ty()),
+        match props.get_mut(property.cfn_name()) {
+            Some(field) => complete(field, property.ty()),
             None if !property.input() && matches!(property.ty(), Type::String) => {
-                members.insert(property.cfn_name().to_owned(), json!(format!("made-{}", property.name())));
+                props.insert(property.cfn_name().to_owned(), json!(format!("made-{}", property.name())));
             }
             None => {}
         }
@@ -67,8 +67,8 @@ fn complete_object(model: &mut Json, properties: Properties) {
 fn complete(model: &mut Json, ty: Type) {
     match (ty, model) {
         (Type::Array(element), Json::Array(items)) => items.iter_mut().for_each(|item| complete(item, element.get())),
-        (Type::Map(element), Json::Object(members)) => {
-            members.values_mut().for_each(|member| complete(member, element.get()));
+        (Type::Map(element), Json::Object(props)) => {
+            props.values_mut().for_each(|field| complete(field, element.get()));
         }
         (Type::Object(object), model) => complete_object(model, object.properties()),
         _ => {}
@@ -86,18 +86,18 @@ pub fn without(model: &Json, resource: Resource, paths: StrList) -> Json {
 }
 
 fn hide_in(model: &mut Json, properties: Properties, steps: &[&str]) {
-    let (Some((name, rest)), Json::Object(members)) = (steps.split_first(), model) else { return };
+    let (Some((name, rest)), Json::Object(props)) = (steps.split_first(), model) else { return };
     let Some(property) = properties.get(name) else { return };
-    match members.get_mut(property.cfn_name()) {
+    match props.get_mut(property.cfn_name()) {
         Some(_) if rest.is_empty() => {
-            members.remove(property.cfn_name());
+            props.remove(property.cfn_name());
         }
-        Some(member) => {
-            let had = has_properties(member);
-            hide(member, property.ty(), rest);
+        Some(field) => {
+            let had = has_properties(field);
+            hide(field, property.ty(), rest);
             // An object with only write-only properties is omitted too.
-            if had && !has_properties(member) {
-                members.remove(property.cfn_name());
+            if had && !has_properties(field) {
+                props.remove(property.cfn_name());
             }
         }
         None => {}
@@ -105,7 +105,7 @@ fn hide_in(model: &mut Json, properties: Properties, steps: &[&str]) {
 }
 
 fn has_properties(json: &Json) -> bool {
-    json.as_object().is_none_or(|members| !members.is_empty())
+    json.as_object().is_none_or(|props| !props.is_empty())
 }
 
 fn hide(model: &mut Json, ty: Type, steps: &[&str]) {
@@ -113,8 +113,8 @@ fn hide(model: &mut Json, ty: Type, steps: &[&str]) {
         (Type::Array(element), Json::Array(items)) if steps[0] == "*" => {
             items.iter_mut().for_each(|item| hide(item, element.get(), &steps[1..]));
         }
-        (Type::Map(element), Json::Object(members)) if steps[0] == "*" => {
-            members.values_mut().for_each(|member| hide(member, element.get(), &steps[1..]));
+        (Type::Map(element), Json::Object(props)) if steps[0] == "*" => {
+            props.values_mut().for_each(|field| hide(field, element.get(), &steps[1..]));
         }
         (Type::Object(object), model) => hide_in(model, object.properties(), steps),
         (Type::Union(arms), model) => arms.iter().for_each(|arm| hide(model, arm, steps)),

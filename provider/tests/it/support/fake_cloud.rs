@@ -59,15 +59,15 @@ impl Script {
         let mut model = self.model.clone()?;
         for pointer in &self.hidden {
             let (parent, name) = pointer.rsplit_once('/').unwrap();
-            if let Some(Json::Object(members)) = model.pointer_mut(parent) {
-                members.remove(name);
+            if let Some(Json::Object(props)) = model.pointer_mut(parent) {
+                props.remove(name);
                 // An object with only write-only properties is omitted too.
-                if members.is_empty()
+                if props.is_empty()
                     && let Some((grandparent, name)) = parent.rsplit_once('/')
                 {
                     let name = name.to_owned();
-                    if let Some(Json::Object(members)) = model.pointer_mut(grandparent) {
-                        members.remove(&name);
+                    if let Some(Json::Object(props)) = model.pointer_mut(grandparent) {
+                        props.remove(&name);
                     }
                 }
             }
@@ -85,8 +85,8 @@ impl CloudControl for FakeCloud {
                 return Err(failure);
             }
             let mut model = desired.clone();
-            if let (Some(Json::Object(made)), Json::Object(members)) = (&script.made, &mut model) {
-                members.extend(made.clone());
+            if let (Some(Json::Object(made)), Json::Object(props)) = (&script.made, &mut model) {
+                props.extend(made.clone());
             }
             script.model = Some(model);
             Ok(Created { identifier: "id-1".to_owned(), model: script.visible().unwrap() })

@@ -3,9 +3,9 @@
 pub mod faithful_cloud;
 pub mod fake_cloud;
 pub mod models;
-pub mod rng;
 pub mod random;
 pub mod recording;
+pub mod rng;
 #[cfg(feature = "embedded")]
 pub mod samples;
 pub mod server;

@@ -35,7 +35,7 @@ impl Case {
     /// Generates sample `number`, with a random subset of properties.
     pub fn inputs(&self, number: u64) -> Json {
         let mut random = Random::new(number.wrapping_mul(0x0101_0101).wrapping_add(7));
-        let mut members = JsonMap::new();
+        let mut props = JsonMap::new();
         for property in &self.model.properties {
             if !property.input || property.name == NAME || random.once_in(3) {
                 continue;
@@ -44,10 +44,10 @@ impl Case {
                 Some(tags) if tags.property == property.name => self.tags(tags, &mut random),
                 _ => self.value(&property.ty, &mut random),
             };
-            members.insert(property.name.clone(), value);
+            props.insert(property.name.clone(), value);
         }
-        members.insert(NAME.to_owned(), json!("n"));
-        Json::Object(members)
+        props.insert(NAME.to_owned(), json!("n"));
+        Json::Object(props)
     }
 
     /// Generates tags with unique keys.
@@ -82,13 +82,13 @@ impl Case {
             }
             Type::Object(index) => {
                 let object = &self.model.types[*index as usize];
-                let mut members = JsonMap::new();
-                for member in object.properties.iter().filter(|member| member.input) {
-                    if member.required || random.once_in(2) {
-                        members.insert(member.name.clone(), self.value(&member.ty, random));
+                let mut props = JsonMap::new();
+                for field in object.properties.iter().filter(|field| field.input) {
+                    if field.required || random.once_in(2) {
+                        props.insert(field.name.clone(), self.value(&field.ty, random));
                     }
                 }
-                Json::Object(members)
+                Json::Object(props)
             }
             Type::Union(arms) => {
                 let arm = random.below(arms.len());
@@ -185,8 +185,8 @@ impl Builder<'_> {
                 // The arms are disjoint.
                 let arm = |this: &mut Self, name: &str| {
                     let other = this.ty(&format!("{path}/{name}Part"), 3, false);
-                    let members = [models::required(name, Type::String), models::prop(&format!("{name}Part"), other)];
-                    models::object(this.resource, members)
+                    let props = [models::required(name, Type::String), models::prop(&format!("{name}Part"), other)];
+                    models::object(this.resource, props)
                 };
                 Type::Union(vec![arm(self, "glue"), arm(self, "redshift")])
             }
@@ -195,14 +195,14 @@ impl Builder<'_> {
     }
 
     fn object(&mut self, path: &str, depth: usize, marks: bool) -> Type {
-        let mut members = Vec::new();
+        let mut props = Vec::new();
         for name in NAMES {
             if !self.random.once_in(3) {
                 continue;
             }
             let path = format!("{path}/{name}");
             if marks && self.random.once_in(8) {
-                members.push(models::output(name, Type::String));
+                props.push(models::output(name, Type::String));
                 self.resource.read_only.push(path);
                 continue;
             }
@@ -219,8 +219,8 @@ impl Builder<'_> {
                     _ => {}
                 }
             }
-            members.push(model::Property { required, default, ..models::prop(name, ty) });
+            props.push(model::Property { required, default, ..models::prop(name, ty) });
         }
-        models::object(self.resource, members)
+        models::object(self.resource, props)
     }
 }

@@ -18,7 +18,7 @@ pub fn samples_of(resource: Resource, wanted: fn(Property) -> bool) -> impl Iter
             return None;
         }
         let mut sampler = Sampler { arm, arms: 1, visited: HashSet::new(), wanted, depth: 0 };
-        let sample = sampler.members(resource.properties(), wanted);
+        let sample = sampler.props(resource.properties(), wanted);
         // Another arm may lead to unions with more or fewer arms.
         arms = arms.max(sampler.arms);
         assert!(arms <= MAX_ARMS, "{}: a union with {arms} arms", resource.token());
@@ -40,7 +40,7 @@ struct Sampler {
 }
 
 impl Sampler {
-    fn members(&mut self, properties: Properties, wanted: impl Fn(Property) -> bool) -> Map {
+    fn props(&mut self, properties: Properties, wanted: impl Fn(Property) -> bool) -> Map {
         let chosen = properties.iter().filter(|property| wanted(*property));
         chosen
             .filter_map(|property| Some((property.name().to_owned(), self.value(property.name(), property.ty())?)))
@@ -65,10 +65,9 @@ impl Sampler {
                 }
                 self.depth += 1;
                 let (first, wanted) = (self.visited.insert(object.index()), self.wanted);
-                let members =
-                    self.members(object.properties(), |member| wanted(member) && (first || member.required()));
+                let props = self.props(object.properties(), |field| wanted(field) && (first || field.required()));
                 self.depth -= 1;
-                Value::Object(members)
+                Value::Object(props)
             }
             Type::Union(arms) => {
                 self.arms = self.arms.max(arms.len());

@@ -6,7 +6,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 
 #[derive(Debug, Clone, Default)]
-pub struct Seen {
+pub struct ReceivedRequest {
     pub target: String,
     pub head: String,
     pub body: String,
@@ -14,7 +14,7 @@ pub struct Seen {
 
 /// A response. Status 0 means that the server never responds.
 #[derive(Debug, Clone)]
-pub struct Answer {
+pub struct Reply {
     pub status: u16,
     pub content_type: &'static str,
     pub body: String,
@@ -23,9 +23,9 @@ pub struct Answer {
 }
 
 #[allow(dead_code, reason = "not every test needs every kind")]
-impl Answer {
+impl Reply {
     /// Never responds.
-    pub fn silence() -> Self {
+    pub fn hang() -> Self {
         Self::json(0, "")
     }
 
@@ -35,22 +35,22 @@ impl Answer {
 }
 
 /// Chooses a response by operation (from `X-Amz-Target` or `Action`) and by its number of earlier calls.
-type Rule = Arc<dyn Fn(&str, usize) -> Answer + Send + Sync>;
+type Rule = Arc<dyn Fn(&str, usize) -> Reply + Send + Sync>;
 
 pub struct Server {
     pub url: String,
-    seen: Arc<Mutex<Vec<Seen>>>,
+    seen: Arc<Mutex<Vec<ReceivedRequest>>>,
 }
 
 impl Server {
-    pub async fn start(rule: impl Fn(&str, usize) -> Answer + Send + Sync + 'static) -> Self {
+    pub async fn start(rule: impl Fn(&str, usize) -> Reply + Send + Sync + 'static) -> Self {
         Self::on(TcpListener::bind("127.0.0.1:0").await.unwrap(), rule)
     }
 
     /// Like [`Self::start`], on an existing listener.
-    pub fn on(listener: TcpListener, rule: impl Fn(&str, usize) -> Answer + Send + Sync + 'static) -> Self {
+    pub fn on(listener: TcpListener, rule: impl Fn(&str, usize) -> Reply + Send + Sync + 'static) -> Self {
         let url = format!("http://{}", listener.local_addr().unwrap());
-        let seen: Arc<Mutex<Vec<Seen>>> = Arc::default();
+        let seen: Arc<Mutex<Vec<ReceivedRequest>>> = Arc::default();
         let (rule, log): (Rule, _) = (Arc::new(rule), seen.clone());
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
@@ -62,7 +62,7 @@ impl Server {
         Self { url, seen }
     }
 
-    pub fn seen(&self) -> Vec<Seen> {
+    pub fn seen(&self) -> Vec<ReceivedRequest> {
         self.seen.lock().unwrap().clone()
     }
 
@@ -71,35 +71,35 @@ impl Server {
     }
 }
 
-async fn serve(mut stream: TcpStream, rule: Rule, log: Arc<Mutex<Vec<Seen>>>) {
+async fn serve(mut stream: TcpStream, rule: Rule, log: Arc<Mutex<Vec<ReceivedRequest>>>) {
     while let Some(seen) = read(&mut stream).await {
-        let answer = {
+        let response = {
             let mut log = log.lock().unwrap();
             let before = log.iter().filter(|other| other.target == seen.target).count();
-            let answer = rule(&seen.target, before);
+            let response = rule(&seen.target, before);
             log.push(seen);
-            answer
+            response
         };
-        if answer.status == 0 {
+        if response.status == 0 {
             std::future::pending::<()>().await;
         }
         let head = format!(
             "HTTP/1.1 {} X\r\ncontent-type: {}\r\ncontent-length: {}\r\nx-amzn-requestid: id-1\r\n\r\n",
-            answer.status,
-            answer.content_type,
-            answer.length.unwrap_or(answer.body.len())
+            response.status,
+            response.content_type,
+            response.length.unwrap_or(response.body.len())
         );
         let sent = async {
             stream.write_all(head.as_bytes()).await?;
-            stream.write_all(answer.body.as_bytes()).await
+            stream.write_all(response.body.as_bytes()).await
         };
-        if sent.await.is_err() || answer.length.is_some() {
+        if sent.await.is_err() || response.length.is_some() {
             return;
         }
     }
 }
 
-async fn read(stream: &mut TcpStream) -> Option<Seen> {
+async fn read(stream: &mut TcpStream) -> Option<ReceivedRequest> {
     let mut bytes = Vec::new();
     let mut chunk = [0; 4096];
     loop {
@@ -118,7 +118,7 @@ async fn read(stream: &mut TcpStream) -> Option<Seen> {
             let action = body.split('&').find_map(|pair| pair.strip_prefix("Action="));
             let target = header("x-amz-target").and_then(|target| target.rsplit('.').next().map(str::to_owned));
             let target = target.or_else(|| action.map(str::to_lowercase)).unwrap_or_default();
-            return Some(Seen { target, head, body });
+            return Some(ReceivedRequest { target, head, body });
         }
         let count = stream.read(&mut chunk).await.ok().filter(|count| *count > 0)?;
         bytes.extend_from_slice(&chunk[..count]);

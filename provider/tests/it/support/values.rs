@@ -6,26 +6,26 @@ use value::{Map, Unknown, Urn, Value};
 pub fn val(json: Json) -> Value {
     match json {
         Json::String(text) if text == "$unknown" => Unknown::String.into(),
-        Json::Object(mut members) => match members.remove("$secret") {
+        Json::Object(mut props) => match props.remove("$secret") {
             Some(inner) => Value::Secret(Box::new(val(inner))),
-            None => members.into_iter().map(|(key, member)| (key, val(member))).collect(),
+            None => props.into_iter().map(|(key, field)| (key, val(field))).collect(),
         },
         Json::Array(items) => items.into_iter().map(val).collect(),
         scalar => value::json::from_json(&scalar),
     }
 }
 
-pub fn members(json: Json) -> Map {
+pub fn props(json: Json) -> Map {
     match val(json) {
-        Value::Object(members) => members,
+        Value::Object(props) => props,
         other => panic!("expected an object, found {}", other.type_name()),
     }
 }
 
 /// Recorded outputs with a checkpoint.
 pub fn state(outputs: Json, inputs: Json) -> Map {
-    let mut state = members(outputs);
-    provider::checkpoint::put(&mut state, members(inputs));
+    let mut state = props(outputs);
+    provider::checkpoint::put(&mut state, props(inputs));
     state
 }
 

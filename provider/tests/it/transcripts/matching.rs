@@ -30,9 +30,9 @@ impl Names {
     fn compare(&mut self, recorded: &Json, actual: &Json, path: &str, found: &mut Vec<String>) {
         match (recorded, actual) {
             (Json::Object(one), Json::Object(other)) => {
-                for (name, member) in one {
+                for (name, field) in one {
                     let actual = other.get(name).unwrap_or(&Json::Null);
-                    self.compare(member, actual, &format!("{path}.{name}"), found);
+                    self.compare(field, actual, &format!("{path}.{name}"), found);
                 }
                 let surplus = other.keys().filter(|name| !one.contains_key(*name));
                 found.extend(surplus.map(|name| format!("{path}.{name}: absent => {}", other[name])));

@@ -19,7 +19,7 @@ use tokio_util::sync::CancellationToken;
 use tonic::{Request, Status};
 
 use super::matching::Names;
-use super::server::{Answer, Seen, Server};
+use super::server::{ReceivedRequest, Reply, Server};
 
 thread_local! {
     /// The folder with the log and the journal of one transcript.
@@ -29,10 +29,10 @@ thread_local! {
 /// Replays all lines and panics on a mismatch.
 pub async fn play(lines: &[Json]) {
     assert!(!lines.is_empty(), "the transcript is empty");
-    let answers: Arc<Mutex<VecDeque<Json>>> = Arc::default();
-    let queue = answers.clone();
+    let responses: Arc<Mutex<VecDeque<Json>>> = Arc::default();
+    let queue = responses.clone();
     let server =
-        Server::start(move |_, _| queue.lock().unwrap().pop_front().as_ref().map_or_else(surplus, answer)).await;
+        Server::start(move |_, _| queue.lock().unwrap().pop_front().as_ref().map_or_else(surplus, response)).await;
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("rpc.jsonl");
     FOLDER.set(folder.path().to_str().unwrap().to_owned());
@@ -45,7 +45,7 @@ pub async fn play(lines: &[Json]) {
             provider = self::provider();
         }
         let calls = line["aws"].as_array().cloned().unwrap_or_default();
-        *answers.lock().unwrap() = calls.iter().cloned().collect();
+        *responses.lock().unwrap() = calls.iter().cloned().collect();
         let before = (server.seen().len(), log(&file).len());
         let request = line["req"].to_string().replace("{endpoint}", &server.url);
         let request: Json = serde_json::from_str(&request).unwrap();
@@ -104,20 +104,20 @@ fn log(file: &Path) -> Vec<Json> {
     text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
-fn surplus() -> Answer {
-    Answer::json(400, r#"{"__type":"ValidationException","Message":"the transcript has no such call"}"#)
+fn surplus() -> Reply {
+    Reply::json(400, r#"{"__type":"ValidationException","Message":"the transcript has no such call"}"#)
 }
 
 /// The stub's response to a recorded call.
-fn answer(call: &Json) -> Answer {
+fn response(call: &Json) -> Reply {
     if let Some(xml) = call["answer"].as_str() {
-        return Answer { content_type: "text/xml", ..Answer::json(200, xml) };
+        return Reply { content_type: "text/xml", ..Reply::json(200, xml) };
     }
     if let Some(error) = call["error"].as_object() {
-        return Answer::json(400, json!({"__type": error["code"], "Message": error["message"]}).to_string());
+        return Reply::json(400, json!({"__type": error["code"], "Message": error["message"]}).to_string());
     }
     if call.get("answer").is_none() {
-        return Answer::silence();
+        return Reply::hang();
     }
     let mut body = call["answer"].clone();
     for hook in body.get_mut("HooksProgressEvent").and_then(Json::as_array_mut).into_iter().flatten() {
@@ -133,7 +133,7 @@ fn answer(call: &Json) -> Answer {
         let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap();
         *after = json!(now.as_secs_f64() + seconds);
     }
-    Answer::json(200, body.to_string())
+    Reply::json(200, body.to_string())
 }
 
 fn without_response(call: &Json) -> Json {
@@ -143,7 +143,7 @@ fn without_response(call: &Json) -> Json {
 }
 
 /// Converts an HTTP request to the transcript format.
-fn to_transcript(seen: &Seen) -> Json {
+fn to_transcript(seen: &ReceivedRequest) -> Json {
     let Ok(mut body) = serde_json::from_str::<Json>(&seen.body) else {
         let agent = seen.head.lines().find_map(|line| line.strip_prefix("user-agent: ")).unwrap_or_default();
         let action = seen.body.split('&').find_map(|pair| pair.strip_prefix("Action=")).unwrap_or_default();

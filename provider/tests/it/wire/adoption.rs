@@ -5,12 +5,12 @@ use std::time::Duration;
 use provider::cloud::{CloudControl, CreateFailure};
 use serde_json::json;
 
-use super::script::{Stage, operation};
+use super::script::{Harness, operation};
 
 const HOUR: Duration = Duration::from_secs(3600);
 
-async fn delete(stage: &Stage) -> String {
-    match stage.client.delete(&operation(HOUR), "q-1").await {
+async fn delete(harness: &Harness) -> String {
+    match harness.client.delete(&operation(HOUR), "q-1").await {
         Ok(()) => "deleted".to_owned(),
         Err(error) => error.message.lines().next().unwrap().to_owned(),
     }
@@ -19,11 +19,12 @@ async fn delete(stage: &Stage) -> String {
 #[tokio::test(start_paused = true)]
 async fn c43_a_request_in_flight_is_adopted() {
     // The response to our own delete was lost, and the conflict error has its token.
-    let stage = Stage::new("delete !ClientTokenConflictException#names r-9\nstatus IN_PROGRESS\nstatus SUCCESS", 25);
-    assert_eq!(delete(&stage).await, "deleted");
-    assert_eq!(stage.calls(), "delete status status");
-    assert_eq!(stage.polled()[0], "r-9");
-    assert_eq!(stage.notices(), ["following the request that is under way already (request token r-9)"]);
+    let harness =
+        Harness::new("delete !ClientTokenConflictException#names r-9\nstatus IN_PROGRESS\nstatus SUCCESS", 25);
+    assert_eq!(delete(&harness).await, "deleted");
+    assert_eq!(harness.calls(), "delete status status");
+    assert_eq!(harness.polled()[0], "r-9");
+    assert_eq!(harness.notices(), ["following the request that is under way already (request token r-9)"]);
 
     for (script, calls, expected) in [
         // The token is in the error message.
@@ -77,11 +78,11 @@ async fn c43_a_request_in_flight_is_adopted() {
             "operation DELETE failed with \"InvalidRequest\": in use",
         ),
     ] {
-        let stage = Stage::new(script, 25);
-        assert_eq!(delete(&stage).await, expected, "script {script:?}");
-        assert_eq!(stage.calls(), calls, "script {script:?}");
+        let harness = Harness::new(script, 25);
+        assert_eq!(delete(&harness).await, expected, "script {script:?}");
+        assert_eq!(harness.calls(), calls, "script {script:?}");
         if calls.contains("status") {
-            assert_eq!(stage.polled()[0], "r-9", "script {script:?}");
+            assert_eq!(harness.polled()[0], "r-9", "script {script:?}");
         }
     }
 }
@@ -90,29 +91,29 @@ async fn c43_a_request_in_flight_is_adopted() {
 async fn waiting_does_not_consume_an_attempt() {
     // The second request is sent despite a limit of one attempt.
     let busy = "update !ConcurrentOperationException#busy\nrequests UPDATE@q-1=";
-    let stage =
-        Stage::new(&format!("{busy}r-1\nstatus SUCCESS\n{busy}r-2\nstatus SUCCESS\nupdate SUCCESS\nget {{}}"), 1);
+    let harness =
+        Harness::new(&format!("{busy}r-1\nstatus SUCCESS\n{busy}r-2\nstatus SUCCESS\nupdate SUCCESS\nget {{}}"), 1);
     let patch = json!([{"op": "add", "path": "/A", "value": 2}]);
-    stage.client.update(&operation(HOUR), "q-1", &patch).await.unwrap();
-    assert_eq!(stage.calls(), "update requests status update requests status update get");
-    assert_eq!(stage.polled(), ["r-1", "r-2"]);
-    assert_eq!(stage.different_tokens(), 3);
+    harness.client.update(&operation(HOUR), "q-1", &patch).await.unwrap();
+    assert_eq!(harness.calls(), "update requests status update requests status update get");
+    assert_eq!(harness.polled(), ["r-1", "r-2"]);
+    assert_eq!(harness.distinct_tokens(), 3);
     // A request that stays listed does not block forever.
-    let stage = Stage::new(&format!("{busy}r-1\nstatus SUCCESS\n{busy}r-1\nget ?"), 1);
-    let error = stage.client.update(&operation(HOUR), "q-1", &patch).await.unwrap_err().error;
+    let harness = Harness::new(&format!("{busy}r-1\nstatus SUCCESS\n{busy}r-1\nget ?"), 1);
+    let error = harness.client.update(&operation(HOUR), "q-1", &patch).await.unwrap_err().error;
     assert!(error.message.starts_with("UpdateResource failed with \"ConcurrentOperationException\": busy"), "{error}");
-    stage.calls();
+    harness.calls();
 }
 
 #[tokio::test(start_paused = true)]
 async fn similar_creates_are_not_adopted() {
     let script = "create !ClientTokenConflictException#taken\nrequests CREATE@q-1=r-9";
-    let stage = Stage::new(script, 25);
-    match stage.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await {
+    let harness = Harness::new(script, 25);
+    match harness.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await {
         Err(CreateFailure::Nothing(error)) => assert!(error.message.contains("taken"), "{error}"),
         other => panic!("{other:?}"),
     }
-    assert_eq!(stage.calls(), "create requests");
+    assert_eq!(harness.calls(), "create requests");
 }
 
 #[tokio::test(start_paused = true)]
@@ -121,16 +122,16 @@ async fn cancel_stops_waiting_for_another_request() {
         "delete !ConcurrentOperationException#busy\nrequests ...",
         "delete !ConcurrentOperationException#busy\nrequests UPDATE@q-1=r-9\nstatus ...",
     ] {
-        let stage = Stage::new(script, 25);
-        let cancellation = stage.cancellation.clone();
+        let harness = Harness::new(script, 25);
+        let cancellation = harness.cancellation.clone();
         tokio::spawn(async move {
             tokio::time::sleep(Duration::from_secs(5)).await;
             cancellation.cancel();
         });
-        let text = delete(&stage).await;
+        let text = delete(&harness).await;
         assert!(text.contains("busy"), "{text}");
-        assert!(stage.seconds() < 6.0, "script {script:?}: {} s", stage.seconds());
+        assert!(harness.seconds() < 6.0, "script {script:?}: {} s", harness.seconds());
         // Another client's request is not cancelled.
-        stage.calls();
+        harness.calls();
     }
 }

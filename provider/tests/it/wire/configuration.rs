@@ -5,7 +5,7 @@ use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use serde_json::json;
 use tonic::{Code, Request};
 
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 use super::service::{configure, plain, provider, refused, structure};
 
 #[tokio::test]
@@ -13,15 +13,15 @@ async fn accepts_valid_and_rejects_invalid_configurations() {
     let provider = provider();
     let news = |json| pb::CheckRequest { news: structure(json), ..Default::default() };
     let good = json!({"region": "eu-west-1", "version": "1.0.0"});
-    let answer = provider.check_config(Request::new(news(good.clone()))).await.unwrap().into_inner();
-    assert_eq!((plain(&answer.inputs), answer.failures.len()), (good, 0));
-    let answer = provider
+    let response = provider.check_config(Request::new(news(good.clone()))).await.unwrap().into_inner();
+    assert_eq!((plain(&response.inputs), response.failures.len()), (good, 0));
+    let response = provider
         .check_config(Request::new(news(json!({"regoin": "x", "strictValidation": true}))))
         .await
         .unwrap()
         .into_inner();
-    assert_eq!(answer.failures[0].reason, "unknown configuration key \"regoin\"; did you mean \"region\"?");
-    assert!(answer.inputs.is_none());
+    assert_eq!(response.failures[0].reason, "unknown configuration key \"regoin\"; did you mean \"region\"?");
+    assert!(response.inputs.is_none());
 
     let diff = pb::DiffRequest {
         olds: structure(json!({"region": "a", "profile": "p"})),
@@ -47,11 +47,11 @@ async fn accepts_valid_and_rejects_invalid_configurations() {
 async fn the_account_guard_holds_even_without_validation() {
     const IDENTITY: &str = "<GetCallerIdentityResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\">\
         <GetCallerIdentityResult><Account>111122223333</Account></GetCallerIdentityResult></GetCallerIdentityResponse>";
-    let server = Server::start(|_, _| Answer { content_type: "text/xml", ..Answer::json(200, IDENTITY) }).await;
+    let server = Server::start(|_, _| Reply { content_type: "text/xml", ..Reply::json(200, IDENTITY) }).await;
     let guarded = |lists| configure(&server.url, lists);
-    let answer = provider().configure(guarded(json!({"forbiddenAccountIds": ["111122223333"]}))).await;
+    let response = provider().configure(guarded(json!({"forbiddenAccountIds": ["111122223333"]}))).await;
     assert_eq!(
-        refused(answer),
+        refused(response),
         (
             Code::PermissionDenied,
             "forbidden account ID (111122223333): `aws-native:forbiddenAccountIds` has it; use credentials of another account, \
@@ -59,9 +59,9 @@ async fn the_account_guard_holds_even_without_validation() {
                 .to_owned()
         )
     );
-    let answer = provider().configure(guarded(json!({"allowedAccountIds": "[\"1\"]"}))).await;
+    let response = provider().configure(guarded(json!({"allowedAccountIds": "[\"1\"]"}))).await;
     assert_eq!(
-        refused(answer).1,
+        refused(response).1,
         "account ID not allowed (111122223333): `aws-native:allowedAccountIds` does not have it; use credentials of an account on \
          the list, or add it"
     );

@@ -8,8 +8,8 @@ use tonic::Request;
 
 use super::http_responses::{DONE, MODEL};
 use super::ownership::HOUR;
-use super::script::{Stage, operation};
-use super::server::{Answer, Server};
+use super::script::{Harness, operation};
+use super::server::{Reply, Server};
 use super::service::{URN, configure, provider, structure};
 
 #[tokio::test(start_paused = true)]
@@ -18,11 +18,11 @@ async fn f07_a_failed_deletion_succeeds_if_the_resource_is_gone() {
         for (read, deleted) in
             [("!ResourceNotFoundException", true), ("{}", false), ("?", false), ("!AccessDenied", false)]
         {
-            let stage = Stage::new(&format!("delete {failure}\nget {read}"), 25);
-            let error = stage.client.delete(&operation(HOUR), "q-1").await.err();
+            let harness = Harness::new(&format!("delete {failure}\nget {read}"), 25);
+            let error = harness.client.delete(&operation(HOUR), "q-1").await.err();
             assert_eq!(error.is_none(), deleted, "{failure} {read}");
             assert!(error.is_none_or(|error| error.message.contains(": bad")));
-            stage.calls();
+            harness.calls();
         }
     }
 }
@@ -42,7 +42,7 @@ async fn a_replacement_with_the_old_identifier_is_not_deleted() {
         (ENGINE, "create configure delete", 1),
     ] {
         let server =
-            Server::start(|target, _| Answer::json(200, if target == "getresource" { MODEL } else { DONE })).await;
+            Server::start(|target, _| Reply::json(200, if target == "getresource" { MODEL } else { DONE })).await;
         let provider = provider();
         for step in std::iter::once("configure").chain(steps.split(' ')) {
             let urn = if step == "delete-renamed" { format!("{URN}-old") } else { URN.to_owned() };

@@ -5,7 +5,7 @@ use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use serde_json::json;
 use tonic::{Code, Request};
 
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 use super::service::{URN, configure, provider, structure};
 
 fn create() -> Request<pb::CreateRequest> {
@@ -17,7 +17,7 @@ fn create() -> Request<pb::CreateRequest> {
 async fn c01_name_collision_records_no_state() {
     let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t","Identifier":"orders",
         "ErrorCode":"AlreadyExists","StatusMessage":"orders is taken"}}"#;
-    let server = Server::start(move |_, _| Answer::json(200, failed)).await;
+    let server = Server::start(move |_, _| Reply::json(200, failed)).await;
     let provider = provider();
     provider.configure(configure(&server.url, json!({}))).await.unwrap();
     let status = provider.create(create()).await.unwrap_err();
@@ -35,8 +35,8 @@ async fn c50_access_denied_names_the_caller() {
         <GetCallerIdentityResult><Account>111122223333</Account><Arn>arn:aws:iam::111122223333:user/u</Arn>\
         </GetCallerIdentityResult></GetCallerIdentityResponse>";
     let server = Server::start(|target, _| match target {
-        "getcalleridentity" => Answer { content_type: "text/xml", ..Answer::json(200, IDENTITY) },
-        _ => Answer::json(400, r#"{"__type":"AccessDeniedException","Message":"no"}"#),
+        "getcalleridentity" => Reply { content_type: "text/xml", ..Reply::json(200, IDENTITY) },
+        _ => Reply::json(400, r#"{"__type":"AccessDeniedException","Message":"no"}"#),
     })
     .await;
     let provider = provider();
@@ -52,7 +52,7 @@ async fn c50_access_denied_names_the_caller() {
 async fn c50_handler_access_denied_lists_permissions() {
     let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t-1","ErrorCode":"AccessDenied",
         "StatusMessage":"User is not authorized to perform: test:CreateThing"}}"#;
-    let server = Server::start(move |_, _| Answer::json(200, failed)).await;
+    let server = Server::start(move |_, _| Reply::json(200, failed)).await;
     let provider = provider();
     provider.configure(configure(&server.url, json!({}))).await.unwrap();
     let status = provider.create(create()).await.unwrap_err();
@@ -72,8 +72,8 @@ async fn c50_handler_access_denied_lists_permissions() {
 #[tokio::test]
 async fn c97_canceled_create_reports_how_to_resume() {
     let server = Server::start(|target, _| match target {
-        "getresource" => Answer::json(400, r#"{"__type":"ResourceNotFoundException","Message":"not yet"}"#),
-        _ => Answer::json(
+        "getresource" => Reply::json(400, r#"{"__type":"ResourceNotFoundException","Message":"not yet"}"#),
+        _ => Reply::json(
             200,
             r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t-1","Identifier":"q-1"}}"#,
         ),
@@ -89,8 +89,8 @@ async fn c97_canceled_create_reports_how_to_resume() {
         provider.cancel(Request::new(())).await.unwrap();
         polls
     };
-    let (answer, polls) = tokio::join!(provider.create(create()), cancel);
-    let status = answer.unwrap_err();
+    let (response, polls) = tokio::join!(provider.create(create()), cancel);
+    let status = response.unwrap_err();
     assert_eq!(
         status.message(),
         "creating resource: operation CREATE was canceled while it was running; it may still finish\n  type: \
@@ -111,7 +111,7 @@ async fn c97_canceled_create_reports_how_to_resume() {
 #[tokio::test]
 async fn c18_timeout_reports_type_resource_request_and_status() {
     let server = Server::start(|target, _| {
-        Answer::json(
+        Reply::json(
             200,
             match target {
                 "getresource" => r#"{"ResourceDescription":{"Properties":"{\"Name\":\"orders\"}"}}"#,
@@ -143,8 +143,8 @@ async fn f06_a_rejected_update_explains_how_to_replace() {
         let failed =
             json!({"ProgressEvent": {"OperationStatus": "FAILED", "ErrorCode": code, "StatusMessage": message}});
         let server = Server::start(move |target, _| match target {
-            "getresource" => Answer::json(200, super::http_responses::MODEL),
-            _ => Answer::json(200, failed.to_string()),
+            "getresource" => Reply::json(200, super::http_responses::MODEL),
+            _ => Reply::json(200, failed.to_string()),
         })
         .await;
         let provider = provider();

@@ -12,7 +12,7 @@ use provider::identity;
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 
 /// A configuration that reaches `url` and nothing else.
 pub fn configuration(url: &str, more: &[(&str, &str)]) -> Configuration {
@@ -52,7 +52,7 @@ pub fn operation() -> Operation<'static> {
 #[tokio::test]
 async fn lifecycle_over_http() {
     let server = Server::start(|target, before| {
-        Answer::json(
+        Reply::json(
             200,
             match (target, before) {
                 ("createresource", _) => {
@@ -93,34 +93,28 @@ async fn malformed_responses_are_reported_with_bounded_retries() {
     let deep = format!("{{\"x\":{}{}}}", "[".repeat(100_000), "]".repeat(100_000));
     let deep_model =
         json!({"ResourceDescription": {"Properties": format!("{{\"a\":{}", "[".repeat(10_000))}}).to_string();
-    let html = |status| Answer {
-        content_type: "text/html; charset=utf-8",
-        ..Answer::json(status, "<html>secret page</html>")
-    };
-    for (answer, most_requests, expected) in [
-        (Answer::json(200, "{}"), 1, "GetResource failed: received no ResourceDescription"),
+    let html =
+        |status| Reply { content_type: "text/html; charset=utf-8", ..Reply::json(status, "<html>secret page</html>") };
+    for (response, most_requests, expected) in [
+        (Reply::json(200, "{}"), 1, "GetResource failed: received no ResourceDescription"),
+        (Reply::json(200, r#"{"ResourceDescription":null}"#), 1, "GetResource failed: received no ResourceDescription"),
         (
-            Answer::json(200, r#"{"ResourceDescription":null}"#),
-            1,
-            "GetResource failed: received no ResourceDescription",
-        ),
-        (
-            Answer::json(200, r#"{"ResourceDescription":{"Properties":null}}"#),
+            Reply::json(200, r#"{"ResourceDescription":{"Properties":null}}"#),
             1,
             "GetResource failed: received nil properties",
         ),
         (
-            Answer::json(200, r#"{"ResourceDescription":{"Prop"#),
+            Reply::json(200, r#"{"ResourceDescription":{"Prop"#),
             1,
             "GetResource failed: the answer (HTTP status 200) could not be read",
         ),
-        (Answer::json(200, deep), 1, "GetResource failed: the answer is nested deeper than 512 levels"),
+        (Reply::json(200, deep), 1, "GetResource failed: the answer is nested deeper than 512 levels"),
         (
-            Answer::json(200, deep_model),
+            Reply::json(200, deep_model),
             1,
             "the answer to GetResource cannot be used: the resource's properties are nested deeper than 512 levels",
         ),
-        (Answer::json(200, " ".repeat(17 * 1024 * 1024)), 1, "GetResource failed: the answer is larger than 16 MiB"),
+        (Reply::json(200, " ".repeat(17 * 1024 * 1024)), 1, "GetResource failed: the answer is larger than 16 MiB"),
         (
             html(200),
             1,
@@ -137,10 +131,10 @@ async fn malformed_responses_are_reported_with_bounded_retries() {
             "GetResource failed: the endpoint answered with a web page (HTTP status 502), which AWS never does",
         ),
         // A bare 404 does not mean that the resource is gone.
-        (Answer::json(404, "{}"), 1, "GetResource failed: HTTP status 404 without an error code"),
+        (Reply::json(404, "{}"), 1, "GetResource failed: HTTP status 404 without an error code"),
     ] {
-        let what = format!("{answer:?}").chars().take(80).collect::<String>();
-        let server = Server::start(move |_, _| answer.clone()).await;
+        let what = format!("{response:?}").chars().take(80).collect::<String>();
+        let server = Server::start(move |_, _| response.clone()).await;
         let error = client(&configuration(&server.url, &[])).await.read(&operation(), "q-1").await.unwrap_err();
         assert_eq!(error.message.lines().next(), Some(expected), "{what}");
         assert_eq!(error.kind, CloudErrorKind::Malformed, "{what}");
@@ -175,7 +169,7 @@ async fn service_errors_keep_code_message_and_request_id() {
             "GetResource failed: InvalidSignatureException: Signature expired: is now earlier than",
         ),
     ] {
-        let server = Server::start(move |_, _| Answer::json(400, body)).await;
+        let server = Server::start(move |_, _| Reply::json(400, body)).await;
         let error = client(&configuration(&server.url, &[])).await.read(&operation(), "q-1").await.unwrap_err();
         assert_eq!(error.kind, kind);
         assert_eq!(error.message.lines().next(), Some(expected));
@@ -186,15 +180,15 @@ async fn service_errors_keep_code_message_and_request_id() {
         );
     }
     let server =
-        Server::start(|_, _| Answer::json(400, r#"{"__type":"ResourceNotFoundException","Message":"gone"}"#)).await;
+        Server::start(|_, _| Reply::json(400, r#"{"__type":"ResourceNotFoundException","Message":"gone"}"#)).await;
     assert_eq!(client(&configuration(&server.url, &[])).await.read(&operation(), "q-1").await.unwrap(), None);
 }
 
 #[tokio::test]
 async fn throttled_requests_are_retried_with_the_same_token() {
     let server = Server::start(|target, before| match (target, before) {
-        ("deleteresource", 0) => Answer::json(400, r#"{"__type":"ThrottlingException","Message":"Rate exceeded"}"#),
-        _ => Answer::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS"}}"#),
+        ("deleteresource", 0) => Reply::json(400, r#"{"__type":"ThrottlingException","Message":"Rate exceeded"}"#),
+        _ => Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS"}}"#),
     })
     .await;
     client(&configuration(&server.url, &[])).await.delete(&operation(), "q-1").await.unwrap();
@@ -210,12 +204,12 @@ pub const DONE: &str = r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","Request
 pub const MODEL: &str = r#"{"ResourceDescription":{"Identifier":"q-1","Properties":"{}"}}"#;
 
 /// Runs a create with these responses to CreateResource and the first poll.
-async fn created(first: Answer, polled: Answer) -> Result<String, String> {
+async fn created(first: Reply, polled: Reply) -> Result<String, String> {
     let server = Server::start(move |target, before| match (target, before) {
         ("createresource", _) => first.clone(),
         ("getresourcerequeststatus", 0) => polled.clone(),
-        ("getresource", _) => Answer::json(200, MODEL),
-        _ => Answer::json(200, DONE),
+        ("getresource", _) => Reply::json(200, MODEL),
+        _ => Reply::json(200, DONE),
     })
     .await;
     let created = client(&configuration(&server.url, &[])).await.create(&operation(), &json!({})).await;
@@ -224,21 +218,21 @@ async fn created(first: Answer, polled: Answer) -> Result<String, String> {
 
 #[tokio::test]
 async fn operation_survives_one_malformed_poll() {
-    let html = |status| Answer { content_type: "text/html", ..Answer::json(status, "<html>") };
+    let html = |status| Reply { content_type: "text/html", ..Reply::json(status, "<html>") };
     for polled in [
-        Answer::json(429, ""),
+        Reply::json(429, ""),
         html(429),
         html(200),
-        Answer::json(200, "null"),
-        Answer::json(200, ""),
-        Answer::json(404, ""),
-        Answer::json(503, "upstream"),
-        Answer { length: Some(1000), ..Answer::json(200, r#"{"ProgressEvent":{"Op"#) },
-        Answer::json(400, r#"{"__type":"ThrottledException"}"#),
-        Answer::json(200, r#"{"ProgressEvent":{"RequestToken":"t"}}"#),
+        Reply::json(200, "null"),
+        Reply::json(200, ""),
+        Reply::json(404, ""),
+        Reply::json(503, "upstream"),
+        Reply { length: Some(1000), ..Reply::json(200, r#"{"ProgressEvent":{"Op"#) },
+        Reply::json(400, r#"{"__type":"ThrottledException"}"#),
+        Reply::json(200, r#"{"ProgressEvent":{"RequestToken":"t"}}"#),
     ] {
         let what = format!("{polled:?}");
-        assert_eq!(created(Answer::json(200, RUNNING), polled).await, Ok("q-1".to_owned()), "{what}");
+        assert_eq!(created(Reply::json(200, RUNNING), polled).await, Ok("q-1".to_owned()), "{what}");
     }
 }
 
@@ -259,12 +253,12 @@ async fn operation_survives_one_malformed_field() {
             true => format!(r#"{{"ProgressEvent":{{"RequestToken":"t","Identifier":"q-1",{odd}}}}}"#),
             false => RUNNING.replace(r#""Identifier""#, &format!(r#"{odd},"Identifier""#)),
         };
-        let done = Answer::json(200, DONE);
-        assert_eq!(created(Answer::json(200, body), done).await, Ok("q-1".to_owned()), "{odd}");
+        let done = Reply::json(200, DONE);
+        assert_eq!(created(Reply::json(200, body), done).await, Ok("q-1".to_owned()), "{odd}");
     }
     let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t","Identifier":"q-1",
         "ErrorCode":"AccessDenied","StatusMessage":"no"},"HooksProgressEvent":[{"HookStatus":7},null]}"#;
-    let error = created(Answer::json(200, RUNNING), Answer::json(200, failed)).await.unwrap_err();
+    let error = created(Reply::json(200, RUNNING), Reply::json(200, failed)).await.unwrap_err();
     assert!(error.starts_with("operation CREATE failed with \"AccessDenied\": no"), "{error}");
     // A failure in a progress event includes the poll's request ID.
     assert!(error.contains("request token: t, request id: id-1"), "{error}");

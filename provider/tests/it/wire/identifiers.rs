@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::ownership::{HOUR, create};
-use super::script::Stage;
+use super::script::Harness;
 
 #[tokio::test(start_paused = true)]
 async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
@@ -60,16 +60,16 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
         ),
     ] {
         let first = if script.starts_with("create !Concurrent") { "" } else { named };
-        let stage = Stage::new(&format!("{first}{script}"), 25);
+        let harness = Harness::new(&format!("{first}{script}"), 25);
         if let Some(seconds) = canceled_after {
-            let cancellation = stage.cancellation.clone();
+            let cancellation = harness.cancellation.clone();
             tokio::spawn(async move {
                 tokio::time::sleep(Duration::from_secs(seconds)).await;
                 cancellation.cancel();
             });
         }
-        assert_eq!(create(&stage, Duration::from_secs(30)).await, (owned.to_owned(), text.to_owned()), "{script:?}");
-        stage.calls();
+        assert_eq!(create(&harness, Duration::from_secs(30)).await, (owned.to_owned(), text.to_owned()), "{script:?}");
+        harness.calls();
     }
 }
 
@@ -77,12 +77,12 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
 async fn success_under_another_identifier_is_reported() {
     let named = "create IN_PROGRESS@a\nstatus FAILED/Throttling+1\n";
     for (last, warned) in [("create SUCCESS@b\nget {}", true), ("create SUCCESS@a\nget {}", false)] {
-        let stage = Stage::new(&format!("{named}{named}{last}"), 25);
-        assert!(create(&stage, HOUR).await.0.starts_with("created"));
+        let harness = Harness::new(&format!("{named}{named}{last}"), 25);
+        assert!(create(&harness, HOUR).await.0.starts_with("created"));
         let text = "a may have been left behind by a failed attempt to create this resource; look for it at AWS, and \
                     delete it if it is there";
-        assert_eq!(stage.notices().iter().any(|notice| notice == text), warned, "{:?}", stage.notices());
-        stage.calls();
+        assert_eq!(harness.notices().iter().any(|notice| notice == text), warned, "{:?}", harness.notices());
+        harness.calls();
     }
 }
 
@@ -102,15 +102,15 @@ async fn both_identifiers_of_one_request_are_reported() {
             "failed with \"InvalidRequest\": bad",
         ),
     ] {
-        let stage = Stage::new(&format!("{two}{last}"), 25);
-        let (found, said) = create(&stage, HOUR).await;
-        assert_eq!(found, owned, "{last:?}: {said}");
-        assert!(said.contains(text), "{said}");
+        let harness = Harness::new(&format!("{two}{last}"), 25);
+        let (found, warnings) = create(&harness, HOUR).await;
+        assert_eq!(found, owned, "{last:?}: {warnings}");
+        assert!(warnings.contains(text), "{warnings}");
         let before = if last.contains("@c") { before.replace("a before", "a, b before") } else { before.to_owned() };
-        assert!(said.contains(&before), "{said}");
-        stage.calls();
+        assert!(warnings.contains(&before), "{warnings}");
+        harness.calls();
     }
-    for (script, told) in [
+    for (script, reported) in [
         (format!("{two}status SUCCESS@b\nget {{}}"), Some("a")),
         (format!("{two}status SUCCESS\nget {{}}"), Some("a")),
         // The same resource, identified by its ARN.
@@ -124,13 +124,13 @@ async fn both_identifiers_of_one_request_are_reported() {
             Some("a"),
         ),
     ] {
-        let stage = Stage::new(&script, 25);
-        assert!(create(&stage, HOUR).await.0.starts_with("created"), "{script:?}");
+        let harness = Harness::new(&script, 25);
+        assert!(create(&harness, HOUR).await.0.starts_with("created"), "{script:?}");
         let notice = |name: &str| {
-            stage.notices().iter().any(|notice| notice.contains(&format!("called this resource {name} before")))
+            harness.notices().iter().any(|notice| notice.contains(&format!("called this resource {name} before")))
         };
-        assert_eq!(told.is_some_and(notice), told.is_some(), "{script:?}: {:?}", stage.notices());
-        assert!(told.is_some() || stage.notices().is_empty(), "{script:?}: {:?}", stage.notices());
-        stage.calls();
+        assert_eq!(reported.is_some_and(notice), reported.is_some(), "{script:?}: {:?}", harness.notices());
+        assert!(reported.is_some() || harness.notices().is_empty(), "{script:?}: {:?}", harness.notices());
+        harness.calls();
     }
 }

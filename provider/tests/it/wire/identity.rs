@@ -4,10 +4,10 @@ use provider::config;
 use provider::identity::{self, IdentityError};
 
 use super::http_responses::configuration;
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 
-fn xml(status: u16, body: &str) -> Answer {
-    Answer { content_type: "text/xml", ..Answer::json(status, body) }
+fn xml(status: u16, body: &str) -> Reply {
+    Reply { content_type: "text/xml", ..Reply::json(status, body) }
 }
 
 const IDENTITY: &str = "<GetCallerIdentityResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\"><GetCallerIdentityResult>\
@@ -96,7 +96,7 @@ async fn an_assumed_role_signs_requests() {
 }
 
 /// An STS response with credentials whose access key is `name`.
-fn role_credentials(call: &str, name: &str) -> Answer {
+fn role_credentials(call: &str, name: &str) -> Reply {
     xml(
         200,
         &format!(

@@ -6,7 +6,7 @@ use protocol::status::Detail;
 use serde_json::{Value as Json, json};
 use tonic::{Code, Request};
 
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 use super::service::{URN, configure, plain, provider, structure};
 
 /// A state with its checkpoint.
@@ -19,18 +19,19 @@ fn recorded(inputs: &Json) -> Option<bytes::Bytes> {
 #[tokio::test]
 async fn interrupted_update_requests_a_refresh() {
     let server = Server::start(|target, _| match target {
-        "getresource" => Answer::json(200, r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\"}"}}"#),
-        "updateresource" => Answer::json(
+        "getresource" => Reply::json(200, r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\"}"}}"#),
+        "updateresource" => Reply::json(
             200,
             r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","Identifier":"q","RequestToken":"t-1"}}"#,
         ),
-        _ => Answer::json(400, r#"{"__type":"AccessDeniedException","Message":"no"}"#),
+        _ => Reply::json(400, r#"{"__type":"AccessDeniedException","Message":"no"}"#),
     })
     .await;
     for reads_first in [true, false] {
         let provider = provider();
-        let shake = pb::ProviderHandshakeRequest { supports_refresh_before_update: reads_first, ..Default::default() };
-        provider.handshake(Request::new(shake)).await.unwrap();
+        let handshake =
+            pb::ProviderHandshakeRequest { supports_refresh_before_update: reads_first, ..Default::default() };
+        provider.handshake(Request::new(handshake)).await.unwrap();
         provider.configure(configure(&server.url, json!({}))).await.unwrap();
         let old = json!({"name": "q"});
         let update = pb::UpdateRequest {

@@ -9,7 +9,7 @@ use provider::journal::{Journal, Place};
 use serde_json::{Value as Json, json};
 use tempfile::TempDir;
 
-use crate::wire::script::{Stage, URN, operation};
+use crate::wire::script::{Harness, URN, operation};
 
 mod files;
 mod interrupted;
@@ -26,8 +26,8 @@ fn desired() -> Json {
 }
 
 /// Runs a create and summarizes the result.
-async fn create(stage: &Stage, desired: &Json) -> String {
-    match stage.client.create(&operation(HOUR), desired).await {
+async fn create(harness: &Harness, desired: &Json) -> String {
+    match harness.client.create(&operation(HOUR), desired).await {
         Ok(created) => format!("created {}", created.identifier),
         Err(CreateFailure::Nothing(error)) => format!("nothing: {}", error.message.lines().next().unwrap()),
         Err(CreateFailure::Partial { identifier, .. }) => format!("partial {identifier}"),
@@ -36,11 +36,11 @@ async fn create(stage: &Stage, desired: &Json) -> String {
 
 /// Runs a create until `script` hangs, then simulates a kill. Returns the client tokens.
 async fn killed(script: &str, folder: &Path) -> Vec<String> {
-    let stage = Stage::with_journal(script, folder);
-    let ended = tokio::time::timeout(Duration::from_secs(300), create(&stage, &desired())).await;
+    let harness = Harness::with_journal(script, folder);
+    let ended = tokio::time::timeout(Duration::from_secs(300), create(&harness, &desired())).await;
     assert!(ended.is_err(), "the script {script:?} did not hang");
-    stage.calls();
-    stage.client_tokens()
+    harness.calls();
+    harness.client_tokens()
 }
 
 /// Whether the next process would find the create in the journal.
@@ -67,45 +67,45 @@ async fn killed_create_is_resumed() {
     ] {
         let folder = folder();
         let tokens = killed(first, folder.path()).await;
-        let stage = Stage::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS\nget {}", folder.path());
-        assert_eq!(create(&stage, &desired()).await, "created q-1", "{first:?}");
-        assert_eq!(stage.client_tokens(), tokens[tokens.len() - 1..], "{first:?}");
-        let notice = &stage.notices()[0];
+        let harness = Harness::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS\nget {}", folder.path());
+        assert_eq!(create(&harness, &desired()).await, "created q-1", "{first:?}");
+        assert_eq!(harness.client_tokens(), tokens[tokens.len() - 1..], "{first:?}");
+        let notice = &harness.notices()[0];
         let start = "picking up the creation that was cut off at 1970-01-12T13:46:40Z";
         let token = if first.contains("\nstatus ...") || first.contains("get") { " (request token r-1)" } else { "" };
         assert_eq!(*notice, format!("{start}{token}"), "{first:?}");
-        stage.calls();
+        harness.calls();
         // The engine may die once more before it has written its state.
-        let again = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
+        let again = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
         assert_eq!(create(&again, &desired()).await, "created q-1");
-        assert_eq!(again.client_tokens(), stage.client_tokens());
+        assert_eq!(again.client_tokens(), harness.client_tokens());
         // Once a call carries the identifier, the state has it.
         again.journal().settle(URN, "q-0");
         assert!(is_kept(folder.path()));
         again.journal().settle(URN, "q-1");
         assert!(!is_kept(folder.path()));
-        let fresh = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
+        let fresh = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
         assert_eq!(create(&fresh, &desired()).await, "created q-1");
-        assert_ne!(fresh.client_tokens(), stage.client_tokens());
+        assert_ne!(fresh.client_tokens(), harness.client_tokens());
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn resume_depends_on_the_earlier_outcome() {
     let gone = "get !ResourceNotFoundException\n";
-    let anew = "create SUCCESS@q-2\nget {}";
+    let recreate = "create SUCCESS@q-2\nget {}";
     for (second, expected, requests) in [
         ("create SUCCESS@q-1\nget {}".to_owned(), "created q-1", 1),
         // Its resource was deleted meanwhile.
-        (format!("create SUCCESS@q-1\n{}{anew}", gone.repeat(5)), "created q-2", 2),
+        (format!("create SUCCESS@q-1\n{}{recreate}", gone.repeat(5)), "created q-2", 2),
         // It failed and left nothing.
         (
-            format!("create FAILED/InvalidRequest#bad\nstatus FAILED/InvalidRequest#bad\n{anew}"),
+            format!("create FAILED/InvalidRequest#bad\nstatus FAILED/InvalidRequest#bad\n{recreate}"),
             "created q-2",
             2,
         ),
         (
-            format!("create IN_PROGRESS@q-1\nstatus FAILED/InvalidRequest#bad\n{gone}{anew}"),
+            format!("create IN_PROGRESS@q-1\nstatus FAILED/InvalidRequest#bad\n{gone}{recreate}"),
             "created q-2",
             2,
         ),
@@ -124,10 +124,10 @@ async fn resume_depends_on_the_earlier_outcome() {
         ),
         // It was cancelled.
         ("create CANCEL_COMPLETE@q-1\nget {}\nget {}".to_owned(), "partial q-1", 1),
-        (format!("create CANCEL_COMPLETE@q-1\n{gone}{anew}"), "created q-2", 2),
-        (format!("create CANCEL_IN_PROGRESS\nstatus CANCEL_COMPLETE\n{anew}"), "created q-2", 2),
+        (format!("create CANCEL_COMPLETE@q-1\n{gone}{recreate}"), "created q-2", 2),
+        (format!("create CANCEL_IN_PROGRESS\nstatus CANCEL_COMPLETE\n{recreate}"), "created q-2", 2),
         // It fails with a retryable error.
-        (format!("create FAILED/Throttling+1\nstatus FAILED/Throttling+1\n{anew}"), "created q-2", 2),
+        (format!("create FAILED/Throttling+1\nstatus FAILED/Throttling+1\n{recreate}"), "created q-2", 2),
         // Its inputs differed, and the conflict error has its token.
         (
             "create !ClientTokenConflictException#names r-1\nstatus SUCCESS@q-1\nget {}".to_owned(),
@@ -136,17 +136,17 @@ async fn resume_depends_on_the_earlier_outcome() {
         ),
         // Without the token, warn and submit a new request.
         (
-            format!("create !ClientTokenConflictException#taken\nrequests none\nstatus SUCCESS@q-1\nget {{}}\n{anew}"),
+            format!("create !ClientTokenConflictException#taken\nrequests none\nstatus SUCCESS@q-1\nget {{}}\n{recreate}"),
             "created q-2",
             2,
         ),
     ] {
         let folder = folder();
         let tokens = killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
-        let stage = Stage::with_journal(&second, folder.path());
-        assert_eq!(create(&stage, &desired()).await, expected, "{second:?}");
-        assert_eq!((stage.different_tokens(), &stage.client_tokens()[0]), (requests, &tokens[0]), "{second:?}");
-        stage.calls();
+        let harness = Harness::with_journal(&second, folder.path());
+        assert_eq!(create(&harness, &desired()).await, expected, "{second:?}");
+        assert_eq!((harness.distinct_tokens(), &harness.client_tokens()[0]), (requests, &tokens[0]), "{second:?}");
+        harness.calls();
     }
 }
 
@@ -155,13 +155,13 @@ async fn rejected_resume_keeps_the_entry() {
     let folder = folder();
     let tokens = killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
     for refusal in ["create !AccessDeniedException#no", "create ?"] {
-        let stage = Stage::with_journal(refusal, folder.path());
-        assert!(create(&stage, &desired()).await.starts_with("nothing: "));
-        assert_eq!(stage.client_tokens(), tokens);
+        let harness = Harness::with_journal(refusal, folder.path());
+        assert!(create(&harness, &desired()).await.starts_with("nothing: "));
+        assert_eq!(harness.client_tokens(), tokens);
     }
-    let stage = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
-    assert_eq!(create(&stage, &desired()).await, "created q-1");
-    assert_eq!(stage.client_tokens(), tokens);
+    let harness = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
+    assert_eq!(create(&harness, &desired()).await, "created q-1");
+    assert_eq!(harness.client_tokens(), tokens);
 }
 
 #[tokio::test(start_paused = true)]
@@ -182,16 +182,16 @@ async fn entry_persists_while_the_resource_may_exist() {
         ("create IN_PROGRESS@q-1\nstatus FAILED/NotStabilized\nget {}", true),
     ] {
         let folder = folder();
-        let stage = Stage::with_journal(script, folder.path());
-        create(&stage, &desired()).await;
-        stage.calls();
+        let harness = Harness::with_journal(script, folder.path());
+        create(&harness, &desired()).await;
+        harness.calls();
         assert_eq!(is_kept(folder.path()), kept, "{script:?}");
         // Every run ends with Cancel. Completed creates stay on file but are not resumed.
-        stage.journal().settle_answered();
-        let told = script.contains("get") && !script.contains("...");
-        assert_eq!(is_kept(folder.path()), kept && !told, "{script:?}");
-        drop(stage);
-        assert_eq!(is_kept(folder.path()), kept && !told, "{script:?}");
+        harness.journal().settle_answered();
+        let reported = script.contains("get") && !script.contains("...");
+        assert_eq!(is_kept(folder.path()), kept && !reported, "{script:?}");
+        drop(harness);
+        assert_eq!(is_kept(folder.path()), kept && !reported, "{script:?}");
         assert_eq!(files(folder.path()), usize::from(kept), "{script:?}");
     }
 }
@@ -200,7 +200,8 @@ async fn entry_persists_while_the_resource_may_exist() {
 async fn abandoned_create_is_reported() {
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
-    let forsaken = |stage: &Stage| stage.journal().forsaken().into_iter().map(|entry| entry.urn).collect::<Vec<_>>();
+    let forsaken =
+        |harness: &Harness| harness.journal().forsaken().into_iter().map(|entry| entry.urn).collect::<Vec<_>>();
     // Another resource of the stack (it was renamed), and another stack.
     for (urn, named) in [
         ("urn:pulumi:dev::p::aws-native:sqs:Queue::r", true),
@@ -208,18 +209,18 @@ async fn abandoned_create_is_reported() {
         ("urn:pulumi:prod::p::aws-native:sqs:Queue::q", false),
         ("nonsense", false),
     ] {
-        let stage = Stage::with_journal("", folder.path());
-        assert!(forsaken(&stage).is_empty());
-        stage.journal().saw(urn);
-        stage.journal().settle_answered();
-        assert_eq!(forsaken(&stage), if named { vec![URN] } else { vec![] }, "{urn}");
+        let harness = Harness::with_journal("", folder.path());
+        assert!(forsaken(&harness).is_empty());
+        harness.journal().saw(urn);
+        harness.journal().settle_answered();
+        assert_eq!(forsaken(&harness), if named { vec![URN] } else { vec![] }, "{urn}");
     }
     // A repeated create claims the entry, whatever its outcome.
     for script in ["create SUCCESS@q-1\nget {}", "create IN_PROGRESS@q-1\nstatus !AccessDeniedException\nget {}"] {
-        let stage = Stage::with_journal(script, folder.path());
-        stage.journal().saw(URN);
-        create(&stage, &desired()).await;
-        assert!(forsaken(&stage).is_empty());
+        let harness = Harness::with_journal(script, folder.path());
+        harness.journal().saw(URN);
+        create(&harness, &desired()).await;
+        assert!(forsaken(&harness).is_empty());
     }
 }
 
@@ -227,18 +228,18 @@ async fn abandoned_create_is_reported() {
 async fn forced_replacement_does_not_delete_the_resumed_resource() {
     let folder = folder();
     // The run was killed after the state had the resource.
-    let first = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
+    let first = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
     create(&first, &desired()).await;
     drop(first);
     // `pulumi up --replace` calls Create without mentioning the old resource, then deletes the old one.
-    let stage = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
-    assert_eq!(create(&stage, &desired()).await, "created q-1");
-    stage.client.delete(&operation(HOUR), "q-1").await.unwrap();
-    assert_eq!(stage.calls(), "create get");
-    let notice = stage.notices().pop().unwrap();
+    let harness = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
+    assert_eq!(create(&harness, &desired()).await, "created q-1");
+    harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+    assert_eq!(harness.calls(), "create get");
+    let notice = harness.notices().pop().unwrap();
     assert!(notice.contains("it is neither replaced nor deleted; run the command again to replace it"), "{notice}");
     // Another resource of that name is deleted normally, as is this one in the next process.
-    let next = Stage::with_journal("delete SUCCESS\nstatus SUCCESS\ndelete SUCCESS", folder.path());
+    let next = Harness::with_journal("delete SUCCESS\nstatus SUCCESS\ndelete SUCCESS", folder.path());
     next.client.delete(&operation(HOUR), "q-0").await.unwrap();
     next.client.delete(&operation(HOUR), "q-1").await.unwrap();
     assert_eq!(next.calls(), "delete status delete");
@@ -247,15 +248,15 @@ async fn forced_replacement_does_not_delete_the_resumed_resource() {
 #[tokio::test(start_paused = true)]
 async fn repeated_create_from_the_same_engine_is_not_resumed() {
     let folder = folder();
-    let stage = Stage::with_journal(&"create SUCCESS@q-1\nget {}\n".repeat(3), folder.path());
+    let harness = Harness::with_journal(&"create SUCCESS@q-1\nget {}\n".repeat(3), folder.path());
     for _ in 0..2 {
-        assert_eq!(create(&stage, &desired()).await, "created q-1");
+        assert_eq!(create(&harness, &desired()).await, "created q-1");
     }
-    assert_eq!(stage.different_tokens(), 2);
+    assert_eq!(harness.distinct_tokens(), 2);
     // Another engine attached to this process may not have the result.
-    stage.journal().reopen(None);
-    create(&stage, &desired()).await;
-    assert_eq!(stage.client_tokens()[1], stage.client_tokens()[2]);
-    assert_eq!(stage.notices().len(), 1);
-    stage.calls();
+    harness.journal().reopen(None);
+    create(&harness, &desired()).await;
+    assert_eq!(harness.client_tokens()[1], harness.client_tokens()[2]);
+    assert_eq!(harness.notices().len(), 1);
+    harness.calls();
 }

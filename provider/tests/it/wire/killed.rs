@@ -152,14 +152,14 @@ async fn create_killed_at_any_moment_yields_one_resource() {
             // Kill two runs at different times.
             let first = tokio::time::timeout(moment, create(service.clone(), folder.path())).await;
             let second = tokio::time::timeout(moment / 2, create(service.clone(), folder.path())).await;
-            let told = create(service.clone(), folder.path()).await;
+            let reported = create(service.clone(), folder.path()).await;
             assert_eq!(
                 service.resources(),
-                std::slice::from_ref(&told),
+                std::slice::from_ref(&reported),
                 "killed after {moment:?}, {throttled} throttled"
             );
             for early in [first, second].into_iter().flatten() {
-                assert_eq!(early, told, "killed after {moment:?}");
+                assert_eq!(early, reported, "killed after {moment:?}");
             }
         }
     }

@@ -12,7 +12,7 @@ use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::{Code, Request};
 
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 use super::service::models;
 
 fn find(token: &str) -> Option<Resource> {
@@ -38,7 +38,7 @@ fn urn(token: &str) -> String {
 #[tokio::test]
 async fn c51_three_reasons_why_a_type_is_missing() {
     let server = Server::start(|_, _| {
-        Answer::json(
+        Reply::json(
             400,
             r#"{"__type":"TypeNotFoundException","Message":"The type 'AWS::Test::Thing' cannot be found"}"#,
         )

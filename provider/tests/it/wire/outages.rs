@@ -9,14 +9,14 @@ use serde_json::json;
 use tokio::net::TcpSocket;
 
 use super::http_responses::{DONE, MODEL, RUNNING, client, configuration, operation};
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 
-fn gateway_page() -> Answer {
-    Answer { content_type: "text/html", ..Answer::json(503, "<html>") }
+fn gateway_page() -> Reply {
+    Reply { content_type: "text/html", ..Reply::json(503, "<html>") }
 }
 
-fn xml(status: u16, body: &str) -> Answer {
-    Answer { content_type: "text/xml", ..Answer::json(status, body) }
+fn xml(status: u16, body: &str) -> Reply {
+    Reply { content_type: "text/xml", ..Reply::json(status, body) }
 }
 
 fn without_max_retries(url: &str) -> Configuration {
@@ -51,7 +51,7 @@ async fn k05_refused_connections_are_retried() {
         let client = client(&configuration).await;
         tokio::spawn(async move {
             tokio::time::sleep(Duration::from_secs(seconds)).await;
-            Server::on(socket.listen(8).unwrap(), |_, _| Answer::json(200, MODEL));
+            Server::on(socket.listen(8).unwrap(), |_, _| Reply::json(200, MODEL));
         });
         assert_eq!(client.read(&operation(), "q-1").await.unwrap(), Some(json!({})));
     };
@@ -61,7 +61,7 @@ async fn k05_refused_connections_are_retried() {
 #[tokio::test]
 async fn k05_gateway_pages_are_retried_after_a_successful_read() {
     let server =
-        Server::start(|_, before| if (1..=3).contains(&before) { gateway_page() } else { Answer::json(200, MODEL) })
+        Server::start(|_, before| if (1..=3).contains(&before) { gateway_page() } else { Reply::json(200, MODEL) })
             .await;
     let client = client(&without_max_retries(&server.url)).await;
     for _ in 0..2 {
@@ -97,9 +97,9 @@ async fn k06_only_a_rejected_credential_renewal_ends_the_wait() {
         let server = Server::start(move |target, before| match (target, before) {
             ("assumerole", 1) => failure.clone(),
             ("assumerole", _) => xml(200, SESSION),
-            ("createresource", _) => Answer::json(200, RUNNING),
-            ("getresource", _) => Answer::json(200, MODEL),
-            _ => Answer::json(200, DONE),
+            ("createresource", _) => Reply::json(200, RUNNING),
+            ("getresource", _) => Reply::json(200, MODEL),
+            _ => Reply::json(200, DONE),
         })
         .await;
         // With one attempt per call, the failure reaches the polling loop.
@@ -114,7 +114,7 @@ async fn k06_only_a_rejected_credential_renewal_ends_the_wait() {
 async fn a_crashing_read_handler_gets_four_attempts() {
     const MESSAGE: &str = "Internal error occurred. (HandlerErrorCode: InternalFailure, RequestToken: r-7)";
     let body = json!({"__type": "HandlerInternalFailureException", "Message": MESSAGE}).to_string();
-    let server = Server::start(move |_, _| Answer::json(500, &body)).await;
+    let server = Server::start(move |_, _| Reply::json(500, &body)).await;
     let error = client(&without_max_retries(&server.url)).await.read(&operation(), "q-1").await.unwrap_err();
     assert!(error.message.contains(MESSAGE), "{error}");
     assert_eq!(server.count("getresource"), 4);

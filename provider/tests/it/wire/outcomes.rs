@@ -5,7 +5,7 @@ use std::time::Duration;
 use provider::cloud::{CloudControl, CloudErrorKind};
 use serde_json::json;
 
-use super::script::{Stage, operation};
+use super::script::{Harness, operation};
 use super::waiting::first_line;
 
 const HOUR: Duration = Duration::from_secs(3600);
@@ -33,13 +33,13 @@ async fn delete_outcomes() {
             "operation DELETE failed with \"InvalidRequest\": busy",
         ),
     ] {
-        let stage = Stage::new(script, 25);
-        let found = match stage.client.delete(&operation(HOUR), "q-1").await {
+        let harness = Harness::new(script, 25);
+        let found = match harness.client.delete(&operation(HOUR), "q-1").await {
             Ok(()) => "deleted".to_owned(),
             Err(error) => first_line(&error.message).to_owned(),
         };
         assert_eq!(found, expected, "script {script:?}");
-        stage.calls();
+        harness.calls();
     }
 }
 
@@ -65,16 +65,16 @@ async fn update_returns_the_live_model() {
             "failed null UpdateResource failed with \"ValidationException\": bad",
         ),
     ] {
-        let stage = Stage::new(script, 25);
+        let harness = Harness::new(script, 25);
         let patch = json!([{"op": "add", "path": "/A", "value": 2}]);
-        let found = match stage.client.update(&operation(HOUR), "q-1", &patch).await {
+        let found = match harness.client.update(&operation(HOUR), "q-1", &patch).await {
             Ok(model) => format!("updated {model}"),
             Err(failure) => {
                 format!("failed {} {}", failure.model.unwrap_or_default(), first_line(&failure.error.message))
             }
         };
         assert_eq!(found, expected, "script {script:?}");
-        stage.calls();
+        harness.calls();
     }
 }
 
@@ -100,11 +100,11 @@ async fn update_with_unknown_outcome_is_unsettled() {
         ("", Some(0), false),
         ("update !ConcurrentOperationException#busy\nrequests UPDATE@q-1=r-9\nstatus ...", Some(5), false),
     ] {
-        let stage = Stage::new(script, 25);
+        let harness = Harness::new(script, 25);
         match canceled_after {
-            Some(0) => stage.cancellation.cancel(),
+            Some(0) => harness.cancellation.cancel(),
             Some(seconds) => {
-                let cancellation = stage.cancellation.clone();
+                let cancellation = harness.cancellation.clone();
                 tokio::spawn(async move {
                     tokio::time::sleep(Duration::from_secs(seconds)).await;
                     cancellation.cancel();
@@ -113,9 +113,9 @@ async fn update_with_unknown_outcome_is_unsettled() {
             None => {}
         }
         let patch = json!([{"op": "add", "path": "/A", "value": 2}]);
-        let failure = stage.client.update(&operation(HOUR), "q-1", &patch).await.unwrap_err();
+        let failure = harness.client.update(&operation(HOUR), "q-1", &patch).await.unwrap_err();
         assert_eq!(failure.unsettled, unsettled, "script {script:?}: {failure:?}");
-        stage.calls();
+        harness.calls();
     }
 }
 
@@ -132,9 +132,9 @@ async fn read_outcomes() {
         ("get ?", Err(CloudErrorKind::Unreachable)),
         ("get ...", Err(CloudErrorKind::TimedOut)),
     ] {
-        let stage = Stage::new(script, 25);
-        let found = stage.client.read(&operation(HOUR), "q-1").await.map_err(|error| error.kind);
+        let harness = Harness::new(script, 25);
+        let found = harness.client.read(&operation(HOUR), "q-1").await.map_err(|error| error.kind);
         assert_eq!(found, expected, "script {script:?}");
-        stage.calls();
+        harness.calls();
     }
 }

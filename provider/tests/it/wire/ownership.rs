@@ -5,17 +5,17 @@ use std::time::Duration;
 use provider::cloud::{CloudControl, CloudError, CreateFailure};
 use serde_json::json;
 
-use super::script::{Stage, operation};
+use super::script::{Harness, operation};
 
 pub(super) const HOUR: Duration = Duration::from_secs(3600);
 
 /// Creates queue `q`. Returns the owned resource and the error message without request details.
-pub(super) async fn create(stage: &Stage, deadline: Duration) -> (String, String) {
+pub(super) async fn create(harness: &Harness, deadline: Duration) -> (String, String) {
     let text = |error: &CloudError| {
         let facts = |line: &&str| !line.trim_start().starts_with("type: ");
         error.message.lines().filter(facts).map(str::trim).collect::<Vec<_>>().join("; ")
     };
-    match stage.client.create(&operation(deadline), &json!({"QueueName": "orders"})).await {
+    match harness.client.create(&operation(deadline), &json!({"QueueName": "orders"})).await {
         Ok(created) => (format!("created {}", created.identifier), String::new()),
         Err(CreateFailure::Nothing(error)) => {
             (error.existing.as_ref().map_or("nothing".to_owned(), |id| format!("left out {id}")), text(&error))
@@ -65,26 +65,26 @@ async fn failed_create_owns_only_what_it_provably_created() {
         ("create IN_PROGRESS\nstatus FAILED@q-1/InvalidRequest#bad\nget {}", "partial q-1", None),
         ("create IN_PROGRESS\nstatus FAILED@orders/NotStabilized#slow\nget {}", "partial orders", None),
     ] {
-        let stage = Stage::new(script, 25);
-        let (found, text) = create(&stage, HOUR).await;
+        let harness = Harness::new(script, 25);
+        let (found, text) = create(&harness, HOUR).await;
         assert_eq!(found, owned, "script {script:?}: {text}");
         assert_eq!(text.split_once("; ").map(|(_, note)| note), note, "script {script:?}");
-        stage.calls();
+        harness.calls();
     }
 }
 
 /// Interrupts a create after a few seconds, by Cancel or by timeout.
-async fn cut_off(script: &str, cancel: bool) -> (String, String) {
-    let stage = Stage::new(script, 25);
+async fn run_interrupted(script: &str, cancel: bool) -> (String, String) {
+    let harness = Harness::new(script, 25);
     if cancel {
-        let cancellation = stage.cancellation.clone();
+        let cancellation = harness.cancellation.clone();
         tokio::spawn(async move {
             tokio::time::sleep(Duration::from_secs(2)).await;
             cancellation.cancel();
         });
     }
-    let found = create(&stage, if cancel { HOUR } else { Duration::from_secs(2) }).await;
-    stage.calls();
+    let found = create(&harness, if cancel { HOUR } else { Duration::from_secs(2) }).await;
+    harness.calls();
     found
 }
 
@@ -127,7 +127,7 @@ async fn interrupted_create_does_not_own_an_explicit_name() {
         ),
         ("create PENDING@orders\nstatus WEIRD\nget {}".to_owned(), false, "left out orders", Some(exists)),
     ] {
-        let (found, text) = cut_off(&script, cancel).await;
+        let (found, text) = run_interrupted(&script, cancel).await;
         assert_eq!(found, owned, "script {script:?}: {text}");
         if note.is_some() {
             assert_eq!(text.split_once("; note").map(|(_, rest)| format!("note{rest}")).as_deref(), note, "{script:?}");
@@ -137,7 +137,7 @@ async fn interrupted_create_does_not_own_an_explicit_name() {
 
 #[tokio::test(start_paused = true)]
 async fn next_run_resolves_ownership_of_an_explicit_name() {
-    for (answer, owned) in [
+    for (response, owned) in [
         // Success proves ownership.
         ("create SUCCESS@orders\nget {}", "created orders"),
         // The name was already taken, so both requests fail.
@@ -155,39 +155,39 @@ async fn next_run_resolves_ownership_of_an_explicit_name() {
         ),
     ] {
         let folder = tempfile::tempdir().unwrap();
-        let stage = Stage::with_journal("create IN_PROGRESS@orders+60\nstatus IN_PROGRESS", folder.path());
-        let cancellation = stage.cancellation.clone();
+        let harness = Harness::with_journal("create IN_PROGRESS@orders+60\nstatus IN_PROGRESS", folder.path());
+        let cancellation = harness.cancellation.clone();
         tokio::spawn(async move {
             tokio::time::sleep(Duration::from_secs(1)).await;
             cancellation.cancel();
         });
-        match stage.client.create(&operation(HOUR), &json!({"QueueName": "orders"})).await {
+        match harness.client.create(&operation(HOUR), &json!({"QueueName": "orders"})).await {
             Err(CreateFailure::Nothing(error)) => assert!(error.kept && error.accepted, "{error:?}"),
             other => panic!("{other:?}"),
         }
-        let tokens = stage.client_tokens();
+        let tokens = harness.client_tokens();
         // The engine's Cancel, and the end of the process.
-        stage.journal().settle_answered();
-        drop(stage);
+        harness.journal().settle_answered();
+        drop(harness);
 
-        let next = Stage::with_journal(answer, folder.path());
-        assert_eq!(create(&next, HOUR).await.0, owned, "{answer:?}");
-        assert_eq!(next.client_tokens()[0], tokens[0], "{answer:?}");
+        let next = Harness::with_journal(response, folder.path());
+        assert_eq!(create(&next, HOUR).await.0, owned, "{response:?}");
+        assert_eq!(next.client_tokens()[0], tokens[0], "{response:?}");
         next.calls();
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn fetching_hook_results_preserves_the_error_code() {
-    let stage = Stage::new("create FAILED/Throttling+1#slow down\nstatus FAILED\ncreate SUCCESS@q-1\nget {}", 25);
-    assert_eq!(create(&stage, HOUR).await.0, "created q-1");
-    let stage = Stage::new("create FAILED@orders/AlreadyExists#taken\nstatus FAILED", 25);
-    let (owned, text) = create(&stage, HOUR).await;
+    let harness = Harness::new("create FAILED/Throttling+1#slow down\nstatus FAILED\ncreate SUCCESS@q-1\nget {}", 25);
+    assert_eq!(create(&harness, HOUR).await.0, "created q-1");
+    let harness = Harness::new("create FAILED@orders/AlreadyExists#taken\nstatus FAILED", 25);
+    let (owned, text) = create(&harness, HOUR).await;
     assert_eq!(
         (owned.as_str(), text.as_str()),
         ("left out orders", "operation CREATE failed with \"AlreadyExists\": taken")
     );
-    stage.calls();
+    harness.calls();
 }
 
 #[tokio::test(start_paused = true)]
@@ -200,32 +200,32 @@ async fn known_failure_survives_a_later_interruption() {
         ("create FAILED/Throttling#bad\nstatus ...", true),
         ("create FAILED/Throttling#bad\nstatus ...", false),
     ] {
-        let stage = Stage::new(script, 25);
-        let cancellation = stage.cancellation.clone();
+        let harness = Harness::new(script, 25);
+        let cancellation = harness.cancellation.clone();
         if cancel {
             tokio::spawn(async move {
                 tokio::time::sleep(Duration::from_secs(1)).await;
                 cancellation.cancel();
             });
         }
-        let (owned, text) = create(&stage, Duration::from_secs(5)).await;
+        let (owned, text) = create(&harness, Duration::from_secs(5)).await;
         assert_eq!(owned, "nothing");
         assert!(text.starts_with("operation CREATE failed with ") && text.ends_with(": bad"), "{text}");
-        assert!(stage.notices().is_empty(), "{:?}", stage.notices());
-        assert_eq!(stage.calls(), "create status");
+        assert!(harness.notices().is_empty(), "{:?}", harness.notices());
+        assert_eq!(harness.calls(), "create status");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn unresponsive_engine_does_not_delay_cancellation() {
-    let stage = Stage::with_deaf_engine("");
-    let cancellation = stage.cancellation.clone();
+    let harness = Harness::with_unresponsive_engine("");
+    let cancellation = harness.cancellation.clone();
     tokio::spawn(async move {
         tokio::time::sleep(Duration::from_secs(1)).await;
         cancellation.cancel();
     });
-    stage.client.warn(super::script::URN, "careful").await;
-    assert_eq!((stage.notices(), stage.seconds()), (vec!["careful".to_owned()], 1.0));
+    harness.client.warn(super::script::URN, "careful").await;
+    assert_eq!((harness.notices(), harness.seconds()), (vec!["careful".to_owned()], 1.0));
 }
 
 #[tokio::test(start_paused = true)]
@@ -240,6 +240,6 @@ async fn k01_only_the_final_status_proves_ownership_of_an_explicit_name() {
         ("\nstatus !AccessDeniedException\nget {}", false, "left out orders"),
         ("\nstatus IN_PROGRESS@orders\nstatus FAILED/InvalidRequest\nget {}", false, "left out orders"),
     ] {
-        assert_eq!(cut_off(&format!("create IN_PROGRESS@orders{rest}"), cancel).await.0, expected, "{rest:?}");
+        assert_eq!(run_interrupted(&format!("create IN_PROGRESS@orders{rest}"), cancel).await.0, expected, "{rest:?}");
     }
 }

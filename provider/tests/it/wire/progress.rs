@@ -7,12 +7,12 @@ use provider::redact::Secrets;
 use serde_json::json;
 use value::Value;
 
-use super::script::{Stage, URN, operation};
+use super::script::{Harness, URN, operation};
 
 const HOUR: Duration = Duration::from_secs(3600);
 
-async fn create(stage: &Stage) {
-    stage.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await.unwrap();
+async fn create(harness: &Harness) {
+    harness.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await.unwrap();
 }
 
 #[tokio::test(start_paused = true)]
@@ -21,20 +21,21 @@ async fn progress_shows_service_messages_or_a_default() {
     let end = "status SUCCESS@q-1\nget {}";
     // Each service message appears once.
     let script = format!("create IN_PROGRESS+4\n{}{}{end}", polls("#Creating queue", 2), polls("#Waiting for it", 2));
-    let stage = Stage::new(&script, 25);
-    create(&stage).await;
-    assert_eq!(stage.notices(), ["Creating queue", "Waiting for it"]);
+    let harness = Harness::new(&script, 25);
+    create(&harness).await;
+    assert_eq!(harness.notices(), ["Creating queue", "Waiting for it"]);
     // Without a message: after 10 s, then every 15 s.
-    let stage = Stage::new(&format!("create IN_PROGRESS+4\n{}{end}", polls("", 12)), 25);
-    create(&stage).await;
+    let harness = Harness::new(&format!("create IN_PROGRESS+4\n{}{end}", polls("", 12)), 25);
+    create(&harness).await;
     assert_eq!(
-        stage.notices(),
+        harness.notices(),
         ["create is IN_PROGRESS for 12 s", "create is IN_PROGRESS for 28 s", "create is IN_PROGRESS for 44 s"]
     );
     // Fast operations report nothing.
-    let stage = Stage::new("create IN_PROGRESS#Creating\nstatus IN_PROGRESS#Creating\nstatus SUCCESS@q-1\nget {}", 25);
-    create(&stage).await;
-    assert!(stage.notices().is_empty(), "{:?}", stage.notices());
+    let harness =
+        Harness::new("create IN_PROGRESS#Creating\nstatus IN_PROGRESS#Creating\nstatus SUCCESS@q-1\nget {}", 25);
+    create(&harness).await;
+    assert!(harness.notices().is_empty(), "{:?}", harness.notices());
 }
 
 #[tokio::test(start_paused = true)]
@@ -44,10 +45,10 @@ async fn progress_redacts_secrets() {
     for (secrets, expected) in [(Some(&secrets), "bad [secret]?"), (None, "create is IN_PROGRESS for 12 s")] {
         let script = "create IN_PROGRESS+4\nstatus IN_PROGRESS+8#bad hunter22?\nstatus IN_PROGRESS+1#bad hunter22?\n\
                       status SUCCESS@q-1\nget {}";
-        let stage = Stage::new(script, 25);
+        let harness = Harness::new(script, 25);
         let operation = Operation { secrets, ..operation(HOUR) };
-        stage.client.create(&operation, &json!({})).await.unwrap();
-        assert_eq!(stage.notices(), [expected]);
+        harness.client.create(&operation, &json!({})).await.unwrap();
+        assert_eq!(harness.notices(), [expected]);
     }
 }
 
@@ -58,32 +59,32 @@ async fn delete_reports_progress() {
     for (secrets, expected) in [(Some(&secrets), "emptying [secret]"), (None, "delete is IN_PROGRESS for 12 s")] {
         let script = "delete IN_PROGRESS+4\nstatus IN_PROGRESS+8#emptying hunter22\nstatus IN_PROGRESS+1#emptying hunter22\n\
                       status SUCCESS";
-        let stage = Stage::new(script, 25);
-        stage.client.delete(&Operation { secrets, ..operation(HOUR) }, "q-1").await.unwrap();
-        assert_eq!(stage.notices(), [expected]);
+        let harness = Harness::new(script, 25);
+        harness.client.delete(&Operation { secrets, ..operation(HOUR) }, "q-1").await.unwrap();
+        assert_eq!(harness.notices(), [expected]);
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn type_warning_is_issued_once_per_process() {
     let once = std::sync::Arc::default();
-    let stages = [(); 2].map(|()| Stage::new("", 25).saying_once(&once));
-    for stage in &stages {
-        stage.client.warn_once(URN, "a").await;
-        stage.client.warn_once(URN, "a").await;
-        stage.client.debug(URN, "d").await;
+    let stages = [(); 2].map(|()| Harness::new("", 25).saying_once(&once));
+    for harness in &stages {
+        harness.client.warn_once(URN, "a").await;
+        harness.client.warn_once(URN, "a").await;
+        harness.client.debug(URN, "d").await;
     }
     stages[1].client.warn_once(URN, "b").await;
-    assert_eq!(stages.map(|stage| stage.notices().join(" ")), ["a d", "d b"]);
+    assert_eq!(stages.map(|harness| harness.notices().join(" ")), ["a d", "d b"]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn unresponsive_engine_does_not_delay_polling() {
     let script = format!("create IN_PROGRESS\n{}status SUCCESS@q-1\nget {{}}", "status IN_PROGRESS+4#a\n".repeat(3));
-    let stage = Stage::with_deaf_engine(&script);
-    create(&stage).await;
-    assert!(stage.seconds() < 14.0, "took {} s", stage.seconds());
-    stage.calls();
+    let harness = Harness::with_unresponsive_engine(&script);
+    create(&harness).await;
+    assert!(harness.seconds() < 14.0, "took {} s", harness.seconds());
+    harness.calls();
 }
 
 #[tokio::test(start_paused = true)]
@@ -92,9 +93,9 @@ async fn warn_mode_hook_produces_a_warning() {
         ("status SUCCESS@q-1#hook", None),
         ("status SUCCESS@q-1#warning hook", Some("hook Acme::Guard objected, but only warns: not tagged")),
     ] {
-        let stage = Stage::new(&format!("create IN_PROGRESS\n{last}\nget {{}}"), 25);
-        create(&stage).await;
-        assert_eq!(stage.notices(), warned.into_iter().collect::<Vec<_>>(), "{last}");
+        let harness = Harness::new(&format!("create IN_PROGRESS\n{last}\nget {{}}"), 25);
+        create(&harness).await;
+        assert_eq!(harness.notices(), warned.into_iter().collect::<Vec<_>>(), "{last}");
     }
 }
 
@@ -110,10 +111,10 @@ async fn c53_a_deletion_is_verified_on_demand() {
         // The service already reported the resource as missing.
         (true, "delete !ResourceNotFoundException", &[]),
     ] {
-        let stage = Stage::new(script, 25).verifying_deletes(verify);
-        stage.client.delete(&operation(HOUR), "q-1").await.unwrap();
-        assert_eq!(stage.notices(), notices, "{script:?}");
-        stage.calls();
+        let harness = Harness::new(script, 25).verifying_deletes(verify);
+        harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+        assert_eq!(harness.notices(), notices, "{script:?}");
+        harness.calls();
     }
 }
 
@@ -122,20 +123,20 @@ async fn c42_access_denied_is_retried_after_creating_a_role() {
     let denied =
         "create IN_PROGRESS\nstatus FAILED/AccessDenied+40#the role is not authorized to perform: sqs:SendMessage";
     // Without a new role, the denial is final.
-    let stage = Stage::new(denied, 25);
-    match stage.client.create(&operation(HOUR), &json!({})).await {
+    let harness = Harness::new(denied, 25);
+    match harness.client.create(&operation(HOUR), &json!({})).await {
         Err(CreateFailure::Nothing(error)) => assert!(error.message.contains("not authorized"), "{error}"),
         other => panic!("{other:?}"),
     }
-    stage.calls();
+    harness.calls();
     let role = Operation { type_name: "AWS::IAM::Role", ..operation(HOUR) };
     for (pause, retried) in [(30, true), (130, false)] {
         let again = if retried { "create SUCCESS@q-1\nget {}" } else { "" };
-        let stage = Stage::new(&format!("create SUCCESS@r\nget {{}}\n{denied}\n{again}"), 25);
-        stage.client.create(&role, &json!({})).await.unwrap();
+        let harness = Harness::new(&format!("create SUCCESS@r\nget {{}}\n{denied}\n{again}"), 25);
+        harness.client.create(&role, &json!({})).await.unwrap();
         tokio::time::sleep(Duration::from_secs(pause)).await;
-        let outcome = stage.client.create(&operation(HOUR), &json!({})).await;
+        let outcome = harness.client.create(&operation(HOUR), &json!({})).await;
         assert_eq!(outcome.is_ok(), retried, "{pause} s after the role");
-        stage.calls();
+        harness.calls();
     }
 }

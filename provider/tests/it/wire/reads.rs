@@ -6,13 +6,13 @@ use serde_json::json;
 use tonic::Request;
 
 use super::http_responses::MODEL;
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 use super::service::{URN, configure, provider, structure};
 
 #[tokio::test]
 async fn k18_an_import_records_the_primary_identifier_and_a_refresh_keeps_the_id() {
     const JSON_ID: &str = r#"{"Name":"q-1"}"#;
-    let server = Server::start(|_, _| Answer::json(200, MODEL)).await;
+    let server = Server::start(|_, _| Reply::json(200, MODEL)).await;
     let provider = provider();
     provider.configure(configure(&server.url, json!({}))).await.unwrap();
     for (inputs, expected) in [(None, "q-1"), (structure(json!({"name": "q-1"})), JSON_ID)] {

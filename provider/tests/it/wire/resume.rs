@@ -14,7 +14,7 @@ use tempfile::TempDir;
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
 
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 use super::service::{configure, models, plain, structure};
 
 const URN: &str = "urn:pulumi:dev::p::aws-native:test:Thing::q";
@@ -75,7 +75,7 @@ fn create(name: &str) -> Request<pb::CreateRequest> {
 async fn generated_name_is_reused_until_saved_to_state() {
     let _guard = SERIAL.lock();
     let server = Server::start(|target, _| {
-        Answer::json(
+        Reply::json(
             200,
             match target {
                 "createresource" => {
@@ -140,16 +140,16 @@ async fn early_refresh_does_not_forget_a_pending_create() {
     let _guard = SERIAL.lock();
     let server = Server::start(|target, before| match (target, before) {
         // The first provider loses the request; the second one finds it done.
-        ("createresource", 0) => Answer::json(
+        ("createresource", 0) => Reply::json(
             200,
             r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","Identifier":"q","RequestToken":"t"}}"#,
         ),
         ("createresource", _) => {
-            Answer::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","Identifier":"q","RequestToken":"t"}}"#)
+            Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","Identifier":"q","RequestToken":"t"}}"#)
         }
-        ("getresource", 0 | 1) => Answer::json(400, r#"{"__type":"ResourceNotFoundException"}"#),
-        ("getresource", _) => Answer::json(200, r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\"}"}}"#),
-        _ => Answer::json(400, r#"{"__type":"AccessDeniedException","Message":"no"}"#),
+        ("getresource", 0 | 1) => Reply::json(400, r#"{"__type":"ResourceNotFoundException"}"#),
+        ("getresource", _) => Reply::json(200, r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\"}"}}"#),
+        _ => Reply::json(400, r#"{"__type":"AccessDeniedException","Message":"no"}"#),
     })
     .await;
     let first = provider(&server.url).await;

@@ -8,20 +8,20 @@ use serde_json::json;
 
 use super::models;
 use super::ownership::HOUR;
-use super::script::{Stage, URN, operation};
+use super::script::{Harness, URN, operation};
 
 /// Creates a resource whose handler has a timeout of two minutes. Returns the id or the error, and the seconds taken.
 async fn create_with_short_handler(script: &str, timeout: Option<Duration>) -> (String, f64) {
     fn resource() -> metadata::view::Resource {
         models::resource(|model| model.handlers.create.as_mut().unwrap().timeout_minutes = Some(2))
     }
-    let mut stage = Stage::new(script, 25);
-    stage.client = stage.client.with_types(|_| Some(resource()));
+    let mut harness = Harness::new(script, 25);
+    harness.client = harness.client.with_types(|_| Some(resource()));
     let urn = value::Urn::parse(URN).unwrap();
     let request = CreateRequest { urn, properties: value::Map::new(), timeout, reads_first: true, preview: false };
-    let outcome = lifecycle::create(resource(), request, &stage.client).await;
-    stage.calls();
-    (outcome.map_or_else(|error| error.to_string(), |created| created.id), stage.seconds().round())
+    let outcome = lifecycle::create(resource(), request, &harness.client).await;
+    harness.calls();
+    (outcome.map_or_else(|error| error.to_string(), |created| created.id), harness.seconds().round())
 }
 
 #[tokio::test(start_paused = true)]
@@ -47,25 +47,28 @@ async fn k16_the_handler_timeout_bounds_each_request_and_a_custom_timeout_the_ca
 async fn k17_resource_conflicts_are_retried_for_a_short_time() {
     // The window starts at the first conflict, however long that request took.
     for conflict in ["IN_PROGRESS+60\nstatus FAILED/ResourceConflict", "!ResourceConflictException"] {
-        let stage =
-            Stage::new(&format!("update {conflict}\nupdate SUCCESS\nget {{}}\ndelete {conflict}\ndelete SUCCESS"), 25);
-        stage.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
-        stage.client.delete(&operation(HOUR), "q-1").await.unwrap();
-        assert_eq!(stage.different_tokens(), 4);
+        let harness = Harness::new(
+            &format!("update {conflict}\nupdate SUCCESS\nget {{}}\ndelete {conflict}\ndelete SUCCESS"),
+            25,
+        );
+        harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
+        harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+        assert_eq!(harness.distinct_tokens(), 4);
     }
-    let stage = Stage::new(&("delete IN_PROGRESS\nstatus FAILED/ResourceConflict+10#busy\n".repeat(4) + "get {}"), 25);
-    assert!(stage.client.delete(&operation(HOUR), "q-1").await.unwrap_err().message.contains("busy"));
-    stage.calls();
+    let harness =
+        Harness::new(&("delete IN_PROGRESS\nstatus FAILED/ResourceConflict+10#busy\n".repeat(4) + "get {}"), 25);
+    assert!(harness.client.delete(&operation(HOUR), "q-1").await.unwrap_err().message.contains("busy"));
+    harness.calls();
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_repeated_internal_failure_is_reported_after_four_attempts() {
-    let stage =
-        Stage::new(&"create IN_PROGRESS\nstatus FAILED/InternalFailure#boom (Status Code: 500)\n".repeat(4), 25);
-    let error = stage.client.create(&operation(HOUR), &json!({})).await.unwrap_err().to_string();
+    let harness =
+        Harness::new(&"create IN_PROGRESS\nstatus FAILED/InternalFailure#boom (Status Code: 500)\n".repeat(4), 25);
+    let error = harness.client.create(&operation(HOUR), &json!({})).await.unwrap_err().to_string();
     assert!(error.contains("boom") && error.contains("request token: r-1"), "{error}");
-    assert!(stage.seconds() < 20.0);
-    stage.calls();
+    assert!(harness.seconds() < 20.0);
+    harness.calls();
 }
 
 #[tokio::test(start_paused = true)]
@@ -85,10 +88,10 @@ async fn f05_a_failure_that_involves_a_new_role_is_retried_in_any_wording() {
     ] {
         let retry = if retried { "create SUCCESS@q-1\nget {}" } else { "" };
         let script = format!("create SUCCESS@infra\nget {{}}\ncreate IN_PROGRESS\nstatus FAILED/{failure}\n{retry}");
-        let stage = Stage::new(&script, 25);
-        stage.client.create(&Operation { type_name: "AWS::IAM::Role", ..operation(HOUR) }, &json!({})).await.unwrap();
+        let harness = Harness::new(&script, 25);
+        harness.client.create(&Operation { type_name: "AWS::IAM::Role", ..operation(HOUR) }, &json!({})).await.unwrap();
         tokio::time::sleep(Duration::from_secs(age)).await;
-        assert_eq!(stage.client.create(&operation(HOUR), &json!({"Role": role})).await.is_ok(), retried, "{failure}");
-        stage.calls();
+        assert_eq!(harness.client.create(&operation(HOUR), &json!({"Role": role})).await.is_ok(), retried, "{failure}");
+        harness.calls();
     }
 }

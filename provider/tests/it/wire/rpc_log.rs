@@ -14,7 +14,7 @@ use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
 
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 use super::service::models;
 
 const URN: &str = "urn:pulumi:dev::p::aws-native:test:Thing::q";
@@ -89,7 +89,7 @@ fn inputs() -> Json {
 #[tokio::test]
 async fn line_records_request_and_response() {
     let server = Server::start(|target, _| {
-        Answer::json(
+        Reply::json(
             200,
             match target {
                 "createresource" => r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t"}}"#,
@@ -152,16 +152,16 @@ async fn line_records_request_and_response() {
 async fn invariant_6_no_secret_reaches_the_log() {
     // The service echoes the secrets in a message, a model and a hook.
     let server = Server::start(|target, before| match (target, before) {
-        ("createresource", _) => Answer::json(
+        ("createresource", _) => Reply::json(
             200,
             r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t","Identifier":"q","ErrorCode":"NotStabilized",
                 "StatusMessage":"pw-canary \"quoted\" is bad, 47110815 too"}}"#,
         ),
-        ("getresource", _) => Answer::json(
+        ("getresource", _) => Reply::json(
             200,
             r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\",\"Policy\":{\"Statement\":[{\"Sid\":\"sid-canary\"}]},\"Pins\":[47110815,7]}"}}"#,
         ),
-        _ => Answer::json(400, r#"{"__type":"ValidationException","Message":"sid-canary, tk-canary and sk-canary"}"#),
+        _ => Reply::json(400, r#"{"__type":"ValidationException","Message":"sid-canary, tk-canary and sk-canary"}"#),
     })
     .await;
     let folder = tempfile::tempdir().unwrap();
@@ -223,7 +223,7 @@ async fn invariant_6_no_secret_reaches_the_log() {
 #[tokio::test]
 async fn abandoned_rpc_is_logged() {
     let server = Server::start(|_, _| {
-        Answer::json(200, r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q"}}"#)
+        Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q"}}"#)
     })
     .await;
     let folder = tempfile::tempdir().unwrap();

@@ -21,7 +21,7 @@ static NO_SECRETS: Secrets = Secrets::NONE;
 pub const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::q";
 
 /// A client under test, with its recorded calls and messages.
-pub struct Stage {
+pub struct Harness {
     pub client: Client<Script>,
     pub cancellation: CancellationToken,
     log: Arc<Log>,
@@ -50,7 +50,7 @@ pub struct Script {
     log: Arc<Log>,
 }
 
-impl Stage {
+impl Harness {
     pub fn new(script: &str, max_attempts: u32) -> Self {
         Self::with_engine(script, max_attempts, true)
     }
@@ -91,11 +91,11 @@ impl Stage {
     }
 
     /// Uses an engine that never acknowledges log messages.
-    pub fn with_deaf_engine(script: &str) -> Self {
+    pub fn with_unresponsive_engine(script: &str) -> Self {
         Self::with_engine(script, 25, false)
     }
 
-    fn with_engine(script: &str, max_attempts: u32, answers: bool) -> Self {
+    fn with_engine(script: &str, max_attempts: u32, responses: bool) -> Self {
         let log = Arc::new(Log::default());
         log.left
             .lock()
@@ -106,7 +106,7 @@ impl Stage {
         let client = Client::new(
             Script { log: log.clone() },
             location,
-            Arc::new(Display { log: log.clone(), answers }),
+            Arc::new(Display { log: log.clone(), responses }),
             cancellation.clone(),
             max_attempts,
         );
@@ -122,7 +122,7 @@ impl Stage {
     }
 
     /// The number of distinct client tokens.
-    pub fn different_tokens(&self) -> usize {
+    pub fn distinct_tokens(&self) -> usize {
         let mut tokens = self.log.tokens.lock().unwrap().clone();
         tokens.sort();
         tokens.dedup();
@@ -159,11 +159,11 @@ impl Script {
         self.log.calls.lock().unwrap().push(call.to_owned());
         let line = self.log.left.lock().unwrap().pop_front();
         let line = line.unwrap_or_else(|| panic!("unexpected {call} after the end of the script"));
-        let (expected, mut answer) = line.split_once(' ').unwrap();
+        let (expected, mut response) = line.split_once(' ').unwrap();
         assert_eq!(call, expected, "another call was expected");
-        if let Some((pause, late)) = answer.strip_prefix('~').and_then(|answer| answer.split_once(' ')) {
+        if let Some((pause, late)) = response.strip_prefix('~').and_then(|response| response.split_once(' ')) {
             tokio::time::sleep(Duration::from_millis(pause.parse().unwrap())).await;
-            answer = late;
+            response = late;
         }
         let error = |kind, message: &str, transient| RequestError {
             kind,
@@ -174,16 +174,16 @@ impl Script {
             // A message `names TOKEN` sets the error's request token.
             request_token: message.strip_prefix("names ").map(str::to_owned),
         };
-        match answer {
+        match response {
             "..." => std::future::pending().await,
             "?" => Err(error(CloudErrorKind::Unreachable, "no answer", true)),
-            _ => match answer.strip_prefix('!') {
+            _ => match response.strip_prefix('!') {
                 Some(exception) => {
                     let (code, message) = exception.split_once('#').unwrap_or((exception, "no"));
                     let transient = code == "ThrottlingException";
                     Err(error(CloudErrorKind::Service { code: code.to_owned() }, message, transient))
                 }
-                None => Ok(answer.to_owned()),
+                None => Ok(response.to_owned()),
             },
         }
     }
@@ -197,12 +197,12 @@ impl Api for Script {
             Mutation::Update { .. } => "update",
             Mutation::Delete { .. } => "delete",
         };
-        self.next(call, mutation.call()).await.map(|answer| event(&answer))
+        self.next(call, mutation.call()).await.map(|response| event(&response))
     }
 
     async fn status(&self, token: &str) -> Result<Event, RequestError> {
         self.log.polled.lock().unwrap().push(token.to_owned());
-        self.next("status", "GetResourceRequestStatus").await.map(|answer| event(&answer))
+        self.next("status", "GetResourceRequestStatus").await.map(|response| event(&response))
     }
 
     async fn get(&self, _: &str, _: &str) -> Result<String, RequestError> {
@@ -210,8 +210,8 @@ impl Api for Script {
     }
 
     async fn requests(&self) -> Result<Vec<Event>, RequestError> {
-        let answer = self.next("requests", "ListResourceRequests").await?;
-        Ok(answer.split_whitespace().filter(|text| *text != "none").map(request_in_progress).collect())
+        let response = self.next("requests", "ListResourceRequests").await?;
+        Ok(response.split_whitespace().filter(|text| *text != "none").map(request_in_progress).collect())
     }
 
     async fn cancel(&self, _: &str) -> Result<(), RequestError> {
@@ -256,13 +256,13 @@ fn request_in_progress(text: &str) -> Event {
 
 struct Display {
     log: Arc<Log>,
-    answers: bool,
+    responses: bool,
 }
 
 impl Notices for Display {
     fn show<'a>(&'a self, _: NoticeKind, urn: &'a str, text: &'a str) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
         assert_eq!(urn, URN);
         self.log.notices.lock().unwrap().push(text.to_owned());
-        if self.answers { Box::pin(std::future::ready(())) } else { Box::pin(std::future::pending()) }
+        if self.responses { Box::pin(std::future::ready(())) } else { Box::pin(std::future::pending()) }
     }
 }

@@ -12,7 +12,7 @@ use tonic::Request;
 use value::{Map, Value};
 
 use crate::wire::random::Case;
-use harness::{CANCELED, Stage};
+use harness::{CANCELED, Harness};
 use values::{CANARY, PINS, PLAIN, cases, inputs};
 
 mod harness;
@@ -26,25 +26,25 @@ fn structure(map: &Map) -> Option<bytes::Bytes> {
 }
 
 /// Runs one resource through its lifecycle.
-async fn run_lifecycle(stage: &mut Stage, case: &Case, number: u64, count: &mut u32) {
+async fn run_lifecycle(harness: &mut Harness, case: &Case, number: u64, count: &mut u32) {
     let (old, new) = (inputs(case, number, count), inputs(case, number + VALUES, count));
     let resource = case.resource;
     let urn = || format!("urn:pulumi:dev::p::{}::q{number}", resource.token());
     // Polling takes real time, so few cases use it.
     let seed = number + u64::from(*count);
-    let mood = |step: u64| if (seed + step) % 36 == 3 { 3 } else { [0, 1, 2, 4][((seed + step) % 4) as usize] };
-    stage.plays(0, resource, &[&old]);
+    let scenario = |step: u64| if (seed + step) % 36 == 3 { 3 } else { [0, 1, 2, 4][((seed + step) % 4) as usize] };
+    harness.script_responses(0, resource, &[&old]);
     let check = pb::CheckRequest { urn: urn(), news: structure(&old), ..Default::default() };
-    let answer = stage.provider.check(Request::new(check)).await;
-    if let Ok(answer) = &answer {
-        let failures = answer.get_ref().failures.iter().map(|failure| failure.reason.as_str());
-        stage.answers.extend(failures);
+    let response = harness.provider.check(Request::new(check)).await;
+    if let Ok(response) = &response {
+        let failures = response.get_ref().failures.iter().map(|failure| failure.reason.as_str());
+        harness.responses.extend(failures);
     }
-    stage.heard("Check", answer, |answer| vec![answer.inputs]);
-    stage.plays(mood(0), resource, &[&old]);
+    harness.record_response("Check", response, |response| vec![response.inputs]);
+    harness.script_responses(scenario(0), resource, &[&old]);
     let create = pb::CreateRequest { urn: urn(), properties: structure(&old), ..Default::default() };
-    let answer = stage.provider.create(Request::new(create)).await;
-    let state = stage.heard("Create", answer, |answer| vec![answer.properties]);
+    let response = harness.provider.create(Request::new(create)).await;
+    let state = harness.record_response("Create", response, |response| vec![response.properties]);
     let checkpoint = || [("__inputs".to_owned(), Value::secret(Value::Object(old.clone())))].into();
     let state: Map = state.filter(|state| state.contains_key("__inputs")).unwrap_or_else(checkpoint);
     let diff = pb::DiffRequest {
@@ -54,12 +54,12 @@ async fn run_lifecycle(stage: &mut Stage, case: &Case, number: u64, count: &mut 
         news: structure(&new),
         ..Default::default()
     };
-    let answer = stage.provider.diff(Request::new(diff)).await;
-    if let Ok(answer) = &answer {
-        stage.answers.push_str(&format!("{:?}", answer.get_ref()));
+    let response = harness.provider.diff(Request::new(diff)).await;
+    if let Ok(response) = &response {
+        harness.responses.push_str(&format!("{:?}", response.get_ref()));
     }
-    stage.heard("Diff", answer, |_| Vec::new());
-    stage.plays(mood(1), resource, &[&old]);
+    harness.record_response("Diff", response, |_| Vec::new());
+    harness.script_responses(scenario(1), resource, &[&old]);
     let read = pb::ReadRequest {
         urn: urn(),
         id: "n".to_owned(),
@@ -67,10 +67,10 @@ async fn run_lifecycle(stage: &mut Stage, case: &Case, number: u64, count: &mut 
         inputs: structure(&old),
         ..Default::default()
     };
-    let answer = stage.provider.read(Request::new(read)).await;
-    stage.heard("Read", answer, |answer| vec![answer.properties, answer.inputs]);
+    let response = harness.provider.read(Request::new(read)).await;
+    harness.record_response("Read", response, |response| vec![response.properties, response.inputs]);
     for (step, preview) in [(2, true), (2, false), (3, false)] {
-        stage.plays(mood(step), resource, &[&old, &new]);
+        harness.script_responses(scenario(step), resource, &[&old, &new]);
         let update = pb::UpdateRequest {
             urn: urn(),
             id: "n".to_owned(),
@@ -79,10 +79,10 @@ async fn run_lifecycle(stage: &mut Stage, case: &Case, number: u64, count: &mut 
             preview,
             ..Default::default()
         };
-        let answer = stage.provider.update(Request::new(update)).await;
-        stage.heard("Update", answer, |answer| vec![answer.properties]);
+        let response = harness.provider.update(Request::new(update)).await;
+        harness.record_response("Update", response, |response| vec![response.properties]);
     }
-    stage.plays(mood(4), resource, &[&new]);
+    harness.script_responses(scenario(4), resource, &[&new]);
     let delete = pb::DeleteRequest {
         urn: urn(),
         id: "n".to_owned(),
@@ -90,34 +90,34 @@ async fn run_lifecycle(stage: &mut Stage, case: &Case, number: u64, count: &mut 
         old_inputs: structure(&new),
         ..Default::default()
     };
-    let answer = stage.provider.delete(Request::new(delete)).await;
-    stage.heard("Delete", answer, |()| Vec::new());
+    let response = harness.provider.delete(Request::new(delete)).await;
+    harness.record_response("Delete", response, |()| Vec::new());
 }
 
 /// A creation that is interrupted and cannot be stopped.
-async fn interrupt(stage: &mut Stage, case: &Case, count: &mut u32) {
+async fn interrupt(harness: &mut Harness, case: &Case, count: &mut u32) {
     let mut inputs = inputs(case, 0, count);
     inputs.insert("alpha".to_owned(), Value::secret(format!("last-{CANARY}")));
     // The fake engine and service share this thread, so the wait below must yield.
-    stage.plays(CANCELED, case.resource, &[&inputs]);
+    harness.script_responses(CANCELED, case.resource, &[&inputs]);
     let urn = format!("urn:pulumi:dev::p::{}::last", case.resource.token());
     let create = pb::CreateRequest { urn, properties: structure(&inputs), ..Default::default() };
-    let asked = stage.server.count("getresourcerequeststatus");
+    let asked = harness.server.count("getresourcerequeststatus");
     let cancel = async {
-        while stage.server.count("getresourcerequeststatus") == asked {
+        while harness.server.count("getresourcerequeststatus") == asked {
             tokio::task::yield_now().await;
         }
-        stage.provider.cancel(Request::new(())).await.unwrap();
+        harness.provider.cancel(Request::new(())).await.unwrap();
     };
-    let (answer, ()) = tokio::join!(stage.provider.create(Request::new(create)), cancel);
-    stage.heard("interrupted Create", answer, |answer| vec![answer.properties]);
-    assert!(stage.server.count("cancelresourcerequest") > 0);
+    let (response, ()) = tokio::join!(harness.provider.create(Request::new(create)), cancel);
+    harness.record_response("interrupted Create", response, |response| vec![response.properties]);
+    assert!(harness.server.count("cancelresourcerequest") > 0);
 }
 
 /// Returns the lines that contain a secret.
-fn leaks(said: &BTreeMap<String, String>) -> Vec<String> {
+fn leaks(captured: &BTreeMap<String, String>) -> Vec<String> {
     let sink = |line: &str| line.find(CANARY).or_else(|| line.find(PINS));
-    let leaks = said.iter().flat_map(|(name, text)| {
+    let leaks = captured.iter().flat_map(|(name, text)| {
         text.lines().filter_map(move |line| {
             let at = sink(line)?;
             let from = line.floor_char_boundary(at.saturating_sub(200));
@@ -132,16 +132,16 @@ fn leaks(said: &BTreeMap<String, String>) -> Vec<String> {
 async fn invariant_6_no_output_leaks_a_secret() {
     let (mut count, mut found, mut everything) = (0, Vec::new(), BTreeMap::<String, String>::new());
     for case in cases().values() {
-        let mut stage = Stage::new().await;
+        let mut harness = Harness::new().await;
         for number in 0..VALUES {
-            run_lifecycle(&mut stage, case, number, &mut count).await;
+            run_lifecycle(&mut harness, case, number, &mut count).await;
         }
         if case.resource.cfn_type() == PLAIN {
-            interrupt(&mut stage, case, &mut count).await;
+            interrupt(&mut harness, case, &mut count).await;
         }
-        let said = stage.said();
-        found.extend(leaks(&said).into_iter().map(|leak| format!("{}: {leak}", case.resource.token())));
-        said.into_iter().for_each(|(name, text)| everything.entry(name).or_default().push_str(&text));
+        let captured = harness.captured();
+        found.extend(leaks(&captured).into_iter().map(|leak| format!("{}: {leak}", case.resource.token())));
+        captured.into_iter().for_each(|(name, text)| everything.entry(name).or_default().push_str(&text));
     }
     assert!(found.is_empty(), "{} times:\n{}", found.len(), found[..found.len().min(8)].join("\n"));
     // Verify that the output did include patches, schema warnings and service messages.

@@ -12,7 +12,7 @@ use serde_json::json;
 use tokio_util::sync::CancellationToken;
 use tonic::{Code, Request, Status};
 
-use super::server::{Answer, Server};
+use super::server::{Reply, Server};
 
 /// Generous, for slow machines: uncanceled calls would take minutes. Virtual-clock tests check the real one-second
 /// limit.
@@ -66,8 +66,8 @@ pub fn configure(url: &str, more: serde_json::Value) -> Request<pb::ConfigureReq
     Request::new(pb::ConfigureRequest { args: structure(args), ..Default::default() })
 }
 
-pub(super) fn refused<T>(answer: Result<T, Status>) -> (Code, String) {
-    let status = answer.err().unwrap();
+pub(super) fn rejected<T>(response: Result<T, Status>) -> (Code, String) {
+    let status = response.err().unwrap();
     (status.code(), status.message().to_owned())
 }
 
@@ -90,18 +90,18 @@ async fn c89_before_configure() {
     let update = pb::UpdateRequest { urn: urn(), id: "q".to_owned(), ..Default::default() };
     let delete = pb::DeleteRequest { urn: urn(), id: "q".to_owned(), ..Default::default() };
     for (code, text) in [
-        refused(provider.create(Request::new(create)).await),
-        refused(provider.read(Request::new(read)).await),
-        refused(provider.update(Request::new(update)).await),
-        refused(provider.delete(Request::new(delete)).await),
-        refused(provider.invoke(Request::new(Default::default())).await),
-        refused(provider.list(Request::new(Default::default())).await),
+        rejected(provider.create(Request::new(create)).await),
+        rejected(provider.read(Request::new(read)).await),
+        rejected(provider.update(Request::new(update)).await),
+        rejected(provider.delete(Request::new(delete)).await),
+        rejected(provider.invoke(Request::new(Default::default())).await),
+        rejected(provider.list(Request::new(Default::default())).await),
     ] {
         assert_eq!(code, Code::FailedPrecondition, "{text}");
         assert!(text.starts_with("provider is not configured"), "{text}");
     }
-    assert_eq!(refused(provider.construct(Request::new(Default::default())).await).0, Code::Unimplemented);
-    assert_eq!(refused(provider.call(Request::new(Default::default())).await).1, "Call is not yet implemented");
+    assert_eq!(rejected(provider.construct(Request::new(Default::default())).await).0, Code::Unimplemented);
+    assert_eq!(rejected(provider.call(Request::new(Default::default())).await).1, "Call is not yet implemented");
     provider.get_mapping(Request::new(Default::default())).await.unwrap();
     let check = pb::CheckRequest { urn: urn(), news: structure(json!({"name": "q"})), ..Default::default() };
     assert_eq!(plain(&provider.check(Request::new(check)).await.unwrap().into_inner().inputs), json!({"name": "q"}));
@@ -114,18 +114,18 @@ async fn malformed_requests_are_rejected_without_crashing() {
         provider.check(Request::new(pb::CheckRequest { urn: urn.to_owned(), news, ..Default::default() }))
     };
     let token = |token: &str| URN.replace("aws-native:test:Thing", token);
-    assert_eq!(refused(check("nonsense", None).await).0, Code::InvalidArgument);
-    let (code, text) = refused(check(&token("aws-native:test:Nothing"), None).await);
+    assert_eq!(rejected(check("nonsense", None).await).0, Code::InvalidArgument);
+    let (code, text) = rejected(check(&token("aws-native:test:Nothing"), None).await);
     assert_eq!(code, Code::NotFound);
     assert!(text.starts_with("resource type aws-native:test:Nothing not found"), "{text}");
 
     for bytes in [nested(100_000), vec![0xff; 100]] {
-        let (code, text) = refused(check(URN, Some(bytes.into())).await);
+        let (code, text) = rejected(check(URN, Some(bytes.into())).await);
         assert_eq!(code, Code::InvalidArgument, "{text}");
         assert!(text.starts_with("malformed resource inputs: "), "{text}");
     }
     assert_eq!(
-        refused(provider.get_schema(Request::new(pb::GetSchemaRequest { version: 1, ..Default::default() })).await).1,
+        rejected(provider.get_schema(Request::new(pb::GetSchemaRequest { version: 1, ..Default::default() })).await).1,
         "unsupported schema version 1"
     );
 }
@@ -154,7 +154,7 @@ fn nested(levels: usize) -> Vec<u8> {
 #[tokio::test]
 async fn full_resource_lifecycle() {
     let server = Server::start(|target, _| {
-        Answer::json(
+        Reply::json(
             200,
             match target {
                 "createresource" => r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","Identifier":"q"}}"#,
@@ -182,7 +182,7 @@ async fn full_resource_lifecycle() {
 #[tokio::test]
 async fn partial_create_is_in_the_error_detail() {
     let server = Server::start(|target, _| {
-        Answer::json(
+        Reply::json(
             200,
             match target {
                 "getresource" => r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\",\"Arn\":\"x\"}"}}"#,
@@ -207,10 +207,7 @@ async fn partial_create_is_in_the_error_detail() {
 #[tokio::test]
 async fn invariant_9_cancel_stops_running_operations() {
     let server = Server::start(|_, _| {
-        Answer::json(
-            200,
-            r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q-1"}}"#,
-        )
+        Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q-1"}}"#)
     })
     .await;
     let provider = std::sync::Arc::new(provider());
@@ -238,7 +235,7 @@ async fn invariant_9_cancel_stops_running_operations() {
 #[tokio::test]
 async fn c50_access_denied_lists_permissions_once() {
     let server = Server::start(|_, _| {
-        Answer::json(400, r#"{"__type":"AccessDeniedException","Message":"User is not authorized"}"#)
+        Reply::json(400, r#"{"__type":"AccessDeniedException","Message":"User is not authorized"}"#)
     })
     .await;
     let provider = provider();
@@ -246,7 +243,7 @@ async fn c50_access_denied_lists_permissions_once() {
     let create =
         pb::CreateRequest { urn: URN.to_owned(), properties: structure(json!({"name": "q"})), ..Default::default() };
     assert_eq!(
-        refused(provider.create(Request::new(create)).await).1,
+        rejected(provider.create(Request::new(create)).await).1,
         "creating resource: CreateResource failed with \"AccessDeniedException\": User is not authorized\n  type: \
          AWS::Test::Thing, request id: id-1, region: us-east-1\n  next step: allow the caller these IAM actions: \
          cloudformation:CreateResource, cloudformation:GetResourceRequestStatus, cloudformation:GetResource, \

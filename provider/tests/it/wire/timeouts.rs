@@ -6,7 +6,7 @@ use provider::cloud::CloudControl as _;
 use provider::lifecycle::{UpdateRequest, update};
 
 use super::models;
-use super::script::{Stage, URN, operation};
+use super::script::{Harness, URN, operation};
 use super::waiting::first_line;
 
 #[tokio::test(start_paused = true)]
@@ -33,7 +33,7 @@ async fn c18_custom_timeout_covers_the_whole_operation() {
             "updating resource: operation UPDATE failed with \"Throttling\": no",
         ),
     ] {
-        let stage = Stage::new(script, 25);
+        let harness = Harness::new(script, 25);
         let request = UpdateRequest {
             id: "q-1".to_owned(),
             urn: value::Urn::parse(URN).unwrap(),
@@ -45,20 +45,20 @@ async fn c18_custom_timeout_covers_the_whole_operation() {
             reads_first: true,
             preview: false,
         };
-        let text = update(thing, request, &stage.client).await.unwrap_err().to_string();
+        let text = update(thing, request, &harness.client).await.unwrap_err().to_string();
         assert_eq!(first_line(&text), expected, "script {script:?}");
-        assert!(stage.seconds() < 3.0, "script {script:?}: took {} s", stage.seconds());
-        stage.calls();
+        assert!(harness.seconds() < 3.0, "script {script:?}: took {} s", harness.seconds());
+        harness.calls();
     }
     for (script, expected) in [
         ("delete IN_PROGRESS\nstatus IN_PROGRESS\nstatus IN_PROGRESS\ncancel ok", "(last status IN_PROGRESS)"),
         ("delete ...", "(no answer yet)"),
         ("delete IN_PROGRESS\nstatus FAILED/Throttling+60#no\nget {}", "failed with \"Throttling\": no"),
     ] {
-        let stage = Stage::new(script, 25);
-        let error = stage.client.delete(&operation(limit), "q-1").await.unwrap_err();
+        let harness = Harness::new(script, 25);
+        let error = harness.client.delete(&operation(limit), "q-1").await.unwrap_err();
         assert!(first_line(&error.message).contains(expected), "script {script:?}: {error}");
-        assert!(stage.seconds() < 3.0, "script {script:?}: took {} s", stage.seconds());
-        stage.calls();
+        assert!(harness.seconds() < 3.0, "script {script:?}: took {} s", harness.seconds());
+        harness.calls();
     }
 }

@@ -5,13 +5,13 @@ use std::time::Duration;
 use provider::cloud::{CloudControl, CloudErrorKind, CreateFailure};
 use serde_json::json;
 
-use super::script::{Stage, operation};
+use super::script::{Harness, operation};
 
 const HOUR: Duration = Duration::from_secs(3600);
 
 /// Runs a create and summarizes the result.
-async fn create(stage: &Stage, deadline: Duration) -> String {
-    match stage.client.create(&operation(deadline), &json!({"QueueName": "q"})).await {
+async fn create(harness: &Harness, deadline: Duration) -> String {
+    match harness.client.create(&operation(deadline), &json!({"QueueName": "q"})).await {
         Ok(created) => format!("created {} {}", created.identifier, created.model),
         Err(CreateFailure::Nothing(error)) => format!("nothing: {}", first_line(&error.message)),
         Err(CreateFailure::Partial { identifier, model, error }) => {
@@ -113,9 +113,9 @@ async fn create_outcomes() {
             "partial q-1 {}: getting resource request status: GetResourceRequestStatus failed with \"AccessDeniedException\": no",
         ),
     ] {
-        let stage = Stage::new(script, 25);
-        assert_eq!(create(&stage, HOUR).await, expected, "script {script:?}");
-        assert_eq!(stage.calls(), calls, "script {script:?}");
+        let harness = Harness::new(script, 25);
+        assert_eq!(create(&harness, HOUR).await, expected, "script {script:?}");
+        assert_eq!(harness.calls(), calls, "script {script:?}");
     }
 }
 
@@ -123,28 +123,28 @@ async fn create_outcomes() {
 async fn c11_a_resource_that_cannot_be_read_yet_is_not_lost() {
     let absent = "get !ResourceNotFoundException\n";
     for count in 1..5 {
-        let stage = Stage::new(&format!("create SUCCESS@rtbassoc-1\n{}get {{}}", absent.repeat(count)), 25);
-        assert_eq!(create(&stage, HOUR).await, "created rtbassoc-1 {}", "{count} times");
-        assert!(stage.notices().len() <= 1, "{:?}", stage.notices());
-        stage.calls();
+        let harness = Harness::new(&format!("create SUCCESS@rtbassoc-1\n{}get {{}}", absent.repeat(count)), 25);
+        assert_eq!(create(&harness, HOUR).await, "created rtbassoc-1 {}", "{count} times");
+        assert!(harness.notices().len() <= 1, "{:?}", harness.notices());
+        harness.calls();
     }
     // If it never becomes readable, the error carries the identifier.
-    let stage = Stage::new(&format!("create SUCCESS@rtbassoc-1\n{}", absent.repeat(5)), 25);
-    let told = create(&stage, HOUR).await;
-    assert!(told.starts_with("partial rtbassoc-1 -: reading resource state: "), "{told}");
-    assert!(stage.seconds() < 60.0, "took {} s", stage.seconds());
-    stage.calls();
+    let harness = Harness::new(&format!("create SUCCESS@rtbassoc-1\n{}", absent.repeat(5)), 25);
+    let reported = create(&harness, HOUR).await;
+    assert!(reported.starts_with("partial rtbassoc-1 -: reading resource state: "), "{reported}");
+    assert!(harness.seconds() < 60.0, "took {} s", harness.seconds());
+    harness.calls();
 }
 
 #[tokio::test(start_paused = true)]
 async fn c17_throttled_operations_are_submitted_again_with_new_tokens() {
     let throttled = "create IN_PROGRESS\nstatus FAILED/Throttling+1#Rate exceeded\n";
-    let stage = Stage::new(&format!("{throttled}{throttled}{throttled}create SUCCESS@q-1\nget {{}}"), 25);
-    assert_eq!(create(&stage, HOUR).await, "created q-1 {}");
-    assert_eq!(stage.calls(), "create status create status create status create get");
-    assert_eq!(stage.different_tokens(), 4);
-    assert_eq!(stage.notices()[0], "Retrying after \"Throttling\" error (attempt 1/25, waiting 1 s)");
-    assert_eq!(stage.notices().len(), 3);
+    let harness = Harness::new(&format!("{throttled}{throttled}{throttled}create SUCCESS@q-1\nget {{}}"), 25);
+    assert_eq!(create(&harness, HOUR).await, "created q-1 {}");
+    assert_eq!(harness.calls(), "create status create status create status create get");
+    assert_eq!(harness.distinct_tokens(), 4);
+    assert_eq!(harness.notices()[0], "Retrying after \"Throttling\" error (attempt 1/25, waiting 1 s)");
+    assert_eq!(harness.notices().len(), 3);
 }
 
 /// If the failure has an identifier, a retry could create a duplicate.
@@ -175,22 +175,22 @@ async fn c17_transient_failure_is_retried_unless_a_resource_was_created() {
             (format!("{}get {{}}", failed("@q-1")), "partial q-1 {}: operation CREATE failed", 1),
             (format!("{}get ?", failed("@q-1")), "partial q-1 -: operation CREATE failed", 1),
         ] {
-            let stage = Stage::new(&script, 25);
-            let found = create(&stage, HOUR).await;
+            let harness = Harness::new(&script, 25);
+            let found = create(&harness, HOUR).await;
             assert!(found.starts_with(expected), "script {script:?}: {found}");
-            assert_eq!(stage.different_tokens(), tokens, "script {script:?}");
-            stage.calls();
+            assert_eq!(harness.distinct_tokens(), tokens, "script {script:?}");
+            harness.calls();
         }
         for (script, expected) in [
             (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete SUCCESS"), true),
             (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete IN_PROGRESS\nstatus FAILED/NotFound"), true),
             (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete !AccessDeniedException\nget {{}}"), false),
         ] {
-            let stage = Stage::new(&script, 25);
-            let found = stage.client.delete(&operation(HOUR), "q-1").await;
+            let harness = Harness::new(&script, 25);
+            let found = harness.client.delete(&operation(HOUR), "q-1").await;
             assert_eq!(found.is_ok(), expected, "script {script:?}");
-            assert_eq!(stage.different_tokens(), 2, "script {script:?}");
-            stage.calls();
+            assert_eq!(harness.distinct_tokens(), 2, "script {script:?}");
+            harness.calls();
         }
     }
 }
@@ -198,34 +198,34 @@ async fn c17_transient_failure_is_retried_unless_a_resource_was_created() {
 #[tokio::test(start_paused = true)]
 async fn attempts_are_counted() {
     let throttled = "create FAILED/Throttling+1\nstatus FAILED/Throttling+1\n";
-    let stage = Stage::new(&throttled.repeat(2), 2);
-    assert!(create(&stage, HOUR).await.starts_with("nothing: operation CREATE failed with \"Throttling\""));
-    assert_eq!(stage.calls(), "create status create status");
+    let harness = Harness::new(&throttled.repeat(2), 2);
+    assert!(create(&harness, HOUR).await.starts_with("nothing: operation CREATE failed with \"Throttling\""));
+    assert_eq!(harness.calls(), "create status create status");
 }
 
 #[tokio::test(start_paused = true)]
 async fn c45_completion_is_detected_promptly() {
     // Completion at 4 s is detected before 5.5 s.
-    let stage = Stage::new(
+    let harness = Harness::new(
         "create IN_PROGRESS@a\nstatus IN_PROGRESS\nstatus IN_PROGRESS\nstatus IN_PROGRESS\nstatus SUCCESS\nget {}",
         25,
     );
-    assert_eq!(create(&stage, HOUR).await, "created a {}");
-    assert!((4.0..5.5).contains(&stage.seconds()), "took {} s", stage.seconds());
+    assert_eq!(create(&harness, HOUR).await, "created a {}");
+    assert!((4.0..5.5).contains(&harness.seconds()), "took {} s", harness.seconds());
 }
 
 #[tokio::test(start_paused = true)]
 async fn c18_a_deadline_ends_the_wait_and_cancels_the_request() {
-    let stage = Stage::new(
+    let harness = Harness::new(
         "create IN_PROGRESS@q-1\nstatus IN_PROGRESS\nstatus IN_PROGRESS\ncancel ok\nget !AccessDeniedException",
         25,
     );
     assert_eq!(
-        create(&stage, Duration::from_secs(2)).await,
+        create(&harness, Duration::from_secs(2)).await,
         "partial q-1 -: operation CREATE did not finish within 2 s (last status IN_PROGRESS); it may still finish"
     );
-    assert_eq!(stage.calls(), "create status status cancel get");
-    assert!(stage.seconds() < 3.0, "took {} s", stage.seconds());
+    assert_eq!(harness.calls(), "create status status cancel get");
+    assert!(harness.seconds() < 3.0, "took {} s", harness.seconds());
 }
 
 /// A 2 s deadline, plus 5 s in total for cleanup calls that hang.
@@ -242,17 +242,17 @@ async fn cleanup_after_the_deadline_shares_one_timeout() {
         ("update IN_PROGRESS+60\ncancel ok\nget {}", 2.0),
         ("delete IN_PROGRESS+60\ncancel ...", 7.0),
     ] {
-        let stage = Stage::new(script, 25);
+        let harness = Harness::new(script, 25);
         let message = match script.split(' ').next().unwrap() {
-            "create" => match stage.client.create(&deadline, &json!({"QueueName": "q"})).await.unwrap_err() {
+            "create" => match harness.client.create(&deadline, &json!({"QueueName": "q"})).await.unwrap_err() {
                 CreateFailure::Nothing(error) | CreateFailure::Partial { error, .. } => error.message,
             },
-            "update" => stage.client.update(&deadline, "q", &json!([])).await.unwrap_err().error.message,
-            _ => stage.client.delete(&deadline, "q").await.unwrap_err().message,
+            "update" => harness.client.update(&deadline, "q", &json!([])).await.unwrap_err().error.message,
+            _ => harness.client.delete(&deadline, "q").await.unwrap_err().message,
         };
         assert!(message.contains("did not finish within 2 s"), "script {script:?}: {message}");
-        assert!((stage.seconds() - ends_at).abs() < 0.1, "script {script:?}: {} s", stage.seconds());
-        stage.calls();
+        assert!((harness.seconds() - ends_at).abs() < 0.1, "script {script:?}: {} s", harness.seconds());
+        harness.calls();
     }
 }
 
@@ -279,52 +279,52 @@ async fn cancel_ends_every_wait_within_a_second_and_keeps_the_identifier() {
         // While reading back.
         ("create SUCCESS@q-1\nget ...", "partial q-1 -: reading resource state: GetResource was canceled"),
     ] {
-        let stage = Stage::new(script, 25);
-        let cancellation = stage.cancellation.clone();
+        let harness = Harness::new(script, 25);
+        let cancellation = harness.cancellation.clone();
         tokio::spawn(async move {
             tokio::time::sleep(Duration::from_millis(5_000)).await;
             cancellation.cancel();
         });
-        assert_eq!(create(&stage, HOUR).await, expected, "script {script:?}");
-        let late = stage.seconds() - 5.0;
+        assert_eq!(create(&harness, HOUR).await, expected, "script {script:?}");
+        let late = harness.seconds() - 5.0;
         assert!(late < 1.0, "script {script:?}: {late} s after the cancellation");
-        stage.calls();
+        harness.calls();
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_canceled_provider_starts_nothing() {
-    let stage = Stage::new("", 25);
-    stage.cancellation.cancel();
-    assert_eq!(create(&stage, HOUR).await, "nothing: operation CREATE was canceled before it started");
-    let read = stage.client.read(&operation(HOUR), "q-1").await;
+    let harness = Harness::new("", 25);
+    harness.cancellation.cancel();
+    assert_eq!(create(&harness, HOUR).await, "nothing: operation CREATE was canceled before it started");
+    let read = harness.client.read(&operation(HOUR), "q-1").await;
     assert_eq!(read.map_err(|error| error.kind), Err(CloudErrorKind::Canceled));
-    stage.calls();
+    harness.calls();
 }
 
 #[tokio::test(start_paused = true)]
 async fn c42_retries_while_a_new_role_propagates() {
     let unknown = "create IN_PROGRESS\nstatus FAILED/InvalidRequest+40#The role defined for the function cannot be assumed by Lambda\n";
-    let stage = Stage::new(&format!("{unknown}create SUCCESS@q-1\nget {{}}"), 25);
-    assert_eq!(create(&stage, HOUR).await, "created q-1 {}");
-    stage.calls();
+    let harness = Harness::new(&format!("{unknown}create SUCCESS@q-1\nget {{}}"), 25);
+    assert_eq!(create(&harness, HOUR).await, "created q-1 {}");
+    harness.calls();
     // Also if the failure has the identifier of a resource that was not created.
     let named = "create IN_PROGRESS@q-1\nstatus FAILED@q-1/InvalidRequest+1#The role cannot be assumed by Lambda.\nget !ResourceNotFoundException\n";
-    let stage = Stage::new(&format!("{named}create SUCCESS@q-1\nget {{}}"), 25);
-    assert_eq!(create(&stage, HOUR).await, "created q-1 {}");
-    assert_eq!(stage.different_tokens(), 2);
-    stage.calls();
+    let harness = Harness::new(&format!("{named}create SUCCESS@q-1\nget {{}}"), 25);
+    assert_eq!(create(&harness, HOUR).await, "created q-1 {}");
+    assert_eq!(harness.distinct_tokens(), 2);
+    harness.calls();
     // An update that switches to a new role fails the same way.
-    let stage = Stage::new(
+    let harness = Harness::new(
         "update IN_PROGRESS\nstatus FAILED/InvalidRequest+1#The role defined for the function cannot be assumed by Lambda.\nupdate SUCCESS\nget {}",
         25,
     );
-    stage.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
-    stage.calls();
+    harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
+    harness.calls();
     // Retries are bounded.
-    let stage = Stage::new(&unknown.repeat(4), 25);
-    assert!(create(&stage, HOUR).await.contains("cannot be assumed"));
-    assert!(stage.seconds() < 150.0, "took {} s", stage.seconds());
+    let harness = Harness::new(&unknown.repeat(4), 25);
+    assert!(create(&harness, HOUR).await.contains("cannot be assumed"));
+    assert!(harness.seconds() < 150.0, "took {} s", harness.seconds());
 }
 
 #[tokio::test(start_paused = true)]
@@ -350,17 +350,17 @@ async fn failure_reports_whether_a_resource_may_remain() {
         ("update SUCCESS\nget !AccessDeniedException#no", true),
         ("get !AccessDeniedException#no", false),
     ] {
-        let stage = Stage::new(script, 25);
+        let harness = Harness::new(script, 25);
         let error = match script.split(' ').next().unwrap() {
-            "create" => match stage.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await {
+            "create" => match harness.client.create(&operation(HOUR), &json!({"QueueName": "q"})).await {
                 Err(CreateFailure::Nothing(error)) => error,
                 other => panic!("script {script:?}: {other:?}"),
             },
-            "delete" => stage.client.delete(&operation(HOUR), "q").await.unwrap_err(),
-            "update" => stage.client.update(&operation(HOUR), "q", &json!([])).await.unwrap_err().error,
-            _ => stage.client.read(&operation(HOUR), "q").await.unwrap_err(),
+            "delete" => harness.client.delete(&operation(HOUR), "q").await.unwrap_err(),
+            "update" => harness.client.update(&operation(HOUR), "q", &json!([])).await.unwrap_err().error,
+            _ => harness.client.read(&operation(HOUR), "q").await.unwrap_err(),
         };
         assert_eq!(error.accepted, expected, "script {script:?}: {error}");
-        stage.calls();
+        harness.calls();
     }
 }

@@ -6,11 +6,11 @@ use metadata::view::Resource;
 use provider::lifecycle::{self, ReadRequest, UpdateRequest};
 use serde_json::{Value as Json, json};
 
-use super::{differs, patched, planned, refreshed_inputs, same};
+use super::{assert_drift, assert_equivalent, patched, planned, refreshed_inputs};
 use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::refreshed;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 /// A type with simple, alternative, pattern, constant, sibling-dependent and unparsable transforms.
 fn cluster() -> Resource {
@@ -63,33 +63,38 @@ const KEY: &str = "arn:aws:kms:eu-west-1:111122223333:key/1234-abcd";
 
 #[tokio::test]
 async fn c27_disabled_equals_replicating() {
-    same(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "REPLICATING" })).await;
-    same(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "DISABLED" })).await;
-    same(cluster(), json!({ "mode": "ENABLED" }), json!({ "Mode": "ENABLED" })).await;
-    differs(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "ENABLED" })).await;
-    differs(cluster(), json!({ "mode": "ENABLED" }), json!({ "Mode": "REPLICATING" })).await;
+    assert_equivalent(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "REPLICATING" })).await;
+    assert_equivalent(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "DISABLED" })).await;
+    assert_equivalent(cluster(), json!({ "mode": "ENABLED" }), json!({ "Mode": "ENABLED" })).await;
+    assert_drift(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "ENABLED" })).await;
+    assert_drift(cluster(), json!({ "mode": "ENABLED" }), json!({ "Mode": "REPLICATING" })).await;
 }
 
 #[tokio::test]
 async fn c28_transformed_values_have_no_diff() {
-    same(cluster(), json!({ "identifier": "MyDB" }), json!({ "Identifier": "mydb" })).await;
-    same(cluster(), json!({ "identifier": "mydb" }), json!({ "Identifier": "MYDB" })).await;
-    differs(cluster(), json!({ "identifier": "MyDB" }), json!({ "Identifier": "mydb2" })).await;
-    same(cluster(), json!({ "version": "13" }), json!({ "Version": "13.7" })).await;
-    differs(cluster(), json!({ "version": "13" }), json!({ "Version": "14.1" })).await;
-    same(cluster(), json!({ "arnOrKey": "1234-abcd" }), json!({ "ArnOrKey": KEY })).await;
-    differs(cluster(), json!({ "arnOrKey": "1234-abc" }), json!({ "ArnOrKey": KEY })).await;
-    same(cluster(), json!({ "encryption": { "keyId": KEY } }), json!({ "Encryption": { "KeyId": "1234-abcd" } })).await;
-    same(cluster(), json!({ "source": "a/role/r" }), json!({ "Source": "r" })).await;
+    assert_equivalent(cluster(), json!({ "identifier": "MyDB" }), json!({ "Identifier": "mydb" })).await;
+    assert_equivalent(cluster(), json!({ "identifier": "mydb" }), json!({ "Identifier": "MYDB" })).await;
+    assert_drift(cluster(), json!({ "identifier": "MyDB" }), json!({ "Identifier": "mydb2" })).await;
+    assert_equivalent(cluster(), json!({ "version": "13" }), json!({ "Version": "13.7" })).await;
+    assert_drift(cluster(), json!({ "version": "13" }), json!({ "Version": "14.1" })).await;
+    assert_equivalent(cluster(), json!({ "arnOrKey": "1234-abcd" }), json!({ "ArnOrKey": KEY })).await;
+    assert_drift(cluster(), json!({ "arnOrKey": "1234-abc" }), json!({ "ArnOrKey": KEY })).await;
+    assert_equivalent(
+        cluster(),
+        json!({ "encryption": { "keyId": KEY } }),
+        json!({ "Encryption": { "KeyId": "1234-abcd" } }),
+    )
+    .await;
+    assert_equivalent(cluster(), json!({ "source": "a/role/r" }), json!({ "Source": "r" })).await;
     // Unmatched capture groups keep their index.
     for function in ["orders", "orders:live", "function:orders", "arn:aws:lambda:function:orders:live"] {
-        same(cluster(), json!({ "function": function }), json!({ "Function": "orders" })).await;
+        assert_equivalent(cluster(), json!({ "function": function }), json!({ "Function": "orders" })).await;
     }
-    differs(cluster(), json!({ "function": "function:orders:live" }), json!({ "Function": "live" })).await;
+    assert_drift(cluster(), json!({ "function": "function:orders:live" }), json!({ "Function": "live" })).await;
     // Transforms apply inside secrets.
     let secret = json!({ "identifier": { "$secret": "MyDB" } });
     let found = refreshed(cluster(), state(json!({}), secret.clone()), json!({ "Identifier": "mydb" })).await;
-    assert_eq!(found.inputs, members(secret));
+    assert_eq!(found.inputs, props(secret));
 }
 
 #[tokio::test]
@@ -103,12 +108,13 @@ async fn unchanged_kms_alias_matches_its_key() {
     let (alias, key) = (json!({ "kmsKeyId": "alias/mine" }), json!({ "KmsKeyId": KEY }));
     assert_eq!(refreshed_inputs(disk(), &alias, &key).await, alias);
     // Switching from a key to an alias is a change.
-    let answer = planned(disk(), &json!({ "kmsKeyId": KEY }), &alias, &key);
-    assert!(answer.detailed.contains_key("kmsKeyId"), "{answer:?}");
+    let response = planned(disk(), &json!({ "kmsKeyId": KEY }), &alias, &key);
+    assert!(response.detailed.contains_key("kmsKeyId"), "{response:?}");
     // These values are untyped, and the service returns strings.
     let arguments = json!({ "arguments": { "--n": 7, "--on": true, "--name": "a" } });
-    same(disk(), arguments.clone(), json!({ "Arguments": { "--n": "7", "--on": "true", "--name": "a" } })).await;
-    differs(disk(), arguments, json!({ "Arguments": { "--n": "8", "--on": "true", "--name": "a" } })).await;
+    assert_equivalent(disk(), arguments.clone(), json!({ "Arguments": { "--n": "7", "--on": "true", "--name": "a" } }))
+        .await;
+    assert_drift(disk(), arguments, json!({ "Arguments": { "--n": "8", "--on": "true", "--name": "a" } })).await;
 }
 
 #[tokio::test]
@@ -117,8 +123,8 @@ async fn transforms_can_read_sibling_properties() {
     let held = |protocol: &str, port: i32, cidr: &str| json!({ "Protocol": protocol, "FromPort": port, "Cidr": cidr });
     let inputs = json!({ "rules": [rule("6", 80, "b"), rule("-1", 0, "a"), rule("TCP", 443, "c")] });
     let model = |port: i32| json!({ "Rules": [held("-1", -1, "a"), held("tcp", 443, "c"), held("tcp", port, "b")] });
-    same(cluster(), inputs.clone(), model(80)).await;
-    differs(cluster(), inputs, model(81)).await;
+    assert_equivalent(cluster(), inputs.clone(), model(80)).await;
+    assert_drift(cluster(), inputs, model(81)).await;
 }
 
 #[tokio::test]
@@ -138,8 +144,8 @@ async fn c92_constant_transforms_suppress_drift() {
 /// Asserts that the program's edit is planned and sent, given the live `model`.
 #[track_caller]
 fn changes(old: Json, new: Json, model: Json) {
-    let answer = planned(cluster(), &old, &new, &model);
-    assert!(!answer.detailed.is_empty(), "{old} {new} {model}");
+    let response = planned(cluster(), &old, &new, &model);
+    assert!(!response.detailed.is_empty(), "{old} {new} {model}");
     assert_ne!(patched(cluster(), &old, &new, &model), json!([]), "{old} {new} {model}");
 }
 
@@ -148,10 +154,11 @@ fn transforms_share_a_budget_and_exhaustion_is_reported_once() {
     let rules = |letter: &str| (0..10_000).map(|n| json!({ "protocol": format!("{letter}{n}") })).collect::<Vec<_>>();
     let held: Vec<Json> = (0..10_000).map(|n| json!({ "Protocol": format!("c{n}") })).collect();
     let (old, new) = (json!({ "rules": rules("A") }), json!({ "rules": rules("B") }));
-    let answer = planned(cluster(), &old, &new, &json!({ "Rules": held }));
-    assert_eq!(answer.detailed.len(), 10_000);
-    let told = answer.warnings.iter().filter(|warning| warning.contains("these inputs are too many for every rule"));
-    assert_eq!(told.count(), 1, "{:?}", answer.warnings);
+    let response = planned(cluster(), &old, &new, &json!({ "Rules": held }));
+    assert_eq!(response.detailed.len(), 10_000);
+    let reported =
+        response.warnings.iter().filter(|warning| warning.contains("these inputs are too many for every rule"));
+    assert_eq!(reported.count(), 1, "{:?}", response.warnings);
     let few = planned(cluster(), &json!({ "identifier": "A" }), &json!({ "identifier": "B" }), &json!({}));
     assert!(few.warnings.iter().all(|warning| !warning.contains("too many")), "{:?}", few.warnings);
 }
@@ -186,8 +193,8 @@ fn edit_with_the_same_transformed_value_has_no_diff() {
         (json!({ "version": "13.4" }), json!({ "version": "13" }), json!({ "Version": "13.4" })),
         (json!({ "arnOrKey": KEY }), json!({ "arnOrKey": "1234-abcd" }), json!({ "ArnOrKey": KEY })),
     ] {
-        let answer = planned(cluster(), &old, &new, &model);
-        assert!(answer.detailed.is_empty() && !answer.record_only, "{old} {new} {model}: {answer:?}");
+        let response = planned(cluster(), &old, &new, &model);
+        assert!(response.detailed.is_empty() && !response.record_only, "{old} {new} {model}: {response:?}");
         assert_eq!(patched(cluster(), &old, &new, &model), json!([]), "{old} {new} {model}");
     }
 }
@@ -196,23 +203,23 @@ fn edit_with_the_same_transformed_value_has_no_diff() {
 fn unknown_operands_do_not_suppress_a_diff() {
     let rules = |protocol: &str, port: i32| json!({ "rules": [{ "protocol": protocol, "fromPort": port }] });
     let model = json!({ "Rules": [{ "Protocol": "-1", "FromPort": -1 }] });
-    let answer = planned(cluster(), &rules("6", 0), &rules("$unknown", 0), &model);
-    assert!(!answer.detailed.is_empty());
+    let response = planned(cluster(), &rules("6", 0), &rules("$unknown", 0), &model);
+    assert!(!response.detailed.is_empty());
     // Properties that the transform does not read may be unknown.
     let inputs = |domain: &str| json!({ "domain": domain, "identifier": "MyDB" });
     let old = json!({ "domain": "a", "identifier": "mydb" });
-    let answer = planned(cluster(), &old, &inputs("$unknown"), &json!({ "Domain": "a", "Identifier": "mydb" }));
-    assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), ["domain"]);
+    let response = planned(cluster(), &old, &inputs("$unknown"), &json!({ "Domain": "a", "Identifier": "mydb" }));
+    assert_eq!(response.detailed.keys().collect::<Vec<_>>(), ["domain"]);
 }
 
 #[tokio::test]
 async fn c28_unparsable_transform_is_reported_by_diff_read_and_update() {
-    let told = ["AWS::Test::Thing: the rule for broken cannot be read and is left out: $lowercase(Broken"];
+    let reported = ["AWS::Test::Thing: the rule for broken cannot be read and is left out: $lowercase(Broken"];
     let (old, new) = (json!({ "broken": "a" }), json!({ "broken": "b" }));
-    let answer = planned(cluster(), &old, &new, &json!({ "Broken": "A" }));
-    assert_eq!(answer.detailed.keys().collect::<Vec<_>>(), ["broken"]);
-    assert!(answer.warnings.is_empty());
-    assert_eq!(answer.warnings_once, told);
+    let response = planned(cluster(), &old, &new, &json!({ "Broken": "A" }));
+    assert_eq!(response.detailed.keys().collect::<Vec<_>>(), ["broken"]);
+    assert!(response.warnings.is_empty());
+    assert_eq!(response.warnings_once, reported);
 
     let cloud = FakeCloud::holding(json!({ "Broken": "A" }));
     let recorded = state(json!({ "broken": "A" }), old.clone());
@@ -220,7 +227,7 @@ async fn c28_unparsable_transform_is_reported_by_diff_read_and_update() {
         id: "id-1".to_owned(),
         urn: urn("thing"),
         olds: recorded.clone(),
-        news: members(new),
+        news: props(new),
         old_inputs: None,
         ignore_changes: Vec::new(),
         timeout: None,
@@ -228,15 +235,15 @@ async fn c28_unparsable_transform_is_reported_by_diff_read_and_update() {
         preview: false,
     };
     lifecycle::update(cluster(), request, &cloud).await.unwrap();
-    assert_eq!(cloud.with(|script| std::mem::take(&mut script.warnings)), told);
+    assert_eq!(cloud.with(|script| std::mem::take(&mut script.warnings)), reported);
 
     let request = ReadRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
         properties: Some(recorded),
-        inputs: Some(members(old)),
+        inputs: Some(props(old)),
         timeout: None,
     };
     lifecycle::read(cluster(), request, &cloud).await.unwrap();
-    assert_eq!(cloud.with(|script| std::mem::take(&mut script.warnings)), told);
+    assert_eq!(cloud.with(|script| std::mem::take(&mut script.warnings)), reported);
 }

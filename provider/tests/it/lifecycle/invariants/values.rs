@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::members;
+use crate::lifecycle::values::props;
 
 pub(super) fn thing() -> Resource {
     use std::sync::OnceLock;
@@ -51,9 +51,9 @@ pub(super) fn text() -> impl Strategy<Value = Json> + Clone {
 }
 
 /// An object with a random subset of these properties.
-fn optional(members: Vec<(&'static str, BoxedStrategy<Json>)>) -> BoxedStrategy<Json> {
+fn optional(props: Vec<(&'static str, BoxedStrategy<Json>)>) -> BoxedStrategy<Json> {
     let parts: Vec<_> =
-        members.into_iter().map(|(name, values)| option::of(values).prop_map(move |value| (name, value))).collect();
+        props.into_iter().map(|(name, values)| option::of(values).prop_map(move |value| (name, value))).collect();
     parts
         .prop_map(|parts| {
             let present = parts.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?)));
@@ -142,7 +142,7 @@ pub(super) fn inputs() -> BoxedStrategy<Json> {
 /// Marks values as secret, cycling through `choices`.
 fn with_secrets(value: &mut Value, choices: &[bool], next: &mut usize) {
     match value {
-        Value::Object(members) => members.values_mut().for_each(|member| with_secrets(member, choices, next)),
+        Value::Object(props) => props.values_mut().for_each(|field| with_secrets(field, choices, next)),
         Value::Array(items) => items.iter_mut().for_each(|item| with_secrets(item, choices, next)),
         _ => {}
     }
@@ -162,7 +162,7 @@ pub(super) fn secret_inputs() -> BoxedStrategy<Map> {
     (inputs(), vec(prop::bool::weighted(0.15), 7..40))
         .prop_map(|(inputs, choices)| {
             let mut next = 0;
-            let mut inputs = members(inputs);
+            let mut inputs = props(inputs);
             let names: Vec<String> = inputs.keys().filter(|name| *name != "thingName").cloned().collect();
             for name in names {
                 with_secrets(inputs.get_mut(&name).unwrap(), &choices, &mut next);
@@ -190,18 +190,18 @@ pub(super) fn permuted(inputs: &Map) -> Map {
 
 /// Drops read-only, write-only, default and empty values, and sorts unordered lists.
 pub(super) fn normalize(model: &mut Json) {
-    let members = model.as_object_mut().unwrap();
-    members.remove("Arn");
-    members.remove("Password");
-    if members.get("Flag") == Some(&json!(false)) {
-        members.remove("Flag");
+    let props = model.as_object_mut().unwrap();
+    props.remove("Arn");
+    props.remove("Password");
+    if props.get("Flag") == Some(&json!(false)) {
+        props.remove("Flag");
     }
-    if let Some(Json::Object(nested)) = members.get_mut("Nested") {
+    if let Some(Json::Object(nested)) = props.get_mut("Nested") {
         nested.remove("Hidden");
         nested.remove("Made");
     }
     for name in ["Set", "RuleSet", "Tags"] {
-        if let Some(Json::Array(items)) = members.get_mut(name) {
+        if let Some(Json::Array(items)) = props.get_mut(name) {
             for item in &mut *items {
                 if let Some(Json::Array(names)) = item.get_mut("Names") {
                     names.sort_by_key(Json::to_string);
@@ -210,8 +210,8 @@ pub(super) fn normalize(model: &mut Json) {
             items.sort_by_key(Json::to_string);
         }
     }
-    members.retain(|_, member| match member {
-        Json::Object(members) => !members.is_empty(),
+    props.retain(|_, field| match field {
+        Json::Object(props) => !props.is_empty(),
         Json::Array(items) => !items.is_empty(),
         _ => true,
     });

@@ -68,8 +68,8 @@ fn set_elements_are_matched_by_create_only_fields() {
 #[test]
 fn create_only_element_keeps_its_index() {
     let pool = resource(|model| {
-        let member = object(model, [prop("fixed", Text)]);
-        model.properties = vec![prop("members", list(member))];
+        let field = object(model, [prop("fixed", Text)]);
+        model.properties = vec![prop("members", list(field))];
         model.create_only = paths(&["members/*/fixed"]);
     });
     check(

@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 use super::{check, database, refreshed};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, state};
+use crate::lifecycle::values::{props, state};
 
 #[tokio::test]
 async fn c86_secret_moved_out_of_band_stays_secret() {
@@ -41,7 +41,7 @@ async fn c86_secret_moved_out_of_band_stays_secret() {
     ];
     for (resource, inputs, live, expected) in cases {
         let found = refreshed(resource, state(inputs.clone(), inputs), live).await;
-        assert_eq!(found.inputs, members(expected));
+        assert_eq!(found.inputs, props(expected));
         let text = format!("{:?}", found.properties);
         assert!(!text.contains("canary"), "{text}");
     }
@@ -99,5 +99,5 @@ async fn nested_service_added_fields_are_not_drift() {
     expected["byName"]["k"]["name"] = json!("d");
     expected["source"]["glue"] = json!("h");
     let found = refreshed(fleet, state(outputs, own), changed).await;
-    assert_eq!(found.inputs, members(expected));
+    assert_eq!(found.inputs, props(expected));
 }

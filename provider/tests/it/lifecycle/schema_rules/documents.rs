@@ -5,7 +5,7 @@ use provider::validate::{Schema, Schemas};
 use serde_json::json;
 
 use super::{thing, warned};
-use crate::lifecycle::values::{members, urn};
+use crate::lifecycle::values::{props, urn};
 
 #[test]
 fn root_violation_has_no_path() {
@@ -35,12 +35,12 @@ fn references_are_followed_and_cycles_terminate() {
     for _ in 0..400 {
         deep = json!({ "Free": deep });
     }
-    let said = warned(&schema, json!({ "text": "ab", "number": 1, "flag": true, "free": deep }));
-    assert_eq!(said, ["text: 2 characters, where the schema allows at most 1"]);
+    let warnings = warned(&schema, json!({ "text": "ab", "number": 1, "flag": true, "free": deep }));
+    assert_eq!(warnings, ["text: 2 characters, where the schema allows at most 1"]);
     // A schema that includes itself twice must still terminate.
     assert_eq!(warned(&schema, json!({ "items": [1] })), Vec::<String>::new());
-    let said = warned(&schema, json!({ "free": { "Free": { "Text": "ab" } } }));
-    assert_eq!(said, ["free.Free.Text: 2 characters, where the schema allows at most 1"]);
+    let warnings = warned(&schema, json!({ "free": { "Free": { "Text": "ab" } } }));
+    assert_eq!(warnings, ["free.Free.Text: 2 characters, where the schema allows at most 1"]);
 }
 
 #[test]
@@ -61,16 +61,16 @@ fn strict_validation_turns_warnings_into_failures() {
     .unwrap();
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: members(json!({})),
-        news: members(json!({ "inner": { "one": "ab" } })),
+        olds: props(json!({})),
+        news: props(json!({ "inner": { "one": "ab" } })),
         random_seed: vec![0; 32],
         naming: None,
     };
     let settings = Settings { strict: true, ..Settings::default() };
     let facts = Facts { schema: Some(&schema), absent: None };
-    let answer = check_with(thing(), request, &settings, facts).unwrap();
-    assert!(answer.warnings.is_empty());
-    let [failure] = &answer.failures[..] else { panic!("{answer:?}") };
+    let response = check_with(thing(), request, &settings, facts).unwrap();
+    assert!(response.warnings.is_empty());
+    let [failure] = &response.failures[..] else { panic!("{response:?}") };
     assert_eq!(failure.property, "inner.one");
     assert_eq!(failure.reason, "inner/one: 2 characters, where the schema allows at most 1");
 }
@@ -79,16 +79,16 @@ fn strict_validation_turns_warnings_into_failures() {
 fn c51_a_region_without_the_type_is_a_warning() {
     let request = CheckRequest {
         urn: urn("thing"),
-        olds: members(json!({})),
-        news: members(json!({})),
+        olds: props(json!({})),
+        news: props(json!({})),
         random_seed: vec![0; 32],
         naming: None,
     };
     let absent = Some(Absence { region: "us-east-2", offered_in: &["us-west-2"] });
-    let answer = check_with(thing(), request, &Settings::default(), Facts { schema: None, absent }).unwrap();
-    assert!(answer.failures.is_empty());
+    let response = check_with(thing(), request, &Settings::default(), Facts { schema: None, absent }).unwrap();
+    assert!(response.failures.is_empty());
     assert_eq!(
-        answer.warnings,
+        response.warnings,
         ["AWS::Test::Thing is not offered in us-east-2, as far as this version knows; it is in us-west-2"]
     );
 }

@@ -8,12 +8,12 @@ use value::Value;
 
 use super::{database, inputs};
 use crate::lifecycle::models::*;
-use crate::lifecycle::values::{members, val};
+use crate::lifecycle::values::{props, val};
 
 #[test]
 fn name_case_is_corrected_from_the_schema() {
     let check = |recorded: Json, expected: Json| {
-        let (recorded, expected) = (members(recorded), members(expected));
+        let (recorded, expected) = (props(recorded), props(expected));
         assert_eq!(*canonical(&recorded, Object::of(database())), expected);
     };
     check(json!({ "DBInstanceIdentifier": "a" }), json!({ "dbInstanceIdentifier": "a" }));
@@ -33,7 +33,7 @@ fn name_case_is_corrected_from_the_schema() {
     // Secret values are unchanged, including their nulls.
     check(json!({ "users": { "$secret": [null] } }), json!({ "users": { "$secret": [null] } }));
     check(json!({ "users": [null] }), json!({ "users": [] }));
-    assert!(matches!(canonical(&members(inputs()), Object::of(database())), std::borrow::Cow::Borrowed(_)));
+    assert!(matches!(canonical(&props(inputs()), Object::of(database())), std::borrow::Cow::Borrowed(_)));
     assert_eq!(val(json!({ "$secret": 1 })), Value::secret(1));
 }
 
@@ -46,7 +46,7 @@ fn inputs_missing_from_the_schema_are_dropped() {
             vec![prop("either", Type::Union(vec![one, other])), prop("free", Any), prop("env", map(Text))];
     });
     let check = |recorded: Json, expected: Json| {
-        let (recorded, expected) = (members(recorded), members(expected));
+        let (recorded, expected) = (props(recorded), props(expected));
         assert_eq!(*canonical_inputs(&recorded, Object::of(either)), expected);
     };
     check(
@@ -57,6 +57,6 @@ fn inputs_missing_from_the_schema_are_dropped() {
     check(json!({ "either": { "a": "1", "gone": 1 } }), json!({ "either": { "a": "1", "gone": 1 } }));
     check(json!({ "either": { "a": "1", "B": "1" } }), json!({ "either": { "a": "1", "B": "1" } }));
     // Outputs keep unknown properties.
-    let outputs = members(json!({ "surprise": 1, "env": { "A": null } }));
+    let outputs = props(json!({ "surprise": 1, "env": { "A": null } }));
     assert_eq!(*canonical(&outputs, Object::of(either)), outputs);
 }

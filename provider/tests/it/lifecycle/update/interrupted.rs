@@ -12,7 +12,7 @@ use super::{request, run};
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{members, state, urn};
+use crate::lifecycle::values::{props, state, urn};
 
 #[tokio::test]
 async fn failed_update_keeps_old_state_or_returns_partial_state() {
@@ -30,7 +30,7 @@ async fn failed_update_keeps_old_state_or_returns_partial_state() {
     match check(true).await {
         Err(Failure::InitFailed { id, properties, inputs, .. }) => {
             assert_eq!(id, "id-1");
-            assert_eq!(inputs, members(json!({ "description": "1" })));
+            assert_eq!(inputs, props(json!({ "description": "1" })));
             assert_eq!(properties, state(json!({ "description": "2" }), json!({ "description": "1" })));
         }
         other => panic!("{other:?}"),
@@ -38,7 +38,7 @@ async fn failed_update_keeps_old_state_or_returns_partial_state() {
 }
 
 /// A type with readable and write-only properties to add, change and remove.
-fn cut_off_type() -> Resource {
+fn mixed_type() -> Resource {
     resource(|model| {
         let inner = object(model, [prop("kept", Text), prop("added", Text)]);
         model.properties = vec![
@@ -58,13 +58,13 @@ fn cut_off_type() -> Resource {
 }
 
 /// Runs an update whose outcome the provider never learns. `applied` is whether the service applied it.
-async fn cut_off(cloud: &FakeCloud, applied: bool, reads_first: bool, old: Map, new: Json) -> Failure {
+async fn run_interrupted(cloud: &FakeCloud, applied: bool, reads_first: bool, old: Map, new: Json) -> Failure {
     let error = CloudError { accepted: true, ..CloudError::new(CloudErrorKind::Canceled, "canceled") };
     cloud.with(|script| {
         script.update_error = Some((error, applied));
         script.unsettled = true;
     });
-    let failed = update(cut_off_type(), UpdateRequest { reads_first, ..request(old, new) }, cloud).await.unwrap_err();
+    let failed = update(mixed_type(), UpdateRequest { reads_first, ..request(old, new) }, cloud).await.unwrap_err();
     cloud.with(|script| script.unsettled = false);
     failed
 }
@@ -94,11 +94,11 @@ async fn interrupted_update_converges_on_retry_or_revert() {
     for applied in [true, false] {
         let cloud = FakeCloud::holding(model());
         cloud.with(|script| script.hidden = vec!["/Password"]);
-        let mut before = members(old());
+        let mut before = props(old());
         before.remove("password");
         before.insert("arn".to_owned(), "arn".into());
-        checkpoint::put(&mut before, members(old()));
-        let (properties, inputs) = match cut_off(&cloud, applied, true, before, new()).await {
+        checkpoint::put(&mut before, props(old()));
+        let (properties, inputs) = match run_interrupted(&cloud, applied, true, before, new()).await {
             Failure::InitFailed { id, properties, inputs, message } => {
                 assert_eq!(id, "id-1");
                 assert_eq!(
@@ -110,7 +110,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
             }
             other => panic!("{other:?}"),
         };
-        assert_eq!(inputs, members(old()), "the engine keeps the old inputs");
+        assert_eq!(inputs, props(old()), "the engine keeps the old inputs");
         // The engine reads it first.
         let read = ReadRequest {
             id: "id-1".to_owned(),
@@ -119,19 +119,19 @@ async fn interrupted_update_converges_on_retry_or_revert() {
             inputs: Some(inputs),
             timeout: None,
         };
-        let found = lifecycle::read(cut_off_type(), read, &cloud).await.unwrap().unwrap();
+        let found = lifecycle::read(mixed_type(), read, &cloud).await.unwrap().unwrap();
         let plan = |news: Json| {
             let request = DiffRequest {
                 id: "id-1".to_owned(),
                 urn: urn("thing"),
                 olds: found.properties.clone(),
-                news: members(news),
+                news: props(news),
                 old_inputs: Some(found.inputs.clone()),
                 ignore_changes: Vec::new(),
             };
-            let answer = lifecycle::diff(cut_off_type(), &request);
-            assert!(answer.replaces.is_empty(), "{answer:?}");
-            answer.detailed.into_keys().collect::<Vec<_>>()
+            let response = lifecycle::diff(mixed_type(), &request);
+            assert!(response.replaces.is_empty(), "{response:?}");
+            response.detailed.into_keys().collect::<Vec<_>>()
         };
         // Write-only values are resent; otherwise the plan contains only real differences.
         let (same, back) = match applied {
@@ -144,9 +144,9 @@ async fn interrupted_update_converges_on_retry_or_revert() {
         for (wanted, password) in [(new(), "new"), (old(), "old")] {
             let cloud = FakeCloud::holding(cloud.with(|script| script.model.clone()).unwrap());
             cloud.with(|script| script.hidden = vec!["/Password"]);
-            let update = update(cut_off_type(), request(found.properties.clone(), wanted.clone()), &cloud).await;
+            let update = update(mixed_type(), request(found.properties.clone(), wanted.clone()), &cloud).await;
             let outputs = update.unwrap();
-            assert_eq!(checkpoint::inputs(&outputs), Some(&members(wanted.clone())));
+            assert_eq!(checkpoint::inputs(&outputs), Some(&props(wanted.clone())));
             let model = cloud.with(|script| script.model.clone()).unwrap();
             assert_eq!(model["Password"], password, "applied: {applied}, wanted: {wanted}");
             for (name, cfn) in [("size", "Size"), ("extra", "Extra"), ("gone", "Gone"), ("labels", "Labels")] {
@@ -162,7 +162,7 @@ async fn engine_without_refresh_keeps_only_the_old_inputs() {
     let old = || json!({ "name": "n", "size": "1", "password": { "$secret": "old" } });
     let new = json!({ "name": "n", "size": "2", "extra": "e", "password": { "$secret": "new" } });
     let cloud = FakeCloud::holding(json!({ "Name": "n", "Size": "1" }));
-    match cut_off(&cloud, true, false, state(old(), old()), new).await {
+    match run_interrupted(&cloud, true, false, state(old(), old()), new).await {
         Failure::InitFailed { properties, .. } => assert_eq!(properties, state(old(), old())),
         other => panic!("{other:?}"),
     }
@@ -170,7 +170,7 @@ async fn engine_without_refresh_keeps_only_the_old_inputs() {
     let mut imported = state(json!({ "size": "1" }), json!({ "size": "1" }));
     imported.insert(checkpoint::IMPORTED.to_owned(), true.into());
     let cloud = FakeCloud::holding(json!({ "Size": "1" }));
-    match cut_off(&cloud, false, true, imported, json!({ "size": "2" })).await {
+    match run_interrupted(&cloud, false, true, imported, json!({ "size": "2" })).await {
         Failure::InitFailed { properties, .. } => assert!(checkpoint::is_imported(&properties)),
         other => panic!("{other:?}"),
     }
@@ -184,7 +184,7 @@ async fn partial_state_preserves_new_secrets() {
     match run(types::role(), &cloud, json!({ "description": "1" }), secret.clone()).await {
         Err(Failure::InitFailed { properties, inputs, .. }) => {
             assert_eq!(properties, state(secret, json!({ "description": "1" })));
-            assert_eq!(inputs, members(json!({ "description": "1" })));
+            assert_eq!(inputs, props(json!({ "description": "1" })));
         }
         other => panic!("{other:?}"),
     }

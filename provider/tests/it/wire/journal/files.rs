@@ -7,7 +7,7 @@ use provider::cloud::{CloudControl, CreateFailure};
 use provider::journal::{Entry, Journal, Place};
 
 use super::{HOUR, create, desired, files, folder, is_kept, killed};
-use crate::wire::script::{Stage, URN, operation};
+use crate::wire::script::{Harness, URN, operation};
 
 #[tokio::test(start_paused = true)]
 async fn unwritable_journal_does_not_promise_resumption() {
@@ -15,12 +15,12 @@ async fn unwritable_journal_does_not_promise_resumption() {
     let file = home.path().join("file");
     fs::write(&file, "no folder").unwrap();
     for (folder, kept) in [(home.path().join("folder"), true), (file.clone(), false), (file.join("below"), false)] {
-        let stage = Stage::with_journal("create IN_PROGRESS\nstatus !AccessDeniedException", &folder);
-        match stage.client.create(&operation(HOUR), &desired()).await {
+        let harness = Harness::with_journal("create IN_PROGRESS\nstatus !AccessDeniedException", &folder);
+        match harness.client.create(&operation(HOUR), &desired()).await {
             Err(CreateFailure::Nothing(error)) => assert_eq!(error.kept, kept, "{folder:?}"),
             other => panic!("{other:?}"),
         }
-        assert_eq!(stage.journal().picks_up(URN), kept);
+        assert_eq!(harness.journal().picks_up(URN), kept);
     }
 }
 
@@ -41,12 +41,12 @@ async fn unusable_journal_is_ignored() {
     let file = home.path().join("file");
     fs::write(&file, "no folder").unwrap();
     for folder in [file.join("below"), file.clone()] {
-        let stage = Stage::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS\nget {}\ndelete SUCCESS", &folder);
-        assert_eq!(create(&stage, &desired()).await, "created q-1");
-        stage.journal().settle(URN, "q-1");
-        stage.client.delete(&operation(HOUR), "q-1").await.unwrap();
-        assert!(stage.notices().is_empty(), "{:?}", stage.notices());
-        stage.calls();
+        let harness = Harness::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS\nget {}\ndelete SUCCESS", &folder);
+        assert_eq!(create(&harness, &desired()).await, "created q-1");
+        harness.journal().settle(URN, "q-1");
+        harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+        assert!(harness.notices().is_empty(), "{:?}", harness.notices());
+        harness.calls();
     }
     // Corrupt files.
     for text in ["", "{", "null", "\u{0}\u{1}", &"[".repeat(60_000), &"x".repeat(100_000)] {
@@ -54,12 +54,12 @@ async fn unusable_journal_is_ignored() {
         killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
         let entry = fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().path();
         fs::write(&entry, text).unwrap();
-        let stage = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
-        stage.journal().settle(URN, "q-1");
-        assert_eq!(create(&stage, &desired()).await, "created q-1");
-        assert!(stage.notices().is_empty(), "{:?}", stage.notices());
+        let harness = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
+        harness.journal().settle(URN, "q-1");
+        assert_eq!(create(&harness, &desired()).await, "created q-1");
+        assert!(harness.notices().is_empty(), "{:?}", harness.notices());
         // The journal recovers.
-        stage.journal().settle(URN, "q-1");
+        harness.journal().settle(URN, "q-1");
         assert_eq!(files(folder.path()), 0);
     }
     // A truncated line does not affect the others.
@@ -68,9 +68,9 @@ async fn unusable_journal_is_ignored() {
     let file = fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().path();
     let text = fs::read_to_string(&file).unwrap();
     fs::write(&file, &text[..text.len() - 9]).unwrap();
-    let stage = Stage::with_journal("create SUCCESS@q-1\nget {}", folder.path());
-    assert_eq!(create(&stage, &desired()).await, "created q-1");
-    assert_eq!(stage.client_tokens(), tokens);
+    let harness = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
+    assert_eq!(create(&harness, &desired()).await, "created q-1");
+    assert_eq!(harness.client_tokens(), tokens);
 }
 
 #[tokio::test(start_paused = true)]
@@ -78,10 +78,10 @@ async fn two_processes_do_not_lose_each_others_entries() {
     let folder = folder();
     // The provider outlives its killed engine.
     let orphan =
-        Stage::with_journal("create IN_PROGRESS\nstatus IN_PROGRESS+60\nstatus SUCCESS@q-1\nget {}", folder.path());
+        Harness::with_journal("create IN_PROGRESS\nstatus IN_PROGRESS+60\nstatus SUCCESS@q-1\nget {}", folder.path());
     let next = async {
         tokio::time::sleep(Duration::from_secs(5)).await;
-        let next = Stage::with_journal("create IN_PROGRESS\nstatus SUCCESS@q-1\nget {}", folder.path());
+        let next = Harness::with_journal("create IN_PROGRESS\nstatus SUCCESS@q-1\nget {}", folder.path());
         assert_eq!(create(&next, &desired()).await, "created q-1");
         next
     };
@@ -111,20 +111,23 @@ async fn same_named_stacks_do_not_share_entries() {
         (Some("one"), None, true),
     ] {
         let folder = folder();
-        let first = Stage::of_stack("create IN_PROGRESS@q-1\nstatus ...", folder.path(), theirs);
+        let first = Harness::of_stack("create IN_PROGRESS@q-1\nstatus ...", folder.path(), theirs);
         let ended = tokio::time::timeout(Duration::from_secs(300), create(&first, &desired())).await;
         assert!(ended.is_err());
         let token = first.client_tokens()[0].clone();
         drop(first);
 
-        let other = Stage::of_stack(CREATED, folder.path(), ours);
+        let other = Harness::of_stack(CREATED, folder.path(), ours);
         assert_eq!(create(&other, &desired()).await, "created q-2");
         assert_eq!(other.client_tokens() == [token.clone()], picked_up, "{theirs:?} {ours:?}");
         if picked_up {
             continue;
         }
-        let told = other.notices();
-        assert!(told[0].contains("under another provider resource: request token r-1, identifier q-1"), "{told:?}");
+        let reported = other.notices();
+        assert!(
+            reported[0].contains("under another provider resource: request token r-1, identifier q-1"),
+            "{reported:?}"
+        );
         // The entry is reported, but not as resumable by this stack.
         let entry = other.journal().of_another(URN).unwrap();
         assert!(other.journal().is_of_another(&entry) && other.journal().unfinished(URN).is_none());
@@ -132,7 +135,7 @@ async fn same_named_stacks_do_not_share_entries() {
         other.journal().settle(URN, "q-1");
         other.journal().settle_answered();
         drop(other);
-        let again = Stage::of_stack("create SUCCESS@q-1\nget {}", folder.path(), theirs);
+        let again = Harness::of_stack("create SUCCESS@q-1\nget {}", folder.path(), theirs);
         assert_eq!(create(&again, &desired()).await, "created q-1");
         assert_eq!(again.client_tokens(), [token]);
         again.journal().settle_answered();

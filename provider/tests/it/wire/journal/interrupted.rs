@@ -5,22 +5,22 @@ use std::time::Duration;
 use provider::cloud::CloudControl;
 
 use super::{HOUR, create, desired, folder, is_kept, killed};
-use crate::wire::script::{Stage, URN, operation};
+use crate::wire::script::{Harness, URN, operation};
 
 #[tokio::test(start_paused = true)]
 async fn interrupted_create_is_resumed() {
     let folder = folder();
-    let stage = Stage::with_journal("create IN_PROGRESS\nstatus ...\ncancel ok", folder.path());
-    let cancellation = stage.cancellation.clone();
+    let harness = Harness::with_journal("create IN_PROGRESS\nstatus ...\ncancel ok", folder.path());
+    let cancellation = harness.cancellation.clone();
     tokio::spawn(async move {
         tokio::time::sleep(Duration::from_secs(5)).await;
         cancellation.cancel();
     });
-    assert!(create(&stage, &desired()).await.contains("was canceled while it was running"));
-    stage.journal().settle_answered();
-    let next = Stage::with_journal("create CANCEL_IN_PROGRESS\nstatus SUCCESS@q-1\nget {}", folder.path());
+    assert!(create(&harness, &desired()).await.contains("was canceled while it was running"));
+    harness.journal().settle_answered();
+    let next = Harness::with_journal("create CANCEL_IN_PROGRESS\nstatus SUCCESS@q-1\nget {}", folder.path());
     assert_eq!(create(&next, &desired()).await, "created q-1");
-    assert_eq!(next.client_tokens(), stage.client_tokens());
+    assert_eq!(next.client_tokens(), harness.client_tokens());
 }
 
 #[tokio::test(start_paused = true)]
@@ -32,19 +32,19 @@ async fn interrupted_create_stays_resumable_until_found() {
         ("create IN_PROGRESS@q-1\nstatus !AccessDeniedException\nget ?", false),
     ] {
         let folder = folder();
-        let stage = Stage::with_journal(script, folder.path());
+        let harness = Harness::with_journal(script, folder.path());
         if cancel {
-            let cancellation = stage.cancellation.clone();
+            let cancellation = harness.cancellation.clone();
             tokio::spawn(async move {
                 tokio::time::sleep(Duration::from_secs(5)).await;
                 cancellation.cancel();
             });
         }
-        assert_eq!(create(&stage, &desired()).await, "partial q-1", "{script:?}");
-        stage.journal().settle_answered();
-        stage.calls();
-        drop(stage.client);
-        let next = Stage::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS@q-1\nget {}", folder.path());
+        assert_eq!(create(&harness, &desired()).await, "partial q-1", "{script:?}");
+        harness.journal().settle_answered();
+        harness.calls();
+        drop(harness.client);
+        let next = Harness::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS@q-1\nget {}", folder.path());
         assert_eq!(create(&next, &desired()).await, "created q-1");
         assert_eq!(next.client_tokens().len(), 1);
         // A call with the identifier settles the entry.
@@ -65,26 +65,26 @@ async fn delete_waits_for_a_pending_create() {
     ] {
         let folder = folder();
         killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
-        let stage = Stage::with_journal(script, folder.path());
-        stage.client.delete(&operation(HOUR), "q-1").await.unwrap();
-        let told = "waiting for the creation that was cut off (request token r-1)";
-        assert_eq!(stage.notices().iter().any(|notice| notice == told), waits, "{script:?}");
-        stage.calls();
+        let harness = Harness::with_journal(script, folder.path());
+        harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+        let reported = "waiting for the creation that was cut off (request token r-1)";
+        assert_eq!(harness.notices().iter().any(|notice| notice == reported), waits, "{script:?}");
+        harness.calls();
     }
     // Cancel stops the wait, and nothing is deleted.
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
-    let stage = Stage::with_journal("status IN_PROGRESS\nstatus ...", folder.path());
-    let cancellation = stage.cancellation.clone();
+    let harness = Harness::with_journal("status IN_PROGRESS\nstatus ...", folder.path());
+    let cancellation = harness.cancellation.clone();
     tokio::spawn(async move {
         tokio::time::sleep(Duration::from_secs(5)).await;
         cancellation.cancel();
     });
-    let error = stage.client.delete(&operation(HOUR), "q-1").await.unwrap_err();
+    let error = harness.client.delete(&operation(HOUR), "q-1").await.unwrap_err();
     assert!(error.message.contains("operation DELETE was canceled before it started"), "{error}");
-    assert_eq!((stage.seconds(), stage.calls().as_str()), (5.0, "status status"));
+    assert_eq!((harness.seconds(), harness.calls().as_str()), (5.0, "status status"));
     // Another resource of that name is deleted at once.
-    let next = Stage::with_journal("delete SUCCESS", folder.path());
+    let next = Harness::with_journal("delete SUCCESS", folder.path());
     next.client.delete(&operation(HOUR), "q-0").await.unwrap();
     next.calls();
 }
@@ -94,9 +94,9 @@ async fn k01_a_resource_whose_creation_ended_with_already_exists_is_not_deleted(
     for script in ["status FAILED/AlreadyExists", "status IN_PROGRESS\nstatus FAILED/AlreadyExists"] {
         let folder = folder();
         killed("create IN_PROGRESS@q\nstatus ...", folder.path()).await;
-        let stage = Stage::with_journal(script, folder.path());
-        stage.client.delete(&operation(HOUR), "q").await.unwrap();
-        assert!(!stage.calls().contains("delete"));
-        assert!(stage.notices().pop().unwrap().contains("removed from the state but not deleted"));
+        let harness = Harness::with_journal(script, folder.path());
+        harness.client.delete(&operation(HOUR), "q").await.unwrap();
+        assert!(!harness.calls().contains("delete"));
+        assert!(harness.notices().pop().unwrap().contains("removed from the state but not deleted"));
     }
 }

@@ -4,14 +4,14 @@ use provider::cloud::{CloudControl, CreateFailure};
 use serde_json::json;
 
 use super::{HOUR, create, folder, is_kept, killed};
-use crate::wire::script::{Stage, operation};
+use crate::wire::script::{Harness, operation};
 
 #[tokio::test(start_paused = true)]
 async fn earlier_create_with_different_inputs_is_reported() {
     let start = "an earlier creation of this resource was cut off at 1970-01-12T13:46:40Z, with other inputs: ";
     let import = "run `pulumi import aws-native:sqs:Queue q 'q-1'` to keep it, or delete it at AWS";
     let taken = "create !AlreadyExistsException#taken";
-    for (first, second, told) in [
+    for (first, second, reported) in [
         (
             "create IN_PROGRESS\nstatus ...",
             "status SUCCESS@q-1\nget ?\nget ?\n",
@@ -28,20 +28,23 @@ async fn earlier_create_with_different_inputs_is_reported() {
     ] {
         let folder = folder();
         let tokens = killed(first, folder.path()).await;
-        let stage = Stage::with_journal(&format!("{second}{taken}"), folder.path());
-        let outcome = create(&stage, &json!({"QueueName": "q", "DelaySeconds": 1})).await;
+        let harness = Harness::with_journal(&format!("{second}{taken}"), folder.path());
+        let outcome = create(&harness, &json!({"QueueName": "q", "DelaySeconds": 1})).await;
         assert_eq!(outcome, "nothing: CreateResource failed with \"AlreadyExistsException\": taken");
-        assert_ne!(stage.client_tokens(), tokens);
-        assert_eq!(stage.notices(), told.into_iter().map(|told| format!("{start}{told}")).collect::<Vec<_>>());
-        stage.calls();
+        assert_ne!(harness.client_tokens(), tokens);
+        assert_eq!(
+            harness.notices(),
+            reported.into_iter().map(|reported| format!("{start}{reported}")).collect::<Vec<_>>()
+        );
+        harness.calls();
     }
     // Killed before the response, so only the client token is known.
     let folder = folder();
     let tokens = killed("create ...", folder.path()).await;
-    let stage = Stage::with_journal(taken, folder.path());
-    create(&stage, &json!({})).await;
+    let harness = Harness::with_journal(taken, folder.path());
+    create(&harness, &json!({})).await;
     assert_eq!(
-        stage.notices(),
+        harness.notices(),
         [format!(
             "{start}client token {}; what became of it is not known: look for it with `aws cloudcontrol \
              list-resource-requests`",
@@ -54,15 +57,15 @@ async fn earlier_create_with_different_inputs_is_reported() {
 #[tokio::test(start_paused = true)]
 async fn resource_created_with_different_inputs_is_saved_to_state() {
     let waiting = "waiting for the creation that was cut off at 1970-01-12T13:46:40Z (request token r-1)".to_owned();
-    for (first, second, told) in [
+    for (first, second, reported) in [
         ("create IN_PROGRESS@q-1\nstatus ...", "status SUCCESS\nget {}", None),
         ("create IN_PROGRESS\nstatus ...", "status IN_PROGRESS\nstatus SUCCESS@q-1\nget {}", Some(waiting)),
     ] {
         let folder = folder();
         killed(first, folder.path()).await;
-        let stage = Stage::with_journal(second, folder.path());
+        let harness = Harness::with_journal(second, folder.path());
         let changed = json!({"QueueName": "q", "DelaySeconds": 1});
-        let failure = stage.client.create(&operation(HOUR), &changed).await.map(|_| ()).unwrap_err();
+        let failure = harness.client.create(&operation(HOUR), &changed).await.map(|_| ()).unwrap_err();
         let CreateFailure::Partial { identifier, model, error } = failure else { panic!("{failure:?}") };
         assert_eq!((identifier.as_str(), model), ("q-1", Some(json!({}))));
         assert_eq!(
@@ -72,18 +75,18 @@ async fn resource_created_with_different_inputs_is_saved_to_state() {
                  has it now"
             )
         );
-        assert!(error.accepted && stage.client_tokens().is_empty(), "nothing is created");
-        assert_eq!(stage.notices(), told.into_iter().collect::<Vec<_>>());
-        stage.calls();
+        assert!(error.accepted && harness.client_tokens().is_empty(), "nothing is created");
+        assert_eq!(harness.notices(), reported.into_iter().collect::<Vec<_>>());
+        harness.calls();
         // This process does not delete it as a replaced resource. The entry is settled once the engine has it.
         assert!(is_kept(folder.path()));
     }
     // The wait stops at the deadline, without creating anything.
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
-    let stage = Stage::with_journal("status IN_PROGRESS\nstatus ...", folder.path());
-    let failure = stage.client.create(&operation(HOUR), &json!({})).await.map(|_| ()).unwrap_err();
+    let harness = Harness::with_journal("status IN_PROGRESS\nstatus ...", folder.path());
+    let failure = harness.client.create(&operation(HOUR), &json!({})).await.map(|_| ()).unwrap_err();
     let CreateFailure::Nothing(error) = failure else { panic!("{failure:?}") };
-    assert!(error.kept && error.accepted && stage.client_tokens().is_empty(), "{}", error.message);
+    assert!(error.kept && error.accepted && harness.client_tokens().is_empty(), "{}", error.message);
     assert!(is_kept(folder.path()));
 }

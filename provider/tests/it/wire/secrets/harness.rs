@@ -20,8 +20,8 @@ use tokio_util::sync::CancellationToken;
 use tonic::{Request, Response, Status};
 use value::{Map, Value};
 
-use super::values::{clear, find, quoted, schema};
-use crate::wire::server::{Answer, Server};
+use super::values::{collect_plaintext, find, quoted, schema};
+use crate::wire::server::{Reply, Server};
 use crate::wire::service::configure;
 
 /// The cloud's next responses.
@@ -31,12 +31,12 @@ struct Script {
     model: String,
     /// The model after an update.
     next: String,
-    mood: u64,
+    scenario: u64,
 }
 
 impl Script {
-    fn answer(&mut self, target: &str) -> Answer {
-        if target == "updateresource" && ![1, 2].contains(&self.mood) {
+    fn response(&mut self, target: &str) -> Reply {
+        if target == "updateresource" && ![1, 2].contains(&self.scenario) {
             self.model.clone_from(&self.next);
         }
         let event = |status: &str, more: Json| {
@@ -46,20 +46,20 @@ impl Script {
         };
         let failed = event("FAILED", json!({"Identifier": "n", "ErrorCode": "NotStabilized"}));
         let refused = json!({"__type": "ValidationException", "Message": self.words});
-        let progress = |event: Json| Answer::json(200, json!({"ProgressEvent": event}).to_string());
-        match (target, self.mood) {
+        let progress = |event: Json| Reply::json(200, json!({"ProgressEvent": event}).to_string());
+        match (target, self.scenario) {
             ("getresource", 4) | ("createresource" | "updateresource" | "deleteresource", 2) => {
-                Answer::json(400, refused.to_string())
+                Reply::json(400, refused.to_string())
             }
-            ("getresource", _) => Answer::json(
+            ("getresource", _) => Reply::json(
                 200,
                 json!({"ResourceDescription": {"Identifier": "n", "Properties": self.model}}).to_string(),
             ),
-            ("getresourcerequeststatus", mood) => {
+            ("getresourcerequeststatus", scenario) => {
                 let hook = json!({"HookTypeName": "Acme::Guard", "HookStatus": "HOOK_COMPLETE_FAILED",
                     "HookStatusMessage": self.words, "FailureMode": "FAIL"});
-                let event = if mood == CANCELED { event("IN_PROGRESS", json!({})) } else { failed };
-                Answer::json(200, json!({"ProgressEvent": event, "HooksProgressEvent": [hook]}).to_string())
+                let event = if scenario == CANCELED { event("IN_PROGRESS", json!({})) } else { failed };
+                Reply::json(200, json!({"ProgressEvent": event, "HooksProgressEvent": [hook]}).to_string())
             }
             ("createresource" | "updateresource" | "deleteresource", 1) => progress(failed),
             ("createresource" | "updateresource" | "deleteresource", 3 | CANCELED) => {
@@ -68,7 +68,7 @@ impl Script {
             ("createresource" | "updateresource" | "deleteresource", _) => {
                 progress(event("SUCCESS", json!({"Identifier": "n"})))
             }
-            _ => Answer::json(400, refused.to_string()),
+            _ => Reply::json(400, refused.to_string()),
         }
     }
 }
@@ -172,20 +172,20 @@ fn files(folder: &Path) -> BTreeMap<String, String> {
 }
 
 /// A configured provider with captured output.
-pub(super) struct Stage {
+pub(super) struct Harness {
     pub(super) provider: Provider,
     script: Arc<Mutex<Script>>,
     engine: RecordingEngine,
     lines: Lines,
     folder: tempfile::TempDir,
     /// The plaintext of all responses so far.
-    pub(super) answers: String,
+    pub(super) responses: String,
     pub(super) server: Server,
     _engine: CancellationToken,
     _log: tracing::subscriber::DefaultGuard,
 }
 
-impl Stage {
+impl Harness {
     pub(super) async fn new() -> Self {
         let (lines, folder) = (Lines::default(), tempfile::tempdir().unwrap());
         FOLDER.set(folder.path().to_owned());
@@ -193,7 +193,7 @@ impl Stage {
         let log = tracing::subscriber::set_default(provider::log::subscriber(9, move || writer.clone()));
         let script: Arc<Mutex<Script>> = Arc::default();
         let shared = Arc::clone(&script);
-        let server = Server::start(move |target, _| shared.lock().unwrap().answer(target)).await;
+        let server = Server::start(move |target, _| shared.lock().unwrap().response(target)).await;
         let (engine, stop) = (RecordingEngine::default(), CancellationToken::new());
         let listener = listen::bind(None).await.unwrap();
         let client = EngineClient::attached(&listener.local_addr().unwrap().to_string());
@@ -202,34 +202,34 @@ impl Stage {
         let provider = Provider::new(catalog, client, &CancellationToken::new(), variable);
         let provider = provider.knowing(Knowledge { schema, ..Knowledge::NONE });
         provider.configure(configure(&server.url, json!({}))).await.unwrap();
-        Self { provider, script, engine, lines, folder, answers: String::new(), server, _engine: stop, _log: log }
+        Self { provider, script, engine, lines, folder, responses: String::new(), server, _engine: stop, _log: log }
     }
 
     /// Scripts the cloud to return the first value, or the last after an update, and to quote the secrets of all.
-    pub(super) fn plays(&self, mood: u64, resource: Resource, maps: &[&Map]) {
+    pub(super) fn script_responses(&self, scenario: u64, resource: Resource, maps: &[&Map]) {
         // The service returns write-only values too.
         let model =
             |map: &Map| to_cfn(map, Object::of(resource)).map_or_else(|_| "{}".to_owned(), |model| model.to_string());
         let (model, next) = (model(maps[0]), model(maps[maps.len() - 1]));
-        *self.script.lock().unwrap() = Script { words: quoted(maps), model, next, mood };
+        *self.script.lock().unwrap() = Script { words: quoted(maps), model, next, scenario };
     }
 
     /// Records a response's plaintext and returns its state.
-    pub(super) fn heard<T>(
+    pub(super) fn record_response<T>(
         &mut self,
         method: &str,
-        answer: Result<Response<T>, Status>,
+        response: Result<Response<T>, Status>,
         values: impl Fn(T) -> Vec<Option<bytes::Bytes>>,
     ) -> Option<Map> {
-        self.answers.push_str(&format!("\n{method}: "));
-        let mut told = String::new();
-        let values = match answer {
-            Ok(answer) => values(answer.into_inner()),
+        self.responses.push_str(&format!("\n{method}: "));
+        let mut reported = String::new();
+        let values = match response {
+            Ok(response) => values(response.into_inner()),
             Err(status) => {
-                told.push_str(status.message());
+                reported.push_str(status.message());
                 match protocol::status::detail(&status) {
                     Some(protocol::status::Detail::InitFailed(detail)) => {
-                        told.push_str(&detail.reasons.join("\n"));
+                        reported.push_str(&detail.reasons.join("\n"));
                         vec![detail.properties.clone(), detail.inputs.clone()]
                     }
                     _ => Vec::new(),
@@ -238,18 +238,18 @@ impl Stage {
         };
         let maps: Vec<Map> =
             values.into_iter().flatten().map(|bytes| decode(&bytes, DecodeOptions::KEEP).unwrap()).collect();
-        maps.iter().for_each(|map| clear(&Value::Object(map.clone()), &mut told));
+        maps.iter().for_each(|map| collect_plaintext(&Value::Object(map.clone()), &mut reported));
         // One line per response, to locate leaks.
-        self.answers.push_str(&told.replace('\n', " ⏎ "));
+        self.responses.push_str(&reported.replace('\n', " ⏎ "));
         maps.into_iter().next()
     }
 
     /// All captured output, by destination.
-    pub(super) fn said(&self) -> BTreeMap<String, String> {
-        let mut said = files(self.folder.path());
-        said.insert("stderr".to_owned(), self.lines.text());
-        said.insert("engine".to_owned(), self.engine.0.lock().unwrap().clone());
-        said.insert("answers".to_owned(), self.answers.clone());
-        said
+    pub(super) fn captured(&self) -> BTreeMap<String, String> {
+        let mut captured = files(self.folder.path());
+        captured.insert("stderr".to_owned(), self.lines.text());
+        captured.insert("engine".to_owned(), self.engine.0.lock().unwrap().clone());
+        captured.insert("answers".to_owned(), self.responses.clone());
+        captured
     }
 }

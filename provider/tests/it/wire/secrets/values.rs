@@ -8,8 +8,8 @@ use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
-use crate::wire::rng::Random;
 use crate::wire::random::{Case, NAME};
+use crate::wire::rng::Random;
 use crate::wire::service::models;
 
 const TYPES: u64 = 48;
@@ -82,7 +82,7 @@ fn with_secrets(value: &mut Value, random: &mut Random, count: &mut u32) {
         return;
     }
     match value {
-        Value::Object(members) => members.values_mut().for_each(|member| with_secrets(member, random, count)),
+        Value::Object(props) => props.values_mut().for_each(|field| with_secrets(field, random, count)),
         Value::Array(items) => items.iter_mut().for_each(|item| with_secrets(item, random, count)),
         _ => {}
     }
@@ -90,7 +90,7 @@ fn with_secrets(value: &mut Value, random: &mut Random, count: &mut u32) {
 
 fn canaries(value: &mut Value, random: &mut Random, count: &mut u32) {
     match value {
-        Value::Object(members) => members.values_mut().for_each(|member| canaries(member, random, count)),
+        Value::Object(props) => props.values_mut().for_each(|field| canaries(field, random, count)),
         Value::Array(items) => items.iter_mut().for_each(|item| canaries(item, random, count)),
         Value::String(text) => {
             *count += 1;
@@ -128,7 +128,7 @@ pub(super) fn quoted(maps: &[&Map]) -> String {
     fn collect(value: &Value, secret: bool, found: &mut Vec<String>) {
         match value {
             Value::Secret(inner) => collect(inner, true, found),
-            Value::Object(members) => members.values().for_each(|member| collect(member, secret, found)),
+            Value::Object(props) => props.values().for_each(|field| collect(field, secret, found)),
             Value::Array(items) => items.iter().for_each(|item| collect(item, secret, found)),
             Value::String(text) if secret => {
                 let json = Json::from(text.as_str()).to_string();
@@ -148,16 +148,16 @@ pub(super) fn quoted(maps: &[&Map]) -> String {
 }
 
 /// Collects everything outside secret wrappers.
-pub(super) fn clear(value: &Value, found: &mut String) {
+pub(super) fn collect_plaintext(value: &Value, found: &mut String) {
     match value {
-        Value::Object(members) => {
-            for (name, member) in members {
+        Value::Object(props) => {
+            for (name, field) in props {
                 found.push_str(name);
                 // Unwrap the checkpoint, so that its contents are checked too.
-                clear(if name == "__inputs" { member.unsecret() } else { member }, found);
+                collect_plaintext(if name == "__inputs" { field.unsecret() } else { field }, found);
             }
         }
-        Value::Array(items) => items.iter().for_each(|item| clear(item, found)),
+        Value::Array(items) => items.iter().for_each(|item| collect_plaintext(item, found)),
         Value::String(text) => found.push_str(text),
         Value::Number(number) => found.push_str(&number.to_string()),
         _ => {}
