@@ -1,6 +1,6 @@
-//! Measuring a provider binary and a generator from outside, the same way for ours and for a peer.
+//! Black-box benchmarks of a provider and a generator.
 //!
-//! Figures are medians; two sides are measured in turn within one run, so that ratios survive a noisy machine.
+//! Results are medians. Our binaries and the Go ones run alternately, so ratios are robust to noise.
 
 pub mod generator;
 pub mod provider;
@@ -16,7 +16,7 @@ pub fn memory_kib(pid: u32, key: &str) -> u64 {
     line.and_then(|rest| rest.split_whitespace().next()?.parse().ok()).unwrap_or_default()
 }
 
-/// CPU time in nanoseconds that all living threads of a process have used.
+/// CPU time of a process's live threads, in nanoseconds.
 #[must_use]
 pub fn cpu_nanoseconds(pid: u32) -> u64 {
     let Ok(threads) = std::fs::read_dir(format!("/proc/{pid}/task")) else { return 0 };
@@ -26,7 +26,7 @@ pub fn cpu_nanoseconds(pid: u32) -> u64 {
     threads.filter_map(Result::ok).filter_map(|thread| used(&thread.path())).sum()
 }
 
-/// The middle of `values`; 0 when there are none.
+/// The median, or 0 for no values.
 #[must_use]
 pub fn median(mut values: Vec<f64>) -> f64 {
     values.sort_by(f64::total_cmp);

@@ -1,4 +1,4 @@
-//! Where the executables are that a test or the demo starts.
+//! Locates the executables that tests and the demo run.
 
 use std::path::{Path, PathBuf};
 
@@ -10,11 +10,7 @@ pub fn repository() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().map(Path::to_path_buf).unwrap_or_default()
 }
 
-/// An executable of this workspace, from the folder that the running program was built into.
-///
-/// # Errors
-///
-/// When it has not been built; the text says how.
+/// Finds a built workspace executable. The error explains how to build it.
 pub fn built(name: &str) -> Result<PathBuf> {
     let program = std::env::current_exe().context("finding the running program")?;
     // With Cargo's `build.build-dir`, test executables are stored apart from the workspace's binaries.
@@ -22,15 +18,11 @@ pub fn built(name: &str) -> Result<PathBuf> {
     let folders = program.ancestors().skip(1).take(2).chain([default_folder.as_path()]);
     match folders.map(|folder| folder.join(name)).find(|path| path.is_file()) {
         Some(path) => Ok(path),
-        None => bail!("{name} is not built; run `cargo build -p provider -p emulator` (every make verb does)"),
+        None => bail!("{name} is not built; run `cargo build -p provider -p emulator`"),
     }
 }
 
 /// The folder with the Pulumi CLI and the YAML language host.
-///
-/// # Errors
-///
-/// When `make tools` has not been run.
 pub fn tools() -> Result<PathBuf> {
     let folder = repository().join("bin/tools");
     for name in ["pulumi", "pulumi-language-yaml"] {

@@ -1,4 +1,4 @@
-//! The local Cloud Control as a process, seen from outside: its address, the requests it saw, its resources, drift.
+//! Runs the emulator as a child process and inspects it through its admin API.
 
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};
@@ -10,7 +10,7 @@ use crate::binaries;
 
 mod admin;
 
-/// The account that clients with made-up keys work in.
+/// The account that fake credentials belong to.
 pub const ACCOUNT: &str = "123456789012";
 
 /// A running `cloudcontrol-emulator`; dropping it ends the process.
@@ -19,7 +19,7 @@ pub struct Cloud {
     url: String,
 }
 
-/// One Cloud Control call that the emulator saw.
+/// A Cloud Control call in the emulator's log.
 #[derive(Debug, Clone)]
 pub struct Seen {
     /// For example `UpdateResource`.
@@ -28,49 +28,49 @@ pub struct Seen {
     pub type_name: String,
     /// The parsed patch document, for updates.
     pub patch: Vec<Json>,
-    /// What the emulator made of it that no client asked for: refusals, failures, lies.
+    /// The faults injected into this call.
     pub met: Vec<Met>,
-    /// Whether it repeats a call that was accepted.
+    /// Whether it retries an accepted call.
     pub is_repeated: bool,
-    /// Whether it was refused.
+    /// Whether it returned an HTTP error.
     pub is_refused: bool,
 }
 
-/// Something that went wrong with a call by the emulator's rules.
+/// An injected fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Met {
-    /// Refused as too many.
+    /// The call was throttled.
     Throttled,
     /// Accepted, and failed later.
     Failed,
-    /// A poll that was refused.
+    /// A status poll failed.
     PollFailed,
-    /// A resource that exists and was not found.
+    /// An existing resource was reported as missing.
     NotFound,
     /// Anything else.
     Other,
 }
 
-/// What the emulator's rules did to the calls of a while.
+/// Injected faults by kind.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Weather {
-    /// Calls that were refused as too many.
+    /// Throttled calls.
     pub throttled: usize,
     /// Operations that were accepted and failed.
     pub failed: usize,
-    /// Polls that were refused.
+    /// Failed status polls.
     pub polls_failed: usize,
-    /// Reads that did not find what exists.
+    /// Reads that missed an existing resource.
     pub not_found: usize,
     /// Everything else.
     pub other: usize,
 }
 
 impl Weather {
-    /// What these calls met.
+    /// Counts the faults in `calls`.
     #[must_use]
     pub fn of(calls: &[Seen]) -> Self {
-        let count = |met: Met| calls.iter().flat_map(|seen| &seen.met).filter(|other| **other == met).count();
+        let count = |met: Met| calls.iter().flat_map(|call| &call.met).filter(|other| **other == met).count();
         Self {
             throttled: count(Met::Throttled),
             failed: count(Met::Failed),
@@ -86,8 +86,8 @@ impl std::fmt::Display for Weather {
         let all = [
             (self.throttled, "calls throttled"),
             (self.failed, "operations failed"),
-            (self.polls_failed, "polls refused"),
-            (self.not_found, "reads that did not find what exists"),
+            (self.polls_failed, "polls failed"),
+            (self.not_found, "stale not-found reads"),
             (self.other, "other faults"),
         ];
         let parts: Vec<String> =
@@ -97,33 +97,25 @@ impl std::fmt::Display for Weather {
 }
 
 impl Cloud {
-    /// Starts an emulator with the embedded schemas on a free port and waits until it serves.
-    ///
-    /// # Errors
-    ///
-    /// When it is not built, does not start, or says something else than that it is ready.
+    /// Starts an emulator on a free port and waits until it is ready.
     pub fn start() -> Result<Self> {
         Self::start_with("test", 1)
     }
 
-    /// The same with a profile, a name or a file, and a seed.
-    ///
-    /// # Errors
-    ///
-    /// As [`Cloud::start`].
+    /// Like [`Cloud::start`], with a profile name or file and a seed.
     pub fn start_with(profile: &str, seed: u64) -> Result<Self> {
         let mut process = Command::new(binaries::built("cloudcontrol-emulator")?)
-            // What was sent is looked at, write-only values too.
+            // Tests inspect requests, including write-only values.
             .args(["--port", "0", "--profile", profile, "--seed", &seed.to_string(), "--json", "--show-secrets"])
             .stdout(Stdio::piped())
             .spawn()
-            .context("starting the local Cloud Control")?;
+            .context("starting the emulator")?;
         let stdout = process.stdout.take().context("the emulator has no standard output")?;
         let mut line = String::new();
         BufReader::new(stdout).read_line(&mut line)?;
         let ready: Json = serde_json::from_str(&line)
-            .with_context(|| format!("the emulator said {line:?} instead of its address"))?;
-        let url = ready["url"].as_str().context("the emulator named no address")?.to_owned();
+            .with_context(|| format!("expected the emulator's address, got {line:?}"))?;
+        let url = ready["url"].as_str().context("the emulator printed no address")?.to_owned();
         Ok(Self { process, url })
     }
 
@@ -134,81 +126,53 @@ impl Cloud {
     }
 
     /// Every Cloud Control call since the start or the last [`Cloud::forget_requests`], in order.
-    ///
-    /// # Errors
-    ///
-    /// When the emulator does not answer.
     pub fn requests(&self) -> Result<Vec<Seen>> {
-        let answer: Json = ureq::get(format!("{}/_emu/log", self.url)).call()?.body_mut().read_json()?;
-        let list = answer.as_array().or_else(|| answer["requests"].as_array()).context("no list of requests")?;
-        Ok(list.iter().map(seen).collect())
+        Ok(self.admin_list("log", "requests")?.iter().map(parse_call).collect())
     }
 
-    /// Mutating calls since the last [`Cloud::forget_requests`]: creates, updates and deletes that were neither refused nor
-    /// made to fail, each once.
-    ///
-    /// # Errors
-    ///
-    /// As [`Cloud::requests`].
+    /// The logged creates, updates and deletes, excluding retries and injected failures.
     pub fn mutations(&self) -> Result<Vec<Seen>> {
         let mutating = ["CreateResource", "UpdateResource", "DeleteResource"];
-        let counts = |seen: &Seen| {
-            let is_injected = seen.is_refused && !seen.met.is_empty();
-            mutating.contains(&seen.operation.as_str())
+        let counts = |call: &Seen| {
+            let is_injected = call.is_refused && !call.met.is_empty();
+            mutating.contains(&call.operation.as_str())
                 && !is_injected
-                && !seen.is_repeated
-                && !seen.met.contains(&Met::Failed)
+                && !call.is_repeated
+                && !call.met.contains(&Met::Failed)
         };
         Ok(self.requests()?.into_iter().filter(counts).collect())
     }
 
     /// Empties the call log.
-    ///
-    /// # Errors
-    ///
-    /// When the emulator does not answer.
     pub fn forget_requests(&self) -> Result<()> {
         ureq::delete(format!("{}/_emu/log", self.url)).call()?;
         Ok(())
     }
 
     /// The live resources of one type: identifier and model.
-    ///
-    /// # Errors
-    ///
-    /// When the emulator does not answer.
     pub fn resources(&self, type_name: &str) -> Result<Vec<(String, Json)>> {
-        let answer: Json = ureq::get(format!("{}/_emu/resources", self.url)).call()?.body_mut().read_json()?;
-        let list = answer.as_array().or_else(|| answer["resources"].as_array()).context("no list of resources")?;
-        Ok(list
-            .iter()
-            .filter(|entry| entry["type"] == type_name)
-            .map(|entry| (text(&entry["identifier"]), entry["model"].clone()))
-            .collect())
+        let matching = self.everything()?.into_iter().filter(|(name, ..)| name == type_name);
+Ok(matching.map(|(_, identifier, model)| (identifier, model)).collect())
     }
 
-    /// Changes a live resource behind everyone's back.
-    ///
-    /// # Errors
-    ///
-    /// When the resource does not exist or the patch does not apply.
+    /// Modifies a resource out of band.
     pub fn drift(&self, type_name: &str, identifier: &str, patch: &Json) -> Result<()> {
         let body = json!({"type": type_name, "identifier": identifier, "patch": patch});
         let status = ureq::post(format!("{}/_emu/drift", self.url)).send_json(body)?.status();
-        ensure!(status.is_success(), "the emulator refused the change: {status}");
+        ensure!(status.is_success(), "the emulator rejected the change: {status}");
         Ok(())
     }
 }
 
 impl Drop for Cloud {
     fn drop(&mut self) {
-        // Nothing can be done about a process that is gone already.
+        // The process may have exited already.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
 }
 
-fn seen(entry: &Json) -> Seen {
+fn parse_call(entry: &Json) -> Seen {
     let patch = match &entry["patchDocument"] {
         Json::String(text) => serde_json::from_str(text).unwrap_or_default(),
         Json::Array(operations) => operations.clone(),
@@ -216,13 +180,13 @@ fn seen(entry: &Json) -> Seen {
     };
     let operation = text(&entry["operation"]);
     let is_refused = entry["status"].as_u64().is_some_and(|status| status >= 400);
-    let met = met(&operation, is_refused, entry);
+    let met = faults(&operation, is_refused, entry);
     let is_repeated = entry["retry"] == true;
     Seen { operation, type_name: text(&entry["typeName"]), patch, met, is_repeated, is_refused }
 }
 
-/// What the rules decided about a call, and what an earlier decision did to it.
-fn met(operation: &str, is_refused: bool, entry: &Json) -> Vec<Met> {
+/// The faults that affected a call, including delayed effects of earlier ones.
+fn faults(operation: &str, is_refused: bool, entry: &Json) -> Vec<Met> {
     let decisions = entry["decisions"].as_array().map(Vec::as_slice).unwrap_or_default();
     if decisions.is_empty() {
         let has_rule = entry["rules"].as_array().is_some_and(|rules| !rules.is_empty());
@@ -234,12 +198,11 @@ fn met(operation: &str, is_refused: bool, entry: &Json) -> Vec<Met> {
             "poll-error" | "throttle" if operation == "GetResourceRequestStatus" => Met::PollFailed,
             "throttle" => Met::Throttled,
             "fail" => Met::Failed,
-            // It shows in the reads that come later.
             _ => Met::Other,
         }
     };
-    let is_later = |decision: &&Json| decision["then"].get("not-found-after-create").is_none();
-    decisions.iter().filter(is_later).map(kind).collect()
+    let is_immediate = |decision: &&Json| decision["then"].get("not-found-after-create").is_none();
+    decisions.iter().filter(is_immediate).map(kind).collect()
 }
 
 fn text(value: &Json) -> String {

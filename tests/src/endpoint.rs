@@ -1,42 +1,34 @@
-//! An HTTP endpoint that answers every request in the same way, as no AWS service would.
+//! A stub HTTP server.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use anyhow::{Context, Result};
 
-/// What the endpoint says.
+/// The stub's response to a request.
 #[derive(Debug, Clone)]
 pub enum Manner {
     /// Status, content type and body.
     Says(u16, &'static str, String),
-    /// Takes the request and keeps quiet.
+    /// Accepts the request and never responds.
     Silent,
 }
 
-/// A listening endpoint. Its thread ends with the process that tests run in.
+/// A running stub. Its thread lives until the process exits.
 pub struct Endpoint {
     url: String,
     requests: Arc<AtomicUsize>,
 }
 
 impl Endpoint {
-    /// Listens on a free port.
-    ///
-    /// # Errors
-    ///
-    /// When there is none.
+    /// Listens on a free port and sends the same reply to every request.
     pub fn start(manner: Manner) -> Result<Self> {
         Self::scripted(move |_, _| manner.clone())
     }
 
     /// Listens on a free port and calls `respond` with the head and the body of each request.
-    ///
-    /// # Errors
-    ///
-    /// When no port is free.
     pub fn scripted(mut respond: impl FnMut(&str, &str) -> Manner + Send + 'static) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").context("listening")?;
         let url = format!("http://{}", listener.local_addr()?);
@@ -45,8 +37,8 @@ impl Endpoint {
         std::thread::spawn(move || {
             let mut silent = Vec::new();
             for mut stream in listener.incoming().filter_map(Result::ok) {
-                // A client that goes away in the middle is no concern of the endpoint's.
-                let Ok((head, body)) = take_request(&stream) else { continue };
+                // Ignore clients that disconnect mid-request.
+                let Ok((head, body)) = read_request(&stream) else { continue };
                 counter.fetch_add(1, Ordering::SeqCst);
                 match respond(&head, &body) {
                     Manner::Silent => silent.push(stream),
@@ -69,15 +61,22 @@ impl Endpoint {
         &self.url
     }
 
-    /// How many requests came.
+    /// The number of requests received.
     #[must_use]
     pub fn requests(&self) -> usize {
         self.requests.load(Ordering::SeqCst)
     }
 }
 
-/// Reads one request with its body.
-fn take_request(stream: &TcpStream) -> std::io::Result<(String, String)> {
+/// Returns a URL that refuses connections. The port stays bound, so no other server can be listening on it.
+pub fn closed_url() -> Result<String> {
+let socket = tokio::net::TcpSocket::new_v4()?;
+socket.bind(([127, 0, 0, 1], 0).into())?;
+static RESERVED: OnceLock<tokio::net::TcpSocket> = OnceLock::new();
+Ok(format!("http://{}", RESERVED.get_or_init(|| socket).local_addr()?))
+}
+
+fn read_request(stream: &TcpStream) -> std::io::Result<(String, String)> {
     let mut reader = BufReader::new(stream);
     let (mut head, mut length) = (String::new(), 0);
     loop {

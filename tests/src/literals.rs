@@ -1,14 +1,10 @@
-//! The texts in Rust sources: the string literals of what is neither test nor comment.
+//! Extracts string literals from Rust sources, excluding tests and comments.
 
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
 
-/// The literals in the sources at or below `path`, in the order of their files. Files named `tests.rs` have none.
-///
-/// # Errors
-///
-/// A file or folder cannot be read.
+/// The literals in all sources under `path`, in file order. Skips files named `tests.rs`.
 pub fn below(path: &Path) -> Result<Vec<String>> {
     if path.is_dir() {
         let entries = std::fs::read_dir(path).with_context(|| format!("reading {}", path.display()))?;
@@ -25,8 +21,7 @@ pub fn below(path: &Path) -> Result<Vec<String>> {
     Ok(of(&text))
 }
 
-/// The literals in code up to its tests, which stand at its end. Escapes of quotes, backslashes and line ends are
-/// resolved, and the reasons of `#[allow]` are none.
+/// The unescaped literals before the first `#[cfg(test)]`, excluding `#[allow]` reasons.
 pub fn of(text: &str) -> Vec<String> {
     let code = text.split("#[cfg(test)]").next().unwrap_or_default();
     let mut found = Vec::new();
@@ -36,7 +31,7 @@ pub fn of(text: &str) -> Vec<String> {
         rest = match start.as_bytes() {
             [b'/', b'/', ..] => after(start, "\n"),
             [b'#', ..] if start.starts_with("#[allow(") || start.starts_with("#![allow(") => after(start, ")]"),
-            // A character, or a lifetime, which has no quote behind it.
+            // A character literal or a lifetime.
             [b'\'', b'\\', ..] => start.get(2..).and_then(|start| start.split_once('\'')).map_or("", |(_, rest)| rest),
             [b'\'', ..] => match start.char_indices().nth(2) {
                 Some((end, '\'')) => &start[end + 1..],
@@ -67,7 +62,7 @@ fn after<'t>(text: &'t str, end: &str) -> &'t str {
     text.split_once(end).map_or("", |(_, rest)| rest)
 }
 
-/// A literal whose opening quote is gone, and what stands behind it.
+/// Parses a literal after its opening quote. Returns it and the remaining input.
 fn literal(text: &str) -> (String, &str) {
     let mut found = String::new();
     let mut rest = text;
@@ -97,7 +92,7 @@ mod tests {
     use super::of;
 
     #[test]
-    fn what_is_said_and_nothing_else() {
+    fn extracts_only_production_literals() {
         let code = r##"
             //! "Not this."
             #![allow(clippy::x, reason = "nor this")]

@@ -1,4 +1,4 @@
-//! PyPI ministack as a process: a double of AWS that others wrote, which knows no schemas and shares nothing with ours.
+//! Runs ministack, a third-party AWS mock that shares no code or schemas with our emulator.
 
 use std::fs::File;
 use std::net::TcpListener;
@@ -10,15 +10,13 @@ use serde_json::{Value as Json, json};
 
 use crate::binaries::repository;
 
-/// As long as its start may take.
-const START: Duration = Duration::from_secs(60);
+const START_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The file that has its stderr, in its folder.
-const WORDS: &str = "stderr";
-/// So many of its last lines are repeated when it fails.
+const STDERR_FILE: &str = "stderr";
+/// Lines of stderr to include in errors.
 const TAIL: usize = 20;
 
-/// What its calls are signed with; it looks at nothing but account and region.
+/// ministack reads only the account and region from this header.
 const AUTHORIZATION: &str = "AWS4-HMAC-SHA256 Credential=test/20300101/eu-west-1/cloudcontrolapi/aws4_request, \
                              SignedHeaders=host, Signature=none";
 
@@ -30,11 +28,7 @@ pub struct Ministack {
 }
 
 impl Ministack {
-    /// Installs and starts it on a free port; none where it cannot be installed.
-    ///
-    /// # Errors
-    ///
-    /// When what was downloaded is not what is pinned, or when it does not start.
+    /// Installs and starts ministack. Returns `None` if it cannot be installed, and fails on a checksum mismatch.
     pub fn start() -> Result<Option<Self>> {
         let script = Command::new(repository().join("scripts/ministack.sh")).stderr(Stdio::inherit()).output()?;
         ensure!(script.status.success(), "scripts/ministack.sh failed");
@@ -45,16 +39,16 @@ impl Ministack {
         Self::of_command(&mut Command::new(command)).map(Some)
     }
 
-    /// Starts the program and waits until it answers.
+    /// Starts the program and waits until it responds.
     fn of_command(command: &mut Command) -> Result<Self> {
         let folder = tempfile::Builder::new().prefix("ministack-").tempdir()?;
-        // It takes no port 0. One that is free now may be taken a moment later; then its words say so.
+        // ministack cannot bind port 0. If this port gets taken meanwhile, its stderr shows that.
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
         let process = command
             .env("GATEWAY_PORT", port.to_string())
             .current_dir(folder.path())
             .stdout(Stdio::null())
-            .stderr(File::create(folder.path().join(WORDS))?)
+            .stderr(File::create(folder.path().join(STDERR_FILE))?)
             .spawn()
             .context("starting ministack")?;
         let mut ministack = Self { process, url: format!("http://127.0.0.1:{port}"), folder };
@@ -68,11 +62,7 @@ impl Ministack {
         &self.url
     }
 
-    /// A call of Cloud Control; the answer's `Properties` are parsed.
-    ///
-    /// # Errors
-    ///
-    /// When it is refused.
+    /// Calls Cloud Control. For GetResource, returns the parsed `Properties`.
     pub fn call(&self, operation: &str, request: &Json) -> Result<Json> {
         let mut answer = ureq::post(&self.url)
             .header("x-amz-target", &format!("CloudApiService.{operation}"))
@@ -83,7 +73,7 @@ impl Ministack {
             .send_json(request)?;
         let status = answer.status();
         let mut answer: Json = answer.body_mut().read_json()?;
-        ensure!(status.is_success(), "{operation} was refused: {answer}");
+        ensure!(status.is_success(), "{operation} failed: {answer}");
         if let Some(text) = answer["ResourceDescription"]["Properties"].as_str() {
             answer = serde_json::from_str(text)?;
         }
@@ -91,19 +81,11 @@ impl Ministack {
     }
 
     /// The model of a resource.
-    ///
-    /// # Errors
-    ///
-    /// When there is none.
     pub fn read(&self, type_name: &str, identifier: &str) -> Result<Json> {
         self.call("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}))
     }
 
     /// The identifiers of the resources of a type.
-    ///
-    /// # Errors
-    ///
-    /// When it does not answer.
     pub fn list(&self, type_name: &str) -> Result<Vec<String>> {
         let answer = self.call("ListResources", &json!({"TypeName": type_name}))?;
         let list = answer["ResourceDescriptions"].as_array().cloned().unwrap_or_default();
@@ -114,21 +96,20 @@ impl Ministack {
         let begin = Instant::now();
         while self.list("AWS::S3::Bucket").is_err() {
             if let Some(status) = self.process.try_wait()? {
-                bail!("ministack ended with {status}; {}", self.last_words());
+                bail!("ministack ended with {status}; {}", self.stderr_tail());
             }
-            if begin.elapsed() > START {
-                bail!("ministack does not answer at {}; {}", self.url, self.last_words());
+            if begin.elapsed() > START_TIMEOUT {
+                bail!("ministack does not respond at {}; {}", self.url, self.stderr_tail());
             }
             std::thread::park_timeout(Duration::from_millis(50));
         }
         Ok(())
     }
 
-    /// The end of what it wrote to stderr.
-    fn last_words(&self) -> String {
-        let words = std::fs::read(self.folder.path().join(WORDS)).unwrap_or_default();
-        let words = String::from_utf8_lossy(&words);
-        let lines: Vec<&str> = words.lines().collect();
+    fn stderr_tail(&self) -> String {
+        let stderr = std::fs::read(self.folder.path().join(STDERR_FILE)).unwrap_or_default();
+        let stderr = String::from_utf8_lossy(&stderr);
+        let lines: Vec<&str> = stderr.lines().collect();
         let tail = lines.get(lines.len().saturating_sub(TAIL)..).unwrap_or_default();
         format!("the end of its stderr:\n{}", tail.join("\n"))
     }
@@ -136,7 +117,7 @@ impl Ministack {
 
 impl Drop for Ministack {
     fn drop(&mut self) {
-        // Nothing can be done about a process that is gone already.
+        // The process may have exited already.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
@@ -147,7 +128,7 @@ mod tests {
     use std::process::Command;
 
     #[test]
-    fn a_failed_start_repeats_the_last_words() {
+    fn startup_error_includes_stderr_tail() {
         let mut command = Command::new("sh");
         command.args(["-c", "for line in $(seq 1 30); do echo word-$line >&2; done; exit 3"]);
         let error = super::Ministack::of_command(&mut command).err().unwrap().to_string();

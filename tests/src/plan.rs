@@ -1,11 +1,11 @@
-//! A plan of the real engine (`pulumi preview --json`), reduced to what a person would check.
+//! Parses the output of `pulumi preview --json`.
 
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result};
 use serde_json::Value as Json;
 
-/// The steps of one preview that are no "same".
+/// The steps of a preview, excluding `same`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Plan {
     /// Changing steps in the engine's order.
@@ -21,16 +21,12 @@ pub struct Step {
     pub name: String,
     /// Type token.
     pub token: String,
-    /// Property path and kind, as the provider said them.
+    /// The detailed diff: change kind by property path.
     pub changes: BTreeMap<String, String>,
 }
 
 impl Plan {
-    /// Reads what `pulumi preview --json` printed.
-    ///
-    /// # Errors
-    ///
-    /// When it is not JSON of that shape.
+    /// Parses the CLI's JSON output.
     pub fn parse(text: &str) -> Result<Self> {
         let digest: Json = serde_json::from_str(text).context("reading the preview")?;
         let steps = digest["steps"].as_array().cloned().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The provider as a process outside the engine, driven over its real gRPC contract.
+//! Runs a provider process without an engine and connects to it over gRPC.
 
 use std::io::{BufRead as _, BufReader, Read as _, Seek as _};
 use std::path::Path;
@@ -15,7 +15,7 @@ use value::Value;
 /// The client of a provider.
 pub type Client = ResourceProviderClient<Channel>;
 
-/// What a provider is started with unless a test says something else: a region, made-up keys, and nothing of this machine.
+/// The default environment: a region and fake keys, isolated from the machine's AWS configuration.
 const ENVIRONMENT: [(&str, &str); 7] = [
     ("AWS_EC2_METADATA_DISABLED", "true"),
     ("AWS_ACCESS_KEY_ID", "test"),
@@ -27,7 +27,7 @@ const ENVIRONMENT: [(&str, &str); 7] = [
 ];
 
 /// Variables that would change what credentials or endpoints are found.
-const FOREIGN: [&str; 4] = ["AWS_PROFILE", "AWS_SESSION_TOKEN", "AWS_ENDPOINT_URL", "AWS_DEFAULT_REGION"];
+const UNSET: [&str; 4] = ["AWS_PROFILE", "AWS_SESSION_TOKEN", "AWS_ENDPOINT_URL", "AWS_DEFAULT_REGION"];
 
 /// A started provider; dropping it ends the process.
 pub struct Process {
@@ -38,17 +38,13 @@ pub struct Process {
 }
 
 impl Process {
-    /// Starts `binary` with `flags` and the address of an engine that nobody serves, and waits for the first answer.
-    /// `environment` adds to the usual variables; an empty value takes one away.
-    ///
-    /// # Errors
-    ///
-    /// When it does not start, names no port, or does not answer.
+    /// Starts `binary` with an unreachable engine address and waits for its first response. `environment` overrides the
+    /// defaults; an empty value unsets a variable.
     pub async fn start(binary: &Path, flags: &[&str], environment: &[(&str, &str)]) -> Result<Self> {
-        let log = tempfile::tempfile().context("making a file for the log")?;
+        let log = tempfile::tempfile().context("creating the log file")?;
         let mut command = Command::new(binary);
-        command.args(flags).arg("127.0.0.1:9").envs(ENVIRONMENT);
-        for name in FOREIGN {
+        command.args(flags).arg(crate::endpoint::closed_url()?.trim_start_matches("http://")).envs(ENVIRONMENT);
+        for name in UNSET {
             command.env_remove(name);
         }
         for (name, value) in environment {
@@ -78,11 +74,7 @@ impl Process {
         self.child.id()
     }
 
-    /// Configures with typed values, as an engine does that sends everything.
-    ///
-    /// # Errors
-    ///
-    /// The provider's refusal.
+    /// Calls Configure with typed arguments, as a current engine does.
     pub async fn configure(&mut self, settings: &Json) -> Result<(), tonic::Status> {
         let request = rpc::ConfigureRequest {
             accept_secrets: true,
@@ -96,10 +88,6 @@ impl Process {
     }
 
     /// Everything written to standard error until now.
-    ///
-    /// # Errors
-    ///
-    /// When the file cannot be read.
     pub fn log(&mut self) -> Result<String> {
         let mut text = String::new();
         self.log.rewind()?;
@@ -107,11 +95,7 @@ impl Process {
         Ok(text)
     }
 
-    /// Waits for the end of the process; whether it ended with code 0.
-    ///
-    /// # Errors
-    ///
-    /// When the system cannot tell.
+    /// Waits for the process to exit and returns whether it succeeded.
     pub fn wait(&mut self) -> Result<bool> {
         Ok(self.child.wait()?.success())
     }
@@ -119,26 +103,23 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
-        // Nothing can be done about a process that is gone already.
+        // The process may have exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
 }
 
-/// An object in the wire form of `google.protobuf.Struct`; envelopes are written out in `json`. Empty for anything else.
+/// Encodes a JSON object as a `google.protobuf.Struct`. Secrets must be written as envelopes. Non-objects encode as
+/// empty.
 #[must_use]
 pub fn structure(json: &Json) -> bytes::Bytes {
     match value::json::from_json(json) {
-        Value::Object(members) => encode(&members, EncodeOptions::KEEP),
+        Value::Object(fields) => encode(&fields, EncodeOptions::KEEP),
         _ => bytes::Bytes::new(),
     }
 }
 
-/// An object in its wire form, read with its marks of secrecy.
-///
-/// # Errors
-///
-/// When it is absent or malformed.
+/// Decodes a `google.protobuf.Struct`, preserving secrets.
 pub fn properties(wire: Option<&bytes::Bytes>) -> Result<value::Map> {
     Ok(decode(wire.context("no properties")?, DecodeOptions::KEEP)?)
 }

@@ -1,5 +1,4 @@
-//! A proxy between a provider and a cloud that tells of every Cloud Control call before it is forwarded, before its answer
-//! is handed on, and after that.
+//! An HTTP proxy that lets a test observe or drop each Cloud Control call at three phases.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{SocketAddr, TcpListener, TcpStream};
@@ -9,12 +8,12 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use anyhow::{Context, Result, bail};
 use serde_json::Value as Json;
 
-/// One call on its way.
+/// A proxied call.
 #[derive(Debug, Clone)]
 pub struct Call {
     /// Counts calls from 1.
     pub number: usize,
-    /// For example `CreateResource`; empty for what is no Cloud Control call.
+    /// For example `CreateResource`. Empty for other services.
     pub operation: String,
     /// For example `AWS::S3::Bucket`, where the call names it.
     pub type_name: String,
@@ -22,50 +21,46 @@ pub struct Call {
     pub peer: SocketAddr,
 }
 
-/// How far a call has come.
+/// The progress of a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Phase {
-    /// The cloud has not seen it.
+    /// Received, but not forwarded yet.
     Arrived,
-    /// The cloud has answered, the provider does not know.
+    /// The upstream has responded, but the provider has not seen the response.
     Answered,
-    /// The answer was handed on.
+    /// The response was sent to the provider.
     Delivered,
 }
 
-/// What happens next.
+/// The listener's decision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verdict {
-    /// As if nobody stood between.
+    /// Continue normally.
     Go,
-    /// The connection ends here.
+    /// Close the connection.
     Drop,
 }
 
-/// Who is told. Called on the thread of the connection, which waits.
+/// A callback for each phase. It blocks the connection while it runs.
 pub type Listener = Arc<dyn Fn(&Call, Phase) -> Verdict + Send + Sync>;
 
-/// A listening proxy. Its threads end with the process that tests run in.
+/// A running proxy. Its threads live until the process exits.
 pub struct Proxy {
     url: String,
 }
 
 impl Proxy {
     /// Listens on a free port and forwards to `cloud` (`http://127.0.0.1:PORT`).
-    ///
-    /// # Errors
-    ///
-    /// When there is no port, or `cloud` is no such address.
     pub fn start(cloud: &str, listener: Listener) -> Result<Self> {
         let upstream: SocketAddr =
-            cloud.strip_prefix("http://").context("the cloud's address is no http URL")?.parse()?;
+            cloud.strip_prefix("http://").context("the cloud's address is not an http URL")?.parse()?;
         let socket = TcpListener::bind("127.0.0.1:0").context("listening")?;
         let url = format!("http://{}", socket.local_addr()?);
         let count = Arc::new(AtomicUsize::new(0));
         std::thread::spawn(move || {
             for client in socket.incoming().filter_map(Result::ok) {
                 let (listener, count) = (Arc::clone(&listener), Arc::clone(&count));
-                // A side that goes away ends the connection, which is all there is to do about it.
+                // An error only ends this connection.
                 std::thread::spawn(move || serve(&client, upstream, &listener, &count).ok());
             }
         });
@@ -85,7 +80,7 @@ fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &
     let mut requests = BufReader::new(client.try_clone()?);
     let cloud = TcpStream::connect(upstream)?;
     cloud.set_nodelay(true)?;
-    let mut answers = BufReader::new(cloud.try_clone()?);
+    let mut responses = BufReader::new(cloud.try_clone()?);
     while let Some(request) = Message::read(&mut requests)? {
         let operation = request.header("x-amz-target").and_then(|target| target.rsplit('.').next()).unwrap_or_default();
         let body: Json = serde_json::from_slice(&request.body).unwrap_or_default();
@@ -99,7 +94,7 @@ fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &
             return Ok(());
         }
         (&cloud).write_all(&request.bytes())?;
-        let Some(answer) = Message::read(&mut answers)? else { bail!("the cloud went away") };
+        let Some(answer) = Message::read(&mut responses)? else { bail!("the upstream closed the connection") };
         if listener(&call, Phase::Answered) == Verdict::Drop {
             return Ok(());
         }
@@ -112,7 +107,7 @@ fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &
     Ok(())
 }
 
-/// A request or an answer of HTTP/1.1 with a length.
+/// An HTTP/1.1 request or response.
 struct Message {
     head: Vec<u8>,
     headers: Vec<(String, String)>,
@@ -120,13 +115,13 @@ struct Message {
 }
 
 impl Message {
-    /// The next one; none when the connection was closed between two.
+    /// Reads a message, or returns `None` at a clean end of stream.
     fn read(from: &mut BufReader<TcpStream>) -> Result<Option<Self>> {
         let (mut head, mut headers) = (Vec::new(), Vec::new());
         loop {
             let mut line = Vec::new();
             if from.read_until(b'\n', &mut line)? == 0 {
-                return if head.is_empty() { Ok(None) } else { bail!("a message breaks off") };
+                return if head.is_empty() { Ok(None) } else { bail!("truncated message") };
             }
             head.extend_from_slice(&line);
             let line = String::from_utf8_lossy(&line);
@@ -138,7 +133,7 @@ impl Message {
         }
         let mut message = Self { head, headers, body: Vec::new() };
         if message.header("transfer-encoding").is_some() {
-            bail!("messages of unknown length are not understood");
+            bail!("Transfer-Encoding is not supported");
         }
         let length: usize = message.header("content-length").map_or(Ok(0), str::parse)?;
         message.body.resize(length, 0);
@@ -163,13 +158,13 @@ mod tests {
     use crate::endpoint::{Endpoint, Manner};
 
     #[test]
-    fn a_call_is_told_three_times() {
+    fn listener_sees_all_three_phases() {
         let cloud = Endpoint::start(Manner::Says(200, "application/json", "{\"a\":1}".into())).unwrap();
-        let (tell, told) = std::sync::mpsc::channel();
+        let (sender, events) = std::sync::mpsc::channel();
         let proxy = Proxy::start(
             cloud.url(),
             Arc::new(move |call, phase| {
-                tell.send((call.number, call.operation.clone(), call.type_name.clone(), phase)).unwrap();
+                sender.send((call.number, call.operation.clone(), call.type_name.clone(), phase)).unwrap();
                 Verdict::Go
             }),
         );
@@ -181,11 +176,11 @@ mod tests {
             .read_to_string()
             .unwrap();
         assert_eq!(body, "{\"a\":1}");
-        // The last one is told after the caller has its answer.
-        let told: Vec<_> = told.iter().take(3).collect();
+        // The last phase is reported after the client has its response.
+        let events: Vec<_> = events.iter().take(3).collect();
         let expected = [Phase::Arrived, Phase::Answered, Phase::Delivered]
             .map(|phase| (1, "CreateResource".to_owned(), "A::B::C".to_owned(), phase));
-        assert_eq!(told, expected);
+        assert_eq!(events, expected);
     }
 
     #[test]

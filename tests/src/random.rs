@@ -1,4 +1,4 @@
-//! Numbers that are the same for the same seed.
+//! A seeded random number generator.
 
 /// SplitMix64.
 #[derive(Debug)]
@@ -31,7 +31,7 @@ mod tests {
     use super::Random;
 
     #[test]
-    fn numbers_follow_from_the_seed_and_keep_below_the_limit() {
+    fn is_deterministic_and_bounded() {
         let numbers = |seed| {
             let mut random = Random::new(seed);
             [(); 50].map(|()| random.below(5))

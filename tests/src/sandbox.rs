@@ -1,4 +1,4 @@
-//! A Pulumi home, a project folder and a file backend of their own, with the freshly built plugin or another one.
+//! An isolated Pulumi home, project and file backend.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,16 +11,16 @@ use crate::plan::Plan;
 
 mod plugin;
 
-/// A place to run the real CLI in; everything is removed when it is dropped.
+/// A temporary environment for the Pulumi CLI, removed on drop.
 pub struct Sandbox {
     folder: tempfile::TempDir,
     environment: Vec<(String, String)>,
 }
 
-/// What one run of the CLI said.
+/// The result of a CLI run.
 #[derive(Debug, Clone)]
 pub struct Said {
-    /// Exit code 0.
+    /// Whether the exit code was 0.
     pub ok: bool,
     /// Standard output.
     pub out: String,
@@ -37,12 +37,8 @@ impl Said {
 }
 
 impl Sandbox {
-    /// Copies the program from `example` (a folder under `examples/`), installs the plugin, logs in to a file backend and
-    /// creates the stack `dev`. The AWS SDK is pointed at `endpoint` with made-up credentials.
-    ///
-    /// # Errors
-    ///
-    /// When a tool is missing or refuses.
+    /// Copies `examples/{example}`, installs the plugin from its archive and creates the stack `dev`. AWS calls go to
+    /// `endpoint` with fake credentials.
     pub fn new(example: &str, endpoint: &str) -> Result<Self> {
         let sandbox = Self::empty(endpoint)?;
         copy_folder(&binaries::repository().join("examples").join(example), &sandbox.program())?;
@@ -51,12 +47,7 @@ impl Sandbox {
         Ok(sandbox)
     }
 
-    /// The same with a program of the tests (a folder under `tests/programs/`) and the freshly built plugin, which is put
-    /// where an installation would put it.
-    ///
-    /// # Errors
-    ///
-    /// When a tool is missing or refuses.
+    /// Like [`Self::new`] for `tests/programs/{program}`, but links the plugin instead of installing it.
     pub fn of_program(program: &str, endpoint: &str) -> Result<Self> {
         let sandbox = Self::empty(endpoint)?;
         copy_folder(&binaries::repository().join("tests/programs").join(program), &sandbox.program())?;
@@ -65,11 +56,7 @@ impl Sandbox {
         Ok(sandbox)
     }
 
-    /// The same with a program that is given as text.
-    ///
-    /// # Errors
-    ///
-    /// When a tool is missing or refuses.
+    /// Like [`Self::of_program`], with the program's source.
     pub fn of_text(program: &str, endpoint: &str) -> Result<Self> {
         let sandbox = Self::empty(endpoint)?;
         std::fs::create_dir_all(sandbox.program())?;
@@ -79,18 +66,19 @@ impl Sandbox {
         Ok(sandbox)
     }
 
-    /// Nothing but folders and variables.
-    #[allow(clippy::disallowed_methods, reason = "the tools are looked for where the caller's shell looks for them")]
+    /// Creates the directories and the environment.
+    #[allow(clippy::disallowed_methods, reason = "inherits PATH")]
     fn empty(endpoint: &str) -> Result<Self> {
-        let folder = tempfile::Builder::new().prefix("aws-native-").tempdir().context("making a temporary folder")?;
+        let folder = tempfile::Builder::new().prefix("aws-native-").tempdir().context("creating a temporary folder")?;
         let tools = binaries::tools()?;
-        let path = std::env::var("PATH").unwrap_or_default();
+        let inherited = std::env::var_os("PATH").unwrap_or_default();
+let path = std::env::join_paths(std::iter::once(tools).chain(std::env::split_paths(&inherited)))?;
         let home = folder.path().join("home");
         let backend = folder.path().join("backend");
         std::fs::create_dir_all(&home)?;
         std::fs::create_dir_all(&backend)?;
         let environment = [
-            ("PATH", format!("{}:{path}", tools.display())),
+            ("PATH", path.to_string_lossy().into_owned()),
             ("PULUMI_HOME", home.display().to_string()),
             ("PULUMI_BACKEND_URL", format!("file://{}", backend.display())),
             ("PULUMI_CONFIG_PASSPHRASE", "a passphrase for the demo".to_owned()),
@@ -108,24 +96,16 @@ impl Sandbox {
         Ok(Self { folder, environment })
     }
 
-    /// Exchanges a text that the program holds exactly once.
-    ///
-    /// # Errors
-    ///
-    /// When it holds it never or more than once.
+    /// Replaces a string that must occur exactly once in the program.
     pub fn edit(&self, from: &str, to: &str) -> Result<()> {
         let path = self.program().join("Pulumi.yaml");
         let text = std::fs::read_to_string(&path)?;
         let found = text.matches(from).count();
-        ensure!(found == 1, "the program holds {from:?} {found} times");
+        ensure!(found == 1, "the program contains {from:?} {found} times");
         Ok(std::fs::write(&path, text.replacen(from, to, 1))?)
     }
 
-    /// Writes the whole program anew.
-    ///
-    /// # Errors
-    ///
-    /// When the file system refuses.
+    /// Replaces the program.
     pub fn write_program(&self, text: &str) -> Result<()> {
         Ok(std::fs::write(self.program().join("Pulumi.yaml"), text)?)
     }
@@ -149,10 +129,6 @@ impl Sandbox {
     }
 
     /// The CLI with its environment, ready to be started.
-    ///
-    /// # Errors
-    ///
-    /// When the tools are missing.
     pub fn command(&self, arguments: &[&str]) -> Result<Command> {
         let mut command = Command::new(binaries::tools()?.join("pulumi"));
         command
@@ -165,11 +141,7 @@ impl Sandbox {
         Ok(command)
     }
 
-    /// Runs the CLI and takes whatever comes.
-    ///
-    /// # Errors
-    ///
-    /// When it cannot be started.
+    /// Runs the CLI, whatever its exit code.
     pub fn run(&self, arguments: &[&str]) -> Result<Said> {
         let output = self.command(arguments)?.output().context("starting pulumi")?;
         Ok(Said {
@@ -179,11 +151,7 @@ impl Sandbox {
         })
     }
 
-    /// Runs the CLI and insists on exit code 0.
-    ///
-    /// # Errors
-    ///
-    /// When it ends with another code; the text holds what it said.
+    /// Runs the CLI and fails with its output on a nonzero exit code.
     pub fn succeed(&self, arguments: &[&str]) -> Result<Said> {
         let said = self.run(arguments)?;
         ensure!(said.ok, "pulumi {} failed:\n{}\n{}", arguments.join(" "), said.out, said.err);
@@ -191,60 +159,36 @@ impl Sandbox {
     }
 
     /// Sets a configuration value of the stack, encrypted when `secret`.
-    ///
-    /// # Errors
-    ///
-    /// As [`Sandbox::succeed`].
     pub fn configure(&self, key: &str, value: &str, secret: bool) -> Result<()> {
         let marker = if secret { "--secret" } else { "--plaintext" };
         self.succeed(&["config", "set", marker, key, value]).map(|_| ())
     }
 
     /// `pulumi preview`, as data.
-    ///
-    /// # Errors
-    ///
-    /// As [`Sandbox::succeed`].
     pub fn preview(&self) -> Result<Plan> {
         Plan::parse(&self.succeed(&["preview", "--json", "--diff"])?.out)
     }
 
     /// `pulumi up`.
-    ///
-    /// # Errors
-    ///
-    /// As [`Sandbox::succeed`].
     pub fn up(&self) -> Result<Said> {
         self.succeed(&["up", "--yes", "--skip-preview"])
     }
 
     /// The state as `pulumi stack export` writes it: secrets encrypted.
-    ///
-    /// # Errors
-    ///
-    /// As [`Sandbox::succeed`].
     pub fn export(&self) -> Result<Json> {
         let said = self.succeed(&["stack", "export"])?;
         serde_json::from_str(&said.out).context("reading the exported state")
     }
 
-    /// The resources of the state that have an identifier: the state's own form, in its order.
-    ///
-    /// # Errors
-    ///
-    /// As [`Sandbox::succeed`].
+    /// The custom resources in the state, excluding providers.
     pub fn state(&self) -> Result<Vec<Json>> {
         let export = self.export()?;
         let resources = export["deployment"]["resources"].as_array().cloned().unwrap_or_default();
         Ok(resources.into_iter().filter(|resource| resource["custom"] == true && !is_provider(resource)).collect())
     }
 
-    /// Mends what the engine did not finish writing when it was killed: the attributes beside a checkpoint are written in
-    /// place, and nothing reads a checkpoint whose attributes are empty. Whether there was anything to mend.
-    ///
-    /// # Errors
-    ///
-    /// When the file system refuses, or when a checkpoint itself is half written and has no backup.
+    /// Repairs a checkpoint or attributes file that a killed engine left partly written, which makes the stack
+    /// unreadable. Returns whether a repair was needed.
     pub fn mend_checkpoint(&self) -> Result<bool> {
         let mut torn = false;
         for project in std::fs::read_dir(self.folder.path().join("backend/.pulumi/stacks"))?.filter_map(Result::ok) {

@@ -1,8 +1,7 @@
-//! The story that `make demo` tells and that the end-to-end tests hold to its word: one stack from creation to destruction.
+//! The scenario behind `make demo`: one stack from creation to destruction.
 //!
-//! Every step checks what it claims; a story that is not true ends with an error. What a step saw is kept as
-//! [`Evidence`], so that tests can look closer without running the engine again. The steps are in `chapters`, what they
-//! are told with in `teller`.
+//! Every step verifies what it prints. Results are collected as [`Evidence`], so tests can inspect them without
+//! rerunning the engine.
 
 mod chapters;
 mod teller;
@@ -10,16 +9,17 @@ mod teller;
 use anyhow::{Context, Result};
 use serde_json::Value as Json;
 
+use self::chapters::{STEPS, Step};
 use crate::cloud::{Cloud, Seen, Weather};
 use crate::plan::Plan;
 use crate::sandbox::Sandbox;
 
-/// The secret environment variable of the function; it must never stand anywhere in clear.
+/// The function's secret environment variable, which must never appear in plaintext.
 pub const API_KEY: &str = "canary-api-key-7f3a91";
-/// The secret value of the parameter; it must never stand anywhere in clear.
+/// The parameter's secret value, which must never appear in plaintext.
 pub const DB_PASSWORD: &str = "canary-db-password-c04d2e";
 
-/// What the steps saw, in order of the story.
+/// The results of all steps, in order.
 #[derive(Debug, Default)]
 pub struct Evidence {
     /// The plan of each step that had a preview, by step.
@@ -28,11 +28,11 @@ pub struct Evidence {
     pub mutations: Vec<(&'static str, Vec<Seen>)>,
     /// The exported state after each step that changed it.
     pub exports: Vec<(&'static str, Json)>,
-    /// Everything the CLI printed, for the search for secrets.
+    /// All CLI output.
     pub said: String,
-    /// What the emulator's rules did to all calls.
+    /// The injected faults of each command.
     pub weather: Vec<Weather>,
-    /// How often the engine had to be run again.
+    /// The number of retried commands.
     pub repeated: usize,
 }
 
@@ -46,91 +46,73 @@ impl Evidence {
     /// The mutating calls of `step`.
     #[must_use]
     pub fn mutations(&self, step: &str) -> Vec<Seen> {
-        self.mutations.iter().find(|(name, _)| *name == step).map(|(_, seen)| seen.clone()).unwrap_or_default()
+        self.mutations.iter().find(|(name, _)| *name == step).map(|(_, calls)| calls.clone()).unwrap_or_default()
     }
 }
 
-/// The story's teller: the real engine, the local Cloud Control, and somebody who listens.
+/// A running demo.
 pub struct Story<'a> {
     cloud: Cloud,
     sandbox: Sandbox,
     evidence: Evidence,
-    /// How often the engine may be run for one step.
+    /// Maximum attempts per command.
     attempts: usize,
-    tell: &'a mut dyn FnMut(&str),
+    listener: &'a mut dyn FnMut(&str),
 }
 
-/// Tells the whole story.
-///
-/// # Errors
-///
-/// When a tool is missing, or when a step does not come out as told.
-pub fn tell(listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
+/// Runs the demo, passing each output line to `listener`.
+pub fn run(listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
     tell_under("test", 1, listener)
 }
 
-/// How often the engine is run again for a step that fails although nothing is wrong with the program.
-const REPEATS: usize = 3;
+/// Retries per command under fault injection.
+const MAX_RETRIES: usize = 3;
 
-/// Tells the whole story on a cloud with a profile, a name or a file, and a seed. Where the profile makes operations
-/// fail, a step that fails is repeated, and the story says so.
-///
-/// # Errors
-///
-/// As [`tell`].
+/// Runs the demo with an emulator profile and seed. If the profile injects failures, failed commands are retried.
 pub fn tell_under(profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
-    let mut story = begin(profile, seed, listener)?;
-    story.create().context("step create")?;
-    story.nothing_to_do().context("step preview")?;
-    story.nested_change().context("step update")?;
-    story.quiet_refresh().context("step refresh")?;
-    story.drift_and_repair().context("step drift")?;
-    story.replacement().context("step replace")?;
-    story.destroy().context("step destroy")?;
-    Ok(story.evidence)
+    run_steps(&STEPS, profile, seed, listener)
 }
 
-/// Tells the first and the last chapter only.
-///
-/// # Errors
-///
-/// As [`tell`].
+/// Runs only the create and destroy steps.
 pub fn tell_briefly(profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
-    let mut story = begin(profile, seed, listener)?;
-    story.create().context("step create")?;
-    story.destroy().context("step destroy")?;
-    Ok(story.evidence)
+    let [create, .., destroy] = STEPS;
+run_steps(&[create, destroy], profile, seed, listener)
 }
 
-fn begin<'a>(profile: &str, seed: u64, listener: &'a mut dyn FnMut(&str)) -> Result<Story<'a>> {
+fn run_steps(steps: &[Step], profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
     let cloud = Cloud::start_with(profile, seed)?;
     let sandbox = Sandbox::new("first-steps", cloud.url())?;
-    let attempts = if ["test", "fast", "realistic"].contains(&profile) { 1 } else { 1 + REPEATS };
-    let story = Story { cloud, sandbox, evidence: Evidence::default(), attempts, tell: listener };
-    story.sandbox.configure("apiKey", API_KEY, true)?;
-    story.sandbox.configure("dbPassword", DB_PASSWORD, true)?;
-    Ok(story)
+    let attempts = if ["test", "fast", "realistic"].contains(&profile) { 1 } else { 1 + MAX_RETRIES };
+    let mut demo = Story { cloud, sandbox, evidence: Evidence::default(), attempts, listener: listener };
+    demo.sandbox.configure("apiKey", API_KEY, true)?;
+    demo.sandbox.configure("dbPassword", DB_PASSWORD, true)?;
+    for (number, (title, step)) in (1..).zip(steps) {
+demo.print("");
+demo.print(&format!("Step {number} of {}: {title}", steps.len()));
+step(&mut demo).with_context(|| format!("step {number}"))?;
+}
+Ok(demo.evidence)
 }
 
-/// What the provider answers for in an exported state: URN, id, inputs and outputs of each resource.
+/// The URN, ID, inputs and outputs of each resource in an exported state.
 #[must_use]
 pub fn resources(export: &Json) -> Vec<Json> {
     let resources = export["deployment"]["resources"].as_array().map(Vec::as_slice).unwrap_or_default();
     let ours = |resource: &Json| {
-        let members = ["urn", "id", "inputs", "outputs"];
-        let mut kept: Json = members.iter().map(|member| ((*member).to_owned(), resource[member].clone())).collect();
+        let fields = ["urn", "id", "inputs", "outputs"];
+        let mut kept: Json = fields.iter().map(|field| ((*field).to_owned(), resource[field].clone())).collect();
         drop_ciphertexts(&mut kept);
         kept
     };
     resources.iter().map(ours).collect()
 }
 
-/// Encrypting the same secret twice gives different text; a comparison must not see it.
+/// Ciphertexts differ on every encryption, so they cannot be compared.
 fn drop_ciphertexts(value: &mut Json) {
     match value {
-        Json::Object(members) => {
-            members.remove("ciphertext");
-            members.values_mut().for_each(drop_ciphertexts);
+        Json::Object(fields) => {
+            fields.remove("ciphertext");
+            fields.values_mut().for_each(drop_ciphertexts);
         }
         Json::Array(elements) => elements.iter_mut().for_each(drop_ciphertexts),
         Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => {}

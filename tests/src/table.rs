@@ -1,4 +1,4 @@
-//! Tables in documents whose last column names the tests that show what the row says.
+//! Checks traceability tables, whose last column lists the tests that cover each row.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -7,16 +7,12 @@ use anyhow::{Context as _, Result};
 
 use crate::binaries::repository;
 
-/// The cells of the rows of a Markdown table whose first cell is one of these letters and a number.
-///
-/// # Errors
-///
-/// The document cannot be read.
+/// Reads the rows of a Markdown table whose first cell is one of `letters` followed by a number.
 pub fn rows(document: &str, letters: &[char]) -> Result<Vec<Vec<String>>> {
     let path = repository().join(document);
     let text = std::fs::read_to_string(&path).with_context(|| format!("reading {}", path.display()))?;
     let row = |line: &str| {
-        // A `|` inside a cell is written with a backslash.
+        // `\|` is an escaped separator.
         let line = line.strip_prefix('|')?.trim_end().strip_suffix('|')?.replace("\\|", "\u{0}");
         let cells: Vec<String> = line.split('|').map(|cell| cell.trim().replace('\u{0}', "|")).collect();
         let number = cells.first()?.strip_prefix(letters)?;
@@ -25,12 +21,12 @@ pub fn rows(document: &str, letters: &[char]) -> Result<Vec<Vec<String>>> {
     Ok(text.lines().filter_map(row).collect())
 }
 
-/// What is wrong with a cell that should name tests, or give a reason after `reason: `.
-pub fn problems(id: &str, shown: &str, known: &BTreeSet<String>) -> Vec<String> {
-    let named: Vec<&str> = shown.split('`').skip(1).step_by(2).collect();
-    match shown.strip_prefix("reason: ") {
+/// Validates a cell that must list existing tests in backticks or start with `reason: `.
+pub fn problems(id: &str, cell: &str, known: &BTreeSet<String>) -> Vec<String> {
+    let named: Vec<&str> = cell.split('`').skip(1).step_by(2).collect();
+    match cell.strip_prefix("reason: ") {
         Some(reason) if !reason.is_empty() => Vec::new(),
-        _ if named.is_empty() => vec![format!("{id}: neither a test nor `reason: …`: {shown}")],
+        _ if named.is_empty() => vec![format!("{id}: neither a test nor `reason: …`: {cell}")],
         _ => {
             let missing = named.into_iter().filter(|name| !known.contains(*name));
             missing.map(|name| format!("{id}: there is no test {name}")).collect()
@@ -38,8 +34,7 @@ pub fn problems(id: &str, shown: &str, known: &BTreeSet<String>) -> Vec<String> 
     }
 }
 
-/// The names of all tests in the sources below these folders: in Rust what stands after `#[test]` or `#[tokio::test]`, and
-/// what the list of transcripts names; in Python and Go what begins with `test_` or `Test`.
+/// Collects the names of Rust, Python and Go tests and of transcripts under these directories.
 pub fn known_tests(folders: &[&str]) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
     for folder in folders {
@@ -61,7 +56,7 @@ fn collect(folder: &Path, names: &mut BTreeSet<String>) {
     }
 }
 
-/// How the names of tests are found in files with this extension.
+/// The test name extractor for a file extension.
 fn reader(extension: &str) -> Option<fn(&str) -> Vec<String>> {
     match extension {
         "rs" => Some(rust_tests),
@@ -81,7 +76,7 @@ fn rust_tests(text: &str) -> Vec<String> {
             name if is_list && identifier(name) == name => names.push(name.to_owned()),
             _ => {}
         }
-        // Other attributes may stand between.
+        // Other attributes may precede the function.
         let code = line.strip_prefix("#[test]").unwrap_or(line).trim_start();
         if let Some(name) = code.trim_start_matches("async ").strip_prefix("fn ") {
             names.extend(std::mem::take(&mut is_test).then(|| identifier(name).to_owned()));
@@ -96,7 +91,7 @@ fn functions(text: &str, keyword: &str, start: &str) -> Vec<String> {
     names.map(|name| identifier(name).to_owned()).filter(|name| name.starts_with(start)).collect()
 }
 
-/// The identifier that a text begins with; empty when it begins with none.
+/// The leading identifier, which may be empty.
 fn identifier(text: &str) -> &str {
     let end = text.find(|character: char| !character.is_ascii_alphanumeric() && character != '_');
     text.get(..end.unwrap_or(text.len())).unwrap_or_default()
@@ -107,7 +102,7 @@ mod tests {
     use super::{functions, problems, rust_tests};
 
     #[test]
-    fn only_tests_are_tests() {
+    fn finds_tests_but_not_helpers() {
         let text = "
             fn helper_of_tests() {}
             some_word
@@ -141,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_names_tests_that_exist_or_a_reason() {
+    fn cell_needs_existing_tests_or_a_reason() {
         let known = ["a_test".to_owned()].into();
         for (cell, count) in
             [("`a_test`", 0), ("`a_test`, `gone`", 1), ("reason: so", 0), ("reason: ", 1), ("", 1), ("in words", 1)]

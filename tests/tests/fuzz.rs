@@ -1,11 +1,11 @@
-//! The corpora of the fuzz targets replay; `FUZZ_SECONDS=N` searches with each target for so long (`make fuzz`).
+//! Replays the fuzz corpora. `FUZZ_SECONDS=N` also fuzzes each target for N seconds (`make fuzz`).
 #![allow(
     clippy::unwrap_used,
     clippy::panic,
     clippy::disallowed_methods,
-    reason = "a failure here is the test's failure"
+    reason = "tests panic on failure"
 )]
-#![allow(clippy::print_stdout, reason = "the counts of a search are what it is for")]
+#![allow(clippy::print_stdout, reason = "prints fuzzing statistics")]
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -17,7 +17,7 @@ fn folder(target: &str) -> PathBuf {
     repository().join("tests/corpus").join(target)
 }
 
-/// The inputs of a target by the names of their files.
+/// A target's corpus, by file name.
 fn corpus(target: &str) -> Vec<(String, Vec<u8>)> {
     let mut inputs: Vec<_> = std::fs::read_dir(folder(target))
         .unwrap()
@@ -34,20 +34,20 @@ fn corpora_replay() {
         let inputs = corpus(name);
         assert!(inputs.len() >= 5, "{name} has {} inputs", inputs.len());
         let features: std::collections::BTreeSet<u64> = inputs.iter().map(|(_, input)| target(input)).collect();
-        assert!(features.len() > inputs.len() / 2, "{name}: the inputs behave in {} ways only", features.len());
+        assert!(features.len() > inputs.len() / 2, "{name}: the corpus covers only {} behaviors", features.len());
     }
 }
 
-/// With `FUZZ_KEEP=1` what was found joins the corpus; a crash always does, so that it replays from then on.
+/// Crashes are always added to the corpus. `FUZZ_KEEP=1` also adds inputs with new behavior.
 #[test]
-fn nothing_crashes_the_targets() {
+fn fuzzing_finds_no_crash() {
     let seconds = std::env::var("FUZZ_SECONDS").ok().map(|text| text.parse().unwrap());
     let seed = std::env::var("FUZZ_SEED").ok().map_or(1, |text| text.parse().unwrap());
     for (name, target) in TARGETS {
         let known: Vec<Vec<u8>> = corpus(name).into_iter().map(|(_, input)| input).collect();
         let patience = seconds.map_or(Duration::from_millis(200), Duration::from_secs);
         let search = driver::search(target, &known, seed, patience);
-        println!("{name}: {} inputs tried, {} behaved in a new way", search.runs, search.found.len());
+        println!("{name}: {} inputs tried, {} with new behavior", search.runs, search.found.len());
         if let Some(crash) = search.crash {
             let file = folder(name).join(format!("crash-{}", search.runs));
             std::fs::write(&file, crash).unwrap();

@@ -1,7 +1,9 @@
-//! Somebody interrupts a run whose create takes long: the wait ends, what is still running is named, and the next run
-//! brings the stack to its end without a second resource. That waits end within a second is shown on a virtual clock
-//! (`provider/tests/it/wire/waiting.rs`); here calls are counted.
-#![allow(clippy::unwrap_used, reason = "a test ends with its first surprise")]
+//! Interrupts a slow create. The wait must stop, the pending request must be reported, and the next run must finish
+//! without a duplicate. Requires Linux.
+//!
+//! `provider/tests/it/wire/waiting.rs` checks the one-second limit on a virtual clock; these tests count calls instead.
+#![cfg(target_os = "linux")]
+#![allow(clippy::unwrap_used, reason = "tests panic on failure")]
 
 use std::sync::mpsc::{Receiver, channel};
 use std::sync::{Arc, Mutex};
@@ -16,10 +18,9 @@ use tests::sandbox::Sandbox;
 #[path = "signals/ownership.rs"]
 mod ownership;
 
-/// As long as nothing at all may take.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A role that the cloud does not get done, and its service names it at once.
+/// A role whose create never finishes but has an identifier from the start.
 const PROGRAM: &str = "name: signals
 runtime: yaml
 resources:
@@ -37,14 +38,14 @@ resources:
     properties: { description: one, assumeRolePolicyDocument: { Version: '2012-10-17', Statement: [] } }
 ";
 
-struct Scene {
+struct Fixture {
     cloud: Cloud,
     sandbox: Sandbox,
-    /// Calls whose answers were handed on.
+    /// Calls whose responses were delivered.
     delivered: Receiver<Call>,
 }
 
-impl Scene {
+impl Fixture {
     fn new() -> Self {
         Self::of(GENERATED)
     }
@@ -57,7 +58,7 @@ impl Scene {
         let sender = Mutex::new(sender);
         let listener = move |call: &Call, phase| {
             if phase == Phase::Delivered {
-                // Nobody listens any more once the test is over.
+                // The receiver is gone once the test ends.
                 let _ = sender.lock().map(|sender| sender.send(call.clone()));
             }
             Verdict::Go
@@ -67,12 +68,12 @@ impl Scene {
         Self { cloud, sandbox, delivered }
     }
 
-    /// The engine at the moment in which the provider waits for the role, and the provider's process id.
+    /// Runs the engine until the provider polls for the role. Returns the engine and the provider's process ID.
     fn waiting(&self) -> (Engine, u32) {
         let engine = Engine::start(&self.sandbox, &["up", "--yes", "--skip-preview"]).unwrap();
         loop {
-            let call = self.delivered.recv_timeout(PATIENCE).expect("the provider asks for the role's creation");
-            // A connection that is gone by now tells nothing; the next question comes over another one.
+            let call = self.delivered.recv_timeout(TIMEOUT).expect("the provider polls the create");
+            // If the connection has already closed, wait for the next poll.
             let plugin = (call.operation == "GetResourceRequestStatus").then(|| plugin_behind(call.peer)).flatten();
             if let Some(plugin) = plugin {
                 return (engine, plugin);
@@ -80,7 +81,7 @@ impl Scene {
         }
     }
 
-    /// The token of the request that the cloud works on.
+    /// The token of the pending request.
     fn token(&self) -> String {
         let accepted = self.cloud.accepted().unwrap();
         let creates: Vec<_> = accepted.iter().filter(|request| request["event"]["Operation"] == "CREATE").collect();
@@ -88,9 +89,8 @@ impl Scene {
         creates[0]["token"].as_str().unwrap().to_owned()
     }
 
-    /// What runs is named, with the request and the way on; and after the signal nobody asked how far it is: at most the
-    /// question that was on its way was answered.
-    fn said_in_full(&self, said: &str) {
+    /// Asserts that the output has the request and the next step, and that at most one poll completed after the signal.
+    fn assert_reported(&self, said: &str) {
         for part in [
             "operation CREATE was canceled while it was running; it may still finish",
             "type: AWS::IAM::Role, identifier: slow-",
@@ -100,13 +100,13 @@ impl Scene {
             assert!(said.contains(part), "{part:?} is not in {said}");
         }
         let calls: Vec<String> = self.delivered.try_iter().map(|call| call.operation).collect();
-        let stop = calls.iter().position(|call| call == "CancelResourceRequest").expect("the request is asked to stop");
+        let stop = calls.iter().position(|call| call == "CancelResourceRequest").expect("the request is canceled");
         let polls = calls[stop..].iter().filter(|call| *call == "GetResourceRequestStatus").count();
         assert!(polls <= 1, "{calls:?}");
     }
 
-    /// Whatever became of the request, which was asked to stop, another run brings the stack to its end with one role.
-    fn goes_on(&self) {
+    /// Asserts that another run finishes with exactly one role.
+    fn assert_recovers(&self) {
         let end = &self.cloud.accepted().unwrap()[0]["event"]["OperationStatus"];
         assert!(end.as_str().unwrap().starts_with("CANCEL_"), "{end}");
         self.cloud.forget_rules().unwrap();
@@ -119,71 +119,70 @@ impl Scene {
     }
 }
 
-/// Waits until a process is gone.
-fn ends(pid: u32) {
+fn wait_for_exit(pid: u32) {
     let begin = Instant::now();
     while lives(pid) {
-        assert!(begin.elapsed() < PATIENCE, "process {pid} lives on");
+        assert!(begin.elapsed() < TIMEOUT, "process {pid} is still running");
         std::thread::park_timeout(Duration::from_millis(5));
     }
 }
 
 #[test]
-fn c97_an_interrupted_engine_ends_a_create_and_says_what_runs() {
-    let scene = Scene::new();
-    let (engine, plugin) = scene.waiting();
+fn c97_interrupted_engine_reports_the_pending_create() {
+    let fixture = Fixture::new();
+    let (engine, plugin) = fixture.waiting();
     signal("INT", &engine.id().to_string()).unwrap();
     let said = engine.wait().unwrap();
     assert!(!said.ok, "{}", said.all());
-    scene.said_in_full(&said.all());
-    ends(plugin);
-    // The service had named it, so that it is not lost.
-    assert_eq!(scene.sandbox.state().unwrap()[0]["id"], scene.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
-    scene.goes_on();
+    fixture.assert_reported(&said.all());
+    wait_for_exit(plugin);
+    // The service returned an identifier, so it is in the state.
+    assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], fixture.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
+    fixture.assert_recovers();
 }
 
 #[test]
-fn c97_a_signal_ends_a_create_and_says_what_runs() {
+fn c97_signaled_provider_reports_the_pending_create() {
     for name in ["INT", "TERM"] {
-        let scene = Scene::new();
-        let (engine, plugin) = scene.waiting();
+        let fixture = Fixture::new();
+        let (engine, plugin) = fixture.waiting();
         signal(name, &plugin.to_string()).unwrap();
-        ends(plugin);
+        wait_for_exit(plugin);
         let said = engine.wait().unwrap();
         assert!(!said.ok, "{name}: {}", said.all());
-        scene.said_in_full(&said.all());
-        assert_eq!(scene.sandbox.state().unwrap()[0]["id"], scene.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
-        scene.goes_on();
+        fixture.assert_reported(&said.all());
+        assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], fixture.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
+        fixture.assert_recovers();
     }
 }
 
-/// The name is given again, so that a new request would collide with what the old one made, in every run.
+/// The generated name is reused, so a new create would collide on every run.
 #[test]
-fn what_a_killed_run_made_is_changed_when_the_program_wants_something_else() {
-    let scene = Scene::of(GENERATED);
-    let (engine, plugin) = scene.waiting();
+fn killed_create_is_updated_if_the_program_changed() {
+    let fixture = Fixture::of(GENERATED);
+    let (engine, plugin) = fixture.waiting();
     for process in [engine.id(), plugin] {
         signal("KILL", &process.to_string()).unwrap();
     }
     assert!(!engine.wait().unwrap().ok);
-    ends(plugin);
-    scene.cloud.complete(&scene.token()).unwrap();
-    scene.cloud.forget_rules().unwrap();
-    scene.sandbox.mend_checkpoint().unwrap();
-    scene.sandbox.succeed(&["cancel", "--yes"]).unwrap();
-    scene.sandbox.edit("one", "two").unwrap();
+    wait_for_exit(plugin);
+    fixture.cloud.complete(&fixture.token()).unwrap();
+    fixture.cloud.forget_rules().unwrap();
+    fixture.sandbox.mend_checkpoint().unwrap();
+    fixture.sandbox.succeed(&["cancel", "--yes"]).unwrap();
+    fixture.sandbox.edit("one", "two").unwrap();
 
-    let said = scene.sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
+    let said = fixture.sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
     for part in [
         "has made this resource with other inputs; the state has it now",
         "next step: run the command again: the state has the resource, and it is read before it is changed",
     ] {
         assert!(!said.ok && said.all().contains(part), "{part:?} is not in {}", said.all());
     }
-    scene.sandbox.up().unwrap();
-    assert!(scene.sandbox.preview().unwrap().is_empty());
-    let roles = scene.cloud.resources("AWS::IAM::Role").unwrap();
+    fixture.sandbox.up().unwrap();
+    assert!(fixture.sandbox.preview().unwrap().is_empty());
+    let roles = fixture.cloud.resources("AWS::IAM::Role").unwrap();
     assert_eq!(roles.len(), 1, "{roles:?}");
     assert_eq!(roles[0].1["Description"], "two");
-    assert_eq!(scene.sandbox.state().unwrap()[0]["id"], roles[0].0.as_str());
+    assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], roles[0].0.as_str());
 }

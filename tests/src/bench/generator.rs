@@ -18,10 +18,6 @@ pub struct Run {
 }
 
 /// Runs `program` once in `folder`.
-///
-/// # Errors
-///
-/// When it cannot be started or fails.
 pub fn run(program: &Path, arguments: &[&str], folder: &Path) -> Result<Run> {
     let started = Instant::now();
     let mut process = Command::new(program)
@@ -43,18 +39,14 @@ pub fn run(program: &Path, arguments: &[&str], folder: &Path) -> Result<Run> {
     Ok(Run { seconds: started.elapsed().as_secs_f64(), mebibytes: peak as f64 / 1024.0 })
 }
 
-/// What `program` prints on standard output, run once in `folder`.
-///
-/// # Errors
-///
-/// When it cannot be started or fails.
+/// Runs `program` in `folder` and returns its stdout.
 pub fn printed(program: &Path, arguments: &[&str], folder: &Path) -> Result<String> {
     let output = Command::new(program).args(arguments).current_dir(folder).output()?;
     ensure!(output.status.success(), "{} ended with {}", program.display(), output.status);
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-#[allow(clippy::disallowed_methods, reason = "a sampling interval of a measurement, nothing waits for it")]
+#[allow(clippy::disallowed_methods, reason = "sampling interval")]
 fn pause(time: Duration) {
     std::thread::sleep(time);
 }

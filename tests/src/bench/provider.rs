@@ -1,4 +1,4 @@
-//! A running provider, driven over its real gRPC contract.
+//! Benchmarks a provider process over gRPC.
 
 use std::path::Path;
 use std::time::Instant;
@@ -10,19 +10,15 @@ use serde_json::{Value as Json, json};
 use super::{cpu_nanoseconds, memory_kib};
 use crate::provider::{Process, structure};
 
-/// A started provider and what its start took.
+/// A provider under measurement.
 pub struct Provider {
     process: Process,
-    /// Milliseconds from exec to the first answered RPC.
+    /// Milliseconds from exec to the first RPC response.
     pub first_rpc_ms: f64,
 }
 
 impl Provider {
-    /// Starts `binary` with a dead engine address and made-up credentials, and waits for the first answer.
-    ///
-    /// # Errors
-    ///
-    /// When it does not start, names no port, or does not answer.
+    /// Starts `binary` with no engine and fake credentials, and waits for its first response.
     pub async fn start(binary: &Path) -> Result<Self> {
         let started = Instant::now();
         let process = Process::start(binary, &[], &[]).await?;
@@ -36,10 +32,6 @@ impl Provider {
     }
 
     /// GetSchema once: milliseconds and megabytes served.
-    ///
-    /// # Errors
-    ///
-    /// When the provider refuses.
     pub async fn schema(&mut self) -> Result<(f64, f64)> {
         let started = Instant::now();
         let answer = self.process.client.get_schema(rpc::GetSchemaRequest::default()).await?.into_inner();
@@ -47,12 +39,8 @@ impl Provider {
     }
 
     /// Configures against an endpoint that is never called.
-    ///
-    /// # Errors
-    ///
-    /// When the provider refuses.
     pub async fn configure(&mut self) -> Result<()> {
-        let endpoint = "http://127.0.0.1:1";
+        let endpoint = crate::endpoint::closed_url()?;
         let endpoints = json!({"cloudcontrol": endpoint, "sts": endpoint, "ssm": endpoint}).to_string();
         let settings = json!({"region": "us-east-1", "skipCredentialsValidation": "true", "accessKey": "test",
             "secretKey": "test", "endpoints": endpoints});
@@ -74,10 +62,6 @@ impl Provider {
     }
 
     /// CPU microseconds of one Check and of one Diff of a small bucket, averaged over `calls` sequential calls.
-    ///
-    /// # Errors
-    ///
-    /// When the provider refuses.
     pub async fn check_and_diff(&mut self, calls: u32) -> Result<(f64, f64)> {
         let urn = "urn:pulumi:dev::p::aws-native:s3:Bucket::b";
         let (old_inputs, new_inputs) = (bucket("b", 30), bucket("c", 31));
@@ -100,7 +84,7 @@ impl Provider {
             news: Some(structure(&new_inputs)),
             ..Default::default()
         };
-        // A first call each, so that what is compiled once is not counted.
+        // Warm up, to exclude one-time initialization.
         self.process.client.check(check.clone()).await?;
         self.process.client.diff(diff.clone()).await?;
         let before = cpu_nanoseconds(self.process.id());

@@ -1,22 +1,22 @@
 //! The table that `make bench` prints.
 
-/// One line: a figure of ours, the peer's when there is one, and the ratio to reach.
+/// One measurement.
 #[derive(Debug, Clone)]
 pub struct Row {
-    /// What was measured, with its unit.
+    /// The metric and its unit.
     pub what: &'static str,
-    /// Ours.
+    /// Our result.
     pub ours: f64,
-    /// The peer's.
+    /// The Go implementation's result.
     pub peer: Option<f64>,
-    /// The largest ratio ours / peer that is good enough, when the design states one.
+    /// The maximum acceptable ratio of `ours` to `peer`.
     pub target: Option<f64>,
 }
 
-/// Renders rows in aligned columns; without a peer only our figures.
+/// Renders rows in aligned columns.
 #[must_use]
 pub fn render(rows: &[Row]) -> String {
-    let mut text = format!("{:<44}{:>12}{:>12}{:>10}{:>10}\n", "what", "ours", "peer", "ratio", "target");
+    let mut text = format!("{:<44}{:>12}{:>12}{:>10}{:>10}\n", "metric", "Rust", "Go", "ratio", "target");
     for row in rows {
         let number = |value: f64| if value >= 100.0 { format!("{value:.0}") } else { format!("{value:.2}") };
         let ratio = row.peer.filter(|peer| *peer > 0.0).map(|peer| row.ours / peer);
@@ -42,7 +42,7 @@ mod tests {
     use super::{Row, render};
 
     #[test]
-    fn a_missed_target_is_said() {
+    fn missed_target_is_flagged() {
         let row = |ours| Row { what: "x (ms)", ours, peer: Some(100.0), target: Some(0.25) };
         assert!(render(&[row(50.0)]).contains("missed"));
         assert!(!render(&[row(20.0)]).contains("missed"));

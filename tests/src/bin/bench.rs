@@ -1,4 +1,4 @@
-//! `make bench`: the figures that users feel, as a table; with `--peer FOLDER` the Go provider and generator beside ours.
+//! `make bench`: benchmarks the provider and the generator, optionally against the Go implementation.
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "printing the table is what this program is for")]
 
 use std::path::{Path, PathBuf};
@@ -14,20 +14,20 @@ use tests::binaries::{built, repository};
 /// Measures the release binaries.
 #[derive(Parser)]
 struct Arguments {
-    /// Folder with the peer: `pulumi-resource-aws-native`, `pulumi-gen-aws-native` and `src/` with its schemas.
+    /// Directory with the Go `pulumi-resource-aws-native` and `pulumi-gen-aws-native`, and their schemas in `src/`.
     #[arg(long)]
     peer: Option<PathBuf>,
-    /// Runs of everything that is started anew.
+    /// Number of runs per startup and GetSchema measurement.
     #[arg(long, default_value_t = 7)]
     runs: usize,
-    /// Sequential calls of Check and of Diff.
+    /// Number of sequential Check and Diff calls.
     #[arg(long, default_value_t = 3000)]
     calls: u32,
 }
 
-/// One side's figures.
+/// Results for one implementation.
 #[derive(Default, Clone)]
-struct Figures {
+struct Results {
     start: Vec<f64>,
     idle: Vec<f64>,
     schema_first: f64,
@@ -39,12 +39,12 @@ struct Figures {
     binary: f64,
     generator: Vec<Run>,
     generator_again: Vec<Run>,
-    /// Without the typed modules, which the peer does not make.
+    /// Without the typed modules, which the Go generator does not emit.
     generator_bare: Vec<Run>,
 }
 
-impl Figures {
-    /// Runs of the generator without what only one side makes.
+impl Results {
+    /// The generator runs that are comparable between implementations.
     fn bare(&self) -> &[Run] {
         if self.generator_bare.is_empty() { &self.generator } else { &self.generator_bare }
     }
@@ -56,29 +56,29 @@ async fn main() -> Result<()> {
     let ours = built("pulumi-resource-aws-native")?;
     let theirs = arguments.peer.as_ref().map(|folder| folder.join("pulumi-resource-aws-native"));
     let sides: Vec<PathBuf> = std::iter::once(ours).chain(theirs).collect();
-    let mut figures = vec![Figures::default(); sides.len()];
+    let mut results = vec![Results::default(); sides.len()];
     for _ in 0..arguments.runs {
-        for (side, binary) in figures.iter_mut().zip(&sides) {
+        for (side, binary) in results.iter_mut().zip(&sides) {
             let provider = Provider::start(binary).await?;
             side.start.push(provider.first_rpc_ms);
             side.idle.push(provider.resident_mib());
         }
     }
-    for (side, binary) in figures.iter_mut().zip(&sides) {
+    for (side, binary) in results.iter_mut().zip(&sides) {
         side.binary = std::fs::metadata(binary)?.len() as f64 / f64::from(1 << 20);
         measure_rpcs(side, binary, &arguments).await.with_context(|| format!("measuring {}", binary.display()))?;
     }
     for _ in 0..3 {
-        measure_generators(&mut figures, arguments.peer.as_deref())?;
+        measure_generators(&mut results, arguments.peer.as_deref())?;
     }
     let stages = generator_stages(arguments.peer.as_deref())?;
-    println!("{}", render(&rows(&figures)));
+    println!("{}", render(&rows(&results)));
     println!("Stages of our generator:\n{stages}");
-    println!("Medians; CPU is user and system time of the provider process. Targets are ratios ours / peer.");
+    println!("Medians; CPU is user and system time of the provider process. Targets are ratios Rust / Go.");
     Ok(())
 }
 
-async fn measure_rpcs(side: &mut Figures, binary: &Path, arguments: &Arguments) -> Result<()> {
+async fn measure_rpcs(side: &mut Results, binary: &Path, arguments: &Arguments) -> Result<()> {
     let mut provider = Provider::start(binary).await?;
     for run in 0..arguments.runs {
         let (milliseconds, megabytes) = provider.schema().await?;
@@ -95,9 +95,9 @@ async fn measure_rpcs(side: &mut Figures, binary: &Path, arguments: &Arguments) 
     Ok(())
 }
 
-/// The arguments with which our generator writes into `out`: on the peer's schemas when there is a peer.
+/// Arguments for our generator, using the Go generator's schemas if available.
 fn generator_arguments(out: &Path, peer: Option<&Path>) -> Vec<String> {
-    // The peer has no documentation to read, and prints no Rust types.
+    // The Go generator has no documentation to read.
     let mut arguments = vec!["generate".to_owned(), "--without-docs".to_owned()];
     arguments.extend(["--out".to_owned(), out.display().to_string()]);
     if let Some(folder) = peer {
@@ -116,17 +116,16 @@ fn generator_stages(peer: Option<&Path>) -> Result<String> {
     generator::printed(&built("pulumi-gen-aws-native")?, &arguments, &repository())
 }
 
-/// Both generators on the same schemas: the peer's own snapshot, or ours alone on the pinned ones. Ours runs a second
-/// time on what it has just written.
-fn measure_generators(figures: &mut [Figures], peer: Option<&Path>) -> Result<()> {
+/// Runs both generators on the same schemas, then ours again with nothing changed.
+fn measure_generators(results: &mut [Results], peer: Option<&Path>) -> Result<()> {
     let generator = built("pulumi-gen-aws-native")?;
     let out = tempfile::tempdir()?;
     let arguments = generator_arguments(out.path(), peer);
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
-    figures[0].generator.push(generator::run(&generator, &arguments, &repository())?);
-    figures[0].generator_again.push(generator::run(&generator, &arguments, &repository())?);
+    results[0].generator.push(generator::run(&generator, &arguments, &repository())?);
+    results[0].generator_again.push(generator::run(&generator, &arguments, &repository())?);
     let bare: Vec<&str> = arguments.iter().copied().chain(["--without-types", "--force"]).collect();
-    figures[0].generator_bare.push(generator::run(&generator, &bare, &repository())?);
+    results[0].generator_bare.push(generator::run(&generator, &bare, &repository())?);
     if let Some(folder) = peer {
         let arguments = [
             "--schema-folder",
@@ -137,7 +136,7 @@ fn measure_generators(figures: &mut [Figures], peer: Option<&Path>) -> Result<()
             "meta",
             "schema",
         ];
-        figures[1].generator.push(generator::run(
+        results[1].generator.push(generator::run(
             &folder.join("pulumi-gen-aws-native"),
             &arguments,
             &folder.join("src"),
@@ -146,11 +145,11 @@ fn measure_generators(figures: &mut [Figures], peer: Option<&Path>) -> Result<()
     Ok(())
 }
 
-fn rows(figures: &[Figures]) -> Vec<Row> {
-    let row = |what, target, of: &dyn Fn(&Figures) -> f64| Row {
+fn rows(results: &[Results]) -> Vec<Row> {
+    let row = |what, target, of: &dyn Fn(&Results) -> f64| Row {
         what,
-        ours: of(&figures[0]),
-        peer: figures.get(1).map(of),
+        ours: of(&results[0]),
+        peer: results.get(1).map(of),
         target,
     };
     vec![

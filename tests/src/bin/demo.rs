@@ -1,17 +1,16 @@
-//! `make demo`: tells the story of one stack, from `pulumi up` to `pulumi destroy`, with the real engine on the local Cloud
-//! Control.
-#![allow(clippy::print_stdout, clippy::print_stderr, reason = "printing the story is what this program is for")]
+//! `make demo`: takes a stack from `pulumi up` to `pulumi destroy` on the emulator.
+#![allow(clippy::print_stdout, clippy::print_stderr, reason = "printing progress is what this program is for")]
 
 use std::process::ExitCode;
 use std::time::Instant;
 
-/// Tells the story of one stack on a local Cloud Control.
+/// Deploys, updates and destroys an example stack on the Cloud Control emulator.
 #[derive(clap::Parser)]
 struct Arguments {
-    /// How the cloud behaves: test, fast, realistic, chaos, or a profile file.
+    /// Emulator profile: test, fast, realistic, chaos, or a profile file.
     #[arg(long, default_value = "test")]
     profile: String,
-    /// Decides what goes wrong, and every generated value.
+    /// Seed for injected faults and generated values.
     #[arg(long, default_value_t = 1)]
     seed: u64,
 }
@@ -20,21 +19,21 @@ fn main() -> ExitCode {
     let Arguments { profile, seed } = <Arguments as clap::Parser>::parse();
     let started = Instant::now();
     println!(
-        "One stack on a local Cloud Control, with the real Pulumi engine; examples/first-steps holds the program."
+        "Running examples/first-steps with the Pulumi CLI against the Cloud Control emulator."
     );
     if profile != "test" {
-        println!("The cloud has profile {profile}, seed {seed}.");
+        println!("Emulator profile: {profile}, seed {seed}.");
     }
     match tests::story::tell_under(&profile, seed, &mut |line| println!("{line}")) {
         Ok(_) => {
             println!(
-                "\nThe story is told ({} s). examples/README.md: how to point it at a real account.",
+                "\nDemo passed in {} s. To deploy to an AWS account, see examples/README.md.",
                 started.elapsed().as_secs()
             );
             ExitCode::SUCCESS
         }
         Err(error) => {
-            eprintln!("\ndemo: the story came out differently at {error:#}");
+            eprintln!("\ndemo failed: {error:#}");
             ExitCode::FAILURE
         }
     }

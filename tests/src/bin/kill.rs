@@ -1,5 +1,5 @@
-//! `make kill`: the provider and the engine are killed at drawn points, and what became of each resource is counted.
-#![allow(clippy::print_stdout, clippy::print_stderr, reason = "saying what came of it is what this program is for")]
+//! `make kill`: kills the provider and the engine at random points and checks for lost resources.
+#![allow(clippy::print_stdout, clippy::print_stderr, reason = "this program prints a report")]
 
 use std::process::ExitCode;
 
@@ -8,10 +8,10 @@ use tests::kills::{self, tally::Outcome};
 /// Kills the provider and the engine during creates, updates and deletes.
 #[derive(clap::Parser)]
 struct Arguments {
-    /// How many kills.
+    /// Number of kills.
     #[arg(long, default_value_t = 210)]
     count: usize,
-    /// Decides who is killed, and when.
+    /// Seed for the kill points.
     #[arg(long, default_value_t = 1)]
     seed: u64,
 }
@@ -24,7 +24,7 @@ fn main() -> ExitCode {
             if tally.count(Outcome::Lost) + tally.lost + tally.doubled == 0 {
                 return ExitCode::SUCCESS;
             }
-            eprintln!("kill: something was lost or exists twice");
+            eprintln!("kill: a resource was lost or duplicated");
         }
         Err(error) => eprintln!("kill: {error:#}"),
     }

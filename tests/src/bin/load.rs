@@ -1,4 +1,4 @@
-//! `make bench-emulator`: rates, latencies, memory and times to ready of the local Cloud Control, as a table.
+//! `make bench-emulator`: measures the emulator's throughput, latency, memory and startup time.
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "printing the table is what this program is for")]
 
 use anyhow::{Context, Result};
@@ -11,16 +11,16 @@ use tests::load::{Figures, Measured};
 /// Measures an emulator.
 #[derive(Parser)]
 struct Arguments {
-    /// The emulator, a release build for figures that mean something.
+    /// Path to the emulator, preferably a release build.
     #[arg(long)]
     emulator: PathBuf,
-    /// Resources that are held while rates are measured.
+    /// Number of existing resources during throughput measurements.
     #[arg(long, default_value_t = 10_000)]
     held: usize,
-    /// Resources in a state folder, for the time of a restart.
+    /// Number of persisted resources for the restart measurement.
     #[arg(long, default_value_t = 100_000)]
     kept: usize,
-    /// Connections, each with one call at a time.
+    /// Number of concurrent connections.
     #[arg(long, default_value_t = 16)]
     connections: usize,
 }
@@ -28,9 +28,9 @@ struct Arguments {
 #[tokio::main]
 async fn main() -> Result<()> {
     let arguments = Arguments::parse();
-    println!("Machine: {}; the load comes from the same cores.\n", machine());
-    println!("{} resources held, {} connections:\n", arguments.held, arguments.connections);
-    println!("| state | call | calls | a second | p50 ms | p95 ms | p99 ms | longest ms |");
+    println!("Machine: {}; the load generator shares these cores.\n", machine());
+    println!("{} resources, {} connections:\n", arguments.held, arguments.connections);
+    println!("| state | call | calls | calls/s | p50 ms | p95 ms | p99 ms | max ms |");
     println!("|---|---|---|---|---|---|---|---|");
     let folder = tempfile::tempdir()?;
     let state = |name: &str| folder.path().join(name);
@@ -42,7 +42,7 @@ async fn main() -> Result<()> {
     for note in notes {
         println!("{note}");
     }
-    println!("{}", open(&arguments).await?);
+    println!("{}", pending_requests(&arguments).await?);
     println!("\n{} resources in a state folder (os):\n", arguments.kept);
     restart(&arguments, &state("kept")).await
 }
@@ -60,22 +60,22 @@ fn row(state: &str, call: &str, figures: &Figures) {
 }
 
 fn flags<'f>(durability: Option<&'f str>, folder: &'f Path) -> Result<Vec<&'f str>> {
-    let folder = folder.to_str().context("a folder with a readable name")?;
+    let folder = folder.to_str().context("the state path is not valid UTF-8")?;
     Ok(durability.map_or_else(Vec::new, |durability| vec!["--state", folder, "--durability", durability]))
 }
 
-/// Rates with so many resources held; a sentence about memory and start.
+/// Prints throughput rows and returns a summary of memory and startup time.
 async fn rates(arguments: &Arguments, name: &str, durability: Option<&str>, folder: &Path) -> Result<String> {
     let emulator = Measured::start(&arguments.emulator, &flags(durability, folder)?)?;
     let load = Load { address: emulator.address, connections: arguments.connections };
     let idle = emulator.memory_kib();
     let (_, tokens) = load.create(arguments.held, "held").await?;
-    let (looks, identifiers) = load.finish(tokens).await?;
+    let (polls, identifiers) = load.finish(tokens).await?;
     let held = emulator.memory_kib();
     let identifiers = Arc::new(identifiers);
     let (created, more) = load.create(arguments.held, "more").await?;
     row(name, "CreateResource", &created);
-    row(name, "GetResourceRequestStatus", &looks);
+    row(name, "GetResourceRequestStatus", &polls);
     let reads = arguments.held * 4;
     row(name, "GetResource", &load.read(Arc::clone(&identifiers), reads).await?);
     row(name, "ListResources", &load.list(100).await?);
@@ -93,26 +93,26 @@ async fn rates(arguments: &Arguments, name: &str, durability: Option<&str>, fold
     ))
 }
 
-/// Many requests that are open at once.
-async fn open(arguments: &Arguments) -> Result<String> {
+/// Measures many simultaneously pending requests.
+async fn pending_requests(arguments: &Arguments) -> Result<String> {
     let slow = ["--profile", "realistic", "--time-scale", "1000", "--throttle", "off"];
     let emulator = Measured::start(&arguments.emulator, &slow)?;
     let load = Load { address: emulator.address, connections: arguments.connections };
     let (created, tokens) = load.create(arguments.held, "open").await?;
-    let (looks, ended) = load.look(tokens, 2).await?;
-    anyhow::ensure!(ended == [None], "requests ended that should be open");
+    let (polls, ended) = load.look(tokens, 2).await?;
+    anyhow::ensure!(ended == [None], "expected all requests to be pending");
     let memory = emulator.memory_kib() as f64 / 1024.0;
     emulator.stop()?;
     Ok(format!(
-        "- {} open requests: accepted at {:.0} a second, looked at at {:.0} a second, p99 {:.2} ms; {memory:.1} MiB.",
+        "- {} pending requests: {:.0} creates/s, {:.0} polls/s, p99 {:.2} ms; {memory:.1} MiB.",
         arguments.held,
         created.rate(),
-        looks.rate(),
-        looks.within(0.99)
+        polls.rate(),
+        polls.within(0.99)
     ))
 }
 
-/// A restart with many resources.
+/// Measures a restart with many persisted resources.
 async fn restart(arguments: &Arguments, folder: &Path) -> Result<()> {
     let flags = flags(Some("os"), folder)?;
     let emulator = Measured::start(&arguments.emulator, &flags)?;
@@ -128,7 +128,7 @@ async fn restart(arguments: &Arguments, folder: &Path) -> Result<()> {
     let load = Load { address: again.address, ..load };
     let ready = again.ready;
     let memory = again.memory_kib() as f64 / 1024.0;
-    println!("| state | call | calls | a second | p50 ms | p95 ms | p99 ms | longest ms |");
+    println!("| state | call | calls | calls/s | p50 ms | p95 ms | p99 ms | max ms |");
     println!("|---|---|---|---|---|---|---|---|");
     let reads = arguments.kept;
     row("folder, os", "GetResource", &load.read(Arc::clone(&identifiers), reads).await?);
@@ -144,7 +144,7 @@ async fn restart(arguments: &Arguments, folder: &Path) -> Result<()> {
     again.stop()
 }
 
-/// The processor, how many there are, and how busy they were before.
+/// Describes the CPU and the load average.
 fn machine() -> String {
     let text = |path: &str| std::fs::read_to_string(path).unwrap_or_default();
     let cpus = text("/proc/cpuinfo");
@@ -153,5 +153,5 @@ fn machine() -> String {
     let load = text("/proc/loadavg");
     let load = load.split(' ').next().unwrap_or("?");
     let count = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
-    format!("{count} × {model}, load before {load}")
+    format!("{count} × {model}, load average {load}")
 }

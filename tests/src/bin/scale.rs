@@ -1,5 +1,5 @@
-//! `make scale`: what providers cost while many resources are created, updated and destroyed at once.
-#![allow(clippy::print_stdout, clippy::print_stderr, reason = "saying what came of it is what this program is for")]
+//! `make scale`: measures provider CPU and memory on a large stack.
+#![allow(clippy::print_stdout, clippy::print_stderr, reason = "this program prints a report")]
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -7,22 +7,22 @@ use std::process::ExitCode;
 use tests::interop::PUBLISHED;
 use tests::scale::{Side, measure, table};
 
-/// Measures this provider, and the published one beside it.
+/// Measures this provider on a large stack, optionally against the Go provider.
 #[derive(clap::Parser)]
 struct Arguments {
     /// This provider's executable, built for release.
     #[arg(long)]
     provider: PathBuf,
-    /// The folder of the published provider's `pulumi-resource-aws-native`.
+    /// Directory with the Go provider's `pulumi-resource-aws-native`.
     #[arg(long)]
     peer: Option<PathBuf>,
-    /// How many resources.
+    /// Number of resources.
     #[arg(long, default_value_t = 1000)]
     count: usize,
-    /// A profile of the emulator by name, or a file.
+    /// Emulator profile name or file.
     #[arg(long, default_value = "test")]
     profile: String,
-    /// What the profile draws from.
+    /// Seed for the emulator.
     #[arg(long, default_value_t = 1)]
     seed: u64,
 }

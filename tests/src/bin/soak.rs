@@ -1,19 +1,19 @@
-//! `make emulator-soak`: eight clients on the local Cloud Control with profile chaos, and a comparison at the end.
-#![allow(clippy::print_stdout, clippy::print_stderr, reason = "saying what came of it is what this program is for")]
+//! `make emulator-soak`: runs eight clients against the emulator under fault injection.
+#![allow(clippy::print_stdout, clippy::print_stderr, reason = "this program prints a report")]
 
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Lets clients work on a cloud where everything goes wrong now and then.
+/// Runs clients against the emulator under fault injection, then verifies the final state.
 #[derive(clap::Parser)]
 struct Arguments {
-    /// For how long.
+    /// Duration in seconds.
     #[arg(long, default_value_t = 600)]
     seconds: u64,
-    /// Decides what goes wrong, and what the clients do.
+    /// Seed for injected faults and client actions.
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// A profile by name, or a file.
+    /// Emulator profile name or file.
     #[arg(long, default_value = "chaos")]
     profile: String,
 }

@@ -1,4 +1,4 @@
-//! What the emulator's pages for tests do beyond looking: making resources, rules, snapshots.
+//! Admin API calls for resources, fault rules and snapshots.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value as Json, json};
@@ -7,34 +7,25 @@ use super::{ACCOUNT, Cloud, text};
 
 impl Cloud {
     /// All live resources: type, identifier and model.
-    ///
-    /// # Errors
-    ///
-    /// When the emulator does not answer.
     pub fn everything(&self) -> Result<Vec<(String, String, Json)>> {
-        let answer: Json = ureq::get(format!("{}/_emu/resources", self.url)).call()?.body_mut().read_json()?;
-        let list = answer.as_array().or_else(|| answer["resources"].as_array()).context("no list of resources")?;
+        let list = self.admin_list("resources", "resources")?;
         Ok(list
             .iter()
             .map(|entry| (text(&entry["type"]), text(&entry["identifier"]), entry["model"].clone()))
             .collect())
     }
 
-    /// Every request that the emulator accepted and what became of it.
-    ///
-    /// # Errors
-    ///
-    /// When the emulator does not answer.
+    /// All accepted requests with their current status.
     pub fn accepted(&self) -> Result<Vec<Json>> {
-        let answer: Json = ureq::get(format!("{}/_emu/requests", self.url)).call()?.body_mut().read_json()?;
-        answer.as_array().or_else(|| answer["requests"].as_array()).cloned().context("no list of requests")
-    }
+        self.admin_list("requests", "requests")
+}
 
-    /// Makes a resource that no request asked for; its identifier.
-    ///
-    /// # Errors
-    ///
-    /// When the model is refused.
+pub(super) fn admin_list(&self, route: &str, key: &str) -> Result<Vec<Json>> {
+let body: Json = ureq::get(format!("{}/_emu/{route}", self.url)).call()?.body_mut().read_json()?;
+body.as_array().or_else(|| body[key].as_array()).cloned().with_context(|| format!("expected a list of {key}"))
+}
+
+    /// Creates a resource out of band and returns its identifier.
     pub fn make(&self, region: &str, type_name: &str, model: &Json) -> Result<String> {
         let body = json!({"account": ACCOUNT, "region": region, "type": type_name, "model": model});
         let mut answer = ureq::post(format!("{}/_emu/resources", self.url))
@@ -43,65 +34,41 @@ impl Cloud {
             .build()
             .send_json(body)?;
         let status = answer.status();
-        let made: Json = answer.body_mut().read_json()?;
-        ensure!(status.is_success(), "the emulator refused the resource: {status} {made}");
-        Ok(text(&made["identifier"]))
+        let created: Json = answer.body_mut().read_json()?;
+        ensure!(status.is_success(), "the emulator rejected the resource: {status} {created}");
+        Ok(text(&created["identifier"]))
     }
 
-    /// Adds a rule of misbehavior; its id.
-    ///
-    /// # Errors
-    ///
-    /// When it is refused.
+    /// Adds a fault injection rule and returns its ID.
     pub fn rule(&self, rule: &Json) -> Result<String> {
         let answer: Json = ureq::post(format!("{}/_emu/rules", self.url)).send_json(rule)?.body_mut().read_json()?;
         Ok(text(&answer["id"]))
     }
 
     /// Finishes a request.
-    ///
-    /// # Errors
-    ///
-    /// When it is finished already.
     pub fn complete(&self, request_token: &str) -> Result<()> {
         ureq::post(format!("{}/_emu/requests/{request_token}/complete", self.url)).send_empty()?;
         Ok(())
     }
 
-    /// Forgets all rules that were added.
-    ///
-    /// # Errors
-    ///
-    /// When the emulator does not answer.
+    /// Removes all added rules.
     pub fn forget_rules(&self) -> Result<()> {
         ureq::delete(format!("{}/_emu/rules", self.url)).call()?;
         Ok(())
     }
 
     /// The whole state as one document.
-    ///
-    /// # Errors
-    ///
-    /// When the emulator does not answer.
     pub fn snapshot(&self) -> Result<Json> {
         Ok(ureq::get(format!("{}/_emu/snapshot", self.url)).call()?.body_mut().read_json()?)
     }
 
-    /// Makes the state what a document says.
-    ///
-    /// # Errors
-    ///
-    /// When it is refused.
+    /// Restores a snapshot.
     pub fn restore(&self, snapshot: &Json) -> Result<()> {
         ureq::put(format!("{}/_emu/snapshot", self.url)).send_json(snapshot)?;
         Ok(())
     }
 
-    /// Forgets all resources and requests.
-    ///
-    /// # Errors
-    ///
-    /// When the emulator does not answer.
+    /// Removes all resources and requests.
     pub fn reset(&self) -> Result<()> {
         ureq::post(format!("{}/_emu/reset", self.url)).send_empty()?;
         Ok(())

@@ -1,31 +1,27 @@
-//! The value codec.
+//! Fuzzes the value codec.
 
 use protocol::codec::{Assets, DecodeOptions, EncodeOptions, decode, decode_value, encode};
 
 use super::{feature, size};
 
-/// Reads bytes as a struct and as a value, in every way that the provider does.
-///
-/// # Panics
-///
-/// What was read and written does not read back the same.
+/// Decodes the bytes with every option set. Panics if a decoded struct does not round-trip.
 pub fn run(data: &[u8]) -> u64 {
-    let ways = [
+    let option_sets = [
         DecodeOptions::PLAIN,
         DecodeOptions::UNWRAP_SECRETS,
         DecodeOptions::SKIP_NULLS,
         DecodeOptions::KEEP_REJECT_ASSETS,
     ];
-    let results: Vec<bool> = ways.into_iter().map(|way| decode(data, way).is_ok()).collect();
+    let results: Vec<bool> = option_sets.into_iter().map(|options| decode(data, options).is_ok()).collect();
     let single = decode_value(data, DecodeOptions { assets: Assets::Allow, ..DecodeOptions::KEEP });
     let kind = single.as_ref().map(|value| value.type_name().into_owned()).ok();
-    let Ok(members) = decode(data, DecodeOptions::KEEP) else { return feature((results, kind, false)) };
-    let written = encode(&members, EncodeOptions::KEEP);
+    let Ok(properties) = decode(data, DecodeOptions::KEEP) else { return feature((results, kind, false)) };
+    let written = encode(&properties, EncodeOptions::KEEP);
     let again = decode(&written, DecodeOptions::KEEP);
-    assert!(again.is_ok(), "what was written cannot be read");
-    // By their bytes, since a NaN is equal to nothing.
+    assert!(again.is_ok(), "failed to decode our own output");
+    // Compare bytes, because NaN is not equal to itself.
     let rewritten = again.map(|again| encode(&again, EncodeOptions::KEEP)).unwrap_or_default();
-    assert!(rewritten == written, "what was written reads back as something else");
-    let kinds: Vec<String> = members.values().map(|value| value.type_name().into_owned()).take(4).collect();
-    feature((results, kind, kinds, size(members.len())))
+    assert!(rewritten == written, "the encoding does not round-trip");
+    let kinds: Vec<String> = properties.values().map(|value| value.type_name().into_owned()).take(4).collect();
+    feature((results, kind, kinds, size(properties.len())))
 }

@@ -1,4 +1,4 @@
-//! Conversion between inputs and models.
+//! Fuzzes conversion between inputs and models.
 
 use provider::convert::{from_cfn, to_cfn};
 use provider::place::Object;
@@ -6,16 +6,12 @@ use value::Value;
 
 use super::{documents, feature, size, thing};
 
-/// Takes each document for inputs and for a model.
-///
-/// # Panics
-///
-/// There and back is not the identity.
+/// Converts each document in both directions. Panics if a desired state does not round-trip.
 pub fn run(data: &[u8]) -> u64 {
     let Some(resource) = thing::find(thing::TOKEN) else { return 0 };
     let mut behaviors = Vec::new();
     for document in documents(data).into_iter().take(4) {
-        // Any answer of a service must be read or refused.
+        // Any model must convert or return an error.
         let read = from_cfn(&document, resource.properties());
         let Value::Object(inputs) = value::json::from_json(&document) else { continue };
         let sent = to_cfn(&inputs, Object::of(resource));

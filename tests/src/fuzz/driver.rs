@@ -1,7 +1,6 @@
-//! Searches for inputs: takes one that is known, changes it a little, and keeps what behaves in a new way.
+//! A small seeded mutation fuzzer.
 //!
-//! A seed gives the same search again as far as time allows. Nothing here needs a nightly compiler or instrumentation: what
-//! is new is told by the number that a target returns.
+//! It needs no nightly compiler or instrumentation: each target returns a behavior hash that stands in for coverage.
 
 use std::collections::HashSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -10,11 +9,10 @@ use std::time::{Duration, Instant};
 use super::Target;
 use crate::random::Random;
 
-/// Longest input that is made.
-const LONGEST: usize = 4096;
+const MAX_INPUT_BYTES: usize = 4096;
 
-/// Pieces that inputs of the targets are made of.
-const WORDS: [&[u8]; 48] = [
+/// Tokens that mutations insert.
+const DICTIONARY: [&[u8]; 48] = [
     b"{",
     b"}",
     b"[",
@@ -65,19 +63,19 @@ const WORDS: [&[u8]; 48] = [
     b"\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01",
 ];
 
-/// What a search found.
+/// The result of a fuzzing run.
 #[derive(Debug)]
 pub struct Search {
-    /// How many inputs were tried.
+    /// The number of inputs tried.
     pub runs: u64,
-    /// Inputs that behaved in a new way, in the order in which they were found.
+    /// Inputs with new behavior, in order of discovery.
     pub found: Vec<Vec<u8>>,
     /// The input at which the target panicked, which ends the search.
     pub crash: Option<Vec<u8>>,
 }
 
-/// Searches for as long as `patience` lasts, from `corpus` on.
-pub fn search(target: Target, corpus: &[Vec<u8>], seed: u64, patience: Duration) -> Search {
+/// Fuzzes `target` for `duration`, starting from `corpus`.
+pub fn search(target: Target, corpus: &[Vec<u8>], seed: u64, duration: Duration) -> Search {
     let started = Instant::now();
     let mut random = Random::new(seed);
     let mut known: Vec<Vec<u8>> = corpus.to_vec();
@@ -89,8 +87,8 @@ pub fn search(target: Target, corpus: &[Vec<u8>], seed: u64, patience: Duration)
     for input in &known {
         features.extend(catch_unwind(AssertUnwindSafe(|| target(input))));
     }
-    while started.elapsed() < patience {
-        let input = changed(&mut random, &known);
+    while started.elapsed() < duration {
+        let input = mutate(&mut random, &known);
         search.runs += 1;
         match catch_unwind(AssertUnwindSafe(|| target(&input))) {
             Ok(feature) => {
@@ -108,8 +106,8 @@ pub fn search(target: Target, corpus: &[Vec<u8>], seed: u64, patience: Duration)
     search
 }
 
-/// One of the known inputs with a few changes.
-fn changed(random: &mut Random, known: &[Vec<u8>]) -> Vec<u8> {
+/// Mutates a random known input.
+fn mutate(random: &mut Random, known: &[Vec<u8>]) -> Vec<u8> {
     let mut input = known.get(random.below(known.len())).cloned().unwrap_or_default();
     for _ in 0..=random.below(6) {
         let at = random.below(input.len() + 1);
@@ -129,7 +127,7 @@ fn changed(random: &mut Random, known: &[Vec<u8>]) -> Vec<u8> {
                 input.drain(at.min(end)..end);
             }
             3 => {
-                // A part again, right behind itself, so that things nest and repeat.
+                // Duplicate a slice, to create nesting and repetition.
                 let end = (at + random.below(64)).min(input.len());
                 let part = input.get(at..end).unwrap_or_default().to_vec();
                 input.splice(end..end, part);
@@ -141,13 +139,13 @@ fn changed(random: &mut Random, known: &[Vec<u8>]) -> Vec<u8> {
                 input.splice(at..at, other.get(from..to).unwrap_or_default().to_vec());
             }
             _ => {
-                let word = WORDS.get(random.below(WORDS.len())).copied().unwrap_or_default();
+                let word = DICTIONARY.get(random.below(DICTIONARY.len())).copied().unwrap_or_default();
                 let end = if random.below(2) == 0 { at } else { (at + word.len()).min(input.len()) };
                 input.splice(at..end, word.iter().copied());
             }
         }
     }
-    input.truncate(LONGEST);
+    input.truncate(MAX_INPUT_BYTES);
     input
 }
 
@@ -156,7 +154,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_hidden_behind_a_few_changes_is_found() {
+    fn finds_a_crash_that_needs_several_mutations() {
         fn target(data: &[u8]) -> u64 {
             let depth = data.iter().take_while(|byte| **byte == b'[').count() as u64;
             assert!(depth < 4, "found");

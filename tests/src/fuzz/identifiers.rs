@@ -1,20 +1,16 @@
-//! URNs and ids.
+//! Fuzzes URN and ID parsing.
 
 use provider::advice;
 use value::Urn;
 
 use super::{feature, size, thing};
 
-/// Reads the first line as a URN and the second as an id.
-///
-/// # Panics
-///
-/// What is printed does not read back the same.
+/// Parses the first line as a URN and the rest as an ID. Panics if the URN does not round-trip.
 pub fn run(data: &[u8]) -> u64 {
     let Some(resource) = thing::find(thing::TOKEN) else { return 0 };
     let text = String::from_utf8_lossy(data);
     let (line, id) = text.split_once('\n').unwrap_or((&text, &text));
-    let judged = (advice::check_id(resource, id).is_ok(), advice::check_recorded_id(resource, id).is_ok());
+    let validity = (advice::check_id(resource, id).is_ok(), advice::check_recorded_id(resource, id).is_ok());
     let urn = Urn::parse(line);
     if let Ok(urn) = &urn {
         let printed = urn.to_string();
@@ -24,5 +20,5 @@ pub fn run(data: &[u8]) -> u64 {
         );
         assert!(line.contains(urn.name()) && line.contains(urn.type_token()), "{line:?}: {urn:?}");
     }
-    feature((judged, urn.is_ok(), size(id.split('|').count())))
+    feature((validity, urn.is_ok(), size(id.split('|').count())))
 }

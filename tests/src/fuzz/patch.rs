@@ -1,4 +1,4 @@
-//! Patches.
+//! Fuzzes patch generation.
 
 use provider::convert::to_cfn;
 use provider::patch::{self, Update, verify};
@@ -8,11 +8,8 @@ use value::{Map, Value};
 
 use super::{documents, feature, size, thing};
 
-/// Makes the patch from the first document to the second, on the third (or on what the first makes).
-///
-/// # Panics
-///
-/// The patch does not fit the model, or the two judges of that disagree.
+/// Builds a patch from three documents: old inputs, new inputs and an optional live model. Panics if it does not apply
+/// or `json_patch` produces a different result.
 pub fn run(data: &[u8]) -> u64 {
     let Some(resource) = thing::find(thing::TOKEN) else { return 0 };
     let mut documents = documents(data).into_iter();
@@ -25,17 +22,17 @@ pub fn run(data: &[u8]) -> u64 {
     let operations = patch.operations();
     let applied = verify::applied(&model, operations);
     assert!(applied.is_ok(), "{:?} on {model}: {operations:?}", applied.err());
-    let mut judged = model.clone();
+    let mut expected = model.clone();
     let standard = serde_json::from_value::<json_patch::Patch>(Json::Array(operations.to_vec()));
-    let agreed = standard.is_ok_and(|patch| json_patch::patch(&mut judged, &patch).is_ok());
-    assert!(agreed && applied.ok() == Some(judged), "the judges disagree on {operations:?} on {model}");
+    let agreed = standard.is_ok_and(|patch| json_patch::patch(&mut expected, &patch).is_ok());
+    assert!(agreed && applied.ok() == Some(expected), "json_patch disagrees about {operations:?} on {model}");
     let kinds: Vec<&str> = operations.iter().take(4).filter_map(|operation| operation["op"].as_str()).collect();
     feature((kinds, size(operations.len())))
 }
 
 fn inputs(document: &Json) -> Map {
     match value::json::from_json(document) {
-        Value::Object(members) => members,
+        Value::Object(properties) => properties,
         _ => Map::new(),
     }
 }

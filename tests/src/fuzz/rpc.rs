@@ -1,4 +1,4 @@
-//! Requests to the provider.
+//! Fuzzes the provider's RPCs.
 
 use std::sync::OnceLock;
 
@@ -18,22 +18,22 @@ use value::{Map, Value};
 use super::{documents, feature, size, thing};
 use crate::endpoint::{Endpoint, Manner};
 
-/// A configured provider, and a service that says yes to everything.
-struct Stage {
+/// A configured provider and a stub that accepts every request.
+struct Harness {
     runtime: Runtime,
     provider: Provider,
     _service: Endpoint,
 }
 
-const YES: &str = r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","RequestToken":"t","Identifier":"q"},
+const SUCCESS_RESPONSE: &str = r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","RequestToken":"t","Identifier":"q"},
     "ResourceDescription":{"Identifier":"q","Properties":"{\"Name\":\"q\",\"Text\":\"t\",\"Rules\":[{\"Id\":\"1\"}]}"}}"#;
 
-fn stage() -> Option<&'static Stage> {
-    static STAGE: OnceLock<Option<Stage>> = OnceLock::new();
-    STAGE
+fn harness() -> Option<&'static Harness> {
+    static HARNESS: OnceLock<Option<Harness>> = OnceLock::new();
+    HARNESS
         .get_or_init(|| {
             let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().ok()?;
-            let service = Endpoint::start(Manner::Says(200, "application/x-amz-json-1.0", YES.to_owned())).ok()?;
+            let service = Endpoint::start(Manner::Says(200, "application/x-amz-json-1.0", SUCCESS_RESPONSE.to_owned())).ok()?;
             let catalog = Catalog { resource: thing::find, package_schema: b"" };
             let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
             let provider = provider.knowing(Knowledge { schema: thing::schema, ..Knowledge::NONE });
@@ -47,34 +47,29 @@ fn stage() -> Option<&'static Stage> {
             let configure =
                 pb::ConfigureRequest { args: Some(encode(&args, EncodeOptions::KEEP)), ..Default::default() };
             runtime.block_on(provider.configure(Request::new(configure))).ok()?;
-            Some(Stage { runtime, provider, _service: service })
+            Some(Harness { runtime, provider, _service: service })
         })
         .as_ref()
 }
 
-/// Takes the first byte for a method and the others for its request, or for the documents that one is made of.
-///
-/// # Panics
-///
-/// The provider answers that it hit a bug of its own.
+/// The first byte selects the method and the rest is its request. Panics on an internal error.
 pub fn run(data: &[u8]) -> u64 {
-    let (Some(stage), Some((method, message))) = (stage(), data.split_first()) else { return 0 };
-    let answer = stage.runtime.block_on(send(&stage.provider, *method, message));
-    let (code, told) = match answer {
+    let (Some(harness), Some((method, message))) = (harness(), data.split_first()) else { return 0 };
+    let answer = harness.runtime.block_on(send(&harness.provider, *method, message));
+    let (code, response_size) = match answer {
         None => return feature((method % METHODS, "no message")),
-        Some(Ok(told)) => (Code::Ok, told),
+        Some(Ok(response_size)) => (Code::Ok, response_size),
         Some(Err(status)) => {
             assert!(status.code() != Code::Internal, "{}", status.message());
             (status.code(), 0)
         }
     };
-    feature((method % METHODS, i32::from(code), told, size(message.len())))
+    feature((method % METHODS, i32::from(code), response_size, size(message.len())))
 }
 
-/// How many methods there are.
 const METHODS: u8 = 15;
 
-/// Sends a message, and says how much is in the answer; none when the bytes are no message of the method.
+/// Sends a request and returns the response's size bucket, or `None` if the bytes do not decode.
 async fn send(provider: &Provider, method: u8, message: &[u8]) -> Option<Result<u32, Status>> {
     fn read<M: Message + Default>(message: &[u8]) -> Option<Request<M>> {
         M::decode(message).ok().map(Request::new)
@@ -91,41 +86,40 @@ async fn send(provider: &Provider, method: u8, message: &[u8]) -> Option<Result<
         8 => provider.invoke(read(message)?).await.map(|_| 0),
         9 => provider.list(read(message)?).await.map(|_| 0),
         10 => provider.construct(read(message)?).await.map(|_| 0),
-        // Changed bytes are seldom a message. Changed documents are, and have the texts that rules look at.
+        // Mutated protobuf is rarely valid, so these methods build requests from JSON documents.
         12 => provider
-            .check(Request::new(Sides::of(message)?.check()))
+            .check(Request::new(DiffInputs::of(message)?.check()))
             .await
             .map(|answer| size(answer.get_ref().failures.len())),
-        13 => provider.diff(Request::new(Sides::of(message)?.diff())).await.map(|answer| paths(answer.get_ref())),
-        14 => provider.update(Request::new(Sides::of(message)?.update())).await.map(|_| 0),
-        // A configuration that is refused for what it holds, or for coming second.
+        13 => provider.diff(Request::new(DiffInputs::of(message)?.diff())).await.map(|answer| paths(answer.get_ref())),
+        14 => provider.update(Request::new(DiffInputs::of(message)?.update())).await.map(|_| 0),
+        // Configure fails, because it is invalid or comes second.
         _ => provider.configure(read(message)?).await.map(|_| 0),
     })
 }
 
-/// How many paths a diff names, and how many of them replace, roughly.
+/// Buckets the numbers of changed and replacing paths.
 fn paths(answer: &pb::DiffResponse) -> u32 {
     size(answer.detailed_diff.len()) * 100 + size(answer.replaces.len())
 }
 
-/// What a diff is made of: inputs, new inputs and what the service holds, a document each; the last two may be absent.
-struct Sides {
+/// Old inputs, new inputs and live outputs. The last two default to the first.
+struct DiffInputs {
     old: Map,
     new: Map,
     live: Map,
 }
 
-impl Sides {
+impl DiffInputs {
     fn of(message: &[u8]) -> Option<Self> {
         let mut documents = documents(message).into_iter();
-        let old = members(&documents.next()?);
-        let new = documents.next().map_or_else(|| old.clone(), |new| members(&new));
+        let old = to_map(&documents.next()?);
+        let new = documents.next().map_or_else(|| old.clone(), |new| to_map(&new));
         let resource = thing::find(thing::TOKEN)?;
         let live = documents.next().and_then(|model| from_cfn(&model, resource.properties()).ok());
         Some(Self { live: live.unwrap_or_else(|| old.clone()), old, new })
     }
 
-    /// The recorded state.
     fn state(&self) -> Option<bytes::Bytes> {
         let mut state = self.live.clone();
         state.insert("__inputs".to_owned(), Value::secret(Value::Object(self.old.clone())));
@@ -166,13 +160,12 @@ impl Sides {
 
 const URN: &str = "urn:pulumi:dev::p::aws-native:test:Thing::q";
 
-fn fields(members: &Map) -> Option<bytes::Bytes> {
-    Some(encode(members, EncodeOptions::KEEP))
+fn fields(map: &Map) -> Option<bytes::Bytes> { Some(encode(map, EncodeOptions::KEEP))
 }
 
-fn members(document: &Json) -> Map {
+fn to_map(document: &Json) -> Map {
     match value::json::from_json(document) {
-        Value::Object(members) => members,
+        Value::Object(map) => map,
         _ => Map::new(),
     }
 }

@@ -1,4 +1,4 @@
-//! A resource type that has something of everything.
+//! A resource type that uses every metadata feature.
 
 use std::sync::OnceLock;
 
@@ -7,20 +7,17 @@ use metadata::model::{
 };
 use metadata::view;
 
-/// Its token.
 pub const TOKEN: &str = "aws-native:test:Thing";
 
-/// Its CloudFormation name.
 pub const TYPE: &str = "AWS::Test::Thing";
 
-/// The type by its token.
 pub fn find(token: &str) -> Option<view::Resource> {
     static THING: OnceLock<Option<view::Resource>> = OnceLock::new();
     let thing = THING.get_or_init(|| metadata::encode(&model()).ok().map(|record| record.leak().into()));
     thing.filter(|_| token == TOKEN)
 }
 
-/// Every hint of equality, one of them in a list.
+/// Every equality hint, including one inside a list.
 const HINTS: [(&str, EqualityHint); 8] = [
     ("definition", EqualityHint::JsonDocument),
     ("domain", EqualityHint::TrailingDot),
@@ -32,8 +29,7 @@ const HINTS: [(&str, EqualityHint); 8] = [
     ("version", EqualityHint::VersionPrefix),
 ];
 
-/// Rules of every shape that schemas have: a constant, alternatives, other members, regular expressions, and one that
-/// cannot be read.
+/// Transforms with constants, alternatives, sibling references, regular expressions and a syntax error.
 const TRANSFORMS: [(&str, &str); 6] = [
     ("key", "$split(Key, \"/\")[-1] $OR $join([\"arn:aws[-a-z]*:kms:[a-z0-9-]+:[0-9]{12}:key\\/\", Key])"),
     ("kind", "$uppercase(Kind) = 'DISABLED' ? Mode : $lowercase(Kind)"),
@@ -43,7 +39,7 @@ const TRANSFORMS: [(&str, &str); 6] = [
     ("version", "$join([$string(Version), \".*\"])"),
 ];
 
-/// The schema of the type, which has every keyword.
+/// The type's schema, which uses every keyword.
 pub fn schema(type_name: &str) -> Option<String> {
     (type_name == TYPE).then(|| SCHEMA.to_owned())
 }
@@ -95,8 +91,8 @@ fn list(element: Type) -> Type {
 
 fn model() -> Resource {
     let mut types: Vec<ObjectType> = Vec::new();
-    let mut object = |members: Vec<Property>| {
-        let mut properties = members;
+    let mut object = |fields: Vec<Property>| {
+        let mut properties = fields;
         properties.sort_by(|one, other| one.name.cmp(&other.name));
         types.push(ObjectType { token: format!("aws-native:test:Type{}", types.len()), properties });
         Type::Object(u32::try_from(types.len() - 1).unwrap_or_default())
@@ -141,7 +137,7 @@ fn model() -> Resource {
         Property { input: false, ..prop("arn", Type::String) },
     ];
     properties.sort_by(|one, other| one.name.cmp(&other.name));
-    let texts = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>();
+    let strings = |strings: &[&str]| strings.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>();
     let handler = || Some(Handler::default());
     Resource {
         token: TOKEN.to_owned(),
@@ -157,13 +153,13 @@ fn model() -> Resource {
             form: Default::default(),
         }),
         tags: Some(Tags { property: "tags".to_owned(), style: TagsStyle::KeyValueArray, updatable: true }),
-        primary_identifier: texts(&["name"]),
-        create_only: texts(&["name", "rules/*/port"]),
-        read_only: texts(&["arn"]),
-        write_only: texts(&["password", "nested/hidden"]),
+        primary_identifier: strings(&["name"]),
+        create_only: strings(&["name", "rules/*/port"]),
+        read_only: strings(&["arn"]),
+        write_only: strings(&["password", "nested/hidden"]),
         property_transforms: TRANSFORMS.map(|(path, rule)| (path.to_owned(), rule.to_owned())).to_vec(),
         equality: HINTS.map(|(path, hint)| (path.to_owned(), hint)).to_vec(),
-        unordered: texts(&["set", "ruleSet", "ruleSet/*/names", "tags"]),
+        unordered: strings(&["set", "ruleSet", "ruleSet/*/names", "tags"]),
         ..Resource::default()
     }
 }

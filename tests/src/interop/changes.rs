@@ -1,4 +1,4 @@
-//! What is changed in the program of both providers, and what must come of it.
+//! Program edits and the patches they must produce.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use crate::cloud::Seen;
 
 pub(super) const LOG_GROUP: &str = "AWS::Logs::LogGroup";
 
-/// What is changed in the program: from, to, the type that it is about, and the paths of the patch that must come of it.
+/// Old text, new text, resource type and expected patch paths.
 pub(super) const CHANGES: [(&str, &str, &str, &[&str]); 21] = [
     ("{ status: Enabled }", "{ status: Suspended }", "AWS::S3::Bucket", &["/VersioningConfiguration/Status"]),
     ("retentionInDays: 30", "retentionInDays: 60", LOG_GROUP, &["/RetentionInDays"]),
@@ -51,10 +51,10 @@ pub(super) const CHANGES: [(&str, &str, &str, &[&str]); 21] = [
     ("rate(5 minutes)", "rate(10 minutes)", "AWS::Synthetics::Canary", &["/Code/Script", "/Schedule/Expression"]),
 ];
 
-/// The published provider sends this type's whole code when anything changes, its read-only ARN with it, which is refused.
-pub(super) const NOT_THEIRS: &str = "AWS::Synthetics::Canary";
+/// The Go provider cannot update this type: it resends the code with a read-only ARN, which is rejected.
+pub(super) const BROKEN_IN_GO: &str = "AWS::Synthetics::Canary";
 
-pub(super) fn wanted() -> BTreeMap<String, Vec<String>> {
+pub(super) fn expected() -> BTreeMap<String, Vec<String>> {
     paths_of(CHANGES.map(|(_, _, name, paths)| (name, paths)))
 }
 
@@ -66,9 +66,9 @@ pub(super) fn paths_of<const N: usize>(of: [(&str, &[&str]); N]) -> BTreeMap<Str
 /// The paths of all patches by type, in order.
 pub(super) fn sent(mutations: &[Seen]) -> BTreeMap<String, Vec<String>> {
     let mut sent: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for seen in mutations {
-        let paths = sent.entry(seen.type_name.clone()).or_default();
-        paths.extend(seen.patch.iter().filter_map(|operation| operation["path"].as_str().map(str::to_owned)));
+    for call in mutations {
+        let paths = sent.entry(call.type_name.clone()).or_default();
+        paths.extend(call.patch.iter().filter_map(|operation| operation["path"].as_str().map(str::to_owned)));
         paths.sort();
     }
     sent

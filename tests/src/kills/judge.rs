@@ -1,4 +1,4 @@
-//! What the cloud holds, what the state says, and what was told about the rest.
+//! The test oracle: compares the emulator's resources with the stack state and the CLI output.
 
 use std::collections::BTreeSet;
 
@@ -10,14 +10,13 @@ use crate::cloud::Cloud;
 use crate::sandbox::Sandbox;
 
 /// Cloud and state at one moment.
-pub struct Sight {
-    /// Type and identifier of what exists.
+pub struct Snapshot {
+    /// Type and identifier of each live resource.
     pub cloud: BTreeSet<(String, String)>,
-    /// Type and identifier of what the state has.
+    /// Type and identifier of each resource in the state.
     pub state: BTreeSet<(String, String)>,
-    /// How many resources the state has; more than [`Sight::state`] when one is there twice.
+    /// The number of state entries, including duplicates.
     pub entries: usize,
-    /// What was asked of the cloud.
     requests: Vec<Request>,
 }
 
@@ -31,12 +30,8 @@ struct Request {
     failed: bool,
 }
 
-impl Sight {
-    /// Looks. Requests that are on their way are let finish first, as they would.
-    ///
-    /// # Errors
-    ///
-    /// When cloud or state cannot be read.
+impl Snapshot {
+    /// Completes pending requests, then takes a snapshot.
     pub fn of(cloud: &Cloud, sandbox: &Sandbox) -> Result<Self> {
         for request in cloud.accepted()? {
             let status = request["event"]["OperationStatus"].as_str().unwrap_or_default();
@@ -56,13 +51,8 @@ impl Sight {
         })
     }
 
-    /// The tokens of the requests of `step` whose outcome `sandbox`'s state does not know: creations of what it does not
-    /// have, updates of what it has as it was first, deletions of what it still has.
-    ///
-    /// # Errors
-    ///
-    /// As [`Sight::of`].
-    pub fn cut_off(cloud: &Cloud, sandbox: &Sandbox, step: Step) -> Result<BTreeSet<String>> {
+    /// The tokens of `step`'s requests whose outcome is not reflected in the state.
+    pub fn unrecorded_requests(cloud: &Cloud, sandbox: &Sandbox, step: Step) -> Result<BTreeSet<String>> {
         let state = sandbox.state()?;
         let is_unknown = |request: &Request| {
             let known = state.iter().find(|resource| resource["id"] == request.identifier.as_str());
@@ -79,31 +69,31 @@ impl Sight {
         Ok(begun.filter(is_unknown).map(|request| request.token).collect())
     }
 
-    /// How many of these requests made something that the state knows.
+    /// Counts the requests whose resource is now in the state.
     #[must_use]
-    pub fn picked_up(&self, tokens: &BTreeSet<String>) -> usize {
-        let made = self.requests.iter().filter(|request| tokens.contains(&request.token));
-        made.filter(|request| self.state.contains(&(request.type_name.clone(), request.identifier.clone()))).count()
+    pub fn resumed(&self, tokens: &BTreeSet<String>) -> usize {
+        let creates = self.requests.iter().filter(|request| tokens.contains(&request.token));
+        creates.filter(|request| self.state.contains(&(request.type_name.clone(), request.identifier.clone()))).count()
     }
 
-    /// What exists and is not in the state.
-    pub fn strays(&self) -> impl Iterator<Item = &(String, String)> {
+    /// Live resources missing from the state.
+    pub fn untracked(&self) -> impl Iterator<Item = &(String, String)> {
         self.cloud.difference(&self.state)
     }
 
-    /// What the state has and does not exist.
-    pub fn ghosts(&self) -> impl Iterator<Item = &(String, String)> {
+    /// State entries with no live resource.
+    pub fn stale_entries(&self) -> impl Iterator<Item = &(String, String)> {
         self.state.difference(&self.cloud)
     }
 
-    /// True when `printed` names the request that made a resource by its token.
+    /// Whether `printed` contains the token of the request that created the resource.
     #[must_use]
-    pub fn is_named(&self, stray: &(String, String), printed: &str) -> bool {
-        let made = self.requests.iter().filter(|request| {
+    pub fn is_reported(&self, resource: &(String, String), printed: &str) -> bool {
+        let creates = self.requests.iter().filter(|request| {
             let is_create = request.operation == "CREATE" && !request.failed;
-            is_create && request.type_name == stray.0 && request.identifier == stray.1
+            is_create && request.type_name == resource.0 && request.identifier == resource.1
         });
-        made.into_iter().any(|request| !request.token.is_empty() && printed.contains(&request.token))
+        creates.into_iter().any(|request| !request.token.is_empty() && printed.contains(&request.token))
     }
 }
 
@@ -121,7 +111,7 @@ impl Request {
     }
 }
 
-/// Types of the program of the kills, by token.
+/// The resource types in `programs/kills`.
 const TYPES: [(&str, &str); 8] = [
     ("aws-native:s3:Bucket", "AWS::S3::Bucket"),
     ("aws-native:sqs:Queue", "AWS::SQS::Queue"),
@@ -133,10 +123,9 @@ const TYPES: [(&str, &str); 8] = [
     ("aws-native:ssm:Parameter", "AWS::SSM::Parameter"),
 ];
 
-/// Types whose resource in the program has a name that is given, so that there can be no second one.
-pub const GIVEN: [&str; 3] = ["AWS::S3::Bucket", "AWS::DynamoDB::Table", "AWS::SSM::Parameter"];
+/// Types with an explicit name in the program, which must never be duplicated.
+pub const EXPLICITLY_NAMED: [&str; 3] = ["AWS::S3::Bucket", "AWS::DynamoDB::Table", "AWS::SSM::Parameter"];
 
-/// How many resources the program has.
 pub const RESOURCES: usize = TYPES.len();
 
 fn cloud_type(token: &str) -> Option<String> {
@@ -147,22 +136,22 @@ fn cloud_type(token: &str) -> Option<String> {
 mod tests {
     use serde_json::json;
 
-    use super::{Request, Sight};
+    use super::{Request, Snapshot};
 
     #[test]
-    fn only_the_token_of_a_creation_that_made_it_names_a_resource() {
-        let stray = || ("AWS::SQS::Queue".to_owned(), "q-1".to_owned());
-        let is_named = |token: &str, operation: &str, identifier: &str, status: &str, printed: &str| {
+    fn resource_is_reported_only_by_its_create_token() {
+        let resource = || ("AWS::SQS::Queue".to_owned(), "q-1".to_owned());
+        let is_reported = |token: &str, operation: &str, identifier: &str, status: &str, printed: &str| {
             let event = json!({"Operation": operation, "TypeName": "AWS::SQS::Queue", "Identifier": identifier,
                 "OperationStatus": status});
             let requests = vec![Request::from_json(&json!({"token": token, "event": event}))];
-            let sight = Sight { cloud: [stray()].into(), state: [].into(), entries: 0, requests };
-            sight.is_named(&stray(), printed)
+            let snapshot = Snapshot { cloud: [resource()].into(), state: [].into(), entries: 0, requests };
+            snapshot.is_reported(&resource(), printed)
         };
         let printed = "request token r-1; look for it at AWS";
-        assert!(is_named("r-1", "CREATE", "q-1", "SUCCESS", printed));
+        assert!(is_reported("r-1", "CREATE", "q-1", "SUCCESS", printed));
         for (token, operation, identifier, status, printed) in [
-            // Every text holds an empty token.
+            // An empty token is a substring of any output.
             ("", "CREATE", "q-1", "SUCCESS", printed),
             ("r-2", "CREATE", "q-1", "SUCCESS", printed),
             ("r-1", "UPDATE", "q-1", "SUCCESS", printed),
@@ -171,7 +160,7 @@ mod tests {
             ("r-1", "CREATE", "q-1", "SUCCESS", ""),
         ] {
             assert!(
-                !is_named(token, operation, identifier, status, printed),
+                !is_reported(token, operation, identifier, status, printed),
                 "{token} {operation} {identifier} {status}"
             );
         }

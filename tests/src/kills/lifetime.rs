@@ -1,11 +1,11 @@
-//! A stack from its creation to its end, cut off once in each step.
+//! Creates, updates and destroys a stack, with one kill in each step.
 
 use std::collections::BTreeSet;
 
 use anyhow::{Result, bail, ensure};
 
 use super::foreign::Foreign;
-use super::judge::{GIVEN, RESOURCES, Sight};
+use super::judge::{EXPLICITLY_NAMED, RESOURCES, Snapshot};
 use super::point::{Point, Step, Victim};
 use super::tally::{Outcome, Tally};
 use super::trap::Trap;
@@ -16,11 +16,10 @@ use crate::sandbox::Sandbox;
 
 const UP: &[&str] = &["up", "--yes", "--skip-preview"];
 const DESTROY: &[&str] = &["destroy", "--yes", "--skip-preview"];
-/// The cloud is as the state says, and the state as the program says.
+/// Verifies that the cloud, the state and the program agree.
 const COMPARE: &[&str] = &["preview", "--refresh", "--expect-no-changes"];
 
-/// How often a command is run again after the kill, at most.
-const RUNS: usize = 3;
+const MAX_RERUNS: usize = 3;
 
 pub struct Lifetime<'a> {
     cloud: &'a Cloud,
@@ -28,15 +27,15 @@ pub struct Lifetime<'a> {
     sandbox: Sandbox,
     /// Plugins whose engine is gone.
     orphans: Vec<u32>,
-    /// What exists beside the state since an earlier kill.
-    strays: BTreeSet<(String, String)>,
+    /// Untracked resources left by earlier kills.
+    untracked: BTreeSet<(String, String)>,
 }
 
-/// What became of the command that was cut off.
-struct CutOff {
-    sprung: bool,
+/// The result of an interrupted command.
+struct Interruption {
+    fired: bool,
     printed: String,
-    /// The tokens of what was on its way or had been made then, and the state did not know.
+    /// Tokens of requests that the state did not reflect.
     tokens: BTreeSet<String>,
 }
 
@@ -48,12 +47,12 @@ impl<'a> Lifetime<'a> {
             trap,
             sandbox: Sandbox::of_program("kills", proxy.url())?,
             orphans: Vec::new(),
-            strays: BTreeSet::new(),
+            untracked: BTreeSet::new(),
         })
     }
 
-    /// A whole life without a kill: the calls of each step.
-    pub fn rehearse(&self) -> Result<[usize; 3]> {
+    /// Runs all steps without kills and counts the calls of each.
+    pub fn count_calls(&self) -> Result<[usize; 3]> {
         let mut calls = [0; 3];
         for step in Step::ALL {
             self.begin(step)?;
@@ -64,14 +63,14 @@ impl<'a> Lifetime<'a> {
         Ok(calls)
     }
 
-    pub fn live(&mut self, points: &[Point; 3], tally: &mut Tally, listener: &mut dyn FnMut(&str)) -> Result<()> {
+    pub fn run(&mut self, points: &[Point; 3], tally: &mut Tally, listener: &mut dyn FnMut(&str)) -> Result<()> {
         for point in points {
             self.begin(point.step)?;
-            let cut = self.cut_off(point, false, tally)?;
-            let (outcome, goes_on) = self.recover(point, &cut, tally)?;
+            let interruption = self.interrupt(point, false, tally)?;
+            let (outcome, can_continue) = self.recover(point, &interruption, tally)?;
             listener(&format!("{point:?}: {outcome:?}"));
             tally.add(point.step, point.victim, outcome);
-            if !goes_on {
+            if !can_continue {
                 break;
             }
         }
@@ -82,7 +81,7 @@ impl<'a> Lifetime<'a> {
     /// again, with changed inputs if `edited`, and destroys the stack. Returns whether the point was reached.
     pub fn collide(&mut self, point: &Point, graceful: bool, edited: bool) -> Result<bool> {
         let foreign = Foreign::create(self.cloud)?;
-        let cut = self.cut_off(point, graceful, &mut Tally::default())?;
+        let interruption = self.interrupt(point, graceful, &mut Tally::default())?;
         foreign.ensure_untouched(self.cloud, &self.sandbox)?;
         if edited {
             self.begin(Step::Update)?;
@@ -92,10 +91,10 @@ impl<'a> Lifetime<'a> {
         foreign.ensure_untouched(self.cloud, &self.sandbox)?;
         self.sandbox.succeed(DESTROY)?;
         foreign.ensure_untouched(self.cloud, &self.sandbox)?;
-        Ok(cut.sprung)
+        Ok(interruption.fired)
     }
 
-    /// What precedes a step.
+    /// Prepares the program for a step.
     fn begin(&self, step: Step) -> Result<()> {
         if step == Step::Update {
             self.sandbox.edit("default: first", "default: second")?;
@@ -103,7 +102,7 @@ impl<'a> Lifetime<'a> {
         Ok(())
     }
 
-    fn cut_off(&mut self, point: &Point, graceful: bool, tally: &mut Tally) -> Result<CutOff> {
+    fn interrupt(&mut self, point: &Point, graceful: bool, tally: &mut Tally) -> Result<Interruption> {
         self.trap.set(Some(*point));
         if graceful {
             self.trap.interrupt_only();
@@ -111,22 +110,22 @@ impl<'a> Lifetime<'a> {
         let engine = Engine::start(&self.sandbox, command(point.step))?;
         self.trap.engine(engine.id());
         let said = engine.wait()?;
-        let (_, sprung, orphans) = self.trap.end();
+        let (_, fired, orphans) = self.trap.end();
         self.orphans.extend(orphans);
-        if point.victim != Victim::Provider && sprung && !graceful {
-            // The engine may die while it writes its file, and leaves a lock behind in any case; a person does the same.
+        if point.victim != Victim::Provider && fired && !graceful {
+            // Recover as a user would: a killed engine leaves its lock, and possibly a partly written checkpoint.
             tally.torn += usize::from(self.sandbox.mend_checkpoint()?);
             self.sandbox.succeed(&["cancel", "--yes"])?;
         }
-        let tokens = Sight::cut_off(self.cloud, &self.sandbox, point.step)?;
-        Ok(CutOff { sprung, printed: said.all(), tokens })
+        let tokens = Snapshot::unrecorded_requests(self.cloud, &self.sandbox, point.step)?;
+        Ok(Interruption { fired, printed: said.all(), tokens })
     }
 
-    /// Runs the command again, and judges. False when the stack cannot go on, as something is not in its state.
-    fn recover(&mut self, point: &Point, cut: &CutOff, tally: &mut Tally) -> Result<(Outcome, bool)> {
-        let mut printed = cut.printed.clone();
+    /// Reruns the command. Returns the outcome and whether the stack can continue to the next step.
+    fn recover(&mut self, point: &Point, interruption: &Interruption, tally: &mut Tally) -> Result<(Outcome, bool)> {
+        let mut printed = interruption.printed.clone();
         let mut done = false;
-        for run in 0..RUNS {
+        for run in 0..MAX_RERUNS {
             let said = self.sandbox.run(command(point.step))?;
             printed.push_str(&said.all());
             done = said.ok;
@@ -135,43 +134,43 @@ impl<'a> Lifetime<'a> {
                 break;
             }
         }
-        let sight = Sight::of(self.cloud, &self.sandbox)?;
-        let mut outcome = match (cut.sprung, cut.tokens.is_empty()) {
+        let snapshot = Snapshot::of(self.cloud, &self.sandbox)?;
+        let mut outcome = match (interruption.fired, interruption.tokens.is_empty()) {
             (false, _) => Outcome::NotReached,
             (true, true) => Outcome::NothingCutOff,
             (true, false) => Outcome::PickedUp,
         };
-        for stray in sight.strays() {
-            if !self.strays.insert(stray.clone()) {
+        for resource in snapshot.untracked() {
+            if !self.untracked.insert(resource.clone()) {
                 continue;
             }
-            let is_named = sight.is_named(stray, &printed);
-            tally.named += usize::from(is_named);
-            tally.lost += usize::from(!is_named);
-            let is_doubled = GIVEN.contains(&stray.0.as_str()) && sight.state.iter().any(|(name, _)| *name == stray.0);
+            let is_reported = snapshot.is_reported(resource, &printed);
+            tally.named += usize::from(is_reported);
+            tally.lost += usize::from(!is_reported);
+            let is_doubled = EXPLICITLY_NAMED.contains(&resource.0.as_str()) && snapshot.state.iter().any(|(name, _)| *name == resource.0);
             tally.doubled += usize::from(is_doubled);
-            outcome = outcome.max(if is_named { Outcome::Named } else { Outcome::Lost });
-            tally.stories.push(format!("{}: {stray:?} after {point:?}", if is_named { "named" } else { "lost" }));
+            outcome = outcome.max(if is_reported { Outcome::Named } else { Outcome::Lost });
+            tally.stories.push(format!("{}: {resource:?} after {point:?}", if is_reported { "reported" } else { "lost" }));
         }
-        for ghost in sight.ghosts() {
+        for entry in snapshot.stale_entries() {
             outcome = Outcome::Lost;
-            tally.stories.push(format!("the state has {ghost:?}, which is gone, after {point:?}"));
+            tally.stories.push(format!("the state has {entry:?}, which is gone, after {point:?}"));
         }
-        if sight.entries != sight.state.len() {
+        if snapshot.entries != snapshot.state.len() {
             outcome = Outcome::Lost;
             tally.stories.push(format!("a resource is in the state twice, after {point:?}"));
         }
         if point.step == Step::Create {
-            tally.picked_up += sight.picked_up(&cut.tokens);
+            tally.picked_up += snapshot.resumed(&interruption.tokens);
         }
         if !done {
-            ensure!(outcome >= Outcome::Named, "the command fails again and again after {point:?}:\n{printed}");
+            ensure!(outcome >= Outcome::Named, "the command keeps failing after {point:?}:\n{printed}");
             return Ok((outcome, false));
         }
         self.compare(point, &printed)?;
         match point.step {
-            Step::Delete => ensure!(sight.entries == 0, "after the destroy the state has {:?}", sight.state),
-            Step::Create | Step::Update => ensure!(sight.entries == RESOURCES, "the state has {:?}", sight.state),
+            Step::Delete => ensure!(snapshot.entries == 0, "after the destroy the state has {:?}", snapshot.state),
+            Step::Create | Step::Update => ensure!(snapshot.entries == RESOURCES, "the state has {:?}", snapshot.state),
         }
         Ok((outcome, true))
     }
@@ -182,7 +181,7 @@ impl<'a> Lifetime<'a> {
         }
         let said = self.sandbox.run(COMPARE)?;
         if !said.ok {
-            bail!("what there is differs after {point:?}:\n{}\nbefore that:\n{printed}", said.all());
+            bail!("unexpected changes after {point:?}:\n{}\nbefore that:\n{printed}", said.all());
         }
         Ok(())
     }
@@ -198,7 +197,7 @@ fn command(step: Step) -> &'static [&'static str] {
 impl Drop for Lifetime<'_> {
     fn drop(&mut self) {
         for orphan in &self.orphans {
-            // Most have ended by themselves.
+            // Most have already exited.
             let _ = signal("KILL", &orphan.to_string());
         }
     }

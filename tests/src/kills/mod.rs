@@ -1,10 +1,8 @@
-//! The provider or the engine is killed (SIGKILL) at a drawn call of a create, an update or a destroy, and the command is run
-//! again. What the cloud holds must then be in the state, or have been named with the token of its request.
+//! Crash tests: kills the provider or the engine at a random call, then reruns the command. Every live resource must
+//! end up in the state or be reported with its request token.
 //!
-//! A lifetime is a stack with three kills: one in each of its steps. A proxy between provider and cloud counts the calls and
-//! kills (`trap`); `lifetime` runs the engine; `judge` compares cloud, state and what was printed; `tally` adds up.
-//!
-//! Further runs kill or interrupt a create while `foreign` resources have the names that the program specifies.
+//! A proxy counts calls and triggers the kill (`trap`), `lifetime` drives the engine, and `oracle` checks the result.
+//! Additional runs interrupt a create whose names are taken by `foreign` resources. Requires Linux.
 
 mod foreign;
 mod judge;
@@ -26,25 +24,27 @@ use point::{Point, Step};
 use tally::Tally;
 use trap::Trap;
 
-/// An operation is finished at its third look, so that there is a time in which it runs.
+/// Operations finish on their third poll, so a kill can land while they run.
 const PROFILE: &str = "extends: test\nlooks: 3\n";
 
 /// One run with foreign resources is added for this many kills.
 const KILLS_PER_COLLISION: usize = 4;
 
-/// Kills at `count` points, more where the last lifetime has more.
+/// Runs at least `count` kills.
 ///
 /// # Errors
 ///
-/// When the machinery fails, when a foreign resource is touched, or when a stack cannot be brought to its end; what was lost is in the tally, not an error.
+/// Fails if the harness fails, a foreign resource is touched, or a stack cannot recover. Lost resources are counted in
+/// the tally instead.
 pub fn run(count: usize, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Tally> {
-    let mut profile = tempfile::Builder::new().suffix(".yaml").tempfile()?;
+    ensure!(cfg!(target_os = "linux"), "the kill tests require Linux, because they find processes through /proc");
+let mut profile = tempfile::Builder::new().suffix(".yaml").tempfile()?;
     profile.write_all(PROFILE.as_bytes())?;
-    let profile = profile.path().to_str().context("a temporary file with an odd name")?.to_owned();
+    let profile = profile.path().to_str().context("the temporary path is not valid UTF-8")?.to_owned();
     let cloud = Cloud::start_with(&profile, seed)?;
     let trap = Arc::new(Trap::default());
     let proxy = Proxy::start(cloud.url(), Trap::listener(&trap))?;
-    let calls = Lifetime::new(&cloud, &proxy, &trap)?.rehearse()?;
+    let calls = Lifetime::new(&cloud, &proxy, &trap)?.count_calls()?;
     ensure!(Step::ALL.iter().all(|step| calls[*step as usize] > 0), "a step without calls: {calls:?}");
     let mut random = Random::new(seed);
     let mut tally = Tally::default();
@@ -56,7 +56,7 @@ pub fn run(count: usize, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Ta
         let points = Step::ALL.map(|step| Point::draw(&mut random, step, calls[step as usize], number));
         number += 1;
         let mut lifetime = Lifetime::new(&cloud, &proxy, &trap)?;
-        lifetime.live(&points, &mut tally, listener).with_context(|| format!("lifetime {number}: {points:?}"))?;
+        lifetime.run(&points, &mut tally, listener).with_context(|| format!("lifetime {number}: {points:?}"))?;
     }
     for number in 0..count.div_ceil(KILLS_PER_COLLISION) {
         cloud.reset()?;

@@ -1,21 +1,21 @@
-//! Where a kill happens, drawn from a seed.
+//! Seeded kill points.
 
 use std::fmt;
 
 use crate::random::Random;
 
-/// What is killed.
+/// The process to kill.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Victim {
     /// The plugin; the engine sees its connection break.
     Provider,
     /// The CLI, and its plugin with it.
     Engine,
-    /// The CLI alone; its plugin goes on with what it was asked.
+    /// Only the CLI; its plugin keeps running.
     EngineAlone,
 }
 
-/// The command that is cut off.
+/// The command to interrupt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
     /// `up` of a new stack.
@@ -26,34 +26,34 @@ pub enum Step {
     Delete,
 }
 
-/// How far the call had come.
+/// The stage of the call at which the kill happens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Moment {
-    /// The cloud never sees it.
+    /// Before the emulator receives the request.
     BeforeTheCloud,
-    /// The cloud has taken it, its answer never arrives.
+    /// After the emulator accepts it, before the response.
     BeforeTheAnswer,
-    /// Right after its answer.
+    /// Right after the response.
     AfterTheAnswer,
-    /// At the next call, or 50 ms later when there is none, after the provider has drawn its conclusions.
+    /// At the next call or after 50 ms, once the provider has processed the response.
     Later,
 }
 
 /// One kill.
 #[derive(Debug, Clone, Copy)]
 pub struct Point {
-    /// What is killed.
+    /// The process to kill.
     pub victim: Victim,
-    /// In which command.
+    /// The command to interrupt.
     pub step: Step,
-    /// At which of its calls, from 1.
+    /// The 1-based index of the call.
     pub call: usize,
-    /// How far that one had come.
+    /// The stage of the call at which the kill happens.
     pub moment: Moment,
 }
 
 impl Step {
-    /// In the order of a lifetime; a step's number is its place here.
+    /// All steps, in order.
     pub const ALL: [Self; 3] = [Self::Create, Self::Update, Self::Delete];
 }
 
@@ -82,8 +82,8 @@ impl fmt::Display for Step {
 }
 
 impl Point {
-    /// A point of `step`, which makes `calls` calls. Moments and victims take turns, so that each pair comes equally often: half
-    /// of the kills hit the provider.
+    /// Picks one of the step's `calls` at random. Moments and victims rotate with `number`; half of the kills hit the
+    /// provider.
     pub fn draw(random: &mut Random, step: Step, calls: usize, number: usize) -> Self {
         let turn = number + step as usize;
         let victim = match (turn / Moment::ALL.len()) % 4 {
@@ -100,7 +100,7 @@ mod tests {
     use super::{Moment, Point, Random, Step, Victim};
 
     #[test]
-    fn every_pair_of_victim_and_moment_has_its_turn() {
+    fn covers_every_victim_and_moment() {
         let mut random = Random::new(7);
         let points: Vec<_> = (0..16).map(|number| Point::draw(&mut random, Step::Update, 9, number)).collect();
         for victim in [Victim::Provider, Victim::Engine, Victim::EngineAlone] {

@@ -1,52 +1,52 @@
-//! What came of all kills.
+//! Aggregates the results of kill tests.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
 use super::point::{Step, Victim};
 
-/// What was found after the next run.
+/// The result of rerunning a killed command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
-    /// The command ended before its turn came.
+    /// The command finished before the kill point.
     NotReached,
-    /// Nothing was under way that the state did not know.
+    /// No request was in progress.
     NothingCutOff,
-    /// What was cut off is as the program says, and the state knows it.
+    /// The interrupted work was completed and saved to the state.
     PickedUp,
-    /// What is not in the state was named with its request token.
+    /// A resource is missing from the state, but its request token was reported.
     Named,
-    /// Something exists that nobody was told of, or the state has what is gone.
+    /// An unreported resource is missing from the state, or the state has a stale entry.
     Lost,
 }
 
-/// Counts of kills, and of the resources whose creation they cut off.
+/// Counts of kills and affected resources.
 #[derive(Debug, Default)]
 pub struct Tally {
     kills: BTreeMap<(Step, Victim, Outcome), usize>,
-    /// Resources that were being created when the kill came, and are in the state now.
+    /// Interrupted creates that are now in the state.
     pub picked_up: usize,
-    /// Resources that exist beside those of the state, and were named.
+    /// Untracked resources that were reported.
     pub named: usize,
-    /// Resources that exist beside those of the state and were not.
+    /// Untracked resources that were not reported.
     pub lost: usize,
-    /// Resources with a given name that exist twice.
+    /// Explicitly named resources that were duplicated.
     pub doubled: usize,
-    /// Further runs that a step needed, beyond the one after the kill.
+    /// Reruns needed beyond the first.
     pub repeated: usize,
-    /// Checkpoints that the killed engine left half written, and that were mended by hand.
+    /// Partly written checkpoints that the harness repaired.
     pub torn: usize,
     /// Runs that were killed or interrupted while foreign resources had their names, and that touched none of those.
     pub collisions: usize,
-    /// A line for each thing that was lost.
+    /// A description of each untracked resource or stale entry.
     pub stories: Vec<String>,
 }
 
 impl Outcome {
     const ALL: [(Self, &str); 5] = [
-        (Self::NothingCutOff, "nothing cut off"),
-        (Self::PickedUp, "picked up"),
-        (Self::Named, "named"),
+        (Self::NothingCutOff, "nothing pending"),
+        (Self::PickedUp, "resumed"),
+        (Self::Named, "reported"),
         (Self::Lost, "lost"),
         (Self::NotReached, "not reached"),
     ];
@@ -58,14 +58,14 @@ impl Tally {
         *self.kills.entry((step, victim, outcome)).or_default() += 1;
     }
 
-    /// How many kills happened.
+    /// The number of kills that happened.
     #[must_use]
     pub fn points(&self) -> usize {
         let reached = self.kills.iter().filter(|((.., outcome), _)| *outcome != Outcome::NotReached);
         reached.map(|(_, count)| count).sum()
     }
 
-    /// How many kills had this outcome.
+    /// The number of kills with this outcome.
     #[must_use]
     pub fn count(&self, wanted: Outcome) -> usize {
         self.kills.iter().filter(|((.., outcome), _)| *outcome == wanted).map(|(_, count)| count).sum()
@@ -90,8 +90,8 @@ impl fmt::Display for Tally {
         }
         writeln!(
             f,
-            "{} kills. Of the resources that were being created {} were picked up; beside those of the states exist {} that were \
-             named, {} that were not; {} with a given name exist twice. {} runs were repeated, {} half-written files of the engine mended.",
+            "{} kills, {} creates resumed. Untracked resources: {} reported, {} lost, {} duplicated. \
+             {} extra reruns, {} engine checkpoints repaired.",
             self.points(),
             self.picked_up,
             self.named,
@@ -102,10 +102,10 @@ impl fmt::Display for Tally {
         )?;
         writeln!(
             f,
-            "{} more runs were cut off while foreign resources had their names; none was adopted, changed or deleted.",
+            "{} more runs were interrupted while foreign resources had their names; none was adopted, changed or deleted.",
             self.collisions
         )?;
-        self.stories.iter().try_for_each(|story| writeln!(f, "{story}"))
+        self.stories.iter().try_for_each(|line| writeln!(f, "{line}"))
     }
 }
 
@@ -114,7 +114,7 @@ mod tests {
     use super::{Outcome, Step, Tally, Victim};
 
     #[test]
-    fn what_was_not_reached_is_no_kill() {
+    fn unreached_point_is_not_counted() {
         let mut tally = Tally::default();
         tally.add(Step::Create, Victim::Provider, Outcome::PickedUp);
         tally.add(Step::Delete, Victim::Engine, Outcome::NotReached);

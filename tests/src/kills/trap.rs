@@ -1,4 +1,4 @@
-//! Kills when the drawn call has come as far as it should.
+//! Triggers a kill when the chosen call reaches the chosen phase.
 
 use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
@@ -8,10 +8,10 @@ use super::point::{Moment, Point, Victim};
 use crate::engine_child::{family, plugin_behind, plugins, signal};
 use crate::proxy::{Call, Listener, Phase, Verdict};
 
-/// How long [`Moment::Later`] is at most.
-const LATER: Duration = Duration::from_millis(50);
+/// The maximum delay of [`Moment::Later`].
+const MAX_DELAY: Duration = Duration::from_millis(50);
 
-/// Waits for a call. Calls are counted from the moment in which it is set.
+/// Counts calls since it was set, and kills at the configured point.
 #[derive(Default)]
 pub struct Trap {
     state: Mutex<State>,
@@ -23,26 +23,26 @@ struct State {
     point: Option<Point>,
     engine: Option<u32>,
     calls: usize,
-    /// The proxy's number of the call that the point is about.
+    /// The proxy's sequence number of the target call.
     target: Option<usize>,
-    sprung: bool,
+    fired: bool,
     /// The victim gets SIGINT instead of SIGKILL.
     graceful: bool,
-    /// Tells the waiting thread of [`Moment::Later`] that the next call has come.
+    /// Wakes the [`Moment::Later`] thread when the next call arrives.
     next: Option<Sender<()>>,
     /// Plugins that outlive their engine.
     orphans: Vec<u32>,
 }
 
 impl Trap {
-    /// What the proxy tells.
+    /// The callback for the proxy.
     #[must_use]
     pub fn listener(trap: &Arc<Self>) -> Listener {
         let trap = Arc::clone(trap);
-        Arc::new(move |call, phase| trap.told(call, phase))
+        Arc::new(move |call, phase| trap.on_call(call, phase))
     }
 
-    /// Begins to count; kills when there is a point.
+    /// Resets the count. With `None`, calls are only counted.
     pub fn set(&self, point: Option<Point>) {
         *self.lock() = State { point, ..State::default() };
     }
@@ -52,24 +52,24 @@ impl Trap {
         self.lock().graceful = true;
     }
 
-    /// Names the engine's process. Until then no call is let through.
+    /// Sets the engine's process ID. Calls block until then.
     pub fn engine(&self, pid: u32) {
         self.lock().engine = Some(pid);
         self.changed.notify_all();
     }
 
-    /// Ends the counting: how many calls there were, whether the kill happened, and the plugins that it left behind.
+    /// Disarms the trap. Returns the call count, whether it fired, and any orphaned plugins.
     pub fn end(&self) -> (usize, bool, Vec<u32>) {
         let mut state = self.lock();
         state.point = None;
-        (state.calls, state.sprung, std::mem::take(&mut state.orphans))
+        (state.calls, state.fired, std::mem::take(&mut state.orphans))
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn told(&self, call: &Call, phase: Phase) -> Verdict {
+    fn on_call(&self, call: &Call, phase: Phase) -> Verdict {
         if call.operation.is_empty() {
             return Verdict::Go;
         }
@@ -83,11 +83,11 @@ impl Trap {
                 state.target = Some(call.number);
             }
             if let Some(next) = state.next.take() {
-                // The thread that waits kills; it is as good as done.
+                // The waiting thread performs the kill.
                 let _ = next.send(());
             }
         }
-        let is_target = state.target == Some(call.number) && !state.sprung;
+        let is_target = state.target == Some(call.number) && !state.fired;
         let Some(point) = state.point.filter(|_| is_target) else { return Verdict::Go };
         let wanted = match point.moment {
             Moment::BeforeTheCloud => Phase::Arrived,
@@ -97,11 +97,11 @@ impl Trap {
         if phase != wanted {
             return Verdict::Go;
         }
-        state.sprung = true;
+        state.fired = true;
         let (victims, orphans) = victims(point.victim, state.engine.unwrap_or_default(), plugin_behind(call.peer));
         if state.graceful {
             // The first victim is the provider or the engine itself. It may have ended already.
-            state.sprung = victims.first().is_some_and(|pid| signal("INT", &pid.to_string()).is_ok());
+            state.fired = victims.first().is_some_and(|pid| signal("INT", &pid.to_string()).is_ok());
             return Verdict::Go;
         }
         state.orphans = orphans;
@@ -109,8 +109,7 @@ impl Trap {
             let (sender, receiver) = channel();
             state.next = Some(sender);
             std::thread::spawn(move || {
-                // Whether a call came or the time is over makes no difference.
-                let _ = receiver.recv_timeout(LATER);
+                let _ = receiver.recv_timeout(MAX_DELAY);
                 kill(&victims);
             });
             return Verdict::Go;
@@ -120,7 +119,7 @@ impl Trap {
     }
 }
 
-/// Whom to kill, and whom that leaves alone. What else the engine started, the language host, dies with it.
+/// Returns the processes to kill and the plugins to spare. The language host dies with the engine.
 fn victims(victim: Victim, engine: u32, plugin: Option<u32>) -> (Vec<u32>, Vec<u32>) {
     if victim == Victim::Provider {
         return (plugin.into_iter().collect(), Vec::new());
@@ -128,14 +127,14 @@ fn victims(victim: Victim, engine: u32, plugin: Option<u32>) -> (Vec<u32>, Vec<u
     let plugins = plugins(engine);
     let is_spared = |pid: &u32| victim == Victim::EngineAlone && plugins.contains(pid);
     let (spared, mut killed): (Vec<u32>, Vec<u32>) = family(engine).into_iter().partition(is_spared);
-    // The engine first, or it would see the others go.
+    // Kill the engine first, so that it cannot react.
     killed.sort_by_key(|pid| *pid != engine);
     (killed, spared)
 }
 
 fn kill(victims: &[u32]) {
     for pid in victims {
-        // It may have ended by itself; whether anything was cut off is judged by what is left.
+        // The process may have exited already.
         let _ = signal("KILL", &pid.to_string());
     }
 }

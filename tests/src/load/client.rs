@@ -1,4 +1,4 @@
-//! One connection, one call at a time.
+//! A minimal HTTP/1.1 client, which keeps the load generator's overhead low.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value as Json;
@@ -14,21 +14,13 @@ pub struct Client {
 
 impl Client {
     /// Connects.
-    ///
-    /// # Errors
-    ///
-    /// When nobody listens.
     pub async fn connect(address: SocketAddr) -> Result<Client> {
         let stream = TcpStream::connect(address).await.with_context(|| format!("connecting to {address}"))?;
         stream.set_nodelay(true)?;
         Ok(Client { stream, buffer: Vec::new() })
     }
 
-    /// Calls an operation of Cloud Control and gives its answer.
-    ///
-    /// # Errors
-    ///
-    /// When the connection breaks or the answer is an error.
+    /// Calls a Cloud Control operation. An error response is an error.
     pub async fn call(&mut self, operation: &str, body: &Json) -> Result<Json> {
         let body = body.to_string();
         let request = format!(
@@ -39,8 +31,8 @@ impl Client {
         );
         self.stream.write_all(request.as_bytes()).await?;
         let (status, text) = self.answer().await?;
-        ensure!(status == 200, "{operation} was answered with {status}: {text}");
-        serde_json::from_str(&text).with_context(|| format!("{operation} was answered with {text}"))
+        ensure!(status == 200, "{operation} returned {status}: {text}");
+        serde_json::from_str(&text).with_context(|| format!("{operation} returned {text}"))
     }
 
     async fn answer(&mut self) -> Result<(u16, String)> {
@@ -58,7 +50,7 @@ impl Client {
             let (name, value) = line.split_once(':')?;
             name.eq_ignore_ascii_case("content-length").then(|| value.trim().parse::<usize>().ok())?
         });
-        let whole = end + 4 + length.context("an answer without a length")?;
+        let whole = end + 4 + length.context("the response has no Content-Length")?;
         while self.buffer.len() < whole {
             let read = self.stream.read_buf(&mut self.buffer).await?;
             ensure!(read > 0, "the emulator closed the connection");

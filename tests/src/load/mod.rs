@@ -1,10 +1,4 @@
-//! Loading an emulator from outside: many calls over connections that stay open, and how long each took.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | figures of many calls, and the process that is measured |
-//! | [`client`] | HTTP/1.1 by hand, so that the client costs little |
-//! | [`phases`] | what is done to the emulator |
+//! A load generator for the emulator, using persistent connections.
 
 pub mod client;
 pub mod phases;
@@ -17,7 +11,7 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// How many calls there were, in what time, and how long each took.
+/// Latencies and throughput of a batch of calls.
 #[derive(Debug, Clone, Default)]
 pub struct Figures {
     /// Microseconds of each call, sorted.
@@ -27,26 +21,26 @@ pub struct Figures {
 }
 
 impl Figures {
-    /// The figures of calls, in any order.
+    /// Creates the statistics from unsorted latencies.
     #[must_use]
     pub fn new(mut micros: Vec<u32>, elapsed: Duration) -> Figures {
         micros.sort_unstable();
         Figures { micros, elapsed }
     }
 
-    /// How many calls there were.
+    /// The number of calls.
     #[must_use]
     pub fn count(&self) -> usize {
         self.micros.len()
     }
 
-    /// Calls a second.
+    /// Calls per second.
     #[must_use]
     pub fn rate(&self) -> f64 {
         self.micros.len() as f64 / self.elapsed.as_secs_f64().max(f64::EPSILON)
     }
 
-    /// The time in milliseconds within which this share of the calls was answered, 0 to 1; 0 when there were none.
+    /// The latency in milliseconds at quantile `share` (0 to 1), or 0 without calls.
     #[must_use]
     pub fn within(&self, share: f64) -> f64 {
         let last = self.micros.len().saturating_sub(1);
@@ -58,7 +52,7 @@ impl Figures {
 /// A running emulator.
 pub struct Measured {
     process: Child,
-    /// Where it serves.
+    /// The listen address.
     pub address: SocketAddr,
     /// From the start of the process to the ready line.
     pub ready: Duration,
@@ -66,10 +60,6 @@ pub struct Measured {
 
 impl Measured {
     /// Starts an emulator and waits for its ready line.
-    ///
-    /// # Errors
-    ///
-    /// When it does not start, or says something else.
     pub fn start(program: &Path, flags: &[&str]) -> Result<Measured> {
         let began = Instant::now();
         let mut process = Command::new(program)
@@ -82,7 +72,7 @@ impl Measured {
         let mut line = String::new();
         BufReader::new(stdout).read_line(&mut line)?;
         let ready = began.elapsed();
-        let said: Json = serde_json::from_str(&line).with_context(|| format!("the emulator said {line:?}"))?;
+        let said: Json = serde_json::from_str(&line).with_context(|| format!("the emulator printed {line:?}"))?;
         let address = said["url"].as_str().and_then(|url| url.strip_prefix("http://")).context("no address")?;
         Ok(Measured { address: address.parse()?, process, ready })
     }
@@ -93,14 +83,10 @@ impl Measured {
         crate::bench::memory_kib(self.process.id(), "VmRSS")
     }
 
-    /// Stops it in order.
-    ///
-    /// # Errors
-    ///
-    /// When it does not end with code 0.
+    /// Stops the emulator gracefully and checks its exit status.
     pub fn stop(mut self) -> Result<()> {
         let status = Command::new("kill").arg(self.process.id().to_string()).status()?;
-        ensure!(status.success(), "the emulator could not be told to stop");
+        ensure!(status.success(), "failed to signal the emulator");
         let ended = self.process.wait()?;
         ensure!(ended.success(), "the emulator ended with {ended}");
         Ok(())
@@ -109,7 +95,6 @@ impl Measured {
 
 impl Drop for Measured {
     fn drop(&mut self) {
-        // One that was stopped is gone already.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
@@ -120,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn figures_are_shares_of_the_sorted_calls() {
+    fn computes_rate_and_quantiles() {
         let figures = Figures::new((1..=1_000).rev().collect(), Duration::from_secs(2));
         assert!(figures.count() == 1_000 && (figures.rate() - 500.0).abs() < 1e-9);
         for (share, expected) in [(0.0, 0.001), (0.5, 0.501), (0.99, 0.990), (1.0, 1.0)] {

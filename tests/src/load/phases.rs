@@ -1,4 +1,4 @@
-//! What is done to the emulator: creating, waiting, reading, listing, each by many connections at once.
+//! The phases of a load test: create, poll, read and list.
 
 use super::Figures;
 use super::client::Client;
@@ -9,10 +9,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant;
 
-/// The type that everything is done with; it has values that the service makes, an ARN and a URL.
+/// The resource type under test. It has a generated ARN and URL.
 pub const TYPE: &str = "AWS::SQS::Queue";
 
-/// Who loads, and how hard.
+/// The target and the concurrency.
 #[derive(Debug, Clone, Copy)]
 pub struct Load {
     /// The emulator.
@@ -22,7 +22,7 @@ pub struct Load {
 }
 
 impl Load {
-    /// Makes `count` calls, the body of each made from its number, and gives what every answer is read for.
+    /// Sends `count` requests built by `body`, and collects what `read` extracts from the responses.
     async fn all<T: Send + 'static>(
         self,
         count: usize,
@@ -63,11 +63,7 @@ impl Load {
         Ok((Figures::new(micros, began.elapsed()), found))
     }
 
-    /// Creates resources; their request tokens. Names begin with `prefix`.
-    ///
-    /// # Errors
-    ///
-    /// When a call is not answered or refused.
+    /// Creates resources whose names start with `prefix`, and returns the request tokens.
     pub async fn create(self, count: usize, prefix: &str) -> Result<(Figures, Vec<String>)> {
         let prefix = prefix.to_owned();
         let body = move |number: usize| {
@@ -77,32 +73,24 @@ impl Load {
         self.all(count, "CreateResource", body, token).await
     }
 
-    /// Looks twice at every request, which ends it in profile `test`; the identifiers of the resources.
-    ///
-    /// # Errors
-    ///
-    /// As for [`Load::create`]; when a resource was not made.
+    /// Polls each request twice, which completes it in the `test` profile, and returns the identifiers.
     pub async fn finish(self, tokens: Vec<String>) -> Result<(Figures, Vec<String>)> {
         let count = tokens.len();
         let (figures, identifiers) = self.look(tokens, 2).await?;
         let identifiers: Vec<String> = identifiers.into_iter().flatten().collect();
-        anyhow::ensure!(identifiers.len() == count, "{} of {count} resources were made", identifiers.len());
+        anyhow::ensure!(identifiers.len() == count, "{} of {count} resources were created", identifiers.len());
         Ok((figures, identifiers))
     }
 
-    /// Looks at every request so often; the identifier that each last event shows with SUCCESS.
-    ///
-    /// # Errors
-    ///
-    /// As for [`Load::create`].
+    /// Polls each request `times` times. Returns the distinct identifiers, with `None` for unfinished polls.
     pub async fn look(self, tokens: Vec<String>, times: usize) -> Result<(Figures, Vec<Option<String>>)> {
         let (count, tokens) = (tokens.len() * times, Arc::new(tokens));
-        // All are looked at once before any is looked at again.
+        // Poll round-robin.
         let body = move |number: usize| json!({"RequestToken": tokens.get(number % tokens.len().max(1))});
         let ended = |answer: &Json| {
             let event = &answer["ProgressEvent"];
-            let is_made = event["OperationStatus"] == "SUCCESS";
-            Some(event["Identifier"].as_str().filter(|_| is_made).map(str::to_owned))
+            let succeeded = event["OperationStatus"] == "SUCCESS";
+            Some(event["Identifier"].as_str().filter(|_| succeeded).map(str::to_owned))
         };
         let (figures, mut found) = self.all(count, "GetResourceRequestStatus", body, ended).await?;
         found.sort();
@@ -110,11 +98,7 @@ impl Load {
         Ok((figures, found))
     }
 
-    /// Reads resources, in an order that has nothing to do with that of their creation.
-    ///
-    /// # Errors
-    ///
-    /// As for [`Load::create`].
+    /// Reads resources in a scattered order.
     pub async fn read(self, identifiers: Arc<Vec<String>>, count: usize) -> Result<Figures> {
         let body = move |number: usize| {
             let at = number.wrapping_mul(2_654_435_761) % identifiers.len().max(1);
@@ -123,11 +107,7 @@ impl Load {
         Ok(self.all(count, "GetResource", body, |_| None::<()>).await?.0)
     }
 
-    /// Goes through pages of the list of all resources, at most so many.
-    ///
-    /// # Errors
-    ///
-    /// As for [`Load::create`].
+    /// Lists up to `pages` pages.
     pub async fn list(self, pages: usize) -> Result<Figures> {
         let mut client = Client::connect(self.address).await?;
         let mut body = json!({"TypeName": TYPE});
@@ -143,7 +123,6 @@ impl Load {
     }
 }
 
-/// The request token of an answer.
 fn token(answer: &Json) -> Option<String> {
     answer["ProgressEvent"]["RequestToken"].as_str().map(str::to_owned)
 }

@@ -1,4 +1,4 @@
-//! Which plugin a sandbox runs.
+//! Installs the provider plugin into a sandbox.
 
 use std::path::Path;
 use std::process::Command;
@@ -10,10 +10,6 @@ use crate::binaries;
 
 impl Sandbox {
     /// Makes `binary` the only plugin, under `version`.
-    ///
-    /// # Errors
-    ///
-    /// When the file system refuses.
     pub fn use_plugin(&self, version: &str, binary: &Path) -> Result<()> {
         let plugins = self.home().join("plugins");
         if plugins.exists() {
@@ -22,7 +18,13 @@ impl Sandbox {
         let folder = plugins.join(format!("resource-aws-native-v{version}"));
         std::fs::create_dir_all(&folder)?;
         let binary = binary.canonicalize().with_context(|| format!("looking for {}", binary.display()))?;
-        std::os::unix::fs::symlink(binary, folder.join("pulumi-resource-aws-native")).context("linking the plugin")
+        let plugin = folder.join(format!("pulumi-resource-aws-native{}", std::env::consts::EXE_SUFFIX));
+#[cfg(unix)]
+std::os::unix::fs::symlink(binary, plugin).context("linking the plugin")?;
+// Creating a symlink on Windows requires a privilege.
+#[cfg(not(unix))]
+std::fs::copy(binary, plugin).context("copying the plugin")?;
+Ok(())
     }
 
     /// Installs the freshly built plugin from its archive, as users do.

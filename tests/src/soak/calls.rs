@@ -1,4 +1,4 @@
-//! Calls with the patience of a careful client: what passes by itself is tried again.
+//! Cloud Control calls with retries.
 
 use std::time::Duration;
 
@@ -7,40 +7,39 @@ use serde_json::{Value as Json, json};
 
 use super::client::Client;
 
-/// How long a client waits between two looks.
-const PAUSE: Duration = Duration::from_millis(5);
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
-/// How often a client tries one thing before it gives up; chance makes so many failures in a row impossible.
-pub(super) const PATIENCE: usize = 2_000;
+/// High enough that random faults never exhaust it.
+pub(super) const MAX_ATTEMPTS: usize = 2_000;
 
 impl Client {
-    /// Begins an operation with a token of its own and waits for its end; the last event.
-    pub(super) fn begin(&mut self, operation: &str, body: &Json) -> Result<Json> {
-        self.drawn += 1;
+    /// Submits an operation with a new client token and returns its final event.
+    pub(super) fn submit_and_wait(&mut self, operation: &str, body: &Json) -> Result<Json> {
+        self.sequence += 1;
         let mut body = body.clone();
-        body["ClientToken"] = json!(format!("soak-{}-{}", self.index, self.drawn));
-        let mut event = self.insist(operation, &body)?["ProgressEvent"].clone();
-        for _ in 0..PATIENCE {
+        body["ClientToken"] = json!(format!("soak-{}-{}", self.index, self.sequence));
+        let mut event = self.call_with_retries(operation, &body)?["ProgressEvent"].clone();
+        for _ in 0..MAX_ATTEMPTS {
             if !matches!(event["OperationStatus"].as_str(), Some("PENDING" | "IN_PROGRESS")) {
                 return Ok(event);
             }
             pause();
             let token = json!({"RequestToken": event["RequestToken"]});
-            event = self.insist("GetResourceRequestStatus", &token)?["ProgressEvent"].clone();
+            event = self.call_with_retries("GetResourceRequestStatus", &token)?["ProgressEvent"].clone();
         }
-        bail!("{operation} does not come to an end: {event}")
+        bail!("{operation} did not finish: {event}")
     }
 
-    /// Reads until there is something to read.
+    /// Reads until the resource is visible.
     pub(super) fn read(&mut self, type_name: &str, identifier: &str) -> Result<()> {
-        for _ in 0..PATIENCE {
+        for _ in 0..MAX_ATTEMPTS {
             let (status, answer) =
                 self.call("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}))?;
             if status == 200 {
                 return Ok(());
             }
             ensure!(
-                is_passing(&answer) || is(&answer, "ResourceNotFoundException"),
+                is_transient(&answer) || has_code(&answer, "ResourceNotFoundException"),
                 "a read of {identifier}: {answer}"
             );
             self.repeated += 1;
@@ -49,18 +48,18 @@ impl Client {
         bail!("{type_name} {identifier} is never found")
     }
 
-    /// Calls until the call is not refused for a reason that passes.
-    fn insist(&mut self, operation: &str, body: &Json) -> Result<Json> {
-        for _ in 0..PATIENCE {
+    /// Retries transient errors.
+    fn call_with_retries(&mut self, operation: &str, body: &Json) -> Result<Json> {
+        for _ in 0..MAX_ATTEMPTS {
             let (status, answer) = self.call(operation, body)?;
             if status == 200 {
                 return Ok(answer);
             }
-            ensure!(is_passing(&answer), "{operation} was refused: {answer}");
+            ensure!(is_transient(&answer), "{operation} failed: {answer}");
             self.repeated += 1;
             pause();
         }
-        bail!("{operation} is always refused")
+        bail!("{operation} ran out of retries")
     }
 
     fn call(&self, operation: &str, body: &Json) -> Result<(u16, Json)> {
@@ -71,22 +70,21 @@ impl Client {
             .header("x-amz-target", format!("CloudApiService.{operation}"));
         let mut answer = request.send(body.to_string()).with_context(|| format!("calling {operation}"))?;
         let status = answer.status().as_u16();
-        // Not `read_json`: that asks for another content type.
+        // `read_json` requires a different content type.
         let text = answer.body_mut().read_to_string()?;
-        Ok((status, serde_json::from_str(&text).with_context(|| format!("{operation} answered {text}"))?))
+        Ok((status, serde_json::from_str(&text).with_context(|| format!("{operation} returned {text}"))?))
     }
 }
 
 #[allow(clippy::disallowed_methods, reason = "a client has a thread of its own, which ends with the soak")]
 fn pause() {
-    std::thread::sleep(PAUSE);
+    std::thread::sleep(POLL_INTERVAL);
 }
 
-fn is(answer: &Json, code: &str) -> bool {
+fn has_code(answer: &Json, code: &str) -> bool {
     answer["__type"].as_str().is_some_and(|name| name.ends_with(code))
 }
 
-/// Whether a refusal passes by itself.
-fn is_passing(answer: &Json) -> bool {
-    is(answer, "ThrottlingException") || is(answer, "ServiceUnavailable")
+fn is_transient(answer: &Json) -> bool {
+    has_code(answer, "ThrottlingException") || has_code(answer, "ServiceUnavailable")
 }

@@ -1,8 +1,8 @@
-//! The kinds of resources that clients handle.
+//! The resource types in the soak test.
 
 use serde_json::{Value as Json, json};
 
-/// A kind of resource that clients handle: the type, the property that names it and the one that they change.
+/// A resource type, its name property and the property that clients update.
 pub(super) struct Kind {
     pub(super) type_name: &'static str,
     pub(super) name: &'static str,
@@ -18,20 +18,20 @@ pub(super) const KINDS: [Kind; 3] = [
         name: "Name",
         property: "Value",
         rest: || json!({"Type": "String"}),
-        value: |draw| json!(format!("value {draw}")),
+        value: |random_value| json!(format!("value {random_value}")),
     },
     Kind {
         type_name: "AWS::Logs::LogGroup",
         name: "LogGroupName",
         property: "RetentionInDays",
         rest: || json!({}),
-        value: |draw| json!([1, 3, 5, 7, 14, 30].get(draw as usize % 6)),
+        value: |random_value| json!([1, 3, 5, 7, 14, 30].get(random_value as usize % 6)),
     },
     Kind {
         type_name: "AWS::SQS::Queue",
         name: "QueueName",
         property: "DelaySeconds",
         rest: || json!({}),
-        value: |draw| json!(draw % 900),
+        value: |random_value| json!(random_value % 900),
     },
 ];

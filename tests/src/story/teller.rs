@@ -1,9 +1,9 @@
-//! What chapters are told with: running the engine, looking at the cloud, and saying what was seen.
+//! Runs CLI commands for the demo and prints their effects.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value as Json;
 
-use super::{REPEATS, Story};
+use super::{MAX_RETRIES, Story};
 use crate::cloud::Weather;
 use crate::plan::Plan;
 
@@ -12,7 +12,7 @@ impl Story<'_> {
         let plan = self.sandbox.preview()?;
         for change in &plan.steps {
             let paths: Vec<String> = change.changes.iter().map(|(path, kind)| format!("{path} ({kind})")).collect();
-            self.say(&format!(
+            self.print(&format!(
                 "   plan: {:<18} {} {} {}",
                 change.operation,
                 change.token,
@@ -31,8 +31,7 @@ impl Story<'_> {
         Ok(())
     }
 
-    /// Runs the engine; again, and visibly, when it fails on a cloud where that may happen. Says what the cloud did to the
-    /// calls meanwhile; the call log holds those of this run alone.
+    /// Clears the call log and runs the CLI, retrying under fault injection.
     pub(super) fn run(&mut self, arguments: &[&str]) -> Result<String> {
         let command = arguments.first().copied().unwrap_or_default();
         self.cloud.forget_requests()?;
@@ -41,25 +40,25 @@ impl Story<'_> {
             self.evidence.said.push_str(&said.out);
             self.evidence.said.push_str(&said.err);
             if said.ok {
-                self.say_weather()?;
+                self.print_faults()?;
                 return Ok(said.out);
             }
             let text = format!("{}\n{}", said.out, said.err);
             ensure!(attempt < self.attempts, "pulumi {} failed:\n{text}", arguments.join(" "));
             let reason =
                 text.lines().map(str::trim).find(|line| line.starts_with("error:") && !line.contains("update failed"));
-            self.say(&format!("   pulumi {command} failed: {}", reason.unwrap_or("see the log")));
-            self.say(&format!("   pulumi {command}, once more ({attempt} of {REPEATS})"));
+            self.print(&format!("   pulumi {command} failed: {}", reason.unwrap_or("see the log")));
+            self.print(&format!("   retrying pulumi {command} ({attempt} of {MAX_RETRIES})"));
             self.evidence.repeated += 1;
         }
         Ok(String::new())
     }
 
-    /// Says what the cloud's rules did to the calls since they were forgotten.
-    fn say_weather(&mut self) -> Result<()> {
+    /// Prints the faults injected since the call log was cleared.
+    fn print_faults(&mut self) -> Result<()> {
         let weather = Weather::of(&self.cloud.requests()?);
         if weather != Weather::default() {
-            self.say(&format!("   weather: {weather}"));
+            self.print(&format!("   injected faults: {weather}"));
         }
         self.evidence.weather.push(weather);
         Ok(())
@@ -71,19 +70,16 @@ impl Story<'_> {
         resources.pop().context("no resource")
     }
 
-    pub(super) fn chapter(&mut self, title: &str) {
-        (self.tell)("");
-        (self.tell)(title);
+    
+
+    pub(super) fn print(&mut self, line: &str) {
+        (self.listener)(line.trim_end());
     }
 
-    pub(super) fn say(&mut self, line: &str) {
-        (self.tell)(line.trim_end());
-    }
-
-    pub(super) fn say_mutations(&mut self, step: &str) {
-        for seen in self.evidence.mutations(step) {
-            let operations: Vec<String> = seen.patch.iter().map(operation).collect();
-            self.say(&format!("   cloud: {} {} {}", seen.operation, seen.type_name, operations.join(", ")));
+    pub(super) fn print_mutations(&mut self, step: &str) {
+        for call in self.evidence.mutations(step) {
+            let operations: Vec<String> = call.patch.iter().map(operation).collect();
+            self.print(&format!("   request: {} {} {}", call.operation, call.type_name, operations.join(", ")));
         }
     }
 }

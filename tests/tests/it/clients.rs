@@ -22,7 +22,7 @@ use tests::cloud::Cloud;
 
 const QUEUE: &str = "AWS::SQS::Queue";
 
-/// Sleeping without waiting: the emulator ends operations when they are looked at, so nothing is gained by a pause.
+/// Skips sleeps, because the emulator completes operations when they are polled.
 #[derive(Debug)]
 struct NoSleep;
 
@@ -32,7 +32,7 @@ impl AsyncSleep for NoSleep {
     }
 }
 
-/// A client of a region of its own, so that tests do not meet.
+/// Each test uses its own region for isolation.
 fn client(region: &'static str) -> Client {
     static CLOUD: OnceLock<Cloud> = OnceLock::new();
     let cloud = CLOUD.get_or_init(|| Cloud::start().unwrap());
@@ -44,7 +44,7 @@ fn client(region: &'static str) -> Client {
         .http_client(aws_smithy_http_client::Builder::new().build_http())
         .sleep_impl(NoSleep)
         .retry_config(RetryConfig::disabled())
-        // Limits of time sleep too.
+        // Timeouts would fire immediately with `NoSleep`.
         .timeout_config(TimeoutConfig::disabled())
         .stalled_stream_protection(StalledStreamProtectionConfig::disabled())
         .build();
@@ -57,7 +57,7 @@ async fn begin(cloud: &Client, name: &str) -> ProgressEvent {
     answer.progress_event.unwrap()
 }
 
-/// Waits with the SDK's own waiter; the last event.
+/// Runs the SDK's waiter and returns the final event.
 async fn wait(cloud: &Client, event: &ProgressEvent) -> ProgressEvent {
     let waiter = cloud.wait_until_resource_request_success().request_token(event.request_token().unwrap());
     let end = waiter.wait(Duration::from_secs(60)).await.unwrap().into_result().unwrap();
@@ -65,7 +65,7 @@ async fn wait(cloud: &Client, event: &ProgressEvent) -> ProgressEvent {
 }
 
 #[tokio::test]
-async fn the_rust_sdk_takes_a_resource_through_its_life() {
+async fn rust_sdk_completes_a_resource_lifecycle() {
     let cloud = client("eu-west-1");
     let first = begin(&cloud, "orders").await;
     assert_eq!(first.operation_status, Some(OperationStatus::InProgress));
@@ -95,12 +95,12 @@ async fn the_rust_sdk_takes_a_resource_through_its_life() {
 }
 
 #[tokio::test]
-async fn the_rust_sdk_tells_refusals_apart() {
+async fn rust_sdk_distinguishes_errors() {
     let cloud = client("eu-west-2");
     let create = |type_name: &str, desired: &str| cloud.create_resource().type_name(type_name).desired_state(desired);
     let unknown = create("AWS::None::Such", "{}").send().await.unwrap_err().into_service_error();
     assert!(unknown.is_type_not_found_exception(), "{unknown:?}");
-    // The commonest refusal is none of the model's.
+    // The most common error is not in the API model.
     let invalid = create(QUEUE, "{\"Nope\":1}").send().await.unwrap_err().into_service_error();
     assert_eq!(invalid.code(), Some("ValidationException"));
     assert_eq!(invalid.message(), Some("Model validation failed (#: extraneous key [Nope] is not permitted)"));
@@ -129,7 +129,7 @@ async fn the_rust_sdk_tells_refusals_apart() {
 }
 
 #[tokio::test]
-async fn the_waiter_of_the_rust_sdk_ends_with_failures_and_cancellations() {
+async fn rust_sdk_waiter_stops_on_failure_and_cancellation() {
     let cloud = client("eu-west-3");
     let end = wait(&cloud, &begin(&cloud, "taken").await).await;
     let second = begin(&cloud, "taken").await;
@@ -161,7 +161,7 @@ async fn the_waiter_of_the_rust_sdk_ends_with_failures_and_cancellations() {
 }
 
 #[tokio::test]
-async fn the_paginators_of_the_rust_sdk_see_everything_once() {
+async fn rust_sdk_paginators_return_each_item_once() {
     let cloud = client("eu-north-1");
     let mut identifiers = Vec::new();
     for number in 0..5 {

@@ -1,5 +1,5 @@
-//! The user's page of the emulator is true: its Rust example is a test that runs, its table of switches is that of the code.
-//! The Python and shell examples run in `clients.rs`.
+//! Checks the emulator's manual: runs its Rust example and compares its switch table with the code. `clients.rs` runs
+//! the Python and shell examples.
 
 #[path = "../../../docs/emulator/examples/test.rs"]
 mod example;
@@ -8,7 +8,7 @@ use emulator::{SWITCHES, Switch, Switches};
 use tests::binaries::repository;
 
 #[test]
-fn every_switch_is_documented_as_it_is() {
+fn documented_switches_match_the_code() {
     let defaults = Switches::default();
     let row = |switch: &Switch| {
         let default = match (switch.get)(&defaults) {
@@ -35,7 +35,7 @@ fn every_switch_is_documented_as_it_is() {
 }
 
 #[test]
-fn every_page_that_the_page_names_is_there() {
+fn linked_pages_exist() {
     let folder = repository().join("docs/emulator");
     let page = std::fs::read_to_string(folder.join("README.md")).unwrap();
     let links: Vec<&str> = page.split("](").skip(1).filter_map(|rest| rest.split(')').next()).collect();
@@ -43,6 +43,6 @@ fn every_page_that_the_page_names_is_there() {
     assert!(files.len() >= 5, "{links:?}");
     for file in files {
         let path = folder.join(file.split('#').next().unwrap());
-        assert!(path.exists(), "{file} is not there");
+        assert!(path.exists(), "{file} does not exist");
     }
 }

@@ -1,5 +1,4 @@
-//! What the provider reads from the generated records is what the generator derived from the schemas: for every type, so that
-//! no offset can lie. And two runs of the generator on shuffled schemas make the same.
+//! The generated records decode to the generator's models, and generation is independent of input order.
 
 use std::path::PathBuf;
 
@@ -10,8 +9,7 @@ use codegen::semantics::{self, Semantics};
 use codegen::{Input, Output, Source, generate};
 use tests::binaries::repository;
 
-/// The pinned schemas with our corrections, what they do not state, and the published names, in the order that `arrange`
-/// gives the files.
+/// Runs the generator on the pinned inputs, with the schema files ordered by `arrange`.
 fn output(arrange: impl FnOnce(&mut Vec<Source>)) -> Output {
     let folder = repository().join("cf-schemas/overlays");
     let files: Vec<PathBuf> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
@@ -38,7 +36,7 @@ fn output(arrange: impl FnOnce(&mut Vec<Source>)) -> Output {
 }
 
 #[test]
-fn every_record_reads_as_the_generator_meant_it() {
+fn every_record_matches_the_generator_model() {
     let output = output(|_| {});
     assert_eq!(output.resources.len(), generated::resources().count());
     for model in &output.resources {

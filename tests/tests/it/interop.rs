@@ -1,10 +1,10 @@
-//! A stack that the published Go provider made, with default tags, secrets, generated and imported names, from its recorded
-//! state; `make interop PEER=FOLDER` does more, with the provider itself.
+//! Continues a recorded Go provider stack with default tags, secrets, generated names and imports. `make interop` runs
+//! the Go provider itself.
 
 use tests::interop::Interop;
 
 #[test]
-fn a_stack_of_the_published_provider_goes_on() {
+fn go_provider_stack_can_be_continued() {
     let mut tell = |line: &str| eprintln!("{line}");
     let mut stack = Interop::recorded(&mut tell).unwrap();
     stack.under_ours().unwrap();
@@ -12,7 +12,7 @@ fn a_stack_of_the_published_provider_goes_on() {
 }
 
 #[test]
-fn of_a_stack_of_the_published_provider_only_the_drift_is_seen() {
+fn go_provider_stack_shows_only_real_drift() {
     let mut tell = |line: &str| eprintln!("{line}");
     let mut stack = Interop::recorded(&mut tell).unwrap();
     stack.ours().unwrap();

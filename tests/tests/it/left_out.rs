@@ -1,4 +1,4 @@
-//! The provider's table of types that Cloud Control does not manage is what the generator leaves out.
+//! The provider's table of unsupported types matches the types that the generator skips.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use codegen::tokens::Names;
 use serde_json::Value as Json;
 
 #[test]
-fn the_table_of_types_left_out_is_the_generators() {
+fn unsupported_types_match_generator_skips() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../generated/report/skips.json");
     let skips: Vec<Json> = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     let expected: BTreeSet<String> = skips

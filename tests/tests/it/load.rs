@@ -1,4 +1,4 @@
-//! The program that measures the emulator does what its table says, on a small scale; its figures are for a release build.
+//! Smoke tests of the emulator's load generator.
 
 use std::sync::Arc;
 use tests::binaries::built;
@@ -10,7 +10,7 @@ fn calls(figures: &Figures, count: usize) {
 }
 
 #[tokio::test]
-async fn resources_are_made_read_listed_and_found_again_after_a_restart() {
+async fn load_phases_work_across_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let program = built("cloudcontrol-emulator").unwrap();
     let flags = ["--state", folder.path().to_str().unwrap()];

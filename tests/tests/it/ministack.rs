@@ -1,11 +1,11 @@
-//! The life of a stack on a double of AWS that others wrote: no schema, no defaults, no read-only values, everything at once,
-//! and patches applied as written.
+//! Runs a stack on ministack, a third-party mock with no schemas, defaults or read-only values. It completes operations
+//! immediately and applies patches literally.
 
 use serde_json::json;
 use tests::ministack::Ministack;
 use tests::sandbox::Sandbox;
 
-/// Types of the program, of which each has one resource.
+/// The program has one resource of each type.
 const TYPES: [&str; 18] = [
     "AWS::Backup::BackupVault",
     "AWS::CloudWatch::Alarm",
@@ -28,33 +28,32 @@ const TYPES: [&str; 18] = [
 ];
 
 #[test]
-fn a_stack_lives_on_a_double_that_others_wrote() {
-    let Some(double) = Ministack::start().unwrap() else { return };
-    let sandbox = Sandbox::of_program("ministack", double.url()).unwrap();
+fn stack_lifecycle_on_ministack() {
+    let Some(mock) = Ministack::start().unwrap() else { return };
+    let sandbox = Sandbox::of_program("ministack", mock.url()).unwrap();
     sandbox.configure("apiKey", "canary-ministack-51", true).unwrap();
     sandbox.up().unwrap();
     for name in TYPES {
-        assert_eq!(double.list(name).unwrap().len(), 1, "{name}");
+        assert_eq!(mock.list(name).unwrap().len(), 1, "{name}");
     }
-    quiet(&sandbox);
+    assert_no_changes(&sandbox);
     assert!(!sandbox.export().unwrap().to_string().contains("canary-ministack-51"));
 
-    changes_go_to_their_paths(&double, &sandbox);
-    what_cannot_be_changed_is_replaced(&double, &sandbox);
-    drift_is_shown_and_repaired(&double, &sandbox);
-    what_exists_is_imported(&double, &sandbox);
+    check_updates(&mock, &sandbox);
+    check_replacement(&mock, &sandbox);
+    check_drift(&mock, &sandbox);
+    check_import(&mock, &sandbox);
 
     // One of them is gone already.
-    let table = double.list("AWS::DynamoDB::Table").unwrap().pop().unwrap();
-    double.call("DeleteResource", &json!({"TypeName": "AWS::DynamoDB::Table", "Identifier": table})).unwrap();
+    let table = mock.list("AWS::DynamoDB::Table").unwrap().pop().unwrap();
+    mock.call("DeleteResource", &json!({"TypeName": "AWS::DynamoDB::Table", "Identifier": table})).unwrap();
     sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
     for name in TYPES {
-        assert!(double.list(name).unwrap().is_empty(), "{name}");
+        assert!(mock.list(name).unwrap().is_empty(), "{name}");
     }
 }
 
-/// Neither preview nor refresh sees anything.
-fn quiet(sandbox: &Sandbox) {
+fn assert_no_changes(sandbox: &Sandbox) {
     let plan = sandbox.preview().unwrap();
     assert!(plan.is_empty(), "{plan:?}");
     sandbox.succeed(&["refresh", "--yes", "--skip-preview", "--expect-no-changes"]).unwrap();
@@ -62,7 +61,7 @@ fn quiet(sandbox: &Sandbox) {
     assert!(plan.is_empty(), "{plan:?}");
 }
 
-fn changes_go_to_their_paths(double: &Ministack, sandbox: &Sandbox) {
+fn check_updates(mock: &Ministack, sandbox: &Sandbox) {
     for (from, to) in [
         ("status: Enabled", "status: Suspended"),
         ("\"team/owner\": one, stage: first", "\"team/owner\": two"),
@@ -80,7 +79,7 @@ fn changes_go_to_their_paths(double: &Ministack, sandbox: &Sandbox) {
     assert_eq!(paths("jobs"), ["delaySeconds", "visibilityTimeout"]);
     assert_eq!(paths("function"), ["environment.variables.STAGE"]);
     sandbox.up().unwrap();
-    let model = |name: &str| double.read(name, &double.list(name).unwrap()[0]).unwrap();
+    let model = |name: &str| mock.read(name, &mock.list(name).unwrap()[0]).unwrap();
     assert_eq!(model("AWS::S3::Bucket")["VersioningConfiguration"], json!({"Status": "Suspended"}));
     assert_eq!(model("AWS::SSM::Parameter")["Tags"], json!({"team/owner": "two"}));
     let queue = model("AWS::SQS::Queue");
@@ -90,36 +89,36 @@ fn changes_go_to_their_paths(double: &Ministack, sandbox: &Sandbox) {
     assert_eq!(model("AWS::Logs::LogGroup")["RetentionInDays"], 14);
     let policy = &model("AWS::IAM::Role")["Policies"][0];
     assert_eq!(policy["PolicyDocument"]["Statement"][0]["Action"], "s3:PutObject");
-    quiet(sandbox);
+    assert_no_changes(sandbox);
 }
 
-fn what_cannot_be_changed_is_replaced(double: &Ministack, sandbox: &Sandbox) {
+fn check_replacement(mock: &Ministack, sandbox: &Sandbox) {
     sandbox.edit("/double/setting", "/double/other").unwrap();
     let plan = sandbox.preview().unwrap();
     let step = plan.step("replace", "setting").or_else(|| plan.step("create-replacement", "setting")).unwrap();
     assert!(step.changes["name"].contains("replace"), "{plan:?}");
     sandbox.up().unwrap();
-    assert_eq!(double.list("AWS::SSM::Parameter").unwrap(), ["/double/other"]);
-    quiet(sandbox);
+    assert_eq!(mock.list("AWS::SSM::Parameter").unwrap(), ["/double/other"]);
+    assert_no_changes(sandbox);
 }
 
-fn drift_is_shown_and_repaired(double: &Ministack, sandbox: &Sandbox) {
-    let group = double.list("AWS::Logs::LogGroup").unwrap().pop().unwrap();
+fn check_drift(mock: &Ministack, sandbox: &Sandbox) {
+    let group = mock.list("AWS::Logs::LogGroup").unwrap().pop().unwrap();
     let patch = json!([{"op": "replace", "path": "/RetentionInDays", "value": 1}]).to_string();
     let request = json!({"TypeName": "AWS::Logs::LogGroup", "Identifier": group, "PatchDocument": patch});
-    double.call("UpdateResource", &request).unwrap();
+    mock.call("UpdateResource", &request).unwrap();
     let said = sandbox.succeed(&["refresh", "--yes", "--skip-preview", "--diff"]).unwrap();
     assert!(said.out.contains("retentionInDays"), "{}", said.out);
     let plan = sandbox.preview().unwrap();
     assert_eq!((plan.steps.len(), plan.step("update", "logs").is_some()), (1, true), "{plan:?}");
     sandbox.up().unwrap();
-    assert_eq!(double.read("AWS::Logs::LogGroup", &group).unwrap()["RetentionInDays"], 14);
-    quiet(sandbox);
+    assert_eq!(mock.read("AWS::Logs::LogGroup", &group).unwrap()["RetentionInDays"], 14);
+    assert_no_changes(sandbox);
 }
 
-fn what_exists_is_imported(double: &Ministack, sandbox: &Sandbox) {
+fn check_import(mock: &Ministack, sandbox: &Sandbox) {
     let model = json!({"Name": "by-hand", "ShardCount": 2}).to_string();
-    double.call("CreateResource", &json!({"TypeName": "AWS::Kinesis::Stream", "DesiredState": model})).unwrap();
+    mock.call("CreateResource", &json!({"TypeName": "AWS::Kinesis::Stream", "DesiredState": model})).unwrap();
     let program = std::fs::read_to_string(sandbox.program().join("Pulumi.yaml")).unwrap();
     let imported = "  imported:
     type: aws-native:kinesis:Stream
@@ -130,5 +129,5 @@ fn what_exists_is_imported(double: &Ministack, sandbox: &Sandbox) {
     assert!(sandbox.preview().unwrap().step("import", "imported").is_some());
     sandbox.up().unwrap();
     sandbox.edit("    options: { import: by-hand }\n", "").unwrap();
-    quiet(sandbox);
+    assert_no_changes(sandbox);
 }

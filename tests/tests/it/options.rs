@@ -1,4 +1,4 @@
-//! Resource options and targets, end to end: the real engine decides with what the provider tells it.
+//! Resource options and `--target`, with the real engine.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ mod unreadable;
 
 const REGION: &str = "eu-west-1";
 
-/// A cloud, and a stack with these resources that exists there.
+/// Starts an emulator and deploys a stack with these resources.
 fn stack(resources: &str) -> (Cloud, Sandbox) {
     let (cloud, sandbox) = planned(resources);
     sandbox.up().unwrap();
@@ -22,7 +22,7 @@ fn stack(resources: &str) -> (Cloud, Sandbox) {
     (cloud, sandbox)
 }
 
-/// A cloud, and a stack that was never brought up.
+/// Like `stack`, without deploying.
 fn planned(resources: &str) -> (Cloud, Sandbox) {
     let cloud = Cloud::start().unwrap();
     let program = format!("name: options\nruntime: yaml\nresources:\n{resources}");
@@ -30,7 +30,7 @@ fn planned(resources: &str) -> (Cloud, Sandbox) {
     (cloud, sandbox)
 }
 
-/// `CreateResource AWS::SQS::Queue`, in the order in which they came.
+/// The mutations in order, formatted like `CreateResource AWS::SQS::Queue`.
 fn order(cloud: &Cloud) -> Vec<String> {
     cloud.mutations().unwrap().iter().map(|seen| format!("{} {}", seen.operation, seen.type_name)).collect()
 }
@@ -67,7 +67,7 @@ fn ignored_changes_are_neither_planned_nor_sent() {
     sandbox.up().unwrap();
     assert_eq!(order(&cloud), Vec::<String>::new());
 
-    // What is not ignored beside it is changed, and the ignored stays.
+    // A sibling is updated, and the ignored value is preserved.
     sandbox.edit("value: first", "value: second").unwrap();
     sandbox.edit("accelerationStatus: Enabled", "accelerationStatus: Suspended").unwrap();
     let plan = sandbox.preview().unwrap();
@@ -91,7 +91,7 @@ fn same_elements(one: &Json, other: &Json) -> bool {
 }
 
 #[test]
-fn a_change_is_made_a_replacement() {
+fn replace_on_changes_forces_a_replacement() {
     let (cloud, sandbox) = stack(
         "  jobs:
     type: aws-native:sqs:Queue
@@ -117,7 +117,7 @@ fn a_change_is_made_a_replacement() {
 }
 
 #[test]
-fn what_is_deleted_first_and_what_is_created_first() {
+fn delete_before_replace_controls_the_order() {
     let table = |name: &str, options: &str| {
         format!(
             "  {name}:
@@ -130,7 +130,7 @@ fn what_is_deleted_first_and_what_is_created_first() {
 {options}"
         )
     };
-    // The option decides for a table whose name changes, which could stand beside the old one.
+    // The renamed table could coexist with the old one, so the option decides.
     let (cloud, sandbox) = stack(&table("orders", "    options: { deleteBeforeReplace: true }\n"));
     sandbox.edit("orders-one", "orders-two").unwrap();
     sandbox.up().unwrap();
@@ -144,7 +144,7 @@ fn what_is_deleted_first_and_what_is_created_first() {
 }
 
 #[test]
-fn a_given_name_that_stays_is_freed_first_and_a_generated_one_is_not() {
+fn unchanged_explicit_name_deletes_first_and_generated_name_does_not() {
     let (cloud, sandbox) = stack(
         "  named:
     type: aws-native:kinesis:Stream
@@ -173,7 +173,7 @@ fn a_given_name_that_stays_is_freed_first_and_a_generated_one_is_not() {
 }
 
 #[test]
-fn what_is_protected_stays() {
+fn protect_prevents_deletion() {
     let (cloud, sandbox) = stack(
         "  precious:
     type: aws-native:s3:Bucket
@@ -184,7 +184,7 @@ fn what_is_protected_stays() {
     assert!(!said.ok && said.all().contains("protect"), "{}", said.all());
     assert_eq!((sandbox.state().unwrap().len(), cloud.resources("AWS::S3::Bucket").unwrap().len()), (1, 1));
     assert_eq!(order(&cloud), Vec::<String>::new());
-    // Nor does a program without it take it away.
+    // Removing it from the program does not delete it either.
     sandbox.write_program("name: options\nruntime: yaml\nresources: {}\n").unwrap();
     assert!(!sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap().ok);
     assert_eq!(cloud.resources("AWS::S3::Bucket").unwrap().len(), 1);
@@ -195,7 +195,7 @@ fn what_is_protected_stays() {
 }
 
 #[test]
-fn what_is_retained_leaves_only_the_state() {
+fn retain_on_delete_only_removes_the_state() {
     let (cloud, sandbox) = stack(
         "  keeper:
     type: aws-native:iam:Role
@@ -254,7 +254,7 @@ fn only_the_target_is_changed() {
 }
 
 #[test]
-fn a_custom_timeout_ends_the_wait_and_the_next_refresh_goes_on() {
+fn custom_timeout_stops_the_wait_and_the_next_run_resumes() {
     let (cloud, sandbox) = planned(
         "  slow:
     type: aws-native:iam:Role

@@ -1,4 +1,4 @@
-//! The real engine takes the package schema: the CLI's own check passes, and programs are type-checked against it.
+//! The Pulumi CLI validates the package schema and type-checks programs against it.
 
 use std::process::Command;
 
@@ -22,8 +22,8 @@ fn the_cli_binds_every_resource_type_and_function() {
 }
 
 #[test]
-fn a_misspelled_property_is_refused_before_anything_happens() {
-    let sandbox = Sandbox::new("first-steps", "http://127.0.0.1:9").unwrap();
+fn misspelled_property_fails_type_checking() {
+    let sandbox = Sandbox::new("first-steps", &tests::endpoint::closed_url().unwrap()).unwrap();
     let program = sandbox.program().join("Pulumi.yaml");
     let text = std::fs::read_to_string(&program).unwrap().replace("visibilityTimeout:", "visibilityTimeoot:");
     std::fs::write(&program, text).unwrap();

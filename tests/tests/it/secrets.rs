@@ -22,7 +22,7 @@ fn assert_no_canary(said: &Said) {
 }
 
 #[test]
-fn not_in_a_log_at_the_highest_verbosity() {
+fn verbose_logs_contain_no_secrets() {
     let cloud = Cloud::start().unwrap();
     let sandbox = sandbox(cloud.url());
     let said = sandbox.run(&["up", "--yes", "--skip-preview", "--logtostderr", "--logflow", "-v=11"]).unwrap();
@@ -32,10 +32,10 @@ fn not_in_a_log_at_the_highest_verbosity() {
 }
 
 #[test]
-fn not_in_the_error_of_a_refused_model() {
+fn validation_errors_contain_no_secrets() {
     let cloud = Cloud::start().unwrap();
     let sandbox = sandbox(cloud.url());
-    // The service refuses the function for its memory; the refused model holds the secret.
+    // The service rejects the memory size, and the rejected model contains the secret.
     let program = sandbox.program().join("Pulumi.yaml");
     let text = std::fs::read_to_string(&program).unwrap().replace("memorySize: 256", "memorySize: 1");
     std::fs::write(&program, text).unwrap();
@@ -46,10 +46,11 @@ fn not_in_the_error_of_a_refused_model() {
 }
 
 #[test]
-fn not_in_the_error_of_an_endpoint_that_nobody_listens_on() {
-    let sandbox = sandbox("http://127.0.0.1:1");
+fn connection_errors_contain_no_secrets() {
+    let url = tests::endpoint::closed_url().unwrap();
+let sandbox = sandbox(&url);
     let said = sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
     assert!(!said.ok);
-    assert!(said.out.contains("http://127.0.0.1:1") || said.out.contains("refused"), "{}", said.out);
+    assert!(said.out.contains(&url) || said.out.contains("refused"), "{}", said.out);
     assert_no_canary(&said);
 }

@@ -1,9 +1,9 @@
-//! Clients on a cloud where everything goes wrong now and then, for a few seconds; `make emulator-soak` goes on longer.
+//! A short soak test. `make emulator-soak` runs a long one.
 
 use std::time::Duration;
 
 #[test]
-fn careful_clients_and_a_chaotic_cloud_agree_in_the_end() {
+fn clients_and_emulator_agree_under_fault_injection() {
     let outcome = tests::soak::soak("chaos", 1, 8, Duration::from_secs(6)).unwrap();
     assert!(outcome.operations > 100 && outcome.repeated > 0, "{outcome}");
     for rule in ["chaos-throttle", "chaos-poll-error"] {

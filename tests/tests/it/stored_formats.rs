@@ -67,7 +67,7 @@ fn released_overlay_applies() {
 fn released_journal_resumes_its_create() {
     const URN: &str = "urn:pulumi:dev::shop::aws-native:logs:LogGroup::lg";
     let (folder, place) = (tempfile::tempdir().unwrap(), Place::default());
-    // The file name is part of the format: the hash of the place, then a unique part.
+    // The file name is part of the format: the hash of the scope, then a unique part.
     let name = format!("66687aadf862bd776c8fc18b-{}.jsonl", "0".repeat(32));
     std::fs::write(folder.path().join(name), read("journal.jsonl")).unwrap();
     let journal = Journal::open(Some(folder.path().to_owned()), &place, || Duration::from_secs(1_798_162_600));

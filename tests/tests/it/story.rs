@@ -1,15 +1,15 @@
-//! The demo's story, looked at closely: plans, patches, and the search for secrets. One run of the engine serves all tests.
-#![allow(clippy::unwrap_used, clippy::expect_used, reason = "a test ends with its first surprise")]
+//! Inspects the demo's plans, patches and secrets. The tests share one run.
+#![allow(clippy::unwrap_used, clippy::expect_used, reason = "tests panic on failure")]
 
 use std::sync::OnceLock;
 
 use serde_json::{Value as Json, json};
 use tests::cloud::Seen;
-use tests::story::{API_KEY, DB_PASSWORD, Evidence, tell, tell_briefly};
+use tests::story::{API_KEY, DB_PASSWORD, Evidence, run, tell_briefly};
 
 fn evidence() -> &'static Evidence {
     static EVIDENCE: OnceLock<Evidence> = OnceLock::new();
-    EVIDENCE.get_or_init(|| tell(&mut |_| {}).expect("the story comes out as told"))
+    EVIDENCE.get_or_init(|| run(&mut |_| {}).expect("the demo succeeds"))
 }
 
 /// `op path` of every operation of the updates of `type_name` in `step`.
@@ -64,7 +64,7 @@ fn one_nested_property_of_the_bucket_is_one_patch_operation() {
 }
 
 #[test]
-fn one_nested_property_of_the_function_is_one_patch_operation_and_the_write_only_re_send() {
+fn nested_function_change_patches_one_path_and_resends_write_only_code() {
     assert_eq!(
         patches("replace", "AWS::Lambda::Function"),
         [["add /Code", "replace /Environment/Variables/ORDERS_TABLE"]]
@@ -84,11 +84,11 @@ fn the_plan_names_the_property_that_forces_the_replacement() {
 }
 
 #[test]
-fn no_secret_stands_in_clear_in_state_or_in_what_the_engine_prints() {
+fn state_and_output_contain_no_plaintext_secrets() {
     for (step, export) in &evidence().exports {
         let text = export.to_string();
         for canary in [API_KEY, DB_PASSWORD] {
-            assert!(!text.contains(canary), "{canary} stands in clear in the state after step {step}");
+            assert!(!text.contains(canary), "{canary} appears as plaintext in the state after step {step}");
         }
     }
     for canary in [API_KEY, DB_PASSWORD] {
@@ -97,7 +97,7 @@ fn no_secret_stands_in_clear_in_state_or_in_what_the_engine_prints() {
 }
 
 #[test]
-fn echoed_secrets_are_marked_where_they_stand() {
+fn echoed_secrets_are_encrypted() {
     let (_, export) = &evidence().exports[0];
     let outputs = |name: &str| {
         let resources = export["deployment"]["resources"].as_array().unwrap();
@@ -125,11 +125,11 @@ fn changed(path: &str, kind: &str) -> (String, String) {
 }
 
 #[test]
-fn a_stack_comes_and_goes_on_a_cloud_where_everything_goes_wrong_now_and_then() {
+fn stack_deploys_and_destroys_under_fault_injection() {
     let mut said = String::new();
     let evidence = tell_briefly("chaos", 4, &mut |line| said += &format!("{line}\n")).unwrap();
-    assert_eq!(evidence.weather.len(), 2, "each run of the engine says what it met: {said}");
-    let met = evidence.weather.iter().any(|weather| *weather != Default::default());
-    assert_eq!(said.contains("weather: "), met, "{said}");
-    assert_eq!(evidence.repeated, said.matches("once more").count());
+    assert_eq!(evidence.weather.len(), 2, "each command records its faults: {said}");
+    let has_faults = evidence.weather.iter().any(|weather| *weather != Default::default());
+    assert_eq!(said.contains("injected faults: "), has_faults, "{said}");
+    assert_eq!(evidence.repeated, said.matches("retrying pulumi").count());
 }

@@ -1,5 +1,4 @@
-//! The provider's validation of inputs over everything that is published: examples pass in silence, and what breaks a rule
-//! is told.
+//! Checks input validation against the generated examples and independent test vectors.
 
 use std::collections::BTreeMap;
 
@@ -9,8 +8,7 @@ use provider::validate::Schema;
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
-/// Types whose published example breaks its schema: in these, what satisfies the schema is more than an example says.
-/// The generator has them in `report/examples.json`.
+/// Types whose example violates the schema, as listed in `report/examples.json`.
 const BROKEN: [&str; 5] = [
     "aws-native:billingconductor:BillingGroup",
     "aws-native:codepipeline:Pipeline",
@@ -19,8 +17,8 @@ const BROKEN: [&str; 5] = [
     "aws-native:msk:Replicator",
 ];
 
-/// Types whose published example breaks a rule of the linter's schemas that the generator of examples does not know:
-/// `enumCaseInsensitive`, and for the domain a condition.
+/// Types whose example violates a cfn-lint rule that the example generator ignores: `enumCaseInsensitive` or a
+/// condition.
 const LINTED: [&str; 11] = [
     "aws-native:amazonmq:Configuration",
     "aws-native:batch:ComputeEnvironment",
@@ -55,8 +53,8 @@ fn examples() -> BTreeMap<String, Map> {
     examples
 }
 
-/// What Check says to these inputs: failures and warnings.
-fn said(token: &str, news: Map) -> Vec<String> {
+/// Returns Check's failures and warnings.
+fn diagnostics(token: &str, news: Map) -> Vec<String> {
     let resource = generated::resource(token).unwrap();
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
@@ -73,7 +71,7 @@ fn said(token: &str, news: Map) -> Vec<String> {
 }
 
 #[test]
-fn published_examples_pass_in_silence() {
+fn generated_examples_validate_without_warnings() {
     let examples = examples();
     let mut silent = 0;
     let mut wrong = Vec::new();
@@ -81,23 +79,22 @@ fn published_examples_pass_in_silence() {
         if generated::resource(&token).is_none() {
             continue;
         }
-        let said = said(&token, inputs);
-        match (said.is_empty(), BROKEN.contains(&token.as_str()) || LINTED.contains(&token.as_str())) {
+        let diagnostics = diagnostics(&token, inputs);
+        match (diagnostics.is_empty(), BROKEN.contains(&token.as_str()) || LINTED.contains(&token.as_str())) {
             (true, false) => silent += 1,
             (false, true) => {}
             (true, true) => wrong.push(format!("{token}: says nothing any more; take it from the list")),
-            (false, false) => wrong.push(format!("{token}: {said:?}")),
+            (false, false) => wrong.push(format!("{token}: {diagnostics:?}")),
         }
     }
     assert!(wrong.is_empty(), "{} examples:\n{}", wrong.len(), wrong.join("\n"));
     assert_eq!(silent + BROKEN.len() + LINTED.len(), generated::resources().len());
 }
 
-/// `tests/vectors/verdicts.jsonl`: models of many types, and whether another validator accepts them. It leaves out patterns,
-/// whose dialects differ, and does not know the linter's keywords.
+/// `tests/vectors/verdicts.jsonl` has another validator's verdicts, ignoring patterns and cfn-lint keywords.
 #[test]
-fn another_validator_says_the_same() {
-    /// Where what the linter adds is broken.
+fn agrees_with_an_independent_validator() {
+    /// Models that violate only cfn-lint keywords.
     const LINTED: [&str; 1] = ["AWS::ServiceDiscovery::Service"];
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/verdicts.jsonl");
     let text = std::fs::read_to_string(path).unwrap();
@@ -107,7 +104,7 @@ fn another_validator_says_the_same() {
         let row: Json = serde_json::from_str(line).unwrap();
         let Some(resource) = generated::resource_by_cfn(row["type"].as_str().unwrap_or_default()) else { continue };
         let Some(model) = row["model"].as_object() else { continue };
-        // What only the service sets is no input, and nulls are dropped before anything is looked at.
+        // Read-only properties are not inputs, and nulls are dropped before validation.
         let properties = resource.properties();
         let is_output = |name: &str| properties.get_cfn(name).is_some_and(|property| !property.input());
         // A name that is generated is never missing.
@@ -118,22 +115,22 @@ fn another_validator_says_the_same() {
         if model.keys().any(|name| is_output(name)) || line.contains(":null") || is_linted || is_unnamed {
             continue;
         }
-        let mut said = match provider::convert::from_cfn(&row["model"], properties) {
-            Ok(inputs) => said(resource.token(), inputs),
+        let mut diagnostics = match provider::convert::from_cfn(&row["model"], properties) {
+            Ok(inputs) => diagnostics(resource.token(), inputs),
             Err(error) => vec![error.to_string()],
         };
-        said.retain(|text| !text.contains(" does not match the pattern ") || text.contains(": the key "));
-        match (said.is_empty(), row["valid"] == Json::Bool(true)) {
+        diagnostics.retain(|text| !text.contains(" does not match the pattern ") || text.contains(": the key "));
+        match (diagnostics.is_empty(), row["valid"] == Json::Bool(true)) {
             (true, true) => agreed.0 += 1,
             (false, false) => agreed.1 += 1,
-            _ => wrong.push(format!("{} {}: {said:?}\n   {}", row["valid"], resource.cfn_type(), row["model"])),
+            _ => wrong.push(format!("{} {}: {diagnostics:?}\n   {}", row["valid"], resource.cfn_type(), row["model"])),
         }
     }
     assert!(wrong.is_empty(), "{agreed:?}, {} differ:\n{}", wrong.len(), wrong.join("\n"));
     assert!(agreed.0 > 70 && agreed.1 > 200, "{agreed:?}");
 }
 
-/// A row of `tests/vectors/everit.yaml`: no texts mean that the instance is valid.
+/// A row of `tests/vectors/everit.yaml`. A valid instance has no messages.
 #[derive(serde::Deserialize)]
 struct Row {
     about: String,
@@ -143,25 +140,24 @@ struct Row {
     texts: Vec<String>,
 }
 
-/// `tests/vectors/everit.yaml`, from the draft of JSON Schema: whether a value fits.
 #[test]
-fn the_draft_says_the_same() {
-    /// Numbers of programs have no spelling, and the whole of the inputs is always an object.
-    const MEANINGLESS: [&str; 2] = ["a written fraction makes no integer", "a root that is no object"];
+fn agrees_with_json_schema_vectors() {
+    /// Pulumi does not distinguish `1.0` from `1`, and inputs are always an object.
+    const NOT_APPLICABLE: [&str; 2] = ["a written fraction makes no integer", "a root that is no object"];
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/everit.yaml");
     let rows: Vec<Row> = codegen::yaml::read("everit.yaml", &std::fs::read_to_string(path).unwrap()).unwrap();
     let resource = generated::resource("aws-native:iam:Role").unwrap();
     let mut wrong = Vec::new();
     let mut count = 0;
     for row in rows {
-        // Nulls are dropped before anything is looked at, and formats are not looked at.
-        if MEANINGLESS.contains(&row.about.as_str())
+        // Nulls are dropped before validation, and formats are not validated.
+        if NOT_APPLICABLE.contains(&row.about.as_str())
             || row.instance.contains("null")
             || row.schema.to_string().contains("\"format\"")
         {
             continue;
         }
-        // Under a property of free form, as the only alternative, so that all that fitting means is asked.
+        // Wrap the schema as the only alternative of a free-form property, so that every keyword is evaluated.
         let mut schema = serde_json::json!({ "properties": { "AssumeRolePolicyDocument": { "anyOf": [row.schema] } } });
         if let Some(definitions) = row.schema.get("definitions") {
             schema["definitions"] = definitions.clone();

@@ -13,7 +13,7 @@ use tests::provider::structure;
 use tests::proxy::{Call, Proxy, Verdict};
 use tests::sandbox::Sandbox;
 
-use super::{PROGRAM, Scene};
+use super::{PROGRAM, Fixture};
 
 const UP: &[&str] = &["up", "--yes", "--skip-preview"];
 const DESTROY: &[&str] = &["destroy", "--yes", "--skip-preview"];
@@ -27,38 +27,38 @@ resources:
 const VPC_URN: &str = "urn:pulumi:dev::signals::aws-native:ec2:Vpc::network";
 
 /// Interrupts the creation of an explicitly named role, then lets the request end.
-fn interrupt(scene: &Scene) {
-    let (engine, _) = scene.waiting();
+fn interrupt(fixture: &Fixture) {
+    let (engine, _) = fixture.waiting();
     signal("INT", &engine.id().to_string()).unwrap();
     let output = engine.wait().unwrap().all();
-    assert!(output.contains(&scene.token()) && output.contains("so it is not recorded"), "{output}");
-    assert!(scene.sandbox.state().unwrap().is_empty());
-    scene.cloud.forget_rules().unwrap();
-    scene.cloud.complete(&scene.token()).unwrap();
+    assert!(output.contains(&fixture.token()) && output.contains("so it is not recorded"), "{output}");
+    assert!(fixture.sandbox.state().unwrap().is_empty());
+    fixture.cloud.forget_rules().unwrap();
+    fixture.cloud.complete(&fixture.token()).unwrap();
 }
 
 #[test]
 fn k01_an_interrupted_create_does_not_adopt_a_foreign_resource() {
-    let scene = Scene::of(PROGRAM);
-    scene
+    let fixture = Fixture::of(PROGRAM);
+    fixture
         .cloud
         .make("eu-west-1", "AWS::IAM::Role", &json!({"RoleName": "slow", "AssumeRolePolicyDocument": {}}))
         .unwrap();
-    let before = scene.cloud.everything().unwrap();
-    interrupt(&scene);
-    let output = scene.sandbox.run(UP).unwrap();
+    let before = fixture.cloud.everything().unwrap();
+    interrupt(&fixture);
+    let output = fixture.sandbox.run(UP).unwrap();
     assert!(!output.ok && output.all().contains("AlreadyExists"), "{}", output.all());
-    scene.sandbox.succeed(DESTROY).unwrap();
-    assert_eq!(scene.cloud.everything().unwrap(), before);
+    fixture.sandbox.succeed(DESTROY).unwrap();
+    assert_eq!(fixture.cloud.everything().unwrap(), before);
 }
 
 #[test]
 fn k01_an_interrupted_create_of_a_free_name_is_resumed() {
-    let scene = Scene::of(PROGRAM);
-    interrupt(&scene);
-    scene.sandbox.succeed(UP).unwrap();
-    assert_eq!(scene.sandbox.state().unwrap()[0]["id"], "slow");
-    assert_eq!(scene.cloud.accepted().unwrap().len(), 1);
+    let fixture = Fixture::of(PROGRAM);
+    interrupt(&fixture);
+    fixture.sandbox.succeed(UP).unwrap();
+    assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], "slow");
+    assert_eq!(fixture.cloud.accepted().unwrap().len(), 1);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The life cycle calls, asked of a real provider process, and what a good refusal looks like.
+//! Lifecycle calls to a provider process, and assertions about their errors.
 
 use protocol::pulumirpc as rpc;
 use serde_json::{Value as Json, json};
@@ -25,7 +25,7 @@ pub async fn started(environment: &[(&str, &str)]) -> Process {
     Process::start(&binary, &["-v=11", "-logtostderr"], environment).await.unwrap()
 }
 
-/// Configuration that sends everything to `url`; made-up keys come from the environment.
+/// Configuration that sends all requests to `url`. Fake keys come from the environment.
 pub fn settings(url: &str) -> Json {
     json!({"region": "us-east-1", "skipCredentialsValidation": "true", "maxRetries": 2,
         "endpoints": [{"cloudcontrol": url, "sts": url}]})
@@ -37,27 +37,27 @@ pub async fn configured(url: &str) -> Process {
     provider
 }
 
-/// The same process answers as if nothing had been.
+/// Asserts that the process still serves requests.
 pub async fn assert_alive(provider: &mut Process) {
     let info = provider.client.get_plugin_info(()).await.unwrap().into_inner();
     assert_eq!(info.version, env!("CARGO_PKG_VERSION"));
 }
 
-/// `status` has the code, and its text all of `parts`.
+/// Asserts the status code and that the message contains all `parts`.
 #[track_caller]
-pub fn assert_refused(what: &str, status: Option<Status>, code: Code, parts: &[&str]) {
+pub fn assert_rejected(what: &str, status: Option<Status>, code: Code, parts: &[&str]) {
     let Some(status) = status else { panic!("{what}: accepted, expected {code:?}") };
     let text = status.message();
     assert_eq!(status.code(), code, "{what}: {text}");
     for part in parts {
         assert!(text.contains(part), "{what}: {part:?} is not in {text:?}");
     }
-    assert!(text.len() < 8 * 1024, "{what}: a text of {} bytes", text.len());
+    assert!(text.len() < 8 * 1024, "{what}: a message of {} bytes", text.len());
 }
 
-/// What a life cycle call is asked with.
+/// The arguments of a lifecycle call.
 #[derive(Clone)]
-pub struct Asked {
+pub struct Calls {
     pub urn: String,
     pub id: String,
     pub state: bytes::Bytes,
@@ -65,7 +65,7 @@ pub struct Asked {
     pub news: bytes::Bytes,
 }
 
-impl Asked {
+impl Calls {
     pub fn of(token: &str, id: &str) -> Self {
         let tagged = json!({"tags": [{"key": "a", "value": "b"}]});
         let [state, inputs] = [json!({}), json!({})].map(|json| structure(&json));
@@ -122,8 +122,8 @@ impl Asked {
         client.delete(request).await.map(tonic::Response::into_inner)
     }
 
-    /// The refusals of the calls that go to the cloud.
-    pub async fn at_the_cloud(&self, client: &mut Client) -> [(&'static str, Option<Status>); 4] {
+    /// The errors of the calls that reach AWS.
+    pub async fn cloud_errors(&self, client: &mut Client) -> [(&'static str, Option<Status>); 4] {
         [
             ("Create", self.create(client).await.err()),
             ("Read", self.read(client).await.err()),
@@ -132,10 +132,10 @@ impl Asked {
         ]
     }
 
-    /// The refusals of all life cycle calls.
-    pub async fn everywhere(&self, client: &mut Client) -> Vec<(&'static str, Option<Status>)> {
+    /// The errors of all lifecycle calls.
+    pub async fn all_errors(&self, client: &mut Client) -> Vec<(&'static str, Option<Status>)> {
         let mut all = vec![("Check", self.check(client).await.err()), ("Diff", self.diff(client).await.err())];
-        all.extend(self.at_the_cloud(client).await);
+        all.extend(self.cloud_errors(client).await);
         all
     }
 }

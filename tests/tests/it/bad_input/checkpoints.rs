@@ -1,4 +1,4 @@
-//! States whose `__inputs` is absent, unmarked, or no object at all.
+//! States whose `__inputs` is missing, not secret or not an object.
 
 use protocol::pulumirpc::diff_response::DiffChanges;
 use serde_json::{Value as Json, json};
@@ -6,10 +6,10 @@ use tests::cloud::Cloud;
 use tests::provider::{properties, structure};
 use value::Value;
 
-use crate::bad_input::asked::{Asked, BUCKET, CANARY, PARAMETER, assert_alive, configured, secret};
+use crate::bad_input::asked::{Calls, BUCKET, CANARY, PARAMETER, assert_alive, configured, secret};
 
 #[tokio::test]
-async fn every_form_of_the_checkpoint_heals() {
+async fn every_checkpoint_format_is_repaired() {
     let cloud = Cloud::start().unwrap();
     let mut provider = configured(cloud.url()).await;
     let inputs = json!({"bucketName": "healed", "tags": [{"key": "a", "value": "b"}]});
@@ -29,11 +29,11 @@ async fn every_form_of_the_checkpoint_heals() {
         if let Some(checkpoint) = checkpoint {
             state["__inputs"] = checkpoint;
         }
-        let mut asked = Asked {
+        let mut asked = Calls {
             state: structure(&state),
             inputs: structure(&inputs),
             news: structure(&inputs),
-            ..Asked::of(BUCKET, "healed")
+            ..Calls::of(BUCKET, "healed")
         };
         let client = &mut provider.client;
         asked.create(client).await.unwrap();
@@ -41,29 +41,29 @@ async fn every_form_of_the_checkpoint_heals() {
         assert_eq!(diff.changes, i32::from(DiffChanges::DiffNone), "{form}: {diff:?}");
         let read = asked.read(client).await.unwrap();
         assert_eq!(read.id, "healed", "{form}");
-        assert_healed(form, read.properties.as_ref(), &inputs);
+        assert_repaired(form, read.properties.as_ref(), &inputs);
         assert_eq!(properties(read.inputs.as_ref()).unwrap(), properties(Some(&structure(&inputs))).unwrap(), "{form}");
         let mut changed = inputs.clone();
         changed["tags"][0]["value"] = json!("c");
         asked.news = structure(&changed);
         let updated = asked.update(client).await.unwrap();
-        assert_healed(form, updated.properties.as_ref(), &changed);
+        assert_repaired(form, updated.properties.as_ref(), &changed);
         asked.delete(client).await.unwrap();
         assert!(cloud.resources("AWS::S3::Bucket").unwrap().is_empty(), "{form}");
     }
     assert_alive(&mut provider).await;
 }
 
-/// `__inputs` is one secret object with these inputs in it.
+/// Asserts that `__inputs` is a single secret object with these inputs.
 #[track_caller]
-fn assert_healed(form: &str, state: Option<&bytes::Bytes>, inputs: &Json) {
+fn assert_repaired(form: &str, state: Option<&bytes::Bytes>, inputs: &Json) {
     let state = properties(state).unwrap();
     let Some(Value::Secret(checkpoint)) = state.get("__inputs") else { panic!("{form}: {:?}", state.get("__inputs")) };
     assert_eq!(**checkpoint, value::json::from_json(inputs), "{form}");
 }
 
 #[tokio::test]
-async fn an_unmarked_checkpoint_takes_no_mark_from_the_engine() {
+async fn plain_checkpoint_preserves_secrets_from_the_engine() {
     let cloud = Cloud::start().unwrap();
     let mut provider = configured(cloud.url()).await;
     let plain = json!({"name": "/p", "type": "String", "value": CANARY});
@@ -71,16 +71,16 @@ async fn an_unmarked_checkpoint_takes_no_mark_from_the_engine() {
     marked["value"] = secret(&json!(CANARY));
     let mut state = marked.clone();
     state["__inputs"] = secret(&plain);
-    let asked = Asked {
+    let asked = Calls {
         state: structure(&state),
         inputs: structure(&marked),
         news: structure(&marked),
-        ..Asked::of(PARAMETER, "/p")
+        ..Calls::of(PARAMETER, "/p")
     };
     asked.create(&mut provider.client).await.unwrap();
     let read = asked.read(&mut provider.client).await.unwrap();
     for (what, wire) in [("inputs", &read.inputs), ("outputs", &read.properties)] {
         let members = properties(wire.as_ref()).unwrap();
-        assert!(members.get("value").is_some_and(Value::is_secret), "{what}: the mark is gone");
+        assert!(members.get("value").is_some_and(Value::is_secret), "{what}: no longer secret");
     }
 }

@@ -6,7 +6,7 @@ use tests::cloud::Cloud;
 use tests::provider::structure;
 use tonic::Code;
 
-use crate::bad_input::asked::{Asked, BUCKET, CANARY, assert_alive, assert_refused, settings, started};
+use crate::bad_input::asked::{Calls, BUCKET, CANARY, assert_alive, assert_rejected, settings, started};
 
 #[tokio::test]
 async fn unknown_configuration_keys_fail_strict_validation() {
@@ -24,7 +24,7 @@ async fn unknown_configuration_keys_fail_strict_validation() {
 }
 
 #[tokio::test]
-async fn configuration_that_cannot_be_used() {
+async fn invalid_configuration_is_rejected() {
     let mut provider = started(&[]).await;
     for (key, value, parts) in [
         ("region", json!({"a": 1}), &["region", "expected text, got an object"][..]),
@@ -38,25 +38,25 @@ async fn configuration_that_cannot_be_used() {
         ("endpoints", json!({"cloudcontrol": "nowhere"}), &["endpoints", "nowhere", "http://"]),
         ("endpoints", json!({"cloudcontrol": "http://"}), &["endpoints", "cloudcontrol"]),
         ("endpoints", json!({"cloudcontrol": "http://[::1"}), &["endpoints", "cloudcontrol"]),
-        // Left alone, it would send what was meant for a local stand-in to AWS.
+        // Ignoring the typo would send requests meant for an emulator to AWS.
         ("endpoints", json!({"clodcontrol": "http://127.0.0.1:9"}), &["endpoints", "clodcontrol", "cloudcontrol"]),
         ("assumeRole", json!({}), &["assumeRole", "roleArn"]),
         ("accessKey", json!(CANARY), &["secretKey is missing"]),
         ("token", json!(CANARY), &["accessKey is missing"]),
     ] {
-        let mut all = settings("http://127.0.0.1:9");
+        let mut all = settings(&tests::endpoint::closed_url().unwrap());
         all[key] = value.clone();
         let status = provider.configure(&all).await.err();
-        assert_refused(&format!("{key}: {value}"), status, Code::InvalidArgument, parts);
+        assert_rejected(&format!("{key}: {value}"), status, Code::InvalidArgument, parts);
     }
-    // What a file with a line break at its end makes of a key; a header cannot carry it.
-    let mut all = settings("http://127.0.0.1:9");
+    // A key read from a file may end in a newline, which is invalid in a header.
+    let mut all = settings(&tests::endpoint::closed_url().unwrap());
     all["accessKey"] = json!("AKIDEXAMPLE");
     all["secretKey"] = json!("good");
     all["token"] = json!(format!("{CANARY}\n"));
     let status = provider.configure(&all).await.err();
     assert!(!status.as_ref().is_some_and(|status| status.message().contains(CANARY)), "{status:?}");
-    assert_refused("a line break in a token", status, Code::InvalidArgument, &["token"]);
+    assert_rejected("a line break in a token", status, Code::InvalidArgument, &["token"]);
     assert_alive(&mut provider).await;
     assert!(!provider.log().unwrap().contains("canary"));
 }
@@ -73,7 +73,7 @@ async fn both_shapes_of_endpoints_are_used() {
     ] {
         let mut provider = started(&[]).await;
         provider.configure(&json!({"region": "us-east-1", "endpoints": shape})).await.unwrap();
-        let read = Asked::of(BUCKET, "nobodys-bucket").read(&mut provider.client).await.unwrap();
+        let read = Calls::of(BUCKET, "nobodys-bucket").read(&mut provider.client).await.unwrap();
         assert_eq!(read.id, "", "{shape}");
     }
 }
@@ -81,16 +81,16 @@ async fn both_shapes_of_endpoints_are_used() {
 #[tokio::test]
 async fn before_configure_and_configured_twice() {
     let mut provider = started(&[]).await;
-    for (call, status) in Asked::of(BUCKET, "x").at_the_cloud(&mut provider.client).await {
-        assert_refused(call, status, Code::FailedPrecondition, &["not configured", "Configure"]);
+    for (call, status) in Calls::of(BUCKET, "x").cloud_errors(&mut provider.client).await {
+        assert_rejected(call, status, Code::FailedPrecondition, &["not configured", "Configure"]);
     }
-    let settings = settings("http://127.0.0.1:9");
+    let settings = settings(&tests::endpoint::closed_url().unwrap());
     provider.configure(&settings).await.unwrap();
     provider.configure(&settings).await.unwrap();
     let mut other = settings;
     other["region"] = json!("eu-west-1");
     let status = provider.configure(&other).await.err();
-    assert_refused(
+    assert_rejected(
         "other values",
         status,
         Code::FailedPrecondition,

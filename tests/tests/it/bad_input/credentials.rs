@@ -1,31 +1,31 @@
-//! Credentials that are missing, half there, or expired.
+//! Missing, incomplete and expired credentials.
 
 use serde_json::json;
 use tests::cloud::Cloud;
 use tests::endpoint::{Endpoint, Manner};
 use tonic::Code;
 
-use crate::bad_input::asked::{AWS_JSON, Asked, BUCKET, assert_alive, assert_refused, configured, settings, started};
+use crate::bad_input::asked::{AWS_JSON, Calls, BUCKET, assert_alive, assert_rejected, configured, settings, started};
 
 #[tokio::test]
-async fn credentials_that_have_expired() {
+async fn expired_credentials() {
     for (kind, status) in [("ExpiredTokenException", 400), ("ExpiredToken", 403), ("UnrecognizedClientException", 400)]
     {
         let body = json!({"__type": kind, "message": "the token is not good"}).to_string();
         let endpoint = Endpoint::start(Manner::Says(status, AWS_JSON, body)).unwrap();
         let mut provider = configured(endpoint.url()).await;
-        for (call, status) in Asked::of(BUCKET, "b").at_the_cloud(&mut provider.client).await {
+        for (call, status) in Calls::of(BUCKET, "b").cloud_errors(&mut provider.client).await {
             assert!(status.as_ref().is_some_and(|status| status.details().is_empty()), "{call}: owns nothing");
             let parts = [kind, "the token is not good", "AWS::S3::Bucket", "renew the credentials"];
-            assert_refused(&format!("{call}: {kind}"), status, Code::Unauthenticated, &parts);
+            assert_rejected(&format!("{call}: {kind}"), status, Code::Unauthenticated, &parts);
         }
-        assert_eq!(endpoint.requests(), 4, "{kind}: asked again");
+        assert_eq!(endpoint.requests(), 4, "{kind}: retried");
         assert_alive(&mut provider).await;
     }
 }
 
 #[tokio::test]
-async fn credentials_that_are_missing() {
+async fn missing_credentials() {
     let none = [("AWS_ACCESS_KEY_ID", ""), ("AWS_SECRET_ACCESS_KEY", "")];
     let cloud = Cloud::start().unwrap();
     for (what, environment, extra, part) in [
@@ -37,22 +37,22 @@ async fn credentials_that_are_missing() {
         all.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
         let mut provider = started(environment).await;
         provider.configure(&all).await.unwrap();
-        for (call, status) in Asked::of(BUCKET, "b").at_the_cloud(&mut provider.client).await {
-            assert_refused(&format!("{call}: {what}"), status, Code::Unauthenticated, &[part, "AWS::S3::Bucket"]);
+        for (call, status) in Calls::of(BUCKET, "b").cloud_errors(&mut provider.client).await {
+            assert_rejected(&format!("{call}: {what}"), status, Code::Unauthenticated, &[part, "AWS::S3::Bucket"]);
         }
-        // Validation finds the same, at once.
+        // With validation, Configure reports the same error.
         all["skipCredentialsValidation"] = json!("false");
         let mut provider = started(environment).await;
         let status = provider.configure(&all).await.err();
-        assert_refused(&format!("Configure: {what}"), status, Code::Unauthenticated, &[part]);
+        assert_rejected(&format!("Configure: {what}"), status, Code::Unauthenticated, &[part]);
         assert_alive(&mut provider).await;
     }
-    // A profile that no file has can become nothing, so that it is refused also where nothing is validated.
+    // An undefined profile can never work, so it is rejected even without validation.
     let mut all = settings(cloud.url());
     all["profile"] = json!("nobody");
     let mut provider = started(&none).await;
     let status = provider.configure(&all).await.err();
-    assert_refused("Configure: no such profile", status, Code::Unauthenticated, &["nobody", "aws configure"]);
+    assert_rejected("Configure: no such profile", status, Code::Unauthenticated, &["nobody", "aws configure"]);
     assert_alive(&mut provider).await;
     assert!(cloud.requests().unwrap().is_empty());
 }

@@ -1,4 +1,4 @@
-//! Types that are not there, malformed URNs, ids of the wrong arity, values that no property can have.
+//! Unknown types, malformed URNs and IDs, and invalid values.
 
 use protocol::codec::{EncodeOptions, encode};
 use protocol::pulumirpc as rpc;
@@ -8,9 +8,9 @@ use tests::provider::structure;
 use tonic::Code;
 use value::Value;
 
-use crate::bad_input::asked::{Asked, BUCKET, STAGE, assert_alive, assert_refused, configured, secret};
+use crate::bad_input::asked::{Calls, BUCKET, STAGE, assert_alive, assert_rejected, configured, secret};
 
-/// Nested deeper than any request may be.
+/// Exceeds the depth limit for requests.
 const DEPTH: usize = 100_000;
 
 #[tokio::test]
@@ -18,9 +18,9 @@ async fn unknown_types() {
     let cloud = Cloud::start().unwrap();
     let mut provider = configured(cloud.url()).await;
     for token in ["aws-native:s3:Bukket", "aws-native:s3", "aws:s3/bucket:Bucket"] {
-        for (call, status) in Asked::of(token, "x").everywhere(&mut provider.client).await {
+        for (call, status) in Calls::of(token, "x").all_errors(&mut provider.client).await {
             let parts = [token, "not found", "check the spelling"];
-            assert_refused(&format!("{call} {token}"), status, Code::NotFound, &parts);
+            assert_rejected(&format!("{call} {token}"), status, Code::NotFound, &parts);
         }
     }
     assert_alive(&mut provider).await;
@@ -34,12 +34,12 @@ async fn malformed_urns() {
     for text in
         ["", "urn", "urn:pulumi:", "::::", "urn:pulumi:dev::p::aws-native:s3:Bucket", "URN:x", "\u{202e}\0\n", &endless]
     {
-        let asked = Asked { urn: text.to_owned(), ..Asked::of(BUCKET, "x") };
-        for (call, status) in asked.everywhere(&mut provider.client).await {
+        let asked = Calls { urn: text.to_owned(), ..Calls::of(BUCKET, "x") };
+        for (call, status) in asked.all_errors(&mut provider.client).await {
             let what = format!("{call} {:.30}", text);
             let said = status.as_ref().map(|status| status.message().matches("malformed URN").count());
-            assert_refused(&what, status, Code::InvalidArgument, &["urn:pulumi:STACK::PROJECT::TYPE::NAME"]);
-            assert_eq!(said, Some(1), "{what}: says it once");
+            assert_rejected(&what, status, Code::InvalidArgument, &["urn:pulumi:STACK::PROJECT::TYPE::NAME"]);
+            assert_eq!(said, Some(1), "{what}: repeated in the message");
         }
     }
     assert_alive(&mut provider).await;
@@ -51,8 +51,8 @@ async fn ids_with_the_wrong_number_of_parts() {
     let mut provider = configured(cloud.url()).await;
     let recorded = json!({"restApiId": "a", "stageName": "b"});
     for id in ["", "x", "a|b|c"] {
-        let imported = Asked::of(STAGE, id);
-        let mut asked = Asked { inputs: structure(&recorded), ..imported.clone() };
+        let imported = Calls::of(STAGE, id);
+        let mut asked = Calls { inputs: structure(&recorded), ..imported.clone() };
         let mut changed = recorded.clone();
         changed["description"] = json!("new");
         asked.news = structure(&changed);
@@ -67,9 +67,9 @@ async fn ids_with_the_wrong_number_of_parts() {
             ("Delete", asked.delete(client).await.err()),
         ] {
             let what = format!("{call} {id:?}");
-            // More parts than expected are for the service to refuse, since one of them may hold the separator; so are
-            // recorded ids, since a type's identifier may have grown a part after they were made.
-            assert_refused(&what, status, Code::InvalidArgument, &["AWS::ApiGateway::Stage", "RestApiId|StageName"]);
+            // Extra parts are allowed, because a part may contain the separator. Recorded IDs are not checked, because
+            // a type's identifier may have gained parts.
+            assert_rejected(&what, status, Code::InvalidArgument, &["AWS::ApiGateway::Stage", "RestApiId|StageName"]);
         }
     }
     assert_alive(&mut provider).await;
@@ -86,7 +86,7 @@ fn nested(depth: usize) -> bytes::Bytes {
         }
         out.push(rest as u8);
     }
-    // A value is written behind all of its heads, so only those are made here, innermost first.
+    // Each level only adds a prefix, so build the prefixes from the inside out.
     let leaf = [0x1a, 1, b'x'];
     let mut length = leaf.len();
     let mut heads: Vec<Vec<u8>> = Vec::new();
@@ -120,11 +120,11 @@ async fn values_nested_too_deep() {
     let cloud = Cloud::start().unwrap();
     let mut provider = configured(cloud.url()).await;
     let deep = nested(DEPTH);
-    let asked = Asked::of(BUCKET, "x");
+    let asked = Calls::of(BUCKET, "x");
     for (field, asked) in [
-        ("state", Asked { state: deep.clone(), ..asked.clone() }),
-        ("inputs", Asked { inputs: deep.clone(), ..asked.clone() }),
-        ("news", Asked { news: deep.clone(), ..asked.clone() }),
+        ("state", Calls { state: deep.clone(), ..asked.clone() }),
+        ("inputs", Calls { inputs: deep.clone(), ..asked.clone() }),
+        ("news", Calls { news: deep.clone(), ..asked.clone() }),
     ] {
         let client = &mut provider.client;
         let reads = |call: &str| match field {
@@ -132,10 +132,10 @@ async fn values_nested_too_deep() {
             "inputs" => ["Check", "Diff", "Read", "Update"].contains(&call),
             _ => ["Check", "Diff", "Create", "Update"].contains(&call),
         };
-        for (call, status) in asked.everywhere(client).await {
+        for (call, status) in asked.all_errors(client).await {
             if reads(call) {
                 let parts = ["tags.a.a", "nested deeper than 512 levels", "JSON text"];
-                assert_refused(&format!("{call} {field}"), status, Code::InvalidArgument, &parts);
+                assert_rejected(&format!("{call} {field}"), status, Code::InvalidArgument, &parts);
             }
         }
     }
@@ -150,21 +150,21 @@ async fn values_nested_too_deep() {
         ("DiffConfig", client.diff_config(diff).await.err()),
         ("Configure", client.configure(configure).await.err()),
     ] {
-        assert_refused(call, status, Code::InvalidArgument, &["nested deeper than 512 levels"]);
+        assert_rejected(call, status, Code::InvalidArgument, &["nested deeper than 512 levels"]);
     }
-    // Not read at all, but not fatal either.
+    // The arguments are never decoded, and the process survives.
     assert!(client.invoke(invoke).await.is_err());
     assert_alive(&mut provider).await;
 }
 
 #[tokio::test]
-async fn numbers_that_no_integer_holds() {
+async fn numbers_beyond_integer_range() {
     let cloud = Cloud::start().unwrap();
     let mut provider = configured(cloud.url()).await;
     for number in [f64::NAN, f64::INFINITY, 1.5, 1e308, 9_007_199_254_740_994.0] {
         let members = [("visibilityTimeout".to_owned(), Value::Number(number))].into_iter().collect();
         let news = encode(&members, EncodeOptions::KEEP);
-        let asked = Asked { news, ..Asked::of("aws-native:sqs:Queue", "q") };
+        let asked = Calls { news, ..Calls::of("aws-native:sqs:Queue", "q") };
         let answer = asked.check(&mut provider.client).await.unwrap();
         let named = answer.failures.iter().any(|failure| failure.property == "visibilityTimeout");
         assert!(named, "{number:e}: {:?}", answer.failures);

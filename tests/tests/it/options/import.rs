@@ -5,7 +5,7 @@ use serde_json::json;
 use super::{REGION, order, paths, planned};
 
 #[test]
-fn what_exists_is_imported_and_then_previews_empty() {
+fn imported_resource_previews_empty() {
     let (cloud, sandbox) = planned(
         "  logs:
     type: aws-native:logs:LogGroup
@@ -27,7 +27,7 @@ fn what_exists_is_imported_and_then_previews_empty() {
     }
     sandbox.up().unwrap();
     assert_eq!(order(&cloud), Vec::<String>::new());
-    // The option may stay or go.
+    // The result is the same with and without the option.
     assert!(sandbox.preview().unwrap().is_empty());
     sandbox.edit("    options: { import: by-hand }\n", "").unwrap();
     sandbox.edit("    options: { import: made-by-hand }\n", "").unwrap();
@@ -43,7 +43,7 @@ fn what_exists_is_imported_and_then_previews_empty() {
 }
 
 #[test]
-fn an_import_takes_what_is_there_and_the_program_then_changes_it() {
+fn import_then_update_to_match_the_program() {
     let (cloud, sandbox) = planned(
         "  logs:
     type: aws-native:logs:LogGroup
@@ -59,7 +59,7 @@ fn an_import_takes_what_is_there_and_the_program_then_changes_it() {
 }
 
 #[test]
-fn an_import_by_half_an_identifier_says_the_form_of_it() {
+fn partial_import_id_reports_the_expected_format() {
     let (cloud, sandbox) = planned(
         "  part:
     type: aws-native:apigateway:Resource

@@ -1,4 +1,4 @@
-//! What the engine asks about one resource, and what it remembers of the answers.
+//! Simulates the engine's RPCs and state for one resource.
 
 use std::collections::BTreeMap;
 
@@ -12,10 +12,9 @@ use tonic::Request;
 use value::Map;
 
 use crate::world::environment::{read, wire};
-use crate::world::life::{One, is_refusal_of_the_schema};
+use crate::world::life::{Instance, is_schema_rejection};
 use crate::world::program::others;
 
-/// What the engine remembers of a resource.
 #[derive(Clone)]
 pub(crate) struct State {
     pub(crate) id: String,
@@ -23,7 +22,7 @@ pub(crate) struct State {
     pub(crate) inputs: Bytes,
 }
 
-impl One<'_> {
+impl Instance<'_> {
     pub(crate) async fn checked(&self, program: &Map, olds: Option<&Bytes>) -> Result<Bytes, String> {
         let request = pb::CheckRequest {
             urn: self.urn.clone(),
@@ -75,7 +74,7 @@ impl One<'_> {
         Ok(answer.map_err(|status| format!("diff: {}", status.message()))?.into_inner())
     }
 
-    /// The paths that a diff names; one without a kind where something is only recorded.
+    /// The paths in the diff, with a placeholder for a state-only update.
     pub(crate) async fn changes(&self, state: &State, news: &Bytes) -> Result<BTreeMap<String, Option<Kind>>, String> {
         let answer = self.diff(state, news).await?;
         let named = answer.detailed_diff.into_iter();
@@ -87,7 +86,7 @@ impl One<'_> {
         Ok(changes)
     }
 
-    /// The resource with one property changed, and its inputs. None where none can be changed alone.
+    /// Updates one property. Returns `None` if no property can change on its own.
     pub(crate) async fn changed(&self, state: &State, inputs: &Bytes) -> Result<Option<(State, Bytes)>, String> {
         for (name, program) in others(self.world, self.resource, &read(inputs)) {
             let news = self.checked(&program, Some(inputs)).await?;
@@ -108,8 +107,8 @@ impl One<'_> {
                     let outputs = answer.into_inner().properties.ok_or("update: no properties")?;
                     return Ok(Some((State { id: state.id.clone(), outputs, inputs: news.clone() }, news)));
                 }
-                // Members that do not go together.
-                Err(status) if is_refusal_of_the_schema(status.message()) => {}
+                // An invalid combination of properties.
+                Err(status) if is_schema_rejection(status.message()) => {}
                 Err(status) => return Err(format!("update of {name}: {}", status.message())),
             }
         }
@@ -128,7 +127,7 @@ impl One<'_> {
         if !status.message().contains("cannot be deleted while") {
             return Err(format!("delete: {}", status.message()));
         }
-        // It is protected, as the program says.
+        // The program enabled deletion protection.
         let which = Which::one(self.resource.cfn_type(), &state.id);
         self.world.cloud.admin().remove(&which).map(drop).map_err(|error| error.to_string())
     }

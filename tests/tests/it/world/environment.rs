@@ -1,4 +1,4 @@
-//! The provider, and the cloud that it works in.
+//! An in-process provider and emulator.
 
 use bytes::Bytes;
 use emulator::{Defaults, Emulator, Options, Profile};
@@ -13,28 +13,25 @@ use tokio_util::sync::CancellationToken;
 use tonic::Request;
 use value::Map;
 
-/// The provider and its cloud.
 pub struct World {
-    /// The provider, as its process has it.
     pub provider: Provider,
-    /// The cloud.
     pub cloud: Emulator,
-    /// Another one, which makes up other values.
-    pub elsewhere: Emulator,
+    /// A second emulator, which generates different values.
+    pub alternate: Emulator,
 }
 
 impl World {
-    /// A configured provider, and a cloud that fills in and rewrites.
+    /// Starts the provider and an emulator that adds defaults and normalizes values.
     pub async fn start() -> Self {
         let mut options = Options::default();
         options.switches.defaults = Defaults::Full;
         options.switches.transforms = true;
-        // Every look at a request is a wait of the provider: it is over at the first, however many there are.
+        // Complete every request on its first poll, because each poll makes the provider wait.
         options.switches.concurrency = 1024;
         options.profile = Profile::test();
         options.profile.looks = 1;
         let cloud = Emulator::builder().options(options).start().await.unwrap();
-        let elsewhere = Emulator::builder().seed(2).start().await.unwrap();
+        let alternate = Emulator::builder().seed(2).start().await.unwrap();
         let catalog = Catalog { resource: generated::resource, package_schema: generated::PACKAGE_SCHEMA_ZST };
         let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
             .knowing(Knowledge { schema, ..Knowledge::NONE });
@@ -45,7 +42,7 @@ impl World {
         }));
         let configure = pb::ConfigureRequest { args: Some(args), ..Default::default() };
         provider.configure(Request::new(configure)).await.unwrap();
-        Self { provider, cloud, elsewhere }
+        Self { provider, cloud, alternate }
     }
 }
 
@@ -53,12 +50,10 @@ fn schema(type_name: &str) -> Option<String> {
     cfn::bundle::Bundle::open(generated::RESOURCE_SCHEMAS_ZST).ok()?.read(type_name).ok()?
 }
 
-/// Values on their way to the provider.
 pub fn wire(map: &Map) -> Bytes {
     encode(map, EncodeOptions::KEEP)
 }
 
-/// Values on their way back.
 pub fn read(wire: &Bytes) -> Map {
     decode(wire, DecodeOptions::KEEP).unwrap()
 }

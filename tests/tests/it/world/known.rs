@@ -1,19 +1,19 @@
-//! What is otherwise than it should be, by nature.
+//! Expected failures.
 
-/// Type, the beginning of what is told of it (`*` for anything), and the reason. Rows that explain nothing fail.
+/// Type, message prefix (`*` matches anything) and reason. An unused row fails the test.
 pub const KNOWN: [[&str; 3]; 10] = [
     ["AWS::ApiGatewayV2::Route", "check: ", "the package has a list where the schema has an object with `items`"],
-    ["AWS::AutoScaling::AutoScalingGroup", "check: ", "the package has a list where the schema also takes a text"],
-    ["AWS::MediaPackage::Asset", "check: ", "required members that only the service sets"],
+    ["AWS::AutoScaling::AutoScalingGroup", "check: ", "the package has a list where the schema also accepts a string"],
+    ["AWS::MediaPackage::Asset", "check: ", "required properties are read-only"],
     ["AWS::CloudWatch::View", "create: ", "no generated name fits the pattern: it begins with `view.`"],
     ["AWS::IoTManagedIntegrations::ManagedThing", "create: ", "no generated name fits the pattern: letters alone"],
     [
         "AWS::EC2::EIP",
         "after import",
-        "the service has `vpc` whatever it was given: an import cannot tell what that was",
+        "the service always returns `vpc`",
     ],
-    ["AWS::EC2::Volume", "after import", "which key an alias stands for is not known where the program is new"],
-    ["AWS::RDS::DBCluster", "after import", "which key an alias stands for is not known where the program is new"],
-    ["AWS::RDS::DBInstance", "after import", "which key an alias stands for is not known where the program is new"],
-    ["AWS::ElastiCache::CacheCluster", "after import", "the service shows less of a version than the program says"],
+    ["AWS::EC2::Volume", "after import", "a KMS alias cannot be matched to its key"],
+    ["AWS::RDS::DBCluster", "after import", "a KMS alias cannot be matched to its key"],
+    ["AWS::RDS::DBInstance", "after import", "a KMS alias cannot be matched to its key"],
+    ["AWS::ElastiCache::CacheCluster", "after import", "the service truncates the version"],
 ];

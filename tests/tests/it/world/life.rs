@@ -1,4 +1,4 @@
-//! The life of one resource, told as the engine tells it.
+//! Drives one resource through its lifecycle.
 
 use std::collections::BTreeMap;
 
@@ -14,22 +14,22 @@ use value::{Map, Urn};
 use crate::world::engine::State;
 use crate::world::environment::{World, read};
 use crate::world::program::{leaves, program, rewritten};
-use crate::world::spellings::respelled;
+use crate::world::spellings::variants_of;
 
-/// What is counted.
+/// Coverage counters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Found {
+pub enum Counter {
     /// Types that can be created.
     Types,
-    /// Programs of which the schema refused a spelling.
-    Refused,
+    /// Variants that the schema rejected.
+    Rejected,
     /// Resources that were created.
     Created,
     /// Leaves that programs sent.
     Sent,
-    /// Leaves that the service keeps otherwise than they were sent.
-    Rewritten,
-    /// Leaves that nobody sent.
+    /// Leaves that the service normalized.
+    Normalized,
+    /// Leaves that the service added.
     FilledIn,
     /// Refreshes after which nothing was planned.
     Refreshed,
@@ -37,41 +37,40 @@ pub enum Found {
     Updated,
     /// Resources that were imported with inputs that preview empty.
     Imported,
-    /// Those of them whose program's inputs had to be recorded.
+    /// Imports that needed a state-only update.
     Recorded,
 }
 
-/// What came of a life.
+/// The results for one type.
 #[derive(Default)]
-pub struct Life {
-    /// How often something was seen.
-    pub found: BTreeMap<Found, usize>,
-    /// What was not as it must be: type, when and path.
+pub struct Report {
+    pub found: BTreeMap<Counter, usize>,
+    /// Failures: type, phase and path.
     pub problems: Vec<[String; 3]>,
 }
 
-impl Life {
-    fn count(&mut self, found: Found, count: usize) {
+impl Report {
+    fn count(&mut self, found: Counter, count: usize) {
         *self.found.entry(found).or_default() += count;
     }
 }
 
-/// Lives the lives of a type: of its largest program, of its smallest, and of those with other spellings.
-pub async fn live(world: &World, resource: Resource) -> Life {
-    let mut life = Life::default();
+/// Tests a type's maximal program, minimal program and variants.
+pub async fn live(world: &World, resource: Resource) -> Report {
+    let mut life = Report::default();
     if resource.handler(Operation::Create).is_none() {
         return life;
     }
-    life.count(Found::Types, 1);
+    life.count(Counter::Types, 1);
     let sized = [Size::Maximal, Size::Minimal].map(|size| program(world, resource, size));
-    let spelled = sized[0].as_ref().map(|largest| respelled(resource, largest)).unwrap_or_default();
+    let spelled = sized[0].as_ref().map(|largest| variants_of(resource, largest)).unwrap_or_default();
     let sized = sized.into_iter().flatten().map(|program| (program, false));
-    for (index, (program, is_respelled)) in sized.chain(spelled.into_iter().map(|other| (other, true))).enumerate() {
+    for (index, (program, is_variant)) in sized.chain(spelled.into_iter().map(|other| (other, true))).enumerate() {
         let urn = Urn::new("dev", "test", None, resource.token(), &format!("thing{index}")).unwrap();
-        let one = One { world, resource, urn: urn.to_string() };
+        let one = Instance { world, resource, urn: urn.to_string() };
         match one.live(&program, &mut life).await {
-            // Whether a spelling fits is not known before.
-            Err(problem) if is_respelled && is_refused(&problem) => life.count(Found::Refused, 1),
+            // A variant may be invalid.
+            Err(problem) if is_variant && is_rejected(&problem) => life.count(Counter::Rejected, 1),
             Err(problem) => life.problems.push([resource.cfn_type().to_owned(), problem, String::new()]),
             Ok(()) => {}
         }
@@ -79,27 +78,27 @@ pub async fn live(world: &World, resource: Resource) -> Life {
     life
 }
 
-fn is_refused(problem: &str) -> bool {
-    problem.starts_with("check: ") || (problem.starts_with("create: ") && is_refusal_of_the_schema(problem))
+fn is_rejected(problem: &str) -> bool {
+    problem.starts_with("check: ") || (problem.starts_with("create: ") && is_schema_rejection(problem))
 }
 
-pub(crate) fn is_refusal_of_the_schema(message: &str) -> bool {
+pub(crate) fn is_schema_rejection(message: &str) -> bool {
     message.contains("Model validation failed")
 }
 
-/// One resource.
-pub(crate) struct One<'w> {
+/// A resource under test.
+pub(crate) struct Instance<'w> {
     pub(crate) world: &'w World,
     pub(crate) resource: Resource,
     pub(crate) urn: String,
 }
 
-impl One<'_> {
-    async fn live(&self, program: &Map, life: &mut Life) -> Result<(), String> {
+impl Instance<'_> {
+    async fn live(&self, program: &Map, life: &mut Report) -> Result<(), String> {
         let mut inputs = self.checked(program, None).await?;
         let mut state = self.created(&inputs).await?;
-        self.look(&state, life)?;
-        self.nothing_planned("create", &state, &inputs, life).await?;
+        self.count_leaves(&state, life)?;
+        self.check_no_diff("create", &state, &inputs, life).await?;
         let can = |operation| self.resource.handler(operation).is_some();
         if can(Operation::Read) {
             state = self.refresh("create", &state, &inputs, life).await?;
@@ -107,9 +106,9 @@ impl One<'_> {
         if can(Operation::Update)
             && let Some((changed, news)) = self.changed(&state, &inputs).await?
         {
-            life.count(Found::Updated, 1);
+            life.count(Counter::Updated, 1);
             inputs = news;
-            self.nothing_planned("update", &changed, &inputs, life).await?;
+            self.check_no_diff("update", &changed, &inputs, life).await?;
             state = self.refresh("update", &changed, &inputs, life).await?;
         }
         if can(Operation::Read) {
@@ -118,20 +117,20 @@ impl One<'_> {
         self.delete(&state).await
     }
 
-    /// Counts what the service made of the program.
-    fn look(&self, state: &State, life: &mut Life) -> Result<(), String> {
+    /// Counts the leaves that the service normalized or added.
+    fn count_leaves(&self, state: &State, life: &mut Report) -> Result<(), String> {
         let sent = to_cfn(&read(&state.inputs), Object::of(self.resource)).map_err(|error| error.to_string())?;
         let kept = self.world.cloud.admin().resources(&Which::one(self.resource.cfn_type(), &state.id));
         let kept = &kept.first().ok_or("it is not in the cloud")?.model;
-        life.count(Found::Created, 1);
-        life.count(Found::Sent, leaves(&sent));
-        life.count(Found::Rewritten, rewritten(&sent, kept));
-        life.count(Found::FilledIn, leaves(kept).saturating_sub(leaves(&sent)));
+        life.count(Counter::Created, 1);
+        life.count(Counter::Sent, leaves(&sent));
+        life.count(Counter::Normalized, rewritten(&sent, kept));
+        life.count(Counter::FilledIn, leaves(kept).saturating_sub(leaves(&sent)));
         Ok(())
     }
 
-    /// With the same program nothing is planned.
-    async fn nothing_planned(&self, when: &str, state: &State, news: &Bytes, life: &mut Life) -> Result<bool, String> {
+    /// Checks that the unchanged program has no diff.
+    async fn check_no_diff(&self, when: &str, state: &State, news: &Bytes, life: &mut Report) -> Result<bool, String> {
         let paths: Vec<String> = self.changes(state, news).await?.into_keys().collect();
         let nothing = paths.is_empty();
         life.problems.extend(paths.into_iter().map(|path| self.problem(&format!("after {when}"), path)));
@@ -139,7 +138,7 @@ impl One<'_> {
     }
 
     /// A refresh leaves the inputs as they are and plans nothing, and a second one changes nothing.
-    async fn refresh(&self, when: &str, state: &State, news: &Bytes, life: &mut Life) -> Result<State, String> {
+    async fn refresh(&self, when: &str, state: &State, news: &Bytes, life: &mut Report) -> Result<State, String> {
         let first = self.read(&state.id, Some(state)).await?;
         let when = format!("{when} and refresh");
         let mut differing = differences(&state.inputs, &first.inputs);
@@ -147,14 +146,14 @@ impl One<'_> {
         differing.extend(differences(&first.outputs, &second.outputs));
         let quiet = differing.is_empty();
         life.problems.extend(differing.into_iter().map(|name| self.problem(&format!("read after {when}"), name)));
-        let nothing = self.nothing_planned(&when, &second, news, life).await?;
-        life.count(Found::Refreshed, usize::from(quiet && nothing));
+        let nothing = self.check_no_diff(&when, &second, news, life).await?;
+        life.count(Counter::Refreshed, usize::from(quiet && nothing));
         Ok(second)
     }
 
     /// After an import the program removes nothing and changes only write-only values. An update that merely records the
     /// program's inputs is expected where they differ from the imported ones.
-    async fn import(&self, id: &str, program: &Bytes, life: &mut Life) -> Result<(), String> {
+    async fn import(&self, id: &str, program: &Bytes, life: &mut Report) -> Result<(), String> {
         let imported = self.read(id, None).await?;
         let news = self.checked(&read(program), Some(&imported.inputs)).await?;
         let changes = self.changes(&imported, &news).await?;
@@ -163,11 +162,11 @@ impl One<'_> {
             let name = path.split(['.', '[']).next().unwrap_or(&path);
             if kind.is_none() && !differences(&imported.inputs, &news).is_empty() {
                 recorded = true;
-            } else if matches!(kind, Some(Kind::Delete | Kind::DeleteReplace)) || !self.is_hidden(name) {
+            } else if matches!(kind, Some(Kind::Delete | Kind::DeleteReplace)) || !self.is_write_only(name) {
                 otherwise.push(path);
             }
         }
-        let found = [(Found::Imported, otherwise.is_empty()), (Found::Recorded, recorded)];
+        let found = [(Counter::Imported, otherwise.is_empty()), (Counter::Recorded, recorded)];
         found.into_iter().for_each(|(found, seen)| life.count(found, usize::from(seen)));
         life.problems.extend(otherwise.into_iter().map(|path| self.problem("after import", path)));
         Ok(())
@@ -177,14 +176,14 @@ impl One<'_> {
         [self.resource.cfn_type().to_owned(), when.to_owned(), path]
     }
 
-    /// Whether no read shows all of this property.
-    fn is_hidden(&self, name: &str) -> bool {
-        let place = Object::of(self.resource).member(name).1;
+    /// Whether any part of the property is write-only.
+    fn is_write_only(&self, name: &str) -> bool {
+        let place = Object::of(self.resource).field(name).1;
         place.hidden() || place.marks.below(Mark::WriteOnly)
     }
 }
 
-/// The names of members that differ.
+/// The names of the properties that differ.
 fn differences(one: &Bytes, other: &Bytes) -> Vec<String> {
     let (one, other) = (read(one), read(other));
     let names = one.keys().chain(other.keys().filter(|name| !one.contains_key(*name)));

@@ -1,17 +1,16 @@
-//! Every real type through the provider's RPCs, in a cloud that behaves as the services do: it fills in what nobody sent,
-//! and keeps values in the form that the service makes of them. What nobody changed must never be planned.
+//! Runs every real type against an emulator that adds defaults and normalizes values. An unchanged program must never
+//! have a diff.
 //!
-//! Each type is created with the largest program that its schema accepts, with the smallest, and with values that some rule
-//! rewrites ([`spellings`]); it is refreshed, changed in one property, refreshed, imported and deleted ([`life`]). [`known`]
-//! has what is otherwise by nature. `WORLD=AWS::EC2` takes the types whose name begins so, and prints what was seen.
+//! Each type is created from a maximal program, a minimal one and [`variants`], then refreshed, updated, imported and
+//! deleted. `WORLD=AWS::EC2` selects types by prefix and prints the counters.
 #![allow(
     clippy::unwrap_used,
     clippy::print_stderr,
-    reason = "a test fails by panicking, and prints what was asked for"
+    reason = "the test panics on failure and prints counters"
 )]
 #![allow(
     clippy::disallowed_methods,
-    reason = "a test reads its tables, and whoever starts it says which types it takes"
+    reason = "reads data files and the WORLD filter"
 )]
 
 mod engine;
@@ -26,16 +25,16 @@ use std::sync::Arc;
 
 use environment::World;
 use known::KNOWN;
-use life::Found;
+use life::Counter;
 use metadata::view::Resource;
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 
-/// How many types are alive at once: their waits overlap.
-const AT_ONCE: usize = 384;
+/// Types run concurrently, so that their waits overlap.
+const CONCURRENCY: usize = 384;
 
 #[test]
-fn nothing_is_planned_that_nobody_changed() {
+fn unchanged_programs_have_no_diff_for_every_type() {
     let wanted = std::env::var("WORLD").ok();
     let is_wanted = |resource: &Resource| wanted.as_ref().is_none_or(|wanted| resource.cfn_type().starts_with(wanted));
     let resources: Vec<Resource> = generated::resources().filter(is_wanted).collect();
@@ -54,29 +53,28 @@ fn nothing_is_planned_that_nobody_changed() {
         eprintln!("{found:#?}");
         return;
     }
-    let idle: Vec<_> = (0..KNOWN.len()).filter(|row| !effective.contains(row)).map(|row| KNOWN[row]).collect();
-    assert!(idle.is_empty(), "without effect: {idle:?}");
-    // Fewer means that the test lost its teeth.
-    for (what, least) in LEAST {
-        assert!(found[&what] >= least, "{what:?}: {found:#?}");
+    let stale: Vec<_> = (0..KNOWN.len()).filter(|row| !effective.contains(row)).map(|row| KNOWN[row]).collect();
+    assert!(stale.is_empty(), "stale expected failures: {stale:?}");
+    // Guards against a silent loss of coverage.
+    for (counter, min) in MIN_COUNTS {
+        assert!(found[&counter] >= min, "{counter:?}: {found:#?}");
     }
 }
 
-/// How much of everything there is at least.
-const LEAST: [(Found, usize); 7] = [
-    (Found::Types, 1_750),
-    (Found::Created, 3_500),
-    (Found::Rewritten, 200),
-    (Found::FilledIn, 10_000),
-    (Found::Refreshed, 6_000),
-    (Found::Updated, 2_900),
-    (Found::Imported, 3_300),
+const MIN_COUNTS: [(Counter, usize); 7] = [
+    (Counter::Types, 1_750),
+    (Counter::Created, 3_500),
+    (Counter::Normalized, 200),
+    (Counter::FilledIn, 10_000),
+    (Counter::Refreshed, 6_000),
+    (Counter::Updated, 2_900),
+    (Counter::Imported, 3_300),
 ];
 
-/// Lives the lives of all types; what was seen, and what is wrong.
-async fn live(resources: Vec<Resource>) -> (BTreeMap<Found, usize>, Vec<[String; 3]>) {
+/// Tests all types and returns the counters and failures.
+async fn live(resources: Vec<Resource>) -> (BTreeMap<Counter, usize>, Vec<[String; 3]>) {
     let world = Arc::new(World::start().await);
-    let permits = Arc::new(Semaphore::new(AT_ONCE));
+    let permits = Arc::new(Semaphore::new(CONCURRENCY));
     let mut lives = JoinSet::new();
     for resource in resources {
         let (world, permits) = (Arc::clone(&world), Arc::clone(&permits));
@@ -88,7 +86,7 @@ async fn live(resources: Vec<Resource>) -> (BTreeMap<Found, usize>, Vec<[String;
     let (mut found, mut problems) = (BTreeMap::new(), Vec::new());
     while let Some(life) = lives.join_next().await {
         let life = life.unwrap();
-        life.found.into_iter().for_each(|(what, count)| *found.entry(what).or_default() += count);
+        life.found.into_iter().for_each(|(counter, count)| *found.entry(counter).or_default() += count);
         problems.extend(life.problems);
     }
     problems.sort_unstable();

@@ -1,5 +1,4 @@
-//! Other spellings of a program's values: those that some rule is about, be it the schema's (`propertyTransform`) or one of
-//! what is known about the service. Values that tests make up are seldom such that a rule makes something else of them.
+//! Program variants whose values trigger a property transform or a known normalization, which random values rarely do.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -10,10 +9,10 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
-/// Programs beyond this number are not tried: no rule has so many cases.
-const MOST: usize = 8;
+/// No rule has more cases than this.
+const MAX_VARIANTS: usize = 8;
 
-/// The texts that a rule is tried with, beside the value in other letters.
+/// Test values by transform expression.
 type Cases = BTreeMap<String, Vec<Json>>;
 
 #[derive(Deserialize)]
@@ -45,14 +44,14 @@ struct Normalize {
     to: Json,
 }
 
-/// What the vectors try each expression of the schemas on.
+/// The inputs of the transform vectors.
 static CASES: LazyLock<Cases> = LazyLock::new(|| {
     let transforms: Vec<Transform> = read("vectors/transforms.yaml");
     let objects = |row: Transform| (plain(&row.expression), row.cases.into_iter().map(|case| case.on).collect());
     transforms.into_iter().map(objects).collect()
 });
 
-/// The forms in which services keep values, by type: paths and forms.
+/// The emulator's normalization rules, by type.
 static FORMS: LazyLock<BTreeMap<String, Vec<Normalize>>> = LazyLock::new(|| {
     let folder = root().join("../emulator/data/forms");
     let files = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
@@ -76,15 +75,15 @@ fn plain(expression: &str) -> String {
     expression.replace("\\/", "/")
 }
 
-/// The programs that are the given one with other spellings where rules hold, as many as the rule with the most cases has.
-pub fn respelled(resource: Resource, program: &Map) -> Vec<Map> {
+/// Returns one variant of `program` per case of the rule with the most cases.
+pub fn variants_of(resource: Resource, program: &Map) -> Vec<Map> {
     let mut found: Vec<(Vec<String>, Vec<Value>)> = Vec::new();
     for (path, expression) in resource.property_transforms() {
         let cases = provider::equality::rewrites::split::alternatives(expression);
         let cases = cases.iter().filter_map(|alternative| CASES.get(&plain(&alternative.text))).flatten();
         let steps: Vec<String> = path.split('/').map(str::to_owned).collect();
         let name = steps.iter().rfind(|step| *step != "*").cloned().unwrap_or_default();
-        let values = cases.filter_map(|object| member(object, &cfn_name(&name))).map(value::json::from_json);
+        let values = cases.filter_map(|object| field(object, &cfn_name(&name))).map(value::json::from_json);
         found.push((steps.clone(), values.collect()));
     }
     for Normalize { path, to } in FORMS.get(resource.cfn_type()).into_iter().flatten() {
@@ -93,13 +92,13 @@ pub fn respelled(resource: Resource, program: &Map) -> Vec<Map> {
         steps[0] = property.name().to_owned();
         found.push((steps, forms(to)));
     }
-    let most = found.iter().map(|(_, values)| values.len() + 1).max().unwrap_or_default().min(MOST);
+    let most = found.iter().map(|(_, values)| values.len() + 1).max().unwrap_or_default().min(MAX_VARIANTS);
     let programs = (0..most).map(|index| {
         let mut program = Value::Object(program.clone());
         for (steps, values) in &found {
             let other = |value: &Value| match index.checked_rem(values.len() + 1)?.checked_sub(1) {
                 Some(index) => values.get(index).cloned(),
-                None => in_other_letters(value),
+                None => swap_case(value),
             };
             put(&mut program, steps, &other);
         }
@@ -108,7 +107,7 @@ pub fn respelled(resource: Resource, program: &Map) -> Vec<Map> {
     programs.filter(|other| other != program).collect()
 }
 
-/// Values that a service keeps in this form.
+/// Values that this normalization affects.
 fn forms(to: &Json) -> Vec<Value> {
     let texts: &[&str] = match to.as_str() {
         Some("key-arn") => &["1234abcd-12ab-34cd-56ef-1234567890ab", "alias/mine"],
@@ -126,14 +125,14 @@ fn cfn_name(name: &str) -> String {
     name.to_lowercase()
 }
 
-/// The member of this name, whatever its letters, at any depth.
-fn member<'j>(json: &'j Json, name: &str) -> Option<&'j Json> {
-    let members = json.as_object()?;
-    let own = members.iter().find(|(other, _)| other.to_lowercase() == name).map(|(_, member)| member);
-    own.or_else(|| members.values().find_map(|inner| member(inner, name)))
+/// Finds a property at any depth, ignoring case.
+fn field<'j>(json: &'j Json, name: &str) -> Option<&'j Json> {
+    let fields = json.as_object()?;
+    let own = fields.iter().find(|(other, _)| other.to_lowercase() == name).map(|(_, field)| field);
+    own.or_else(|| fields.values().find_map(|inner| field(inner, name)))
 }
 
-/// Changes what is at these steps, in all elements.
+/// Replaces the value at this path, in every list element.
 fn put(value: &mut Value, steps: &[String], other: &impl Fn(&Value) -> Option<Value>) {
     match (steps.split_first(), value) {
         (None, value) => {
@@ -144,20 +143,19 @@ fn put(value: &mut Value, steps: &[String], other: &impl Fn(&Value) -> Option<Va
         (Some((step, rest)), Value::Array(items)) if step == "*" => {
             items.iter_mut().for_each(|item| put(item, rest, other));
         }
-        (Some((step, rest)), Value::Object(members)) if step == "*" => {
-            members.values_mut().for_each(|member| put(member, rest, other));
+        (Some((step, rest)), Value::Object(fields)) if step == "*" => {
+            fields.values_mut().for_each(|field| put(field, rest, other));
         }
-        (Some((step, rest)), Value::Object(members)) => {
-            if let Some(member) = members.get_mut(step) {
-                put(member, rest, other);
+        (Some((step, rest)), Value::Object(fields)) => {
+            if let Some(field) = fields.get_mut(step) {
+                put(field, rest, other);
             }
         }
         _ => {}
     }
 }
 
-/// A text with each letter in the other case.
-fn in_other_letters(value: &Value) -> Option<Value> {
+fn swap_case(value: &Value) -> Option<Value> {
     let swapped = |letter: char| match letter.is_ascii_uppercase() {
         true => letter.to_ascii_lowercase(),
         false => letter.to_ascii_uppercase(),
