@@ -1,26 +1,15 @@
-//! The demo's story and the pieces that end-to-end tests are made of: real processes, the real Pulumi engine on a file
-//! backend in a temporary folder, and the local Cloud Control.
+//! End-to-end test support, the demo and the benchmarks. Each crate tests its own behavior; this one combines them.
 //!
-//! What the binaries of this workspace do is tested in their own crates; here they only meet.
+//! | Module | Purpose |
+//! |---|---|
+//! | `harness` | starts and drives the Pulumi CLI, the provider, the emulator and stubs |
+//! | `checks` | static checks of sources and traceability tables |
+//! | `scenarios` | the demo, benchmarks, fuzz targets, and kill, soak and migration tests |
 
-pub mod architecture;
-pub mod bench;
-pub mod binaries;
-pub mod cloud;
-pub mod endpoint;
-pub mod engine_child;
-pub mod fuzz;
-pub mod interop;
-pub mod kills;
-pub mod literals;
-pub mod load;
-pub mod ministack;
-pub mod plan;
-pub mod provider;
-pub mod proxy;
-pub mod random;
-pub mod sandbox;
-pub mod scale;
-pub mod soak;
-pub mod story;
-pub mod table;
+pub mod checks;
+pub mod harness;
+mod released;
+pub mod scenarios;
+
+#[doc(hidden)]
+pub use released::*;

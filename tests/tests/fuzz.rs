@@ -10,8 +10,8 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use tests::binaries::repository;
-use tests::fuzz::{TARGETS, driver};
+use tests::harness::binaries::repository;
+use tests::scenarios::fuzz::{TARGETS, driver};
 
 fn folder(target: &str) -> PathBuf {
     repository().join("tests/corpus").join(target)

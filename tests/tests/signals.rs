@@ -10,10 +10,10 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use serde_json::json;
-use tests::cloud::Cloud;
-use tests::engine_child::{Engine, lives, plugin_behind, signal};
-use tests::proxy::{Call, Phase, Proxy, Verdict};
-use tests::sandbox::Sandbox;
+use tests::harness::cloud::Cloud;
+use tests::harness::engine::{Engine, lives, plugin_behind, signal};
+use tests::harness::proxy::{Call, Phase, Proxy, Verdict};
+use tests::harness::sandbox::Sandbox;
 
 #[path = "signals/ownership.rs"]
 mod ownership;

@@ -24,7 +24,7 @@ fn main() -> ExitCode {
     if profile != "test" {
         println!("Emulator profile: {profile}, seed {seed}.");
     }
-    match tests::story::tell_under(&profile, seed, &mut |line| println!("{line}")) {
+    match tests::scenarios::demo::tell_under(&profile, seed, &mut |line| println!("{line}")) {
         Ok(_) => {
             println!(
                 "\nDemo passed in {} s. To deploy to an AWS account, see examples/README.md.",

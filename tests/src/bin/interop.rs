@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use tests::interop::Interop;
+use tests::scenarios::interop::Interop;
 
 /// Migrates stacks from the Go provider to this one and back.
 #[derive(clap::Parser)]

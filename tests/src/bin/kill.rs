@@ -3,7 +3,7 @@
 
 use std::process::ExitCode;
 
-use tests::kills::{self, tally::Outcome};
+use tests::scenarios::kills::{self, tally::Outcome};
 
 /// Kills the provider and the engine during creates, updates and deletes.
 #[derive(clap::Parser)]

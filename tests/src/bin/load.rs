@@ -5,8 +5,8 @@ use anyhow::{Context, Result};
 use clap::Parser;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use tests::load::phases::Load;
-use tests::load::{Figures, Measured};
+use tests::scenarios::load::phases::Load;
+use tests::scenarios::load::{Figures, Measured};
 
 /// Measures an emulator.
 #[derive(Parser)]

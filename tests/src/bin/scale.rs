@@ -4,8 +4,8 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use tests::interop::PUBLISHED;
-use tests::scale::{Side, measure, table};
+use tests::scenarios::interop::PUBLISHED;
+use tests::scenarios::scale::{Side, measure, table};
 
 /// Measures this provider on a large stack, optionally against the Go provider.
 #[derive(clap::Parser)]

@@ -20,7 +20,7 @@ struct Arguments {
 
 fn main() -> ExitCode {
     let Arguments { seconds, seed, profile } = <Arguments as clap::Parser>::parse();
-    match tests::soak::soak(&profile, seed, 8, Duration::from_secs(seconds)) {
+    match tests::scenarios::soak::soak(&profile, seed, 8, Duration::from_secs(seconds)) {
         Ok(outcome) => {
             println!("soak: {outcome}");
             ExitCode::SUCCESS

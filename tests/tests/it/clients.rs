@@ -17,8 +17,8 @@ use aws_sdk_cloudcontrol::operation::RequestId;
 use aws_sdk_cloudcontrol::types::{
     HandlerErrorCode, Operation, OperationStatus, ProgressEvent, ResourceRequestStatusFilter,
 };
-use tests::binaries::{built, repository};
-use tests::cloud::Cloud;
+use tests::harness::binaries::{built, repository};
+use tests::harness::cloud::Cloud;
 
 const QUEUE: &str = "AWS::SQS::Queue";
 

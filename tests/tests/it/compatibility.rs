@@ -1,6 +1,6 @@
 //! docs/compatibility.md is complete, and what it says about tests is true.
 
-use tests::table::{known_tests, problems, rows};
+use tests::checks::table::{known_tests, problems, rows};
 
 /// Folders whose tests may be named.
 const SOURCES: [&str; 8] =

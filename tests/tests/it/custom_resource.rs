@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use serde_json::{Value as Json, json};
-use tests::endpoint::{Endpoint, Manner};
+use tests::harness::endpoint::{Endpoint, Manner};
 
 use crate::support::{Lifecycle, Provider, Recorded, assert_error, secret};
 

@@ -5,7 +5,7 @@
 mod example;
 
 use emulator::{SWITCHES, Switch, Switches};
-use tests::binaries::repository;
+use tests::harness::binaries::repository;
 
 #[test]
 fn documented_switches_match_the_code() {

@@ -3,9 +3,9 @@
 use std::process::Command;
 
 use serde_json::{Value as Json, json};
-use tests::binaries::{built, repository};
-use tests::cloud::Cloud;
-use tests::sandbox::Sandbox;
+use tests::harness::binaries::{built, repository};
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
 
 use crate::support::{assert_destroys, assert_settled, stack_outputs};
 

@@ -1,8 +1,8 @@
 //! Tests `ExtensionResource` over gRPC.
 
 use serde_json::{Value as Json, json};
-use tests::cloud::Cloud;
-use tests::endpoint::{Endpoint, Manner};
+use tests::harness::cloud::Cloud;
+use tests::harness::endpoint::{Endpoint, Manner};
 
 use crate::support::{Provider, REGION, Recorded, assert_error, secret, unknown};
 

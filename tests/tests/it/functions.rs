@@ -1,8 +1,8 @@
 //! Tests the package's functions over gRPC.
 
 use serde_json::{Value as Json, json};
-use tests::cloud::{ACCOUNT, Cloud};
-use tests::endpoint::{Endpoint, Manner};
+use tests::harness::cloud::{ACCOUNT, Cloud};
+use tests::harness::endpoint::{Endpoint, Manner};
 use tonic::Code;
 
 use crate::support::{Provider, REGION, assert_error, secret, unknown};
@@ -71,7 +71,7 @@ async fn every_function_and_resource_of_the_package_has_a_working_handler() {
         let checked = provider.resource(token.strip_prefix("aws-native:").unwrap()).check(&json!({}), &inputs).await;
         let preview = protocol::pulumirpc::CreateRequest {
             urn: format!("urn:pulumi:dev::shop::{token}::thing"),
-            properties: Some(tests::provider::structure(&checked.unwrap_or_else(|error| panic!("{token}: {error}")))),
+            properties: Some(tests::harness::provider::structure(&checked.unwrap_or_else(|error| panic!("{token}: {error}")))),
             preview: true,
             ..Default::default()
         };

@@ -7,7 +7,7 @@ use codegen::names::NameLock;
 use codegen::overlay::Overlays;
 use codegen::semantics::{self, Semantics};
 use codegen::{Input, Output, Source, generate};
-use tests::binaries::repository;
+use tests::harness::binaries::repository;
 
 /// Runs the generator on the pinned inputs, with the schema files ordered by `arrange`.
 fn output(arrange: impl FnOnce(&mut Vec<Source>)) -> Output {

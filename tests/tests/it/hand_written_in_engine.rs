@@ -3,9 +3,9 @@
 use std::sync::mpsc::{Receiver, channel};
 
 use serde_json::{Value as Json, json};
-use tests::cloud::Cloud;
-use tests::endpoint::{Endpoint, Manner};
-use tests::sandbox::Sandbox;
+use tests::harness::cloud::Cloud;
+use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::sandbox::Sandbox;
 
 use crate::support::{assert_destroys, assert_settled, load_recorded_stack, stack_outputs};
 

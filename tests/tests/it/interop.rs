@@ -1,7 +1,7 @@
 //! Continues a recorded Go provider stack with default tags, secrets, generated names and imports. `make interop` runs
 //! the Go provider itself.
 
-use tests::interop::Interop;
+use tests::scenarios::interop::Interop;
 
 #[test]
 fn go_provider_stack_can_be_continued() {

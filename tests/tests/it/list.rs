@@ -3,9 +3,9 @@
 use protocol::pulumirpc::ListRequest;
 use protocol::pulumirpc::list_response::Response;
 use serde_json::{Value as Json, json};
-use tests::bench::memory_kib;
-use tests::endpoint::{Endpoint, Manner};
-use tests::provider::structure;
+use tests::scenarios::bench::memory_kib;
+use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::provider::structure;
 use tonic::{Code, Status};
 
 use crate::support::{Provider, REGION, assert_error};

@@ -1,9 +1,9 @@
 //! Smoke tests of the emulator's load generator.
 
 use std::sync::Arc;
-use tests::binaries::built;
-use tests::load::phases::Load;
-use tests::load::{Figures, Measured};
+use tests::harness::binaries::built;
+use tests::scenarios::load::phases::Load;
+use tests::scenarios::load::{Figures, Measured};
 
 fn calls(figures: &Figures, count: usize) {
     assert!(figures.rate() > 0.0 && figures.within(1.0) >= figures.within(0.5), "{count} calls were timed");

@@ -2,8 +2,8 @@
 //! immediately and applies patches literally.
 
 use serde_json::json;
-use tests::ministack::Ministack;
-use tests::sandbox::Sandbox;
+use tests::harness::ministack::Ministack;
+use tests::harness::sandbox::Sandbox;
 
 /// The program has one resource of each type.
 const TYPES: [&str; 18] = [

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value as Json, json};
-use tests::cloud::{Cloud, Seen};
-use tests::sandbox::Sandbox;
-use tests::story::resources;
+use tests::harness::cloud::{Cloud, Seen};
+use tests::harness::sandbox::Sandbox;
+use tests::scenarios::demo::resources;
 
 mod explicit_provider;
 mod import;

@@ -2,8 +2,8 @@
 
 use std::process::Command;
 
-use tests::binaries::{built, tools};
-use tests::sandbox::Sandbox;
+use tests::harness::binaries::{built, tools};
+use tests::harness::sandbox::Sandbox;
 
 #[test]
 fn the_cli_binds_every_resource_type_and_function() {
@@ -23,7 +23,7 @@ fn the_cli_binds_every_resource_type_and_function() {
 
 #[test]
 fn misspelled_property_fails_type_checking() {
-    let sandbox = Sandbox::new("first-steps", &tests::endpoint::closed_url().unwrap()).unwrap();
+    let sandbox = Sandbox::new("first-steps", &tests::harness::endpoint::closed_url().unwrap()).unwrap();
     let program = sandbox.program().join("Pulumi.yaml");
     let text = std::fs::read_to_string(&program).unwrap().replace("visibilityTimeout:", "visibilityTimeoot:");
     std::fs::write(&program, text).unwrap();

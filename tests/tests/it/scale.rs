@@ -1,7 +1,7 @@
 //! A hundred resources at once through the real engine; `make scale COUNT=1000` measures more.
 
-use tests::binaries::built;
-use tests::scale::{Side, measure, table};
+use tests::harness::binaries::built;
+use tests::scenarios::scale::{Side, measure, table};
 
 #[test]
 fn a_hundred_resources_at_once_are_created_changed_and_destroyed() {

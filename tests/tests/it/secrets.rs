@@ -1,8 +1,8 @@
 //! Secrets stay out of logs at the highest verbosity and out of errors, with the real engine in between.
 
-use tests::cloud::Cloud;
-use tests::sandbox::{Said, Sandbox};
-use tests::story::{API_KEY, DB_PASSWORD};
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::{Said, Sandbox};
+use tests::scenarios::demo::{API_KEY, DB_PASSWORD};
 
 fn sandbox(endpoint: &str) -> Sandbox {
     let sandbox = Sandbox::new("first-steps", endpoint).unwrap();
@@ -47,7 +47,7 @@ fn validation_errors_contain_no_secrets() {
 
 #[test]
 fn connection_errors_contain_no_secrets() {
-    let url = tests::endpoint::closed_url().unwrap();
+    let url = tests::harness::endpoint::closed_url().unwrap();
 let sandbox = sandbox(&url);
     let said = sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
     assert!(!said.ok);

@@ -7,9 +7,9 @@ use codegen::names::NameLock;
 use codegen::overlay::Overlays;
 use provider::journal::{Journal, Place};
 use serde_json::json;
-use tests::binaries::repository;
-use tests::cloud::Cloud;
-use tests::sandbox::Sandbox;
+use tests::harness::binaries::repository;
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
 
 use crate::support::{assert_destroys, assert_settled, load_recorded_stack};
 

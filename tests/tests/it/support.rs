@@ -4,10 +4,10 @@ use bytes::Bytes;
 use protocol::pulumirpc as rpc;
 use protocol::status::Detail;
 use serde_json::{Value as Json, json};
-use tests::binaries::{built, repository};
-use tests::cloud::Cloud;
-use tests::provider::{Client, Process, properties, structure};
-use tests::sandbox::Sandbox;
+use tests::harness::binaries::{built, repository};
+use tests::harness::cloud::Cloud;
+use tests::harness::provider::{Client, Process, properties, structure};
+use tests::harness::sandbox::Sandbox;
 use tonic::Status;
 use value::Value;
 

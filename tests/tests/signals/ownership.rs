@@ -7,11 +7,11 @@ use std::sync::{Arc, Mutex};
 use protocol::pulumirpc as rpc;
 use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
 use serde_json::json;
-use tests::cloud::Cloud;
-use tests::engine_child::signal;
-use tests::provider::structure;
-use tests::proxy::{Call, Proxy, Verdict};
-use tests::sandbox::Sandbox;
+use tests::harness::cloud::Cloud;
+use tests::harness::engine::signal;
+use tests::harness::provider::structure;
+use tests::harness::proxy::{Call, Proxy, Verdict};
+use tests::harness::sandbox::Sandbox;
 
 use super::{PROGRAM, Fixture};
 
@@ -118,7 +118,7 @@ async fn k10_a_run_that_ends_with_a_signal_and_no_cancel_is_not_resumed() {
     let settings = json!({"region": "eu-west-1", "accessKey": "test", "secretKey": "test"});
     let mut old: Option<String> = None;
     for name in ["INT", "TERM", "INT"] {
-        let mut plugin = Command::new(tests::binaries::built("pulumi-resource-aws-native").unwrap())
+        let mut plugin = Command::new(tests::harness::binaries::built("pulumi-resource-aws-native").unwrap())
             .env_clear()
             .env("PULUMI_AWS_NATIVE_JOURNAL", journal.path())
             .envs([("AWS_ENDPOINT_URL", cloud.url()), ("AWS_EC2_METADATA_DISABLED", "true")])

@@ -2,11 +2,11 @@
 
 use protocol::pulumirpc::diff_response::DiffChanges;
 use serde_json::{Value as Json, json};
-use tests::cloud::Cloud;
-use tests::provider::{properties, structure};
+use tests::harness::cloud::Cloud;
+use tests::harness::provider::{properties, structure};
 use value::Value;
 
-use crate::bad_input::asked::{Calls, BUCKET, CANARY, PARAMETER, assert_alive, configured, secret};
+use crate::bad_input::calls::{Calls, BUCKET, CANARY, PARAMETER, assert_alive, configured, secret};
 
 #[tokio::test]
 async fn every_checkpoint_format_is_repaired() {

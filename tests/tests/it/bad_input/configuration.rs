@@ -2,11 +2,11 @@
 
 use protocol::pulumirpc as rpc;
 use serde_json::json;
-use tests::cloud::Cloud;
-use tests::provider::structure;
+use tests::harness::cloud::Cloud;
+use tests::harness::provider::structure;
 use tonic::Code;
 
-use crate::bad_input::asked::{Calls, BUCKET, CANARY, assert_alive, assert_rejected, settings, started};
+use crate::bad_input::calls::{Calls, BUCKET, CANARY, assert_alive, assert_rejected, settings, started};
 
 #[tokio::test]
 async fn unknown_configuration_keys_fail_strict_validation() {
@@ -44,13 +44,13 @@ async fn invalid_configuration_is_rejected() {
         ("accessKey", json!(CANARY), &["secretKey is missing"]),
         ("token", json!(CANARY), &["accessKey is missing"]),
     ] {
-        let mut all = settings(&tests::endpoint::closed_url().unwrap());
+        let mut all = settings(&tests::harness::endpoint::closed_url().unwrap());
         all[key] = value.clone();
         let status = provider.configure(&all).await.err();
         assert_rejected(&format!("{key}: {value}"), status, Code::InvalidArgument, parts);
     }
     // A key read from a file may end in a newline, which is invalid in a header.
-    let mut all = settings(&tests::endpoint::closed_url().unwrap());
+    let mut all = settings(&tests::harness::endpoint::closed_url().unwrap());
     all["accessKey"] = json!("AKIDEXAMPLE");
     all["secretKey"] = json!("good");
     all["token"] = json!(format!("{CANARY}\n"));
@@ -84,7 +84,7 @@ async fn before_configure_and_configured_twice() {
     for (call, status) in Calls::of(BUCKET, "x").cloud_errors(&mut provider.client).await {
         assert_rejected(call, status, Code::FailedPrecondition, &["not configured", "Configure"]);
     }
-    let settings = settings(&tests::endpoint::closed_url().unwrap());
+    let settings = settings(&tests::harness::endpoint::closed_url().unwrap());
     provider.configure(&settings).await.unwrap();
     provider.configure(&settings).await.unwrap();
     let mut other = settings;

@@ -1,11 +1,11 @@
 //! Missing, incomplete and expired credentials.
 
 use serde_json::json;
-use tests::cloud::Cloud;
-use tests::endpoint::{Endpoint, Manner};
+use tests::harness::cloud::Cloud;
+use tests::harness::endpoint::{Endpoint, Manner};
 use tonic::Code;
 
-use crate::bad_input::asked::{AWS_JSON, Calls, BUCKET, assert_alive, assert_rejected, configured, settings, started};
+use crate::bad_input::calls::{AWS_JSON, Calls, BUCKET, assert_alive, assert_rejected, configured, settings, started};
 
 #[tokio::test]
 async fn expired_credentials() {

@@ -1,8 +1,8 @@
 //! Invalid requests and responses. Each must produce a clear error without crashing the provider, losing state or
 //! leaking a secret.
 
-mod answers;
-mod asked;
+mod responses;
+mod calls;
 mod checkpoints;
 mod configuration;
 mod credentials;

@@ -3,12 +3,12 @@
 use protocol::codec::{EncodeOptions, encode};
 use protocol::pulumirpc as rpc;
 use serde_json::json;
-use tests::cloud::Cloud;
-use tests::provider::structure;
+use tests::harness::cloud::Cloud;
+use tests::harness::provider::structure;
 use tonic::Code;
 use value::Value;
 
-use crate::bad_input::asked::{Calls, BUCKET, STAGE, assert_alive, assert_rejected, configured, secret};
+use crate::bad_input::calls::{Calls, BUCKET, STAGE, assert_alive, assert_rejected, configured, secret};
 
 /// Exceeds the depth limit for requests.
 const DEPTH: usize = 100_000;

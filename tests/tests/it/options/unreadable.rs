@@ -1,8 +1,8 @@
 //! A type without a read handler, with the real engine.
 
 use serde_json::json;
-use tests::cloud::Cloud;
-use tests::sandbox::Sandbox;
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
 
 const TYPE: &str = "AWS::SNS::TopicPolicy";
 const PROGRAM: &str = "name: unreadable

@@ -12,7 +12,7 @@ use tonic::Request;
 use value::Map;
 
 use crate::world::environment::{read, wire};
-use crate::world::life::{Instance, is_schema_rejection};
+use crate::world::lifecycle::{Instance, is_schema_rejection};
 use crate::world::program::others;
 
 #[derive(Clone)]

@@ -8,7 +8,7 @@ use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use provider::rpc::{Catalog, Knowledge, Provider};
 use serde_json::json;
-use tests::provider::structure;
+use tests::harness::provider::structure;
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
 use value::Map;

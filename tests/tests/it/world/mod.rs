@@ -15,17 +15,17 @@
 
 mod engine;
 mod environment;
-mod known;
-mod life;
+mod expected_failures;
+mod lifecycle;
 mod program;
-mod spellings;
+mod variants;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use environment::World;
-use known::KNOWN;
-use life::Counter;
+use expected_failures::KNOWN;
+use lifecycle::Counter;
 use metadata::view::Resource;
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
@@ -80,7 +80,7 @@ async fn live(resources: Vec<Resource>) -> (BTreeMap<Counter, usize>, Vec<[Strin
         let (world, permits) = (Arc::clone(&world), Arc::clone(&permits));
         lives.spawn(async move {
             let _permit = permits.acquire_owned().await;
-            life::live(&world, resource).await
+            lifecycle::live(&world, resource).await
         });
     }
     let (mut found, mut problems) = (BTreeMap::new(), Vec::new());

@@ -1,0 +1,5 @@
+//! Static checks of the repository's sources and tables.
+
+pub mod architecture;
+pub mod literals;
+pub mod table;

@@ -1,0 +1,138 @@
+//! Runs ministack, a third-party AWS mock that shares no code or schemas with our emulator.
+
+use std::fs::File;
+use std::net::TcpListener;
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result, bail, ensure};
+use serde_json::{Value as Json, json};
+
+use crate::harness::binaries::repository;
+
+const START_TIMEOUT: Duration = Duration::from_secs(60);
+
+const STDERR_FILE: &str = "stderr";
+/// Lines of stderr to include in errors.
+const TAIL: usize = 20;
+
+/// ministack reads only the account and region from this header.
+const AUTHORIZATION: &str = "AWS4-HMAC-SHA256 Credential=test/20300101/eu-west-1/cloudcontrolapi/aws4_request, \
+                             SignedHeaders=host, Signature=none";
+
+/// A running ministack; dropping it ends the process.
+pub struct Ministack {
+    process: Child,
+    url: String,
+    folder: tempfile::TempDir,
+}
+
+impl Ministack {
+    /// Installs and starts ministack. Returns `None` if it cannot be installed, and fails on a checksum mismatch.
+    pub fn start() -> Result<Option<Self>> {
+        let script = Command::new(repository().join("scripts/ministack.sh")).stderr(Stdio::inherit()).output()?;
+        ensure!(script.status.success(), "scripts/ministack.sh failed");
+        let command = String::from_utf8(script.stdout)?.trim().to_owned();
+        if command.is_empty() {
+            return Ok(None);
+        }
+        Self::of_command(&mut Command::new(command)).map(Some)
+    }
+
+    /// Starts the program and waits until it responds.
+    fn of_command(command: &mut Command) -> Result<Self> {
+        let folder = tempfile::Builder::new().prefix("ministack-").tempdir()?;
+        // ministack cannot bind port 0. If this port gets taken meanwhile, its stderr shows that.
+        let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
+        let process = command
+            .env("GATEWAY_PORT", port.to_string())
+            .current_dir(folder.path())
+            .stdout(Stdio::null())
+            .stderr(File::create(folder.path().join(STDERR_FILE))?)
+            .spawn()
+            .context("starting ministack")?;
+        let mut ministack = Self { process, url: format!("http://127.0.0.1:{port}"), folder };
+        ministack.wait()?;
+        Ok(ministack)
+    }
+
+    /// `http://127.0.0.1:PORT`.
+    #[must_use]
+    pub fn url(&self) -> &str {
+        &self.url
+    }
+
+    /// Calls Cloud Control. For GetResource, returns the parsed `Properties`.
+    pub fn call(&self, operation: &str, request: &Json) -> Result<Json> {
+        let mut answer = ureq::post(&self.url)
+            .header("x-amz-target", &format!("CloudApiService.{operation}"))
+            .header("authorization", AUTHORIZATION)
+            .config()
+            .http_status_as_error(false)
+            .build()
+            .send_json(request)?;
+        let status = answer.status();
+        let mut answer: Json = answer.body_mut().read_json()?;
+        ensure!(status.is_success(), "{operation} failed: {answer}");
+        if let Some(text) = answer["ResourceDescription"]["Properties"].as_str() {
+            answer = serde_json::from_str(text)?;
+        }
+        Ok(answer)
+    }
+
+    /// The model of a resource.
+    pub fn read(&self, type_name: &str, identifier: &str) -> Result<Json> {
+        self.call("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}))
+    }
+
+    /// The identifiers of the resources of a type.
+    pub fn list(&self, type_name: &str) -> Result<Vec<String>> {
+        let answer = self.call("ListResources", &json!({"TypeName": type_name}))?;
+        let list = answer["ResourceDescriptions"].as_array().cloned().unwrap_or_default();
+        Ok(list.iter().filter_map(|entry| entry["Identifier"].as_str().map(str::to_owned)).collect())
+    }
+
+    fn wait(&mut self) -> Result<()> {
+        let begin = Instant::now();
+        while self.list("AWS::S3::Bucket").is_err() {
+            if let Some(status) = self.process.try_wait()? {
+                bail!("ministack ended with {status}; {}", self.stderr_tail());
+            }
+            if begin.elapsed() > START_TIMEOUT {
+                bail!("ministack does not respond at {}; {}", self.url, self.stderr_tail());
+            }
+            std::thread::park_timeout(Duration::from_millis(50));
+        }
+        Ok(())
+    }
+
+    fn stderr_tail(&self) -> String {
+        let stderr = std::fs::read(self.folder.path().join(STDERR_FILE)).unwrap_or_default();
+        let stderr = String::from_utf8_lossy(&stderr);
+        let lines: Vec<&str> = stderr.lines().collect();
+        let tail = lines.get(lines.len().saturating_sub(TAIL)..).unwrap_or_default();
+        format!("the end of its stderr:\n{}", tail.join("\n"))
+    }
+}
+
+impl Drop for Ministack {
+    fn drop(&mut self) {
+        // The process may have exited already.
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::process::Command;
+
+    #[test]
+    fn startup_error_includes_stderr_tail() {
+        let mut command = Command::new("sh");
+        command.args(["-c", "for line in $(seq 1 30); do echo word-$line >&2; done; exit 3"]);
+        let error = super::Ministack::of_command(&mut command).err().unwrap().to_string();
+        assert!(error.contains("exit status: 3") && error.ends_with("word-29\nword-30"), "{error}");
+        assert!(error.contains("word-11") && !error.contains("word-10"), "{error}");
+    }
+}

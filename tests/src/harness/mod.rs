@@ -1,0 +1,12 @@
+//! Starts and drives the processes under test: the Pulumi CLI, the provider, the emulator and stubs.
+
+pub mod binaries;
+pub mod cloud;
+pub mod endpoint;
+pub mod engine;
+pub mod ministack;
+pub mod plan;
+pub mod provider;
+pub mod proxy;
+pub mod random;
+pub mod sandbox;

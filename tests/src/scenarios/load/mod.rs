@@ -1,0 +1,116 @@
+//! A load generator for the emulator, using persistent connections.
+
+pub mod client;
+pub mod phases;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value as Json;
+use std::io::{BufRead, BufReader};
+use std::net::SocketAddr;
+use std::path::Path;
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
+
+/// Latencies and throughput of a batch of calls.
+#[derive(Debug, Clone, Default)]
+pub struct Figures {
+    /// Microseconds of each call, sorted.
+    micros: Vec<u32>,
+    /// From the first call to the end of the last.
+    pub elapsed: Duration,
+}
+
+impl Figures {
+    /// Creates the statistics from unsorted latencies.
+    #[must_use]
+    pub fn new(mut micros: Vec<u32>, elapsed: Duration) -> Figures {
+        micros.sort_unstable();
+        Figures { micros, elapsed }
+    }
+
+    /// The number of calls.
+    #[must_use]
+    pub fn count(&self) -> usize {
+        self.micros.len()
+    }
+
+    /// Calls per second.
+    #[must_use]
+    pub fn rate(&self) -> f64 {
+        self.micros.len() as f64 / self.elapsed.as_secs_f64().max(f64::EPSILON)
+    }
+
+    /// The latency in milliseconds at quantile `share` (0 to 1), or 0 without calls.
+    #[must_use]
+    pub fn within(&self, share: f64) -> f64 {
+        let last = self.micros.len().saturating_sub(1);
+        let at = (last as f64 * share.clamp(0.0, 1.0)).round() as usize;
+        f64::from(self.micros.get(at).copied().unwrap_or_default()) / 1000.0
+    }
+}
+
+/// A running emulator.
+pub struct Measured {
+    process: Child,
+    /// The listen address.
+    pub address: SocketAddr,
+    /// From the start of the process to the ready line.
+    pub ready: Duration,
+}
+
+impl Measured {
+    /// Starts an emulator and waits for its ready line.
+    pub fn start(program: &Path, flags: &[&str]) -> Result<Measured> {
+        let began = Instant::now();
+        let mut process = Command::new(program)
+            .args(["--port", "0", "--json"])
+            .args(flags)
+            .stdout(Stdio::piped())
+            .spawn()
+            .with_context(|| format!("starting {}", program.display()))?;
+        let stdout = process.stdout.take().context("the emulator has no standard output")?;
+        let mut line = String::new();
+        BufReader::new(stdout).read_line(&mut line)?;
+        let ready = began.elapsed();
+        let said: Json = serde_json::from_str(&line).with_context(|| format!("the emulator printed {line:?}"))?;
+        let address = said["url"].as_str().and_then(|url| url.strip_prefix("http://")).context("no address")?;
+        Ok(Measured { address: address.parse()?, process, ready })
+    }
+
+    /// The memory of the process in KiB.
+    #[must_use]
+    pub fn memory_kib(&self) -> u64 {
+        crate::scenarios::bench::memory_kib(self.process.id(), "VmRSS")
+    }
+
+    /// Stops the emulator gracefully and checks its exit status.
+    pub fn stop(mut self) -> Result<()> {
+        let status = Command::new("kill").arg(self.process.id().to_string()).status()?;
+        ensure!(status.success(), "failed to signal the emulator");
+        let ended = self.process.wait()?;
+        ensure!(ended.success(), "the emulator ended with {ended}");
+        Ok(())
+    }
+}
+
+impl Drop for Measured {
+    fn drop(&mut self) {
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn computes_rate_and_quantiles() {
+        let figures = Figures::new((1..=1_000).rev().collect(), Duration::from_secs(2));
+        assert!(figures.count() == 1_000 && (figures.rate() - 500.0).abs() < 1e-9);
+        for (share, expected) in [(0.0, 0.001), (0.5, 0.501), (0.99, 0.990), (1.0, 1.0)] {
+            assert!((figures.within(share) - expected).abs() < 0.002, "{share}");
+        }
+        assert!(Figures::default().within(0.5).abs() < f64::EPSILON);
+    }
+}
