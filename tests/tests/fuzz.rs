@@ -1,10 +1,5 @@
 //! Replays the fuzz corpora. `FUZZ_SECONDS=N` also fuzzes each target for N seconds (`make fuzz`).
-#![allow(
-    clippy::unwrap_used,
-    clippy::panic,
-    clippy::disallowed_methods,
-    reason = "tests panic on failure"
-)]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, reason = "tests panic on failure")]
 #![allow(clippy::print_stdout, reason = "prints fuzzing statistics")]
 
 use std::path::PathBuf;

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::json;
 use tests::harness::cloud::Cloud;
-use tests::harness::engine::{Engine, lives, plugin_behind, signal};
+use tests::harness::engine::{Engine, is_running, plugin_behind, signal};
 use tests::harness::proxy::{Call, Phase, Proxy, Verdict};
 use tests::harness::sandbox::Sandbox;
 
@@ -90,14 +90,14 @@ impl Fixture {
     }
 
     /// Asserts that the output has the request and the next step, and that at most one poll completed after the signal.
-    fn assert_reported(&self, said: &str) {
+    fn assert_reported(&self, output: &str) {
         for part in [
             "operation CREATE was canceled while it was running; it may still finish",
             "type: AWS::IAM::Role, identifier: slow-",
             &self.token(),
             "next step: run the command again: the state has the resource, and it is read before it is changed",
         ] {
-            assert!(said.contains(part), "{part:?} is not in {said}");
+            assert!(output.contains(part), "{part:?} is not in {output}");
         }
         let calls: Vec<String> = self.delivered.try_iter().map(|call| call.operation).collect();
         let stop = calls.iter().position(|call| call == "CancelResourceRequest").expect("the request is canceled");
@@ -109,7 +109,7 @@ impl Fixture {
     fn assert_recovers(&self) {
         let end = &self.cloud.accepted().unwrap()[0]["event"]["OperationStatus"];
         assert!(end.as_str().unwrap().starts_with("CANCEL_"), "{end}");
-        self.cloud.forget_rules().unwrap();
+        self.cloud.clear_rules().unwrap();
         self.cloud.complete(&self.token()).unwrap();
         self.sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
         assert!(self.sandbox.preview().unwrap().is_empty());
@@ -121,7 +121,7 @@ impl Fixture {
 
 fn wait_for_exit(pid: u32) {
     let begin = Instant::now();
-    while lives(pid) {
+    while is_running(pid) {
         assert!(begin.elapsed() < TIMEOUT, "process {pid} is still running");
         std::thread::park_timeout(Duration::from_millis(5));
     }
@@ -132,9 +132,9 @@ fn c97_interrupted_engine_reports_the_pending_create() {
     let fixture = Fixture::new();
     let (engine, plugin) = fixture.waiting();
     signal("INT", &engine.id().to_string()).unwrap();
-    let said = engine.wait().unwrap();
-    assert!(!said.ok, "{}", said.all());
-    fixture.assert_reported(&said.all());
+    let output = engine.wait().unwrap();
+    assert!(!output.ok, "{}", output.all());
+    fixture.assert_reported(&output.all());
     wait_for_exit(plugin);
     // The service returned an identifier, so it is in the state.
     assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], fixture.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
@@ -148,10 +148,13 @@ fn c97_signaled_provider_reports_the_pending_create() {
         let (engine, plugin) = fixture.waiting();
         signal(name, &plugin.to_string()).unwrap();
         wait_for_exit(plugin);
-        let said = engine.wait().unwrap();
-        assert!(!said.ok, "{name}: {}", said.all());
-        fixture.assert_reported(&said.all());
-        assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], fixture.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
+        let output = engine.wait().unwrap();
+        assert!(!output.ok, "{name}: {}", output.all());
+        fixture.assert_reported(&output.all());
+        assert_eq!(
+            fixture.sandbox.state().unwrap()[0]["id"],
+            fixture.cloud.accepted().unwrap()[0]["event"]["Identifier"]
+        );
         fixture.assert_recovers();
     }
 }
@@ -167,17 +170,17 @@ fn killed_create_is_updated_if_the_program_changed() {
     assert!(!engine.wait().unwrap().ok);
     wait_for_exit(plugin);
     fixture.cloud.complete(&fixture.token()).unwrap();
-    fixture.cloud.forget_rules().unwrap();
-    fixture.sandbox.mend_checkpoint().unwrap();
+    fixture.cloud.clear_rules().unwrap();
+    fixture.sandbox.repair_checkpoint().unwrap();
     fixture.sandbox.succeed(&["cancel", "--yes"]).unwrap();
     fixture.sandbox.edit("one", "two").unwrap();
 
-    let said = fixture.sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
+    let output = fixture.sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
     for part in [
         "has made this resource with other inputs; the state has it now",
         "next step: run the command again: the state has the resource, and it is read before it is changed",
     ] {
-        assert!(!said.ok && said.all().contains(part), "{part:?} is not in {}", said.all());
+        assert!(!output.ok && output.all().contains(part), "{part:?} is not in {}", output.all());
     }
     fixture.sandbox.up().unwrap();
     assert!(fixture.sandbox.preview().unwrap().is_empty());

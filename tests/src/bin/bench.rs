@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use clap::Parser;
+use tests::harness::binaries::{built, repository};
 use tests::scenarios::bench::generator::{self, Run};
 use tests::scenarios::bench::median;
 use tests::scenarios::bench::provider::Provider;
 use tests::scenarios::bench::table::{Row, render};
-use tests::harness::binaries::{built, repository};
 
 /// Measures the release binaries.
 #[derive(Parser)]

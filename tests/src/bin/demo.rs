@@ -18,13 +18,11 @@ struct Arguments {
 fn main() -> ExitCode {
     let Arguments { profile, seed } = <Arguments as clap::Parser>::parse();
     let started = Instant::now();
-    println!(
-        "Running examples/first-steps with the Pulumi CLI against the Cloud Control emulator."
-    );
+    println!("Running examples/first-steps with the Pulumi CLI against the Cloud Control emulator.");
     if profile != "test" {
         println!("Emulator profile: {profile}, seed {seed}.");
     }
-    match tests::scenarios::demo::tell_under(&profile, seed, &mut |line| println!("{line}")) {
+    match tests::scenarios::demo::run_with_profile(&profile, seed, &mut |line| println!("{line}")) {
         Ok(_) => {
             println!(
                 "\nDemo passed in {} s. To deploy to an AWS account, see examples/README.md.",

@@ -31,7 +31,7 @@ fn main() -> ExitCode {
 /// Runs the three migration scenarios, each on its own emulator.
 fn run(peer: &Path, record: bool) -> anyhow::Result<()> {
     let mut listener = |line: &str| println!("{line}");
-    Interop::new(Some(peer), &mut listener)?.there_and_back(record)?;
+    Interop::new(Some(peer), &mut listener)?.round_trip(record)?;
     Interop::new(Some(peer), &mut listener)?.back()?;
     Interop::new(Some(peer), &mut listener)?.after_refreshes()
 }

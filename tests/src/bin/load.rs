@@ -6,7 +6,7 @@ use clap::Parser;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use tests::scenarios::load::phases::Load;
-use tests::scenarios::load::{Figures, Measured};
+use tests::scenarios::load::{EmulatorProcess, Latencies};
 
 /// Measures an emulator.
 #[derive(Parser)]
@@ -47,15 +47,15 @@ async fn main() -> Result<()> {
     restart(&arguments, &state("kept")).await
 }
 
-fn row(state: &str, call: &str, figures: &Figures) {
+fn row(state: &str, call: &str, latencies: &Latencies) {
     println!(
         "| {state} | {call} | {} | {:.0} | {:.2} | {:.2} | {:.2} | {:.2} |",
-        figures.count(),
-        figures.rate(),
-        figures.within(0.5),
-        figures.within(0.95),
-        figures.within(0.99),
-        figures.within(1.0)
+        latencies.count(),
+        latencies.rate(),
+        latencies.within(0.5),
+        latencies.within(0.95),
+        latencies.within(0.99),
+        latencies.within(1.0)
     );
 }
 
@@ -66,7 +66,7 @@ fn flags<'f>(durability: Option<&'f str>, folder: &'f Path) -> Result<Vec<&'f st
 
 /// Prints throughput rows and returns a summary of memory and startup time.
 async fn rates(arguments: &Arguments, name: &str, durability: Option<&str>, folder: &Path) -> Result<String> {
-    let emulator = Measured::start(&arguments.emulator, &flags(durability, folder)?)?;
+    let emulator = EmulatorProcess::start(&arguments.emulator, &flags(durability, folder)?)?;
     let load = Load { address: emulator.address, connections: arguments.connections };
     let idle = emulator.memory_kib();
     let (_, tokens) = load.create(arguments.held, "held").await?;
@@ -96,7 +96,7 @@ async fn rates(arguments: &Arguments, name: &str, durability: Option<&str>, fold
 /// Measures many simultaneously pending requests.
 async fn pending_requests(arguments: &Arguments) -> Result<String> {
     let slow = ["--profile", "realistic", "--time-scale", "1000", "--throttle", "off"];
-    let emulator = Measured::start(&arguments.emulator, &slow)?;
+    let emulator = EmulatorProcess::start(&arguments.emulator, &slow)?;
     let load = Load { address: emulator.address, connections: arguments.connections };
     let (created, tokens) = load.create(arguments.held, "open").await?;
     let (polls, ended) = load.look(tokens, 2).await?;
@@ -115,7 +115,7 @@ async fn pending_requests(arguments: &Arguments) -> Result<String> {
 /// Measures a restart with many persisted resources.
 async fn restart(arguments: &Arguments, folder: &Path) -> Result<()> {
     let flags = flags(Some("os"), folder)?;
-    let emulator = Measured::start(&arguments.emulator, &flags)?;
+    let emulator = EmulatorProcess::start(&arguments.emulator, &flags)?;
     let load = Load { address: emulator.address, connections: arguments.connections };
     let idle = emulator.memory_kib() as f64 / 1024.0;
     let (_, tokens) = load.create(arguments.kept, "kept").await?;
@@ -124,7 +124,7 @@ async fn restart(arguments: &Arguments, folder: &Path) -> Result<()> {
     let before = emulator.memory_kib() as f64 / 1024.0;
     emulator.stop()?;
     let size = std::fs::metadata(folder.join("state.redb")).map_or(0, |file| file.len()) as f64 / f64::from(1 << 20);
-    let again = Measured::start(&arguments.emulator, &flags)?;
+    let again = EmulatorProcess::start(&arguments.emulator, &flags)?;
     let load = Load { address: again.address, ..load };
     let ready = again.ready;
     let memory = again.memory_kib() as f64 / 1024.0;

@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use tests::scenarios::interop::PUBLISHED;
+use tests::scenarios::interop::GO_VERSION;
 use tests::scenarios::scale::{Side, measure, table};
 
 /// Measures this provider on a large stack, optionally against the Go provider.
@@ -46,7 +46,7 @@ fn run(arguments: &Arguments) -> anyhow::Result<String> {
     let mut costs = vec![measure(&ours, *count, profile, *seed)?];
     if let Some(peer) = peer {
         let binary = std::path::absolute(peer.join("pulumi-resource-aws-native"))?;
-        costs.push(measure(&Side { version: PUBLISHED.to_owned(), binary }, *count, profile, *seed)?);
+        costs.push(measure(&Side { version: GO_VERSION.to_owned(), binary }, *count, profile, *seed)?);
     }
     Ok(table(*count, &costs))
 }

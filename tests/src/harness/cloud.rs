@@ -21,7 +21,7 @@ pub struct Cloud {
 
 /// A Cloud Control call in the emulator's log.
 #[derive(Debug, Clone)]
-pub struct Seen {
+pub struct LoggedCall {
     /// For example `UpdateResource`.
     pub operation: String,
     /// For example `AWS::S3::Bucket`.
@@ -29,7 +29,7 @@ pub struct Seen {
     /// The parsed patch document, for updates.
     pub patch: Vec<Json>,
     /// The faults injected into this call.
-    pub met: Vec<Met>,
+    pub met: Vec<Fault>,
     /// Whether it retries an accepted call.
     pub is_repeated: bool,
     /// Whether it returned an HTTP error.
@@ -38,7 +38,7 @@ pub struct Seen {
 
 /// An injected fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Met {
+pub enum Fault {
     /// The call was throttled.
     Throttled,
     /// Accepted, and failed later.
@@ -53,7 +53,7 @@ pub enum Met {
 
 /// Injected faults by kind.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Weather {
+pub struct FaultCounts {
     /// Throttled calls.
     pub throttled: usize,
     /// Operations that were accepted and failed.
@@ -66,22 +66,22 @@ pub struct Weather {
     pub other: usize,
 }
 
-impl Weather {
+impl FaultCounts {
     /// Counts the faults in `calls`.
     #[must_use]
-    pub fn of(calls: &[Seen]) -> Self {
-        let count = |met: Met| calls.iter().flat_map(|call| &call.met).filter(|other| **other == met).count();
+    pub fn of(calls: &[LoggedCall]) -> Self {
+        let count = |met: Fault| calls.iter().flat_map(|call| &call.met).filter(|other| **other == met).count();
         Self {
-            throttled: count(Met::Throttled),
-            failed: count(Met::Failed),
-            polls_failed: count(Met::PollFailed),
-            not_found: count(Met::NotFound),
-            other: count(Met::Other),
+            throttled: count(Fault::Throttled),
+            failed: count(Fault::Failed),
+            polls_failed: count(Fault::PollFailed),
+            not_found: count(Fault::NotFound),
+            other: count(Fault::Other),
         }
     }
 }
 
-impl std::fmt::Display for Weather {
+impl std::fmt::Display for FaultCounts {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let all = [
             (self.throttled, "calls throttled"),
@@ -113,8 +113,8 @@ impl Cloud {
         let stdout = process.stdout.take().context("the emulator has no standard output")?;
         let mut line = String::new();
         BufReader::new(stdout).read_line(&mut line)?;
-        let ready: Json = serde_json::from_str(&line)
-            .with_context(|| format!("expected the emulator's address, got {line:?}"))?;
+        let ready: Json =
+            serde_json::from_str(&line).with_context(|| format!("expected the emulator's address, got {line:?}"))?;
         let url = ready["url"].as_str().context("the emulator printed no address")?.to_owned();
         Ok(Self { process, url })
     }
@@ -125,34 +125,34 @@ impl Cloud {
         &self.url
     }
 
-    /// Every Cloud Control call since the start or the last [`Cloud::forget_requests`], in order.
-    pub fn requests(&self) -> Result<Vec<Seen>> {
+    /// Every Cloud Control call since the start or the last [`Cloud::clear_log`], in order.
+    pub fn requests(&self) -> Result<Vec<LoggedCall>> {
         Ok(self.admin_list("log", "requests")?.iter().map(parse_call).collect())
     }
 
     /// The logged creates, updates and deletes, excluding retries and injected failures.
-    pub fn mutations(&self) -> Result<Vec<Seen>> {
+    pub fn mutations(&self) -> Result<Vec<LoggedCall>> {
         let mutating = ["CreateResource", "UpdateResource", "DeleteResource"];
-        let counts = |call: &Seen| {
+        let counts = |call: &LoggedCall| {
             let is_injected = call.is_refused && !call.met.is_empty();
             mutating.contains(&call.operation.as_str())
                 && !is_injected
                 && !call.is_repeated
-                && !call.met.contains(&Met::Failed)
+                && !call.met.contains(&Fault::Failed)
         };
         Ok(self.requests()?.into_iter().filter(counts).collect())
     }
 
     /// Empties the call log.
-    pub fn forget_requests(&self) -> Result<()> {
+    pub fn clear_log(&self) -> Result<()> {
         ureq::delete(format!("{}/_emu/log", self.url)).call()?;
         Ok(())
     }
 
     /// The live resources of one type: identifier and model.
     pub fn resources(&self, type_name: &str) -> Result<Vec<(String, Json)>> {
-        let matching = self.everything()?.into_iter().filter(|(name, ..)| name == type_name);
-Ok(matching.map(|(_, identifier, model)| (identifier, model)).collect())
+        let matching = self.all_resources()?.into_iter().filter(|(name, ..)| name == type_name);
+        Ok(matching.map(|(_, identifier, model)| (identifier, model)).collect())
     }
 
     /// Modifies a resource out of band.
@@ -172,7 +172,7 @@ impl Drop for Cloud {
     }
 }
 
-fn parse_call(entry: &Json) -> Seen {
+fn parse_call(entry: &Json) -> LoggedCall {
     let patch = match &entry["patchDocument"] {
         Json::String(text) => serde_json::from_str(text).unwrap_or_default(),
         Json::Array(operations) => operations.clone(),
@@ -182,23 +182,23 @@ fn parse_call(entry: &Json) -> Seen {
     let is_refused = entry["status"].as_u64().is_some_and(|status| status >= 400);
     let met = faults(&operation, is_refused, entry);
     let is_repeated = entry["retry"] == true;
-    Seen { operation, type_name: text(&entry["typeName"]), patch, met, is_repeated, is_refused }
+    LoggedCall { operation, type_name: text(&entry["typeName"]), patch, met, is_repeated, is_refused }
 }
 
 /// The faults that affected a call, including delayed effects of earlier ones.
-fn faults(operation: &str, is_refused: bool, entry: &Json) -> Vec<Met> {
+fn faults(operation: &str, is_refused: bool, entry: &Json) -> Vec<Fault> {
     let decisions = entry["decisions"].as_array().map(Vec::as_slice).unwrap_or_default();
     if decisions.is_empty() {
         let has_rule = entry["rules"].as_array().is_some_and(|rules| !rules.is_empty());
-        return if has_rule && is_refused { vec![Met::NotFound] } else { Vec::new() };
+        return if has_rule && is_refused { vec![Fault::NotFound] } else { Vec::new() };
     }
     let kind = |decision: &Json| {
         let name = decision["then"].as_object().and_then(|then| then.keys().next().cloned()).unwrap_or_default();
         match name.as_str() {
-            "poll-error" | "throttle" if operation == "GetResourceRequestStatus" => Met::PollFailed,
-            "throttle" => Met::Throttled,
-            "fail" => Met::Failed,
-            _ => Met::Other,
+            "poll-error" | "throttle" if operation == "GetResourceRequestStatus" => Fault::PollFailed,
+            "throttle" => Fault::Throttled,
+            "fail" => Fault::Failed,
+            _ => Fault::Other,
         }
     };
     let is_immediate = |decision: &&Json| decision["then"].get("not-found-after-create").is_none();

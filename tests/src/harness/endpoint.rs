@@ -2,14 +2,14 @@
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
-use std::sync::{Arc, OnceLock};
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, OnceLock};
 
 use anyhow::{Context, Result};
 
 /// The stub's response to a request.
 #[derive(Debug, Clone)]
-pub enum Manner {
+pub enum Reply {
     /// Status, content type and body.
     Says(u16, &'static str, String),
     /// Accepts the request and never responds.
@@ -24,12 +24,12 @@ pub struct Endpoint {
 
 impl Endpoint {
     /// Listens on a free port and sends the same reply to every request.
-    pub fn start(manner: Manner) -> Result<Self> {
-        Self::scripted(move |_, _| manner.clone())
+    pub fn start(reply: Reply) -> Result<Self> {
+        Self::scripted(move |_, _| reply.clone())
     }
 
     /// Listens on a free port and calls `respond` with the head and the body of each request.
-    pub fn scripted(mut respond: impl FnMut(&str, &str) -> Manner + Send + 'static) -> Result<Self> {
+    pub fn scripted(mut respond: impl FnMut(&str, &str) -> Reply + Send + 'static) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").context("listening")?;
         let url = format!("http://{}", listener.local_addr()?);
         let requests = Arc::new(AtomicUsize::new(0));
@@ -41,8 +41,8 @@ impl Endpoint {
                 let Ok((head, body)) = read_request(&stream) else { continue };
                 counter.fetch_add(1, Ordering::SeqCst);
                 match respond(&head, &body) {
-                    Manner::Silent => silent.push(stream),
-                    Manner::Says(status, kind, body) => {
+                    Reply::Silent => silent.push(stream),
+                    Reply::Says(status, kind, body) => {
                         let head = format!(
                             "HTTP/1.1 {status} Answer\r\ncontent-type: {kind}\r\ncontent-length: {}\r\nconnection: close\r\n\r\n",
                             body.len()
@@ -70,10 +70,10 @@ impl Endpoint {
 
 /// Returns a URL that refuses connections. The port stays bound, so no other server can be listening on it.
 pub fn closed_url() -> Result<String> {
-let socket = tokio::net::TcpSocket::new_v4()?;
-socket.bind(([127, 0, 0, 1], 0).into())?;
-static RESERVED: OnceLock<tokio::net::TcpSocket> = OnceLock::new();
-Ok(format!("http://{}", RESERVED.get_or_init(|| socket).local_addr()?))
+    let socket = tokio::net::TcpSocket::new_v4()?;
+    socket.bind(([127, 0, 0, 1], 0).into())?;
+    static RESERVED: OnceLock<tokio::net::TcpSocket> = OnceLock::new();
+    Ok(format!("http://{}", RESERVED.get_or_init(|| socket).local_addr()?))
 }
 
 fn read_request(stream: &TcpStream) -> std::io::Result<(String, String)> {

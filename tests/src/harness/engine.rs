@@ -10,7 +10,7 @@ use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-use crate::harness::sandbox::{Said, Sandbox};
+use crate::harness::sandbox::{CliOutput, Sandbox};
 
 /// The name of the plugin's executable.
 const PLUGIN: &str = "pulumi-resource-aws-native";
@@ -29,9 +29,9 @@ impl Engine {
     pub fn start(sandbox: &Sandbox, arguments: &[&str]) -> Result<Self> {
         let (out, err) = (tempfile::tempfile()?, tempfile::tempfile()?);
         let mut command = sandbox.command(arguments)?;
-#[cfg(unix)]
-std::os::unix::process::CommandExt::process_group(&mut command, 0);
-let child = command
+        #[cfg(unix)]
+        std::os::unix::process::CommandExt::process_group(&mut command, 0);
+        let child = command
             .stdin(Stdio::null())
             .stdout(out.try_clone()?)
             .stderr(err.try_clone()?)
@@ -47,9 +47,9 @@ let child = command
     }
 
     /// Waits for the CLI to exit.
-    pub fn wait(mut self) -> Result<Said> {
+    pub fn wait(mut self) -> Result<CliOutput> {
         let status = self.child.wait()?;
-        Ok(Said { ok: status.success(), out: read_all(&mut self.out)?, err: read_all(&mut self.err)? })
+        Ok(CliOutput { ok: status.success(), out: read_all(&mut self.out)?, err: read_all(&mut self.err)? })
     }
 
     /// The output so far.
@@ -98,7 +98,7 @@ pub fn signal(name: &str, target: &str) -> Result<()> {
 
 /// Whether a process exists and is not a zombie.
 #[must_use]
-pub fn lives(pid: u32) -> bool {
+pub fn is_running(pid: u32) -> bool {
     stat(pid).is_some_and(|fields| fields.first().is_some_and(|state| state != "Z"))
 }
 
@@ -165,7 +165,7 @@ fn inodes_in(table: &str, address: &str) -> Vec<String> {
 mod tests {
     use std::net::{TcpListener, TcpStream};
 
-    use super::{inodes_in, descends_from, lives, socket_inodes};
+    use super::{descends_from, inodes_in, is_running, socket_inodes};
 
     #[test]
     fn finds_the_socket_of_a_connection() {
@@ -192,6 +192,6 @@ mod tests {
     #[test]
     fn finds_the_current_process() {
         let own = std::process::id();
-        assert!(descends_from(own, own) && lives(own) && !descends_from(own, u32::MAX));
+        assert!(descends_from(own, own) && is_running(own) && !descends_from(own, u32::MAX));
     }
 }

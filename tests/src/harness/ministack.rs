@@ -64,20 +64,20 @@ impl Ministack {
 
     /// Calls Cloud Control. For GetResource, returns the parsed `Properties`.
     pub fn call(&self, operation: &str, request: &Json) -> Result<Json> {
-        let mut answer = ureq::post(&self.url)
+        let mut response = ureq::post(&self.url)
             .header("x-amz-target", &format!("CloudApiService.{operation}"))
             .header("authorization", AUTHORIZATION)
             .config()
             .http_status_as_error(false)
             .build()
             .send_json(request)?;
-        let status = answer.status();
-        let mut answer: Json = answer.body_mut().read_json()?;
-        ensure!(status.is_success(), "{operation} failed: {answer}");
-        if let Some(text) = answer["ResourceDescription"]["Properties"].as_str() {
-            answer = serde_json::from_str(text)?;
+        let status = response.status();
+        let mut response: Json = response.body_mut().read_json()?;
+        ensure!(status.is_success(), "{operation} failed: {response}");
+        if let Some(text) = response["ResourceDescription"]["Properties"].as_str() {
+            response = serde_json::from_str(text)?;
         }
-        Ok(answer)
+        Ok(response)
     }
 
     /// The model of a resource.
@@ -87,8 +87,8 @@ impl Ministack {
 
     /// The identifiers of the resources of a type.
     pub fn list(&self, type_name: &str) -> Result<Vec<String>> {
-        let answer = self.call("ListResources", &json!({"TypeName": type_name}))?;
-        let list = answer["ResourceDescriptions"].as_array().cloned().unwrap_or_default();
+        let response = self.call("ListResources", &json!({"TypeName": type_name}))?;
+        let list = response["ResourceDescriptions"].as_array().cloned().unwrap_or_default();
         Ok(list.iter().filter_map(|entry| entry["Identifier"].as_str().map(str::to_owned)).collect())
     }
 

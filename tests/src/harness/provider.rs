@@ -43,7 +43,10 @@ impl Process {
     pub async fn start(binary: &Path, flags: &[&str], environment: &[(&str, &str)]) -> Result<Self> {
         let log = tempfile::tempfile().context("creating the log file")?;
         let mut command = Command::new(binary);
-        command.args(flags).arg(crate::harness::endpoint::closed_url()?.trim_start_matches("http://")).envs(ENVIRONMENT);
+        command
+            .args(flags)
+            .arg(crate::harness::endpoint::closed_url()?.trim_start_matches("http://"))
+            .envs(ENVIRONMENT);
         for name in UNSET {
             command.env_remove(name);
         }

@@ -94,11 +94,11 @@ fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &
             return Ok(());
         }
         (&cloud).write_all(&request.bytes())?;
-        let Some(answer) = Message::read(&mut responses)? else { bail!("the upstream closed the connection") };
+        let Some(response) = Message::read(&mut responses)? else { bail!("the upstream closed the connection") };
         if listener(&call, Phase::Answered) == Verdict::Drop {
             return Ok(());
         }
-        let sent = (&*client).write_all(&answer.bytes());
+        let sent = (&*client).write_all(&response.bytes());
         if listener(&call, Phase::Delivered) == Verdict::Drop {
             return Ok(());
         }
@@ -155,11 +155,11 @@ mod tests {
     use std::sync::Arc;
 
     use super::{Phase, Proxy, Verdict};
-    use crate::harness::endpoint::{Endpoint, Manner};
+    use crate::harness::endpoint::{Endpoint, Reply};
 
     #[test]
     fn listener_sees_all_three_phases() {
-        let cloud = Endpoint::start(Manner::Says(200, "application/json", "{\"a\":1}".into())).unwrap();
+        let cloud = Endpoint::start(Reply::Says(200, "application/json", "{\"a\":1}".into())).unwrap();
         let (sender, events) = std::sync::mpsc::channel();
         let proxy = Proxy::start(
             cloud.url(),
@@ -185,7 +185,7 @@ mod tests {
 
     #[test]
     fn a_dropped_call_never_arrives() {
-        let cloud = Endpoint::start(Manner::Says(200, "application/json", "{}".into())).unwrap();
+        let cloud = Endpoint::start(Reply::Says(200, "application/json", "{}".into())).unwrap();
         let proxy = Proxy::start(cloud.url(), Arc::new(|_, _| Verdict::Drop)).unwrap();
         assert!(ureq::get(proxy.url()).call().is_err());
         assert_eq!(cloud.requests(), 0);

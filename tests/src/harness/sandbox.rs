@@ -19,7 +19,7 @@ pub struct Sandbox {
 
 /// The result of a CLI run.
 #[derive(Debug, Clone)]
-pub struct Said {
+pub struct CliOutput {
     /// Whether the exit code was 0.
     pub ok: bool,
     /// Standard output.
@@ -28,7 +28,7 @@ pub struct Said {
     pub err: String,
 }
 
-impl Said {
+impl CliOutput {
     /// Everything that was printed.
     #[must_use]
     pub fn all(&self) -> String {
@@ -72,7 +72,7 @@ impl Sandbox {
         let folder = tempfile::Builder::new().prefix("aws-native-").tempdir().context("creating a temporary folder")?;
         let tools = binaries::tools()?;
         let inherited = std::env::var_os("PATH").unwrap_or_default();
-let path = std::env::join_paths(std::iter::once(tools).chain(std::env::split_paths(&inherited)))?;
+        let path = std::env::join_paths(std::iter::once(tools).chain(std::env::split_paths(&inherited)))?;
         let home = folder.path().join("home");
         let backend = folder.path().join("backend");
         std::fs::create_dir_all(&home)?;
@@ -142,9 +142,9 @@ let path = std::env::join_paths(std::iter::once(tools).chain(std::env::split_pat
     }
 
     /// Runs the CLI, whatever its exit code.
-    pub fn run(&self, arguments: &[&str]) -> Result<Said> {
+    pub fn run(&self, arguments: &[&str]) -> Result<CliOutput> {
         let output = self.command(arguments)?.output().context("starting pulumi")?;
-        Ok(Said {
+        Ok(CliOutput {
             ok: output.status.success(),
             out: String::from_utf8_lossy(&output.stdout).into_owned(),
             err: String::from_utf8_lossy(&output.stderr).into_owned(),
@@ -152,10 +152,10 @@ let path = std::env::join_paths(std::iter::once(tools).chain(std::env::split_pat
     }
 
     /// Runs the CLI and fails with its output on a nonzero exit code.
-    pub fn succeed(&self, arguments: &[&str]) -> Result<Said> {
-        let said = self.run(arguments)?;
-        ensure!(said.ok, "pulumi {} failed:\n{}\n{}", arguments.join(" "), said.out, said.err);
-        Ok(said)
+    pub fn succeed(&self, arguments: &[&str]) -> Result<CliOutput> {
+        let output = self.run(arguments)?;
+        ensure!(output.ok, "pulumi {} failed:\n{}\n{}", arguments.join(" "), output.out, output.err);
+        Ok(output)
     }
 
     /// Sets a configuration value of the stack, encrypted when `secret`.
@@ -170,14 +170,14 @@ let path = std::env::join_paths(std::iter::once(tools).chain(std::env::split_pat
     }
 
     /// `pulumi up`.
-    pub fn up(&self) -> Result<Said> {
+    pub fn up(&self) -> Result<CliOutput> {
         self.succeed(&["up", "--yes", "--skip-preview"])
     }
 
     /// The state as `pulumi stack export` writes it: secrets encrypted.
     pub fn export(&self) -> Result<Json> {
-        let said = self.succeed(&["stack", "export"])?;
-        serde_json::from_str(&said.out).context("reading the exported state")
+        let output = self.succeed(&["stack", "export"])?;
+        serde_json::from_str(&output.out).context("reading the exported state")
     }
 
     /// The custom resources in the state, excluding providers.
@@ -189,7 +189,7 @@ let path = std::env::join_paths(std::iter::once(tools).chain(std::env::split_pat
 
     /// Repairs a checkpoint or attributes file that a killed engine left partly written, which makes the stack
     /// unreadable. Returns whether a repair was needed.
-    pub fn mend_checkpoint(&self) -> Result<bool> {
+    pub fn repair_checkpoint(&self) -> Result<bool> {
         let mut torn = false;
         for project in std::fs::read_dir(self.folder.path().join("backend/.pulumi/stacks"))?.filter_map(Result::ok) {
             let (file, attributes) = (project.path().join("dev.json"), project.path().join("dev.json.attrs"));

@@ -3,14 +3,14 @@
 //! Every step verifies what it prints. Results are collected as [`Evidence`], so tests can inspect them without
 //! rerunning the engine.
 
-mod steps;
 mod commands;
+mod steps;
 
 use anyhow::{Context, Result};
 use serde_json::Value as Json;
 
 use self::steps::{STEPS, Step};
-use crate::harness::cloud::{Cloud, Seen, Weather};
+use crate::harness::cloud::{Cloud, FaultCounts, LoggedCall};
 use crate::harness::plan::Plan;
 use crate::harness::sandbox::Sandbox;
 
@@ -25,13 +25,13 @@ pub struct Evidence {
     /// The plan of each step that had a preview, by step.
     pub plans: Vec<(&'static str, Plan)>,
     /// The mutating Cloud Control calls of each step.
-    pub mutations: Vec<(&'static str, Vec<Seen>)>,
+    pub mutations: Vec<(&'static str, Vec<LoggedCall>)>,
     /// The exported state after each step that changed it.
     pub exports: Vec<(&'static str, Json)>,
     /// All CLI output.
     pub said: String,
     /// The injected faults of each command.
-    pub weather: Vec<Weather>,
+    pub weather: Vec<FaultCounts>,
     /// The number of retried commands.
     pub repeated: usize,
 }
@@ -45,13 +45,13 @@ impl Evidence {
 
     /// The mutating calls of `step`.
     #[must_use]
-    pub fn mutations(&self, step: &str) -> Vec<Seen> {
+    pub fn mutations(&self, step: &str) -> Vec<LoggedCall> {
         self.mutations.iter().find(|(name, _)| *name == step).map(|(_, calls)| calls.clone()).unwrap_or_default()
     }
 }
 
 /// A running demo.
-pub struct Story<'a> {
+pub struct Demo<'a> {
     cloud: Cloud,
     sandbox: Sandbox,
     evidence: Evidence,
@@ -62,36 +62,36 @@ pub struct Story<'a> {
 
 /// Runs the demo, passing each output line to `listener`.
 pub fn run(listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
-    tell_under("test", 1, listener)
+    run_with_profile("test", 1, listener)
 }
 
 /// Retries per command under fault injection.
 const MAX_RETRIES: usize = 3;
 
 /// Runs the demo with an emulator profile and seed. If the profile injects failures, failed commands are retried.
-pub fn tell_under(profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
+pub fn run_with_profile(profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
     run_steps(&STEPS, profile, seed, listener)
 }
 
 /// Runs only the create and destroy steps.
-pub fn tell_briefly(profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
+pub fn create_and_destroy(profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
     let [create, .., destroy] = STEPS;
-run_steps(&[create, destroy], profile, seed, listener)
+    run_steps(&[create, destroy], profile, seed, listener)
 }
 
 fn run_steps(steps: &[Step], profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
     let cloud = Cloud::start_with(profile, seed)?;
     let sandbox = Sandbox::new("first-steps", cloud.url())?;
     let attempts = if ["test", "fast", "realistic"].contains(&profile) { 1 } else { 1 + MAX_RETRIES };
-    let mut demo = Story { cloud, sandbox, evidence: Evidence::default(), attempts, listener: listener };
+    let mut demo = Demo { cloud, sandbox, evidence: Evidence::default(), attempts, listener };
     demo.sandbox.configure("apiKey", API_KEY, true)?;
     demo.sandbox.configure("dbPassword", DB_PASSWORD, true)?;
     for (number, (title, step)) in (1..).zip(steps) {
-demo.print("");
-demo.print(&format!("Step {number} of {}: {title}", steps.len()));
-step(&mut demo).with_context(|| format!("step {number}"))?;
-}
-Ok(demo.evidence)
+        demo.print("");
+        demo.print(&format!("Step {number} of {}: {title}", steps.len()));
+        step(&mut demo).with_context(|| format!("step {number}"))?;
+    }
+    Ok(demo.evidence)
 }
 
 /// The URN, ID, inputs and outputs of each resource in an exported state.

@@ -8,12 +8,12 @@ use serde_json::{Value as Json, json};
 use crate::harness::binaries::{built, repository};
 use crate::harness::cloud::Cloud;
 use crate::harness::sandbox::Sandbox;
-use changes::{CHANGES, LOG_GROUP, BROKEN_IN_GO, paths_of, sent, expected};
+use changes::{BROKEN_IN_GO, CHANGES, LOG_GROUP, expected, paths_of, sent};
 
 mod changes;
 
 /// The Go provider version that wrote the recorded states.
-pub const PUBLISHED: &str = "1.84.0";
+pub const GO_VERSION: &str = "1.84.0";
 /// A secret that must never appear as plaintext in our state.
 const API_KEY: &str = "made-up-interop-key";
 const REGION: &str = "eu-west-1";
@@ -30,8 +30,8 @@ impl<'a> Interop<'a> {
     /// Prepares an empty stack and resources to import. `peer` is the Go provider's binary.
     pub fn new(peer: Option<&Path>, listener: &'a mut dyn FnMut(&str)) -> Result<Self> {
         let cloud = Cloud::start()?;
-        cloud.make(REGION, "AWS::S3::Bucket", &json!({"BucketName": "made-by-hand"}))?;
-        cloud.make(REGION, LOG_GROUP, &json!({"LogGroupName": "logs-by-hand", "RetentionInDays": 30}))?;
+        cloud.create_resource(REGION, "AWS::S3::Bucket", &json!({"BucketName": "made-by-hand"}))?;
+        cloud.create_resource(REGION, LOG_GROUP, &json!({"LogGroupName": "logs-by-hand", "RetentionInDays": 30}))?;
         let sandbox = Sandbox::of_program("interop", cloud.url())?;
         sandbox.configure("apiKey", API_KEY, true)?;
         for (key, value) in [("team", "core"), ("cost-center", "seventeen")] {
@@ -52,7 +52,7 @@ impl<'a> Interop<'a> {
 
     /// Creates the stack with the Go provider, updates it with each provider in turn, and destroys it with ours.
     /// `record` saves the initial state as a fixture.
-    pub fn there_and_back(&mut self, record: bool) -> Result<()> {
+    pub fn round_trip(&mut self, record: bool) -> Result<()> {
         self.use_go_provider()?;
         self.up("Go provider: up")?;
         if record {
@@ -73,7 +73,7 @@ impl<'a> Interop<'a> {
         self.ours()?;
         self.ensure_no_changes("this provider")?;
         self.change()?;
-        self.cloud.forget_requests()?;
+        self.cloud.clear_log()?;
         self.up("this provider: up with a change of nearly every resource")?;
         let (expected, sent) = (expected(), sent(&self.cloud.mutations()?));
         let differs = |name: &&String| expected.get(*name) != sent.get(*name);
@@ -117,7 +117,7 @@ impl<'a> Interop<'a> {
         let plan = self.sandbox.preview()?;
         let step = plan.step("update", "logs").context("the drift is not planned to be repaired")?;
         ensure!(plan.steps.len() == 1 && step.changes.keys().eq(["retentionInDays"]), "more than the drift: {plan:?}");
-        self.cloud.forget_requests()?;
+        self.cloud.clear_log()?;
         self.up("this provider: drift of one property, repaired")?;
         let sent = sent(&self.cloud.mutations()?);
         ensure!(sent == paths_of([(LOG_GROUP, ["/RetentionInDays"].as_slice())]), "{sent:?} was sent");
@@ -127,14 +127,14 @@ impl<'a> Interop<'a> {
     /// Destroys the stack and checks that no resource remains.
     pub fn destroy(&mut self, provider: &str) -> Result<()> {
         self.sandbox.succeed(&["destroy", "--yes", "--skip-preview"])?;
-        let left = self.cloud.everything()?;
+        let left = self.cloud.all_resources()?;
         ensure!(left.is_empty(), "resources remain after destroy: {left:?}");
         self.print(&format!("{provider}: destroy, nothing left"));
         Ok(())
     }
 
     fn use_go_provider(&self) -> Result<()> {
-        self.sandbox.use_plugin(PUBLISHED, self.peer.as_deref().context("no Go provider was given")?)
+        self.sandbox.use_plugin(GO_VERSION, self.peer.as_deref().context("no Go provider was given")?)
     }
 
     /// Switches to this provider.
@@ -156,9 +156,9 @@ impl<'a> Interop<'a> {
     fn ensure_no_changes(&mut self, provider: &str) -> Result<()> {
         let plan = self.sandbox.preview()?;
         ensure!(plan.is_empty(), "{provider}: unexpected plan: {plan:#?}");
-        let said = self.sandbox.run(&["refresh", "--yes", "--skip-preview", "--diff", "--expect-no-changes"])?;
-        if !said.ok {
-            bail!("{provider}: the refresh sees changes:\n{}", said.all());
+        let output = self.sandbox.run(&["refresh", "--yes", "--skip-preview", "--diff", "--expect-no-changes"])?;
+        if !output.ok {
+            bail!("{provider}: the refresh sees changes:\n{}", output.all());
         }
         let plan = self.sandbox.preview()?;
         ensure!(plan.is_empty(), "{provider}: unexpected plan after refresh: {plan:#?}");
@@ -181,9 +181,9 @@ impl<'a> Interop<'a> {
     }
 
     fn record(&mut self) -> Result<()> {
-        let said = self.sandbox.succeed(&["stack", "export", "--show-secrets"])?;
+        let output = self.sandbox.succeed(&["stack", "export", "--show-secrets"])?;
         std::fs::create_dir_all(recordings())?;
-        let mut state: Json = serde_json::from_str(&said.out)?;
+        let mut state: Json = serde_json::from_str(&output.out)?;
         strip_volatile_fields(&mut state);
         std::fs::write(recordings().join("state.json"), pretty(&state)?)?;
         std::fs::write(recordings().join("cloud.json"), pretty(&self.cloud.snapshot()?)?)?;
@@ -197,7 +197,7 @@ impl<'a> Interop<'a> {
 }
 
 fn recordings() -> PathBuf {
-    repository().join("tests/states").join(format!("go-{PUBLISHED}"))
+    repository().join("tests/states").join(format!("go-{GO_VERSION}"))
 }
 
 fn pretty(json: &Json) -> Result<String> {

@@ -1,10 +1,10 @@
 //! End-to-end scenarios and benchmarks, shared by the tests and the binaries in `bin/`.
 
 pub mod bench;
+pub mod demo;
 pub mod fuzz;
 pub mod interop;
 pub mod kills;
 pub mod load;
 pub mod scale;
 pub mod soak;
-pub mod demo;

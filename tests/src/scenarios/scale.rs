@@ -9,10 +9,10 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 
-use crate::scenarios::bench::memory_kib;
 use crate::harness::cloud::Cloud;
 use crate::harness::engine::{Engine, plugins, stat};
 use crate::harness::sandbox::Sandbox;
+use crate::scenarios::bench::memory_kib;
 
 /// Usage after a process's last sample is not counted.
 const SAMPLE_INTERVAL: Duration = Duration::from_millis(10);
@@ -53,11 +53,11 @@ pub fn measure(side: &Side, count: usize, profile: &str, seed: u64) -> Result<Co
     let created = run(&sandbox, &up)?;
     ensure_count(&sandbox, &cloud, count)?;
 
-    cloud.forget_requests()?;
+    cloud.clear_log()?;
     sandbox.write_program(&program(count, "second"))?;
     let updated = run(&sandbox, &up)?;
     ensure_count(&sandbox, &cloud, count)?;
-    let changed = cloud.everything()?.iter().filter(|(.., model)| model.to_string().contains("second")).count();
+    let changed = cloud.all_resources()?.iter().filter(|(.., model)| model.to_string().contains("second")).count();
     ensure!(changed == count, "{changed} of {count} resources were updated");
 
     let destroyed = run(&sandbox, &["destroy", "--yes", "--skip-preview", "--suppress-progress", "--parallel", "256"])?;
@@ -66,7 +66,7 @@ pub fn measure(side: &Side, count: usize, profile: &str, seed: u64) -> Result<Co
 }
 
 fn ensure_count(sandbox: &Sandbox, cloud: &Cloud, count: usize) -> Result<()> {
-    let (state, live) = (sandbox.state()?.len(), cloud.everything()?.len());
+    let (state, live) = (sandbox.state()?.len(), cloud.all_resources()?.len());
     ensure!((state, live) == (count, count), "the state has {state}, the cloud {live} of {count} resources");
     Ok(())
 }
@@ -77,10 +77,10 @@ fn run(sandbox: &Sandbox, arguments: &[&str]) -> Result<Cost> {
     let done = Arc::new(AtomicBool::new(false));
     let (pid, flag) = (engine.id(), Arc::clone(&done));
     let observer = std::thread::spawn(move || observe(pid, &flag));
-    let said = engine.wait()?;
+    let output = engine.wait()?;
     done.store(true, Ordering::SeqCst);
     let wall = begin.elapsed().as_secs_f64();
-    ensure!(said.ok, "pulumi {} failed:\n{}", arguments.join(" "), said.all());
+    ensure!(output.ok, "pulumi {} failed:\n{}", arguments.join(" "), output.all());
     let (cpu, peak) = observer.join().unwrap_or_default();
     ensure!(cpu > 0.0, "no plugin CPU time was measured; this requires Linux's /proc");
     Ok(Cost { wall, cpu, peak })

@@ -53,8 +53,8 @@ fn client(region: &'static str) -> Client {
 
 async fn begin(cloud: &Client, name: &str) -> ProgressEvent {
     let desired = format!("{{\"QueueName\":\"{name}\"}}");
-    let answer = cloud.create_resource().type_name(QUEUE).desired_state(desired).send().await.unwrap();
-    answer.progress_event.unwrap()
+    let response = cloud.create_resource().type_name(QUEUE).desired_state(desired).send().await.unwrap();
+    response.progress_event.unwrap()
 }
 
 /// Runs the SDK's waiter and returns the final event.
@@ -201,7 +201,7 @@ async fn rust_sdk_paginators_return_each_item_once() {
 fn boto3_the_aws_cli_and_the_documented_examples_work() {
     let emulator = built("cloudcontrol-emulator").unwrap();
     let output = Command::new(repository().join("scripts/python-clients.sh")).arg(&emulator).output().unwrap();
-    let said = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success(), "{said}\n{}", String::from_utf8_lossy(&output.stderr));
-    println!("{said}");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{stdout}\n{}", String::from_utf8_lossy(&output.stderr));
+    println!("{stdout}");
 }

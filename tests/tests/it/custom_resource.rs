@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use serde_json::{Value as Json, json};
-use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::endpoint::{Endpoint, Reply};
 
 use crate::support::{Lifecycle, Provider, Recorded, assert_error, secret};
 
@@ -36,7 +36,7 @@ struct Aws {
 }
 
 impl Aws {
-    fn handle(&mut self, head: &str, body: &str) -> Manner {
+    fn handle(&mut self, head: &str, body: &str) -> Reply {
         let [method, path] = [0, 1].map(|index| head.split(' ').nth(index).unwrap());
         let (status, body) = match (method, self.objects.get_mut(path)) {
             ("POST", _) => self.invoke(path, &serde_json::from_str(body).unwrap()),
@@ -46,7 +46,7 @@ impl Aws {
             _ if path.starts_with("/responses/") => (404, "<Error><Code>NoSuchKey</Code></Error>".to_owned()),
             _ => (404, "<Error><Code>NoSuchBucket</Code></Error>".to_owned()),
         };
-        Manner::Says(status, "application/octet-stream", body)
+        Reply::Says(status, "application/octet-stream", body)
     }
 
     fn invoke(&mut self, path: &str, event: &Json) -> (u16, String) {
@@ -67,7 +67,7 @@ async fn start<const N: usize>(reactions: [Reaction; N]) -> (Provider, Lifecycle
     let aws = Arc::new(Mutex::new(Aws { reactions: reactions.into(), ..Aws::default() }));
     let shared = aws.clone();
     let endpoint = Endpoint::scripted(move |head, body| shared.lock().unwrap().handle(head, body)).unwrap();
-    let unused = Endpoint::start(Manner::Says(400, "text/plain", String::new())).unwrap();
+    let unused = Endpoint::start(Reply::Says(400, "text/plain", String::new())).unwrap();
     let settings = json!({"endpoints": {"s3": endpoint.url(), "lambda": endpoint.url()}});
     let provider = Provider::start_with(unused.url(), settings, &[("PULUMI_AWS_NATIVE_RPC_LOG", "-")]).await;
     let custom = provider.resource(TOKEN);
@@ -204,7 +204,7 @@ async fn second_response_is_reported_and_ignored() {
 async fn c49_s3_use_path_style_moves_the_bucket_into_the_path() {
     // A proxy sees the whole URL, so the host name is never resolved.
     let proxy = Endpoint::scripted(|head, _| {
-        Manner::Says(
+        Reply::Says(
             400,
             "text/xml",
             format!("<Error><Code>Seen</Code><Message>{}</Message></Error>", head.lines().next().unwrap()),

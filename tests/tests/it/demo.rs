@@ -4,8 +4,8 @@
 use std::sync::OnceLock;
 
 use serde_json::{Value as Json, json};
-use tests::harness::cloud::Seen;
-use tests::scenarios::demo::{API_KEY, DB_PASSWORD, Evidence, run, tell_briefly};
+use tests::harness::cloud::LoggedCall;
+use tests::scenarios::demo::{API_KEY, DB_PASSWORD, Evidence, create_and_destroy, run};
 
 fn evidence() -> &'static Evidence {
     static EVIDENCE: OnceLock<Evidence> = OnceLock::new();
@@ -16,7 +16,7 @@ fn evidence() -> &'static Evidence {
 fn patches(step: &str, type_name: &str) -> Vec<Vec<String>> {
     let updates = evidence().mutations(step).into_iter();
     let updates = updates.filter(|seen| seen.operation == "UpdateResource" && seen.type_name == type_name);
-    updates.map(|seen: Seen| sorted(seen.patch.iter().map(line).collect())).collect()
+    updates.map(|seen: LoggedCall| sorted(seen.patch.iter().map(line).collect())).collect()
 }
 
 fn line(operation: &Json) -> String {
@@ -126,10 +126,10 @@ fn changed(path: &str, kind: &str) -> (String, String) {
 
 #[test]
 fn stack_deploys_and_destroys_under_fault_injection() {
-    let mut said = String::new();
-    let evidence = tell_briefly("chaos", 4, &mut |line| said += &format!("{line}\n")).unwrap();
-    assert_eq!(evidence.weather.len(), 2, "each command records its faults: {said}");
+    let mut output = String::new();
+    let evidence = create_and_destroy("chaos", 4, &mut |line| output += &format!("{line}\n")).unwrap();
+    assert_eq!(evidence.weather.len(), 2, "each command records its faults: {output}");
     let has_faults = evidence.weather.iter().any(|weather| *weather != Default::default());
-    assert_eq!(said.contains("injected faults: "), has_faults, "{said}");
-    assert_eq!(evidence.repeated, said.matches("retrying pulumi").count());
+    assert_eq!(output.contains("injected faults: "), has_faults, "{output}");
+    assert_eq!(evidence.repeated, output.matches("retrying pulumi").count());
 }

@@ -49,7 +49,7 @@ fn run_inline(example: &str, files: &[&str], install: &str, start: &str) -> Json
     shell(&format!("{start} up"));
     let outputs = stack_outputs(&sandbox);
     shell(&format!("{start} destroy"));
-    assert_eq!(cloud.everything().unwrap(), []);
+    assert_eq!(cloud.all_resources().unwrap(), []);
     outputs
 }
 

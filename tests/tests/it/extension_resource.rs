@@ -2,7 +2,7 @@
 
 use serde_json::{Value as Json, json};
 use tests::harness::cloud::Cloud;
-use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::endpoint::{Endpoint, Reply};
 
 use crate::support::{Provider, REGION, Recorded, assert_error, secret, unknown};
 
@@ -50,7 +50,7 @@ async fn c67_extension_patches_what_changed_and_owns_only_what_it_declares() {
     inputs["type"] = "AWS::S3Express::DirectoryBucket".into();
     assert_eq!(extension.diff(&updated, &inputs).await.replaces, ["type"]);
     extension.delete(&refreshed).await.unwrap();
-    assert_eq!(cloud.everything().unwrap(), []);
+    assert_eq!(cloud.all_resources().unwrap(), []);
 }
 
 #[tokio::test]
@@ -78,7 +78,9 @@ async fn c67_extension_honors_nested_create_only_and_write_only_paths() {
 async fn c67_extension_imports_by_type_name_and_identifier() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     let extension = provider.resource(TOKEN);
-    cloud.make(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": "a#b", "RetentionInDays": 7})).unwrap();
+    cloud
+        .create_resource(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": "a#b", "RetentionInDays": 7}))
+        .unwrap();
     let imported = extension.import("AWS::Logs::LogGroup#a#b").await.unwrap();
     let properties = &imported.inputs["properties"];
     assert_eq!(
@@ -115,7 +117,7 @@ async fn partly_created_extension_stays_in_the_state() {
     let event =
         json!({"OperationStatus": "FAILED", "ErrorCode": "NotStabilized", "Identifier": "id-1", "RequestToken": "r"});
     let response = json!({"ProgressEvent": event, "ResourceDescription": {"Properties": r#"{"Size":1,"ID":"id-1"}"#}});
-    let endpoint = Endpoint::start(Manner::Says(200, "application/json", response.to_string())).unwrap();
+    let endpoint = Endpoint::start(Reply::Says(200, "application/json", response.to_string())).unwrap();
     let provider = Provider::start_with(endpoint.url(), json!({}), &[]).await;
     let inputs = json!({"type": "Vendor::Service::Thing", "properties": {"Size": 1}});
     let partial =

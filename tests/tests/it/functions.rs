@@ -2,7 +2,7 @@
 
 use serde_json::{Value as Json, json};
 use tests::harness::cloud::{ACCOUNT, Cloud};
-use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::endpoint::{Endpoint, Reply};
 use tonic::Code;
 
 use crate::support::{Provider, REGION, assert_error, secret, unknown};
@@ -16,8 +16,8 @@ fn put_parameter(cloud: &Cloud, name: &str, kind: &str, value: &str) {
         .unwrap();
 }
 
-fn json_response(status: u16, body: &Json) -> Manner {
-    Manner::Says(status, "application/x-amz-json-1.0", body.to_string())
+fn json_response(status: u16, body: &Json) -> Reply {
+    Reply::Says(status, "application/x-amz-json-1.0", body.to_string())
 }
 
 /// Builds a value for each required property of an object in the package schema.
@@ -71,7 +71,9 @@ async fn every_function_and_resource_of_the_package_has_a_working_handler() {
         let checked = provider.resource(token.strip_prefix("aws-native:").unwrap()).check(&json!({}), &inputs).await;
         let preview = protocol::pulumirpc::CreateRequest {
             urn: format!("urn:pulumi:dev::shop::{token}::thing"),
-            properties: Some(tests::harness::provider::structure(&checked.unwrap_or_else(|error| panic!("{token}: {error}")))),
+            properties: Some(tests::harness::provider::structure(
+                &checked.unwrap_or_else(|error| panic!("{token}: {error}")),
+            )),
             preview: true,
             ..Default::default()
         };
@@ -175,7 +177,9 @@ async fn c71_getters_join_identifier_parts_and_keep_document_keys() {
     assert_error(provider.invoke("iam:getRole", json!({})).await, r#"missing identifier property "roleName""#);
 
     let policy = json!({"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "sts:AssumeRole"}]});
-    cloud.make(REGION, "AWS::IAM::Role", &json!({"RoleName": "app", "AssumeRolePolicyDocument": policy})).unwrap();
+    cloud
+        .create_resource(REGION, "AWS::IAM::Role", &json!({"RoleName": "app", "AssumeRolePolicyDocument": policy}))
+        .unwrap();
     assert_eq!(
         provider.invoke("iam:getRole", json!({"roleName": "app"})).await.unwrap()["assumeRolePolicyDocument"],
         policy
@@ -187,7 +191,7 @@ async fn c73_find_resources_filters_by_properties_and_tags_within_bounds() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     for (name, days, team) in [("a", 7, "shop"), ("b", 14, "shop"), ("c", 14, "bank")] {
         let model = json!({"LogGroupName": name, "RetentionInDays": days, "Tags": [{"Key": "team", "Value": team}]});
-        cloud.make(REGION, "AWS::Logs::LogGroup", &model).unwrap();
+        cloud.create_resource(REGION, "AWS::Logs::LogGroup", &model).unwrap();
     }
     let find = async |mut arguments: Json| {
         arguments["type"] = "AWS::Logs::LogGroup".into();

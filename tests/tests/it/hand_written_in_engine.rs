@@ -4,7 +4,7 @@ use std::sync::mpsc::{Receiver, channel};
 
 use serde_json::{Value as Json, json};
 use tests::harness::cloud::Cloud;
-use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::endpoint::{Endpoint, Reply};
 use tests::harness::sandbox::Sandbox;
 
 use crate::support::{assert_destroys, assert_settled, load_recorded_stack, stack_outputs};
@@ -21,7 +21,7 @@ fn install_function(cloud: &Cloud) -> Receiver<String> {
         ureq::put(url)
             .send_json(json!({"Status": "SUCCESS", "PhysicalResourceId": properties["Name"], "Data": properties}))
             .unwrap();
-        Manner::Says(200, "application/json", "null".to_owned())
+        Reply::Says(200, "application/json", "null".to_owned())
     });
     set_function(cloud, &json!({"forward": format!("{}/", function.unwrap().url())}));
     events
@@ -91,7 +91,9 @@ fn hand_written_resources_continue_from_the_go_providers_state() {
 #[test]
 fn import_option_adopts_an_extension_resource_without_changing_it() {
     let cloud = Cloud::start().unwrap();
-    cloud.make("eu-west-1", "AWS::Logs::LogGroup", &json!({"LogGroupName": "orders", "RetentionInDays": 7})).unwrap();
+    cloud
+        .create_resource("eu-west-1", "AWS::Logs::LogGroup", &json!({"LogGroupName": "orders", "RetentionInDays": 7}))
+        .unwrap();
     let logs = json!({
         "type": "aws-native:index:ExtensionResource",
         "properties": {"type": "AWS::Logs::LogGroup", "properties": {"LogGroupName": "orders"}},

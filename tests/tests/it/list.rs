@@ -3,9 +3,9 @@
 use protocol::pulumirpc::ListRequest;
 use protocol::pulumirpc::list_response::Response;
 use serde_json::{Value as Json, json};
-use tests::scenarios::bench::memory_kib;
-use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::endpoint::{Endpoint, Reply};
 use tests::harness::provider::structure;
+use tests::scenarios::bench::memory_kib;
 use tonic::{Code, Status};
 
 use crate::support::{Provider, REGION, assert_error};
@@ -35,7 +35,9 @@ async fn children_of_a_parent_are_listed_in_pages_with_ids_that_import() {
     const STAGE: &str = "aws-native:apigateway:Stage";
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     for (api, stage) in [("other", "a"), ("api", "a"), ("api", "b"), ("api", "c"), ("api", "d")] {
-        cloud.make(REGION, "AWS::ApiGateway::Stage", &json!({"RestApiId": api, "StageName": stage})).unwrap();
+        cloud
+            .create_resource(REGION, "AWS::ApiGateway::Stage", &json!({"RestApiId": api, "StageName": stage}))
+            .unwrap();
     }
     assert_error(page(&provider, request(STAGE, &json!({}))).await, "missing required property restApiId");
 
@@ -58,14 +60,14 @@ async fn listing_ten_thousand_resources_uses_bounded_memory_and_survives_a_faile
     let endpoint = Endpoint::scripted(move |_, body| {
         calls += 1;
         if calls == 50 {
-            return Manner::Says(400, "application/json", json!({"__type": "AccessDeniedException"}).to_string());
+            return Reply::Says(400, "application/json", json!({"__type": "AccessDeniedException"}).to_string());
         }
         let request: Json = serde_json::from_str(body).unwrap();
         let start: u64 = request["NextToken"].as_str().map_or(0, |token| token.parse().unwrap());
         let end = start + request["MaxResults"].as_u64().unwrap();
         let resources: Json = (start..end).map(|index| json!({"Identifier": format!("{index:01000}")})).collect();
         let response = json!({"ResourceDescriptions": resources, "NextToken": (end < 10_000).then(|| end.to_string())});
-        Manner::Says(200, "application/json", response.to_string())
+        Reply::Says(200, "application/json", response.to_string())
     })
     .unwrap();
     let provider = Provider::start_with(endpoint.url(), json!({}), &[]).await;

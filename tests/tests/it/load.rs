@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use tests::harness::binaries::built;
 use tests::scenarios::load::phases::Load;
-use tests::scenarios::load::{Figures, Measured};
+use tests::scenarios::load::{EmulatorProcess, Latencies};
 
-fn calls(figures: &Figures, count: usize) {
-    assert!(figures.rate() > 0.0 && figures.within(1.0) >= figures.within(0.5), "{count} calls were timed");
+fn calls(latencies: &Latencies, count: usize) {
+    assert!(latencies.rate() > 0.0 && latencies.within(1.0) >= latencies.within(0.5), "{count} calls were timed");
 }
 
 #[tokio::test]
@@ -14,7 +14,7 @@ async fn load_phases_work_across_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let program = built("cloudcontrol-emulator").unwrap();
     let flags = ["--state", folder.path().to_str().unwrap()];
-    let emulator = Measured::start(&program, &flags).unwrap();
+    let emulator = EmulatorProcess::start(&program, &flags).unwrap();
     assert!(emulator.memory_kib() > 0);
     let load = Load { address: emulator.address, connections: 4 };
     let (created, tokens) = load.create(200, "load").await.unwrap();
@@ -23,7 +23,7 @@ async fn load_phases_work_across_a_restart() {
     let (_, identifiers) = load.finish(tokens).await.unwrap();
     emulator.stop().unwrap();
 
-    let emulator = Measured::start(&program, &flags).unwrap();
+    let emulator = EmulatorProcess::start(&program, &flags).unwrap();
     let load = Load { address: emulator.address, ..load };
     calls(&load.read(Arc::new(identifiers), 400).await.unwrap(), 400);
     calls(&load.list(10).await.unwrap(), 4);
@@ -34,7 +34,8 @@ async fn load_phases_work_across_a_restart() {
 async fn a_thousand_requests_are_open_at_once() {
     let program = built("cloudcontrol-emulator").unwrap();
     let emulator =
-        Measured::start(&program, &["--profile", "realistic", "--time-scale", "1000", "--throttle", "off"]).unwrap();
+        EmulatorProcess::start(&program, &["--profile", "realistic", "--time-scale", "1000", "--throttle", "off"])
+            .unwrap();
     let load = Load { address: emulator.address, connections: 16 };
     let (_, tokens) = load.create(1_000, "open").await.unwrap();
     let (looks, ended) = load.look(tokens, 2).await.unwrap();

@@ -107,8 +107,8 @@ fn check_drift(mock: &Ministack, sandbox: &Sandbox) {
     let patch = json!([{"op": "replace", "path": "/RetentionInDays", "value": 1}]).to_string();
     let request = json!({"TypeName": "AWS::Logs::LogGroup", "Identifier": group, "PatchDocument": patch});
     mock.call("UpdateResource", &request).unwrap();
-    let said = sandbox.succeed(&["refresh", "--yes", "--skip-preview", "--diff"]).unwrap();
-    assert!(said.out.contains("retentionInDays"), "{}", said.out);
+    let output = sandbox.succeed(&["refresh", "--yes", "--skip-preview", "--diff"]).unwrap();
+    assert!(output.out.contains("retentionInDays"), "{}", output.out);
     let plan = sandbox.preview().unwrap();
     assert_eq!((plan.steps.len(), plan.step("update", "logs").is_some()), (1, true), "{plan:?}");
     sandbox.up().unwrap();

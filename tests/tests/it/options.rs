@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value as Json, json};
-use tests::harness::cloud::{Cloud, Seen};
+use tests::harness::cloud::{Cloud, LoggedCall};
 use tests::harness::sandbox::Sandbox;
 use tests::scenarios::demo::resources;
 
@@ -18,7 +18,7 @@ const REGION: &str = "eu-west-1";
 fn stack(resources: &str) -> (Cloud, Sandbox) {
     let (cloud, sandbox) = planned(resources);
     sandbox.up().unwrap();
-    cloud.forget_requests().unwrap();
+    cloud.clear_log().unwrap();
     (cloud, sandbox)
 }
 
@@ -36,7 +36,7 @@ fn order(cloud: &Cloud) -> Vec<String> {
 }
 
 /// The paths of a patch.
-fn paths(seen: &Seen) -> Vec<&str> {
+fn paths(seen: &LoggedCall) -> Vec<&str> {
     seen.patch.iter().map(|operation| operation["path"].as_str().unwrap()).collect()
 }
 
@@ -166,7 +166,7 @@ fn unchanged_explicit_name_deletes_first_and_generated_name_does_not() {
     sandbox.edit("path: /one/", "path: /first/").unwrap();
     sandbox.up().unwrap();
     assert_eq!(order(&cloud), ["CreateResource AWS::IAM::Role", "DeleteResource AWS::IAM::Role"]);
-    cloud.forget_requests().unwrap();
+    cloud.clear_log().unwrap();
     sandbox.edit("path: /two/", "path: /second/").unwrap();
     sandbox.up().unwrap();
     assert_eq!(order(&cloud), ["DeleteResource AWS::IAM::Role", "CreateResource AWS::IAM::Role"]);
@@ -180,8 +180,8 @@ fn protect_prevents_deletion() {
     options: { protect: true }
 ",
     );
-    let said = sandbox.run(&["destroy", "--yes", "--skip-preview"]).unwrap();
-    assert!(!said.ok && said.all().contains("protect"), "{}", said.all());
+    let output = sandbox.run(&["destroy", "--yes", "--skip-preview"]).unwrap();
+    assert!(!output.ok && output.all().contains("protect"), "{}", output.all());
     assert_eq!((sandbox.state().unwrap().len(), cloud.resources("AWS::S3::Bucket").unwrap().len()), (1, 1));
     assert_eq!(order(&cloud), Vec::<String>::new());
     // Removing it from the program does not delete it either.
@@ -263,14 +263,14 @@ fn custom_timeout_stops_the_wait_and_the_next_run_resumes() {
 ",
     );
     cloud.rule(&json!({"when": {"operation": "create", "type": "AWS::IAM::Role"}, "then": {"stuck": {}}})).unwrap();
-    let said = sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
-    let text = said.all();
-    assert!(!said.ok && text.contains("operation CREATE did not finish within 2 s"), "{text}");
+    let output = sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
+    let text = output.all();
+    assert!(!output.ok && text.contains("operation CREATE did not finish within 2 s"), "{text}");
     let token = cloud.accepted().unwrap()[0]["token"].as_str().unwrap().to_owned();
     assert!(text.contains(&token), "{text}");
     // The program chose the name, so an unfinished request does not prove that the role is ours.
     assert!(sandbox.state().unwrap().is_empty() && text.contains("so it is not recorded"), "{text}");
-    cloud.forget_rules().unwrap();
+    cloud.clear_rules().unwrap();
     sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
     assert!(sandbox.preview().unwrap().is_empty());
     assert_eq!(cloud.resources("AWS::IAM::Role").unwrap().len(), 1);

@@ -29,7 +29,7 @@ fn misspelled_property_fails_type_checking() {
     std::fs::write(&program, text).unwrap();
     sandbox.configure("apiKey", "one", true).unwrap();
     sandbox.configure("dbPassword", "two", true).unwrap();
-    let said = sandbox.run(&["preview"]).unwrap();
-    assert!(!said.ok);
-    assert!(format!("{}{}", said.out, said.err).contains("visibilityTimeoot"), "{}\n{}", said.out, said.err);
+    let output = sandbox.run(&["preview"]).unwrap();
+    assert!(!output.ok);
+    assert!(format!("{}{}", output.out, output.err).contains("visibilityTimeoot"), "{}\n{}", output.out, output.err);
 }

@@ -206,5 +206,5 @@ pub fn assert_settled(sandbox: &Sandbox) {
 #[track_caller]
 pub fn assert_destroys(sandbox: &Sandbox, cloud: &Cloud) {
     sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
-    assert_eq!(cloud.everything().unwrap(), []);
+    assert_eq!(cloud.all_resources().unwrap(), []);
 }

@@ -66,8 +66,8 @@ fn diagnostics(token: &str, news: Map) -> Vec<String> {
         naming: None,
     };
     let facts = Facts { schema: Some(&schema), absent: None };
-    let answer = check_with(resource, request, &Settings::default(), facts).unwrap();
-    answer.failures.into_iter().map(|failure| failure.reason).chain(answer.warnings).collect()
+    let response = check_with(resource, request, &Settings::default(), facts).unwrap();
+    response.failures.into_iter().map(|failure| failure.reason).chain(response.warnings).collect()
 }
 
 #[test]
@@ -176,10 +176,10 @@ fn agrees_with_json_schema_vectors() {
             naming: None,
         };
         let facts = Facts { schema: Some(&schema), absent: None };
-        let answer = check_with(resource, request, &Settings::default(), facts).unwrap();
+        let response = check_with(resource, request, &Settings::default(), facts).unwrap();
         count += 1;
-        if answer.warnings.is_empty() != row.texts.is_empty() {
-            wrong.push(format!("{}: {:?}, not {:?}", row.about, answer.warnings, row.texts));
+        if response.warnings.is_empty() != row.texts.is_empty() {
+            wrong.push(format!("{}: {:?}, not {:?}", row.about, response.warnings, row.texts));
         }
     }
     assert!(wrong.is_empty(), "{} of {count} differ:\n{}", wrong.len(), wrong.join("\n"));

@@ -13,7 +13,7 @@ use tests::harness::provider::structure;
 use tests::harness::proxy::{Call, Proxy, Verdict};
 use tests::harness::sandbox::Sandbox;
 
-use super::{PROGRAM, Fixture};
+use super::{Fixture, PROGRAM};
 
 const UP: &[&str] = &["up", "--yes", "--skip-preview"];
 const DESTROY: &[&str] = &["destroy", "--yes", "--skip-preview"];
@@ -33,7 +33,7 @@ fn interrupt(fixture: &Fixture) {
     let output = engine.wait().unwrap().all();
     assert!(output.contains(&fixture.token()) && output.contains("so it is not recorded"), "{output}");
     assert!(fixture.sandbox.state().unwrap().is_empty());
-    fixture.cloud.forget_rules().unwrap();
+    fixture.cloud.clear_rules().unwrap();
     fixture.cloud.complete(&fixture.token()).unwrap();
 }
 
@@ -42,14 +42,14 @@ fn k01_an_interrupted_create_does_not_adopt_a_foreign_resource() {
     let fixture = Fixture::of(PROGRAM);
     fixture
         .cloud
-        .make("eu-west-1", "AWS::IAM::Role", &json!({"RoleName": "slow", "AssumeRolePolicyDocument": {}}))
+        .create_resource("eu-west-1", "AWS::IAM::Role", &json!({"RoleName": "slow", "AssumeRolePolicyDocument": {}}))
         .unwrap();
-    let before = fixture.cloud.everything().unwrap();
+    let before = fixture.cloud.all_resources().unwrap();
     interrupt(&fixture);
     let output = fixture.sandbox.run(UP).unwrap();
     assert!(!output.ok && output.all().contains("AlreadyExists"), "{}", output.all());
     fixture.sandbox.succeed(DESTROY).unwrap();
-    assert_eq!(fixture.cloud.everything().unwrap(), before);
+    assert_eq!(fixture.cloud.all_resources().unwrap(), before);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use super::{ACCOUNT, Cloud, text};
 
 impl Cloud {
     /// All live resources: type, identifier and model.
-    pub fn everything(&self) -> Result<Vec<(String, String, Json)>> {
+    pub fn all_resources(&self) -> Result<Vec<(String, String, Json)>> {
         let list = self.admin_list("resources", "resources")?;
         Ok(list
             .iter()
@@ -18,31 +18,31 @@ impl Cloud {
     /// All accepted requests with their current status.
     pub fn accepted(&self) -> Result<Vec<Json>> {
         self.admin_list("requests", "requests")
-}
+    }
 
-pub(super) fn admin_list(&self, route: &str, key: &str) -> Result<Vec<Json>> {
-let body: Json = ureq::get(format!("{}/_emu/{route}", self.url)).call()?.body_mut().read_json()?;
-body.as_array().or_else(|| body[key].as_array()).cloned().with_context(|| format!("expected a list of {key}"))
-}
+    pub(super) fn admin_list(&self, route: &str, key: &str) -> Result<Vec<Json>> {
+        let body: Json = ureq::get(format!("{}/_emu/{route}", self.url)).call()?.body_mut().read_json()?;
+        body.as_array().or_else(|| body[key].as_array()).cloned().with_context(|| format!("expected a list of {key}"))
+    }
 
     /// Creates a resource out of band and returns its identifier.
-    pub fn make(&self, region: &str, type_name: &str, model: &Json) -> Result<String> {
+    pub fn create_resource(&self, region: &str, type_name: &str, model: &Json) -> Result<String> {
         let body = json!({"account": ACCOUNT, "region": region, "type": type_name, "model": model});
-        let mut answer = ureq::post(format!("{}/_emu/resources", self.url))
+        let mut response = ureq::post(format!("{}/_emu/resources", self.url))
             .config()
             .http_status_as_error(false)
             .build()
             .send_json(body)?;
-        let status = answer.status();
-        let created: Json = answer.body_mut().read_json()?;
+        let status = response.status();
+        let created: Json = response.body_mut().read_json()?;
         ensure!(status.is_success(), "the emulator rejected the resource: {status} {created}");
         Ok(text(&created["identifier"]))
     }
 
     /// Adds a fault injection rule and returns its ID.
     pub fn rule(&self, rule: &Json) -> Result<String> {
-        let answer: Json = ureq::post(format!("{}/_emu/rules", self.url)).send_json(rule)?.body_mut().read_json()?;
-        Ok(text(&answer["id"]))
+        let response: Json = ureq::post(format!("{}/_emu/rules", self.url)).send_json(rule)?.body_mut().read_json()?;
+        Ok(text(&response["id"]))
     }
 
     /// Finishes a request.
@@ -52,7 +52,7 @@ body.as_array().or_else(|| body[key].as_array()).cloned().with_context(|| format
     }
 
     /// Removes all added rules.
-    pub fn forget_rules(&self) -> Result<()> {
+    pub fn clear_rules(&self) -> Result<()> {
         ureq::delete(format!("{}/_emu/rules", self.url)).call()?;
         Ok(())
     }

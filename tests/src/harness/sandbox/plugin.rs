@@ -19,12 +19,12 @@ impl Sandbox {
         std::fs::create_dir_all(&folder)?;
         let binary = binary.canonicalize().with_context(|| format!("looking for {}", binary.display()))?;
         let plugin = folder.join(format!("pulumi-resource-aws-native{}", std::env::consts::EXE_SUFFIX));
-#[cfg(unix)]
-std::os::unix::fs::symlink(binary, plugin).context("linking the plugin")?;
-// Creating a symlink on Windows requires a privilege.
-#[cfg(not(unix))]
-std::fs::copy(binary, plugin).context("copying the plugin")?;
-Ok(())
+        #[cfg(unix)]
+        std::os::unix::fs::symlink(binary, plugin).context("linking the plugin")?;
+        // Creating a symlink on Windows requires a privilege.
+        #[cfg(not(unix))]
+        std::fs::copy(binary, plugin).context("copying the plugin")?;
+        Ok(())
     }
 
     /// Installs the freshly built plugin from its archive, as users do.

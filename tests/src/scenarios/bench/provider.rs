@@ -34,8 +34,8 @@ impl Provider {
     /// GetSchema once: milliseconds and megabytes served.
     pub async fn schema(&mut self) -> Result<(f64, f64)> {
         let started = Instant::now();
-        let answer = self.process.client.get_schema(rpc::GetSchemaRequest::default()).await?.into_inner();
-        Ok((started.elapsed().as_secs_f64() * 1e3, answer.schema.len() as f64 / 1e6))
+        let response = self.process.client.get_schema(rpc::GetSchemaRequest::default()).await?.into_inner();
+        Ok((started.elapsed().as_secs_f64() * 1e3, response.schema.len() as f64 / 1e6))
     }
 
     /// Configures against an endpoint that is never called.

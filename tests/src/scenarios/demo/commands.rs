@@ -3,11 +3,11 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::Value as Json;
 
-use super::{MAX_RETRIES, Story};
-use crate::harness::cloud::Weather;
+use super::{Demo, MAX_RETRIES};
+use crate::harness::cloud::FaultCounts;
 use crate::harness::plan::Plan;
 
-impl Story<'_> {
+impl Demo<'_> {
     pub(super) fn preview(&mut self, step: &'static str) -> Result<Plan> {
         let plan = self.sandbox.preview()?;
         for change in &plan.steps {
@@ -34,16 +34,16 @@ impl Story<'_> {
     /// Clears the call log and runs the CLI, retrying under fault injection.
     pub(super) fn run(&mut self, arguments: &[&str]) -> Result<String> {
         let command = arguments.first().copied().unwrap_or_default();
-        self.cloud.forget_requests()?;
+        self.cloud.clear_log()?;
         for attempt in 1.. {
-            let said = self.sandbox.run(arguments)?;
-            self.evidence.said.push_str(&said.out);
-            self.evidence.said.push_str(&said.err);
-            if said.ok {
+            let output = self.sandbox.run(arguments)?;
+            self.evidence.said.push_str(&output.out);
+            self.evidence.said.push_str(&output.err);
+            if output.ok {
                 self.print_faults()?;
-                return Ok(said.out);
+                return Ok(output.out);
             }
-            let text = format!("{}\n{}", said.out, said.err);
+            let text = format!("{}\n{}", output.out, output.err);
             ensure!(attempt < self.attempts, "pulumi {} failed:\n{text}", arguments.join(" "));
             let reason =
                 text.lines().map(str::trim).find(|line| line.starts_with("error:") && !line.contains("update failed"));
@@ -56,8 +56,8 @@ impl Story<'_> {
 
     /// Prints the faults injected since the call log was cleared.
     fn print_faults(&mut self) -> Result<()> {
-        let weather = Weather::of(&self.cloud.requests()?);
-        if weather != Weather::default() {
+        let weather = FaultCounts::of(&self.cloud.requests()?);
+        if weather != FaultCounts::default() {
             self.print(&format!("   injected faults: {weather}"));
         }
         self.evidence.weather.push(weather);
@@ -69,8 +69,6 @@ impl Story<'_> {
         ensure!(resources.len() == 1, "{} resources of type {type_name}", resources.len());
         resources.pop().context("no resource")
     }
-
-    
 
     pub(super) fn print(&mut self, line: &str) {
         (self.listener)(line.trim_end());

@@ -3,22 +3,26 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use super::{API_KEY, DB_PASSWORD, Story, resources};
+use super::{API_KEY, DB_PASSWORD, Demo, resources};
 
 /// A title and the function that runs the step.
-pub(super) type Step = (&'static str, fn(&mut Story<'_>) -> Result<()>);
+pub(super) type Step = (&'static str, fn(&mut Demo<'_>) -> Result<()>);
 
 pub(super) const STEPS: [Step; 7] = [
-("Create the stack (pulumi up)", |demo| demo.create()),
-("Confirm that there is nothing left to do (pulumi preview)", |demo| demo.empty_preview()),
-("Change one nested property (pulumi config set versioning Suspended; pulumi up)", |demo| demo.nested_change()),
-("Confirm that there is no drift (pulumi refresh)", |demo| demo.empty_refresh()),
-("Detect and repair an out-of-band change to log retention (pulumi refresh; pulumi up)", |demo| demo.drift_and_repair()),
-("Rename a table, which forces a replacement (pulumi config set ordersTable ...; pulumi up)", |demo| demo.replacement()),
-("Delete the stack (pulumi destroy)", |demo| demo.destroy()),
+    ("Create the stack (pulumi up)", |demo| demo.create()),
+    ("Confirm that there is nothing left to do (pulumi preview)", |demo| demo.empty_preview()),
+    ("Change one nested property (pulumi config set versioning Suspended; pulumi up)", |demo| demo.nested_change()),
+    ("Confirm that there is no drift (pulumi refresh)", |demo| demo.empty_refresh()),
+    ("Detect and repair an out-of-band change to log retention (pulumi refresh; pulumi up)", |demo| {
+        demo.drift_and_repair()
+    }),
+    ("Rename a table, which forces a replacement (pulumi config set ordersTable ...; pulumi up)", |demo| {
+        demo.replacement()
+    }),
+    ("Delete the stack (pulumi destroy)", |demo| demo.destroy()),
 ];
 
-impl Story<'_> {
+impl Demo<'_> {
     fn create(&mut self) -> Result<()> {
         let plan = self.preview("create")?;
         let creates = plan.steps.iter().filter(|step| step.operation == "create").count();
@@ -74,9 +78,9 @@ impl Story<'_> {
         let (group, _) = self.only("AWS::Logs::LogGroup")?;
         let patch = json!([{"op": "replace", "path": "/RetentionInDays", "value": 1}]);
         self.cloud.drift("AWS::Logs::LogGroup", &group, &patch)?;
-        let said = self.run(&["refresh", "--yes", "--skip-preview", "--diff"])?;
-        let shown = said.lines().find(|line| line.contains("retentionInDays"));
-        let shown = shown.with_context(|| format!("the refresh does not show the drift:\n{said}"))?;
+        let output = self.run(&["refresh", "--yes", "--skip-preview", "--diff"])?;
+        let shown = output.lines().find(|line| line.contains("retentionInDays"));
+        let shown = shown.with_context(|| format!("the refresh does not show the drift:\n{output}"))?;
         self.print(&format!("   refresh: aws-native:logs:LogGroup workerLogs {}", shown.trim()));
         let plan = self.preview("drift")?;
         let step = plan.step("update", "workerLogs").context("the preview does not repair the log group")?;

@@ -16,7 +16,7 @@ use tonic::{Code, Request, Status};
 use value::{Map, Value};
 
 use super::{documents, feature, size, thing};
-use crate::harness::endpoint::{Endpoint, Manner};
+use crate::harness::endpoint::{Endpoint, Reply};
 
 /// A configured provider and a stub that accepts every request.
 struct Harness {
@@ -33,7 +33,8 @@ fn harness() -> Option<&'static Harness> {
     HARNESS
         .get_or_init(|| {
             let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().ok()?;
-            let service = Endpoint::start(Manner::Says(200, "application/x-amz-json-1.0", SUCCESS_RESPONSE.to_owned())).ok()?;
+            let service =
+                Endpoint::start(Reply::Says(200, "application/x-amz-json-1.0", SUCCESS_RESPONSE.to_owned())).ok()?;
             let catalog = Catalog { resource: thing::find, package_schema: b"" };
             let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
             let provider = provider.knowing(Knowledge { schema: thing::schema, ..Knowledge::NONE });
@@ -55,8 +56,8 @@ fn harness() -> Option<&'static Harness> {
 /// The first byte selects the method and the rest is its request. Panics on an internal error.
 pub fn run(data: &[u8]) -> u64 {
     let (Some(harness), Some((method, message))) = (harness(), data.split_first()) else { return 0 };
-    let answer = harness.runtime.block_on(send(&harness.provider, *method, message));
-    let (code, response_size) = match answer {
+    let response = harness.runtime.block_on(send(&harness.provider, *method, message));
+    let (code, response_size) = match response {
         None => return feature((method % METHODS, "no message")),
         Some(Ok(response_size)) => (Code::Ok, response_size),
         Some(Err(status)) => {
@@ -90,8 +91,10 @@ async fn send(provider: &Provider, method: u8, message: &[u8]) -> Option<Result<
         12 => provider
             .check(Request::new(DiffInputs::of(message)?.check()))
             .await
-            .map(|answer| size(answer.get_ref().failures.len())),
-        13 => provider.diff(Request::new(DiffInputs::of(message)?.diff())).await.map(|answer| paths(answer.get_ref())),
+            .map(|response| size(response.get_ref().failures.len())),
+        13 => {
+            provider.diff(Request::new(DiffInputs::of(message)?.diff())).await.map(|response| paths(response.get_ref()))
+        }
         14 => provider.update(Request::new(DiffInputs::of(message)?.update())).await.map(|_| 0),
         // Configure fails, because it is invalid or comes second.
         _ => provider.configure(read(message)?).await.map(|_| 0),
@@ -99,8 +102,8 @@ async fn send(provider: &Provider, method: u8, message: &[u8]) -> Option<Result<
 }
 
 /// Buckets the numbers of changed and replacing paths.
-fn paths(answer: &pb::DiffResponse) -> u32 {
-    size(answer.detailed_diff.len()) * 100 + size(answer.replaces.len())
+fn paths(response: &pb::DiffResponse) -> u32 {
+    size(response.detailed_diff.len()) * 100 + size(response.replaces.len())
 }
 
 /// Old inputs, new inputs and live outputs. The last two default to the first.
@@ -160,7 +163,8 @@ impl DiffInputs {
 
 const URN: &str = "urn:pulumi:dev::p::aws-native:test:Thing::q";
 
-fn fields(map: &Map) -> Option<bytes::Bytes> { Some(encode(map, EncodeOptions::KEEP))
+fn fields(map: &Map) -> Option<bytes::Bytes> {
+    Some(encode(map, EncodeOptions::KEEP))
 }
 
 fn to_map(document: &Json) -> Map {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::harness::cloud::Seen;
+use crate::harness::cloud::LoggedCall;
 
 pub(super) const LOG_GROUP: &str = "AWS::Logs::LogGroup";
 
@@ -64,7 +64,7 @@ pub(super) fn paths_of<const N: usize>(of: [(&str, &[&str]); N]) -> BTreeMap<Str
 }
 
 /// The paths of all patches by type, in order.
-pub(super) fn sent(mutations: &[Seen]) -> BTreeMap<String, Vec<String>> {
+pub(super) fn sent(mutations: &[LoggedCall]) -> BTreeMap<String, Vec<String>> {
     let mut sent: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for call in mutations {
         let paths = sent.entry(call.type_name.clone()).or_default();

@@ -18,14 +18,14 @@ impl Foreign {
             ("AWS::DynamoDB::Table", json!({"TableName": "kills-orders", "KeySchema": key})),
             ("AWS::SSM::Parameter", json!({"Name": "/kills/setting", "Type": "String", "Value": "foreign"})),
         ] {
-            cloud.make("eu-west-1", type_name, &model)?;
+            cloud.create_resource("eu-west-1", type_name, &model)?;
         }
-        Ok(Self(cloud.everything()?))
+        Ok(Self(cloud.all_resources()?))
     }
 
     /// Fails if one of them was adopted, changed or deleted.
     pub fn ensure_untouched(&self, cloud: &Cloud, sandbox: &Sandbox) -> Result<()> {
-        let (state, existing, requests) = (sandbox.state()?, cloud.everything()?, cloud.accepted()?);
+        let (state, existing, requests) = (sandbox.state()?, cloud.all_resources()?, cloud.accepted()?);
         for resource @ (_, identifier, _) in &self.0 {
             ensure!(state.iter().all(|entry| entry["id"] != *identifier), "foreign resource {identifier} was adopted");
             let mut events = requests.iter().map(|request| &request["event"]);

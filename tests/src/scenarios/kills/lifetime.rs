@@ -109,16 +109,16 @@ impl<'a> Lifetime<'a> {
         }
         let engine = Engine::start(&self.sandbox, command(point.step))?;
         self.trap.engine(engine.id());
-        let said = engine.wait()?;
+        let output = engine.wait()?;
         let (_, fired, orphans) = self.trap.end();
         self.orphans.extend(orphans);
         if point.victim != Victim::Provider && fired && !graceful {
             // Recover as a user would: a killed engine leaves its lock, and possibly a partly written checkpoint.
-            tally.torn += usize::from(self.sandbox.mend_checkpoint()?);
+            tally.torn += usize::from(self.sandbox.repair_checkpoint()?);
             self.sandbox.succeed(&["cancel", "--yes"])?;
         }
         let tokens = Snapshot::unrecorded_requests(self.cloud, &self.sandbox, point.step)?;
-        Ok(Interruption { fired, printed: said.all(), tokens })
+        Ok(Interruption { fired, printed: output.all(), tokens })
     }
 
     /// Reruns the command. Returns the outcome and whether the stack can continue to the next step.
@@ -126,9 +126,9 @@ impl<'a> Lifetime<'a> {
         let mut printed = interruption.printed.clone();
         let mut done = false;
         for run in 0..MAX_RERUNS {
-            let said = self.sandbox.run(command(point.step))?;
-            printed.push_str(&said.all());
-            done = said.ok;
+            let output = self.sandbox.run(command(point.step))?;
+            printed.push_str(&output.all());
+            done = output.ok;
             tally.repeated += usize::from(run > 0);
             if done {
                 break;
@@ -147,10 +147,13 @@ impl<'a> Lifetime<'a> {
             let is_reported = snapshot.is_reported(resource, &printed);
             tally.named += usize::from(is_reported);
             tally.lost += usize::from(!is_reported);
-            let is_doubled = EXPLICITLY_NAMED.contains(&resource.0.as_str()) && snapshot.state.iter().any(|(name, _)| *name == resource.0);
+            let is_doubled = EXPLICITLY_NAMED.contains(&resource.0.as_str())
+                && snapshot.state.iter().any(|(name, _)| *name == resource.0);
             tally.doubled += usize::from(is_doubled);
             outcome = outcome.max(if is_reported { Outcome::Named } else { Outcome::Lost });
-            tally.stories.push(format!("{}: {resource:?} after {point:?}", if is_reported { "reported" } else { "lost" }));
+            tally
+                .stories
+                .push(format!("{}: {resource:?} after {point:?}", if is_reported { "reported" } else { "lost" }));
         }
         for entry in snapshot.stale_entries() {
             outcome = Outcome::Lost;
@@ -179,9 +182,9 @@ impl<'a> Lifetime<'a> {
         if point.step == Step::Delete {
             return Ok(());
         }
-        let said = self.sandbox.run(COMPARE)?;
-        if !said.ok {
-            bail!("unexpected changes after {point:?}:\n{}\nbefore that:\n{printed}", said.all());
+        let output = self.sandbox.run(COMPARE)?;
+        if !output.ok {
+            bail!("unexpected changes after {point:?}:\n{}\nbefore that:\n{printed}", output.all());
         }
         Ok(())
     }

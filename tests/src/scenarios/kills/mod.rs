@@ -5,8 +5,8 @@
 //! Additional runs interrupt a create whose names are taken by `foreign` resources. Requires Linux.
 
 mod foreign;
-mod oracle;
 mod lifetime;
+mod oracle;
 pub mod point;
 pub mod tally;
 mod trap;
@@ -38,7 +38,7 @@ const KILLS_PER_COLLISION: usize = 4;
 /// the tally instead.
 pub fn run(count: usize, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Tally> {
     ensure!(cfg!(target_os = "linux"), "the kill tests require Linux, because they find processes through /proc");
-let mut profile = tempfile::Builder::new().suffix(".yaml").tempfile()?;
+    let mut profile = tempfile::Builder::new().suffix(".yaml").tempfile()?;
     profile.write_all(PROFILE.as_bytes())?;
     let profile = profile.path().to_str().context("the temporary path is not valid UTF-8")?.to_owned();
     let cloud = Cloud::start_with(&profile, seed)?;

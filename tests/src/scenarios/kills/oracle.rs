@@ -44,7 +44,7 @@ impl Snapshot {
         let known =
             |resource: &Json| Some((cloud_type(resource["type"].as_str()?)?, resource["id"].as_str()?.to_owned()));
         Ok(Self {
-            cloud: cloud.everything()?.into_iter().map(|(name, identifier, _)| (name, identifier)).collect(),
+            cloud: cloud.all_resources()?.into_iter().map(|(name, identifier, _)| (name, identifier)).collect(),
             state: state.iter().filter_map(known).collect(),
             entries,
             requests: cloud.accepted()?.iter().map(Request::from_json).collect(),

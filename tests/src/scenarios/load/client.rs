@@ -30,12 +30,12 @@ impl Client {
             body.len()
         );
         self.stream.write_all(request.as_bytes()).await?;
-        let (status, text) = self.answer().await?;
+        let (status, text) = self.response().await?;
         ensure!(status == 200, "{operation} returned {status}: {text}");
         serde_json::from_str(&text).with_context(|| format!("{operation} returned {text}"))
     }
 
-    async fn answer(&mut self) -> Result<(u16, String)> {
+    async fn response(&mut self) -> Result<(u16, String)> {
         self.buffer.clear();
         let end = loop {
             if let Some(end) = self.buffer.windows(4).position(|four| four == b"\r\n\r\n") {

@@ -13,19 +13,19 @@ use std::time::{Duration, Instant};
 
 /// Latencies and throughput of a batch of calls.
 #[derive(Debug, Clone, Default)]
-pub struct Figures {
+pub struct Latencies {
     /// Microseconds of each call, sorted.
     micros: Vec<u32>,
     /// From the first call to the end of the last.
     pub elapsed: Duration,
 }
 
-impl Figures {
+impl Latencies {
     /// Creates the statistics from unsorted latencies.
     #[must_use]
-    pub fn new(mut micros: Vec<u32>, elapsed: Duration) -> Figures {
+    pub fn new(mut micros: Vec<u32>, elapsed: Duration) -> Latencies {
         micros.sort_unstable();
-        Figures { micros, elapsed }
+        Latencies { micros, elapsed }
     }
 
     /// The number of calls.
@@ -50,7 +50,7 @@ impl Figures {
 }
 
 /// A running emulator.
-pub struct Measured {
+pub struct EmulatorProcess {
     process: Child,
     /// The listen address.
     pub address: SocketAddr,
@@ -58,9 +58,9 @@ pub struct Measured {
     pub ready: Duration,
 }
 
-impl Measured {
+impl EmulatorProcess {
     /// Starts an emulator and waits for its ready line.
-    pub fn start(program: &Path, flags: &[&str]) -> Result<Measured> {
+    pub fn start(program: &Path, flags: &[&str]) -> Result<EmulatorProcess> {
         let began = Instant::now();
         let mut process = Command::new(program)
             .args(["--port", "0", "--json"])
@@ -72,9 +72,9 @@ impl Measured {
         let mut line = String::new();
         BufReader::new(stdout).read_line(&mut line)?;
         let ready = began.elapsed();
-        let said: Json = serde_json::from_str(&line).with_context(|| format!("the emulator printed {line:?}"))?;
-        let address = said["url"].as_str().and_then(|url| url.strip_prefix("http://")).context("no address")?;
-        Ok(Measured { address: address.parse()?, process, ready })
+        let output: Json = serde_json::from_str(&line).with_context(|| format!("the emulator printed {line:?}"))?;
+        let address = output["url"].as_str().and_then(|url| url.strip_prefix("http://")).context("no address")?;
+        Ok(EmulatorProcess { address: address.parse()?, process, ready })
     }
 
     /// The memory of the process in KiB.
@@ -93,7 +93,7 @@ impl Measured {
     }
 }
 
-impl Drop for Measured {
+impl Drop for EmulatorProcess {
     fn drop(&mut self) {
         let _ = self.process.kill();
         let _ = self.process.wait();
@@ -106,11 +106,11 @@ mod tests {
 
     #[test]
     fn computes_rate_and_quantiles() {
-        let figures = Figures::new((1..=1_000).rev().collect(), Duration::from_secs(2));
-        assert!(figures.count() == 1_000 && (figures.rate() - 500.0).abs() < 1e-9);
+        let latencies = Latencies::new((1..=1_000).rev().collect(), Duration::from_secs(2));
+        assert!(latencies.count() == 1_000 && (latencies.rate() - 500.0).abs() < 1e-9);
         for (share, expected) in [(0.0, 0.001), (0.5, 0.501), (0.99, 0.990), (1.0, 1.0)] {
-            assert!((figures.within(share) - expected).abs() < 0.002, "{share}");
+            assert!((latencies.within(share) - expected).abs() < 0.002, "{share}");
         }
-        assert!(Figures::default().within(0.5).abs() < f64::EPSILON);
+        assert!(Latencies::default().within(0.5).abs() < f64::EPSILON);
     }
 }

@@ -1,6 +1,6 @@
 //! The phases of a load test: create, poll, read and list.
 
-use super::Figures;
+use super::Latencies;
 use super::client::Client;
 use anyhow::{Context, Result};
 use serde_json::{Value as Json, json};
@@ -29,7 +29,7 @@ impl Load {
         operation: &'static str,
         body: impl Fn(usize) -> Json + Send + Sync + 'static,
         read: impl Fn(&Json) -> Option<T> + Send + Sync + 'static,
-    ) -> Result<(Figures, Vec<T>)> {
+    ) -> Result<(Latencies, Vec<T>)> {
         let next = Arc::new(AtomicUsize::new(0));
         let (body, read) = (Arc::new(body), Arc::new(read));
         let mut clients = Vec::new();
@@ -48,9 +48,9 @@ impl Load {
                     }
                     let body = body(number);
                     let began = Instant::now();
-                    let answer = client.call(operation, &body).await?;
+                    let response = client.call(operation, &body).await?;
                     micros.push(u32::try_from(began.elapsed().as_micros()).unwrap_or(u32::MAX));
-                    found.extend(read(&answer));
+                    found.extend(read(&response));
                 }
             })
         });
@@ -60,11 +60,11 @@ impl Load {
             micros.extend(own);
             found.extend(seen);
         }
-        Ok((Figures::new(micros, began.elapsed()), found))
+        Ok((Latencies::new(micros, began.elapsed()), found))
     }
 
     /// Creates resources whose names start with `prefix`, and returns the request tokens.
-    pub async fn create(self, count: usize, prefix: &str) -> Result<(Figures, Vec<String>)> {
+    pub async fn create(self, count: usize, prefix: &str) -> Result<(Latencies, Vec<String>)> {
         let prefix = prefix.to_owned();
         let body = move |number: usize| {
             let desired = json!({"QueueName": format!("{prefix}-{number}"), "DelaySeconds": number % 900});
@@ -74,32 +74,32 @@ impl Load {
     }
 
     /// Polls each request twice, which completes it in the `test` profile, and returns the identifiers.
-    pub async fn finish(self, tokens: Vec<String>) -> Result<(Figures, Vec<String>)> {
+    pub async fn finish(self, tokens: Vec<String>) -> Result<(Latencies, Vec<String>)> {
         let count = tokens.len();
-        let (figures, identifiers) = self.look(tokens, 2).await?;
+        let (latencies, identifiers) = self.look(tokens, 2).await?;
         let identifiers: Vec<String> = identifiers.into_iter().flatten().collect();
         anyhow::ensure!(identifiers.len() == count, "{} of {count} resources were created", identifiers.len());
-        Ok((figures, identifiers))
+        Ok((latencies, identifiers))
     }
 
     /// Polls each request `times` times. Returns the distinct identifiers, with `None` for unfinished polls.
-    pub async fn look(self, tokens: Vec<String>, times: usize) -> Result<(Figures, Vec<Option<String>>)> {
+    pub async fn look(self, tokens: Vec<String>, times: usize) -> Result<(Latencies, Vec<Option<String>>)> {
         let (count, tokens) = (tokens.len() * times, Arc::new(tokens));
         // Poll round-robin.
         let body = move |number: usize| json!({"RequestToken": tokens.get(number % tokens.len().max(1))});
-        let ended = |answer: &Json| {
-            let event = &answer["ProgressEvent"];
+        let ended = |response: &Json| {
+            let event = &response["ProgressEvent"];
             let succeeded = event["OperationStatus"] == "SUCCESS";
             Some(event["Identifier"].as_str().filter(|_| succeeded).map(str::to_owned))
         };
-        let (figures, mut found) = self.all(count, "GetResourceRequestStatus", body, ended).await?;
+        let (latencies, mut found) = self.all(count, "GetResourceRequestStatus", body, ended).await?;
         found.sort();
         found.dedup();
-        Ok((figures, found))
+        Ok((latencies, found))
     }
 
     /// Reads resources in a scattered order.
-    pub async fn read(self, identifiers: Arc<Vec<String>>, count: usize) -> Result<Figures> {
+    pub async fn read(self, identifiers: Arc<Vec<String>>, count: usize) -> Result<Latencies> {
         let body = move |number: usize| {
             let at = number.wrapping_mul(2_654_435_761) % identifiers.len().max(1);
             json!({"TypeName": TYPE, "Identifier": identifiers.get(at)})
@@ -108,21 +108,21 @@ impl Load {
     }
 
     /// Lists up to `pages` pages.
-    pub async fn list(self, pages: usize) -> Result<Figures> {
+    pub async fn list(self, pages: usize) -> Result<Latencies> {
         let mut client = Client::connect(self.address).await?;
         let mut body = json!({"TypeName": TYPE});
         let (mut micros, began) = (Vec::new(), Instant::now());
         for _ in 0..pages {
             let start = Instant::now();
-            let answer = client.call("ListResources", &body).await.context("listing")?;
+            let response = client.call("ListResources", &body).await.context("listing")?;
             micros.push(u32::try_from(start.elapsed().as_micros()).unwrap_or(u32::MAX));
-            let Some(token) = answer.get("NextToken") else { break };
+            let Some(token) = response.get("NextToken") else { break };
             body["NextToken"] = token.clone();
         }
-        Ok(Figures::new(micros, began.elapsed()))
+        Ok(Latencies::new(micros, began.elapsed()))
     }
 }
 
-fn token(answer: &Json) -> Option<String> {
-    answer["ProgressEvent"]["RequestToken"].as_str().map(str::to_owned)
+fn token(response: &Json) -> Option<String> {
+    response["ProgressEvent"]["RequestToken"].as_str().map(str::to_owned)
 }

@@ -33,14 +33,14 @@ impl Client {
     /// Reads until the resource is visible.
     pub(super) fn read(&mut self, type_name: &str, identifier: &str) -> Result<()> {
         for _ in 0..MAX_ATTEMPTS {
-            let (status, answer) =
+            let (status, response) =
                 self.call("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}))?;
             if status == 200 {
                 return Ok(());
             }
             ensure!(
-                is_transient(&answer) || has_code(&answer, "ResourceNotFoundException"),
-                "a read of {identifier}: {answer}"
+                is_transient(&response) || has_code(&response, "ResourceNotFoundException"),
+                "a read of {identifier}: {response}"
             );
             self.repeated += 1;
             pause();
@@ -51,11 +51,11 @@ impl Client {
     /// Retries transient errors.
     fn call_with_retries(&mut self, operation: &str, body: &Json) -> Result<Json> {
         for _ in 0..MAX_ATTEMPTS {
-            let (status, answer) = self.call(operation, body)?;
+            let (status, response) = self.call(operation, body)?;
             if status == 200 {
-                return Ok(answer);
+                return Ok(response);
             }
-            ensure!(is_transient(&answer), "{operation} failed: {answer}");
+            ensure!(is_transient(&response), "{operation} failed: {response}");
             self.repeated += 1;
             pause();
         }
@@ -68,10 +68,10 @@ impl Client {
             .post(&self.url)
             .header("content-type", "application/x-amz-json-1.0")
             .header("x-amz-target", format!("CloudApiService.{operation}"));
-        let mut answer = request.send(body.to_string()).with_context(|| format!("calling {operation}"))?;
-        let status = answer.status().as_u16();
+        let mut response = request.send(body.to_string()).with_context(|| format!("calling {operation}"))?;
+        let status = response.status().as_u16();
         // `read_json` requires a different content type.
-        let text = answer.body_mut().read_to_string()?;
+        let text = response.body_mut().read_to_string()?;
         Ok((status, serde_json::from_str(&text).with_context(|| format!("{operation} returned {text}"))?))
     }
 }
@@ -81,10 +81,10 @@ fn pause() {
     std::thread::sleep(POLL_INTERVAL);
 }
 
-fn has_code(answer: &Json, code: &str) -> bool {
-    answer["__type"].as_str().is_some_and(|name| name.ends_with(code))
+fn has_code(response: &Json, code: &str) -> bool {
+    response["__type"].as_str().is_some_and(|name| name.ends_with(code))
 }
 
-fn is_transient(answer: &Json) -> bool {
-    has_code(answer, "ThrottlingException") || has_code(answer, "ServiceUnavailable")
+fn is_transient(response: &Json) -> bool {
+    has_code(response, "ThrottlingException") || has_code(response, "ServiceUnavailable")
 }

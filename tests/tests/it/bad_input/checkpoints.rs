@@ -6,7 +6,7 @@ use tests::harness::cloud::Cloud;
 use tests::harness::provider::{properties, structure};
 use value::Value;
 
-use crate::bad_input::calls::{Calls, BUCKET, CANARY, PARAMETER, assert_alive, configured, secret};
+use crate::bad_input::calls::{BUCKET, CANARY, Calls, PARAMETER, assert_alive, configured, secret};
 
 #[tokio::test]
 async fn every_checkpoint_format_is_repaired() {
@@ -29,26 +29,26 @@ async fn every_checkpoint_format_is_repaired() {
         if let Some(checkpoint) = checkpoint {
             state["__inputs"] = checkpoint;
         }
-        let mut asked = Calls {
+        let mut calls = Calls {
             state: structure(&state),
             inputs: structure(&inputs),
             news: structure(&inputs),
             ..Calls::of(BUCKET, "healed")
         };
         let client = &mut provider.client;
-        asked.create(client).await.unwrap();
-        let diff = asked.diff(client).await.unwrap();
+        calls.create(client).await.unwrap();
+        let diff = calls.diff(client).await.unwrap();
         assert_eq!(diff.changes, i32::from(DiffChanges::DiffNone), "{form}: {diff:?}");
-        let read = asked.read(client).await.unwrap();
+        let read = calls.read(client).await.unwrap();
         assert_eq!(read.id, "healed", "{form}");
         assert_repaired(form, read.properties.as_ref(), &inputs);
         assert_eq!(properties(read.inputs.as_ref()).unwrap(), properties(Some(&structure(&inputs))).unwrap(), "{form}");
         let mut changed = inputs.clone();
         changed["tags"][0]["value"] = json!("c");
-        asked.news = structure(&changed);
-        let updated = asked.update(client).await.unwrap();
+        calls.news = structure(&changed);
+        let updated = calls.update(client).await.unwrap();
         assert_repaired(form, updated.properties.as_ref(), &changed);
-        asked.delete(client).await.unwrap();
+        calls.delete(client).await.unwrap();
         assert!(cloud.resources("AWS::S3::Bucket").unwrap().is_empty(), "{form}");
     }
     assert_alive(&mut provider).await;
@@ -71,14 +71,14 @@ async fn plain_checkpoint_preserves_secrets_from_the_engine() {
     marked["value"] = secret(&json!(CANARY));
     let mut state = marked.clone();
     state["__inputs"] = secret(&plain);
-    let asked = Calls {
+    let calls = Calls {
         state: structure(&state),
         inputs: structure(&marked),
         news: structure(&marked),
         ..Calls::of(PARAMETER, "/p")
     };
-    asked.create(&mut provider.client).await.unwrap();
-    let read = asked.read(&mut provider.client).await.unwrap();
+    calls.create(&mut provider.client).await.unwrap();
+    let read = calls.read(&mut provider.client).await.unwrap();
     for (what, wire) in [("inputs", &read.inputs), ("outputs", &read.properties)] {
         let members = properties(wire.as_ref()).unwrap();
         assert!(members.get("value").is_some_and(Value::is_secret), "{what}: no longer secret");

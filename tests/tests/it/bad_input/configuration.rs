@@ -6,7 +6,7 @@ use tests::harness::cloud::Cloud;
 use tests::harness::provider::structure;
 use tonic::Code;
 
-use crate::bad_input::calls::{Calls, BUCKET, CANARY, assert_alive, assert_rejected, settings, started};
+use crate::bad_input::calls::{BUCKET, CANARY, Calls, assert_alive, assert_rejected, settings, started};
 
 #[tokio::test]
 async fn unknown_configuration_keys_fail_strict_validation() {
@@ -15,8 +15,8 @@ async fn unknown_configuration_keys_fail_strict_validation() {
         let news = Some(structure(&json!({"region": "us-east-1", "strictValidation": true, key: "x"})));
         let urn = "urn:pulumi:dev::p::pulumi:providers:aws-native::default".to_owned();
         let request = rpc::CheckRequest { urn, news, ..Default::default() };
-        let answer = provider.client.check_config(request).await.unwrap().into_inner();
-        let [failure] = answer.failures.as_slice() else { panic!("{key}: {answer:?}") };
+        let response = provider.client.check_config(request).await.unwrap().into_inner();
+        let [failure] = response.failures.as_slice() else { panic!("{key}: {response:?}") };
         assert_eq!(failure.property, key);
         assert!(failure.reason.contains(reason), "{key}: {}", failure.reason);
     }

@@ -2,17 +2,17 @@
 
 use serde_json::json;
 use tests::harness::cloud::Cloud;
-use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::endpoint::{Endpoint, Reply};
 use tonic::Code;
 
-use crate::bad_input::calls::{AWS_JSON, Calls, BUCKET, assert_alive, assert_rejected, configured, settings, started};
+use crate::bad_input::calls::{AWS_JSON, BUCKET, Calls, assert_alive, assert_rejected, configured, settings, started};
 
 #[tokio::test]
 async fn expired_credentials() {
     for (kind, status) in [("ExpiredTokenException", 400), ("ExpiredToken", 403), ("UnrecognizedClientException", 400)]
     {
         let body = json!({"__type": kind, "message": "the token is not good"}).to_string();
-        let endpoint = Endpoint::start(Manner::Says(status, AWS_JSON, body)).unwrap();
+        let endpoint = Endpoint::start(Reply::Says(status, AWS_JSON, body)).unwrap();
         let mut provider = configured(endpoint.url()).await;
         for (call, status) in Calls::of(BUCKET, "b").cloud_errors(&mut provider.client).await {
             assert!(status.as_ref().is_some_and(|status| status.details().is_empty()), "{call}: owns nothing");

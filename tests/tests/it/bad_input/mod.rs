@@ -1,9 +1,9 @@
 //! Invalid requests and responses. Each must produce a clear error without crashing the provider, losing state or
 //! leaking a secret.
 
-mod responses;
 mod calls;
 mod checkpoints;
 mod configuration;
 mod credentials;
 mod requests;
+mod responses;

@@ -8,7 +8,7 @@ use tests::harness::provider::structure;
 use tonic::Code;
 use value::Value;
 
-use crate::bad_input::calls::{Calls, BUCKET, STAGE, assert_alive, assert_rejected, configured, secret};
+use crate::bad_input::calls::{BUCKET, Calls, STAGE, assert_alive, assert_rejected, configured, secret};
 
 /// Exceeds the depth limit for requests.
 const DEPTH: usize = 100_000;
@@ -34,12 +34,12 @@ async fn malformed_urns() {
     for text in
         ["", "urn", "urn:pulumi:", "::::", "urn:pulumi:dev::p::aws-native:s3:Bucket", "URN:x", "\u{202e}\0\n", &endless]
     {
-        let asked = Calls { urn: text.to_owned(), ..Calls::of(BUCKET, "x") };
-        for (call, status) in asked.all_errors(&mut provider.client).await {
+        let calls = Calls { urn: text.to_owned(), ..Calls::of(BUCKET, "x") };
+        for (call, status) in calls.all_errors(&mut provider.client).await {
             let what = format!("{call} {:.30}", text);
-            let said = status.as_ref().map(|status| status.message().matches("malformed URN").count());
+            let output = status.as_ref().map(|status| status.message().matches("malformed URN").count());
             assert_rejected(&what, status, Code::InvalidArgument, &["urn:pulumi:STACK::PROJECT::TYPE::NAME"]);
-            assert_eq!(said, Some(1), "{what}: repeated in the message");
+            assert_eq!(output, Some(1), "{what}: repeated in the message");
         }
     }
     assert_alive(&mut provider).await;
@@ -52,19 +52,19 @@ async fn ids_with_the_wrong_number_of_parts() {
     let recorded = json!({"restApiId": "a", "stageName": "b"});
     for id in ["", "x", "a|b|c"] {
         let imported = Calls::of(STAGE, id);
-        let mut asked = Calls { inputs: structure(&recorded), ..imported.clone() };
+        let mut calls = Calls { inputs: structure(&recorded), ..imported.clone() };
         let mut changed = recorded.clone();
         changed["description"] = json!("new");
-        asked.news = structure(&changed);
+        calls.news = structure(&changed);
         let mut state = recorded.clone();
         state["__inputs"] = secret(&recorded);
-        asked.state = structure(&state);
+        calls.state = structure(&state);
         let client = &mut provider.client;
         for (call, status) in [
             ("import", imported.read(client).await.err()),
-            ("refresh", asked.read(client).await.err()),
-            ("Update", asked.update(client).await.err()),
-            ("Delete", asked.delete(client).await.err()),
+            ("refresh", calls.read(client).await.err()),
+            ("Update", calls.update(client).await.err()),
+            ("Delete", calls.delete(client).await.err()),
         ] {
             let what = format!("{call} {id:?}");
             // Extra parts are allowed, because a part may contain the separator. Recorded IDs are not checked, because
@@ -120,11 +120,11 @@ async fn values_nested_too_deep() {
     let cloud = Cloud::start().unwrap();
     let mut provider = configured(cloud.url()).await;
     let deep = nested(DEPTH);
-    let asked = Calls::of(BUCKET, "x");
-    for (field, asked) in [
-        ("state", Calls { state: deep.clone(), ..asked.clone() }),
-        ("inputs", Calls { inputs: deep.clone(), ..asked.clone() }),
-        ("news", Calls { news: deep.clone(), ..asked.clone() }),
+    let calls = Calls::of(BUCKET, "x");
+    for (field, calls) in [
+        ("state", Calls { state: deep.clone(), ..calls.clone() }),
+        ("inputs", Calls { inputs: deep.clone(), ..calls.clone() }),
+        ("news", Calls { news: deep.clone(), ..calls.clone() }),
     ] {
         let client = &mut provider.client;
         let reads = |call: &str| match field {
@@ -132,7 +132,7 @@ async fn values_nested_too_deep() {
             "inputs" => ["Check", "Diff", "Read", "Update"].contains(&call),
             _ => ["Check", "Diff", "Create", "Update"].contains(&call),
         };
-        for (call, status) in asked.all_errors(client).await {
+        for (call, status) in calls.all_errors(client).await {
             if reads(call) {
                 let parts = ["tags.a.a", "nested deeper than 512 levels", "JSON text"];
                 assert_rejected(&format!("{call} {field}"), status, Code::InvalidArgument, &parts);
@@ -164,10 +164,10 @@ async fn numbers_beyond_integer_range() {
     for number in [f64::NAN, f64::INFINITY, 1.5, 1e308, 9_007_199_254_740_994.0] {
         let members = [("visibilityTimeout".to_owned(), Value::Number(number))].into_iter().collect();
         let news = encode(&members, EncodeOptions::KEEP);
-        let asked = Calls { news, ..Calls::of("aws-native:sqs:Queue", "q") };
-        let answer = asked.check(&mut provider.client).await.unwrap();
-        let named = answer.failures.iter().any(|failure| failure.property == "visibilityTimeout");
-        assert!(named, "{number:e}: {:?}", answer.failures);
+        let calls = Calls { news, ..Calls::of("aws-native:sqs:Queue", "q") };
+        let response = calls.check(&mut provider.client).await.unwrap();
+        let named = response.failures.iter().any(|failure| failure.property == "visibilityTimeout");
+        assert!(named, "{number:e}: {:?}", response.failures);
     }
     assert_alive(&mut provider).await;
 }

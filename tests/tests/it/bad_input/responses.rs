@@ -3,12 +3,12 @@
 use std::time::{Duration, Instant};
 
 use serde_json::json;
-use tests::harness::endpoint::{Endpoint, Manner};
+use tests::harness::endpoint::{Endpoint, Reply};
 use tests::harness::provider::structure;
 use tonic::Code;
 
 use crate::bad_input::calls::{
-    AWS_JSON, Calls, BUCKET, CANARY, PARAMETER, assert_alive, assert_rejected, configured, secret, urn,
+    AWS_JSON, BUCKET, CANARY, Calls, PARAMETER, assert_alive, assert_rejected, configured, secret, urn,
 };
 
 /// Exceeds the depth limit for responses.
@@ -32,11 +32,11 @@ async fn unreachable_endpoint() {
 #[tokio::test]
 async fn malformed_responses() {
     let long = "m".repeat(3 << 20);
-    let json = |text: &str| Manner::Says(200, AWS_JSON, text.to_owned());
+    let json = |text: &str| Reply::Says(200, AWS_JSON, text.to_owned());
     let deep = format!("{{\"ResourceDescription\":{}", "[".repeat(DEPTH));
-    for (what, manner, part) in [
-        ("a web page", Manner::Says(200, "text/html", "<html>".into()), "web page"),
-        ("a web page of a proxy", Manner::Says(502, "text/html", "<html>".into()), "web page"),
+    for (what, reply, part) in [
+        ("a web page", Reply::Says(200, "text/html", "<html>".into()), "web page"),
+        ("a web page of a proxy", Reply::Says(502, "text/html", "<html>".into()), "web page"),
         ("broken off", json("{\"ProgressEvent\":{\"OperationSta"), "could not be read"),
         ("nothing", json(""), "received no "),
         ("null", json("null"), "could not be read"),
@@ -44,14 +44,14 @@ async fn malformed_responses() {
         ("wrong types", json("{\"ProgressEvent\":7,\"ResourceDescription\":7}"), "could not be read"),
         ("too deep", json(&deep), "nested deeper than 512 levels"),
         ("too long", json(&format!("\"{}\"", " ".repeat(17 << 20))), "larger than 16 MiB"),
-        ("a bare 404", Manner::Says(404, "text/plain", String::new()), "404"),
+        ("a bare 404", Reply::Says(404, "text/plain", String::new()), "404"),
         (
             "oversized message",
-            Manner::Says(400, AWS_JSON, json!({"__type": "ValidationException", "message": long}).to_string()),
+            Reply::Says(400, AWS_JSON, json!({"__type": "ValidationException", "message": long}).to_string()),
             "mmm",
         ),
     ] {
-        let endpoint = Endpoint::start(manner).unwrap();
+        let endpoint = Endpoint::start(reply).unwrap();
         let mut provider = configured(endpoint.url()).await;
         for (call, status) in Calls::of(BUCKET, "b").cloud_errors(&mut provider.client).await {
             // A well-formed service error proves that nothing changed.
@@ -67,7 +67,7 @@ async fn malformed_responses() {
 async fn an_identifier_once_seen_is_kept() {
     let event = json!({"OperationStatus": "SUCCESS", "Identifier": "kept-id", "RequestToken": "t"});
     let body = json!({"ProgressEvent": event, "ResourceDescription": {"Properties": "{"}}).to_string();
-    let endpoint = Endpoint::start(Manner::Says(200, AWS_JSON, body)).unwrap();
+    let endpoint = Endpoint::start(Reply::Says(200, AWS_JSON, body)).unwrap();
     let mut provider = configured(endpoint.url()).await;
     let status = Calls::of(BUCKET, "").create(&mut provider.client).await.unwrap_err();
     let detail = String::from_utf8_lossy(status.details()).into_owned();
@@ -78,18 +78,18 @@ async fn an_identifier_once_seen_is_kept() {
 
 #[tokio::test]
 async fn cancel_stops_calls_to_an_unresponsive_endpoint() {
-    let endpoint = Endpoint::start(Manner::Silent).unwrap();
+    let endpoint = Endpoint::start(Reply::Silent).unwrap();
     let mut provider = configured(endpoint.url()).await;
-    let asked = Calls::of(BUCKET, "b");
+    let calls = Calls::of(BUCKET, "b");
     let waiting: Vec<_> = (0..4)
         .map(|which| {
-            let (asked, mut client) = (asked.clone(), provider.client.clone());
+            let (calls, mut client) = (calls.clone(), provider.client.clone());
             tokio::spawn(async move {
                 match which {
-                    0 => asked.create(&mut client).await.err(),
-                    1 => asked.read(&mut client).await.err(),
-                    2 => asked.update(&mut client).await.err(),
-                    _ => asked.delete(&mut client).await.err(),
+                    0 => calls.create(&mut client).await.err(),
+                    1 => calls.read(&mut client).await.err(),
+                    2 => calls.update(&mut client).await.err(),
+                    _ => calls.delete(&mut client).await.err(),
                 }
             })
         })
@@ -111,7 +111,7 @@ async fn cancel_stops_calls_to_an_unresponsive_endpoint() {
 #[tokio::test]
 async fn signal_reports_running_operations_and_exits_cleanly() {
     for signal in ["-INT", "-TERM"] {
-        let endpoint = Endpoint::start(Manner::Silent).unwrap();
+        let endpoint = Endpoint::start(Reply::Silent).unwrap();
         let mut provider = configured(endpoint.url()).await;
         let mut client = provider.client.clone();
         let call = tokio::spawn(async move { Calls::of(BUCKET, "b").create(&mut client).await.err() });
@@ -142,7 +142,7 @@ async fn echoed_secrets_are_redacted() {
     changed["description"] = json!("new");
     let mut state = inputs.clone();
     state["__inputs"] = secret(&inputs);
-    let asked = Calls {
+    let calls = Calls {
         state: structure(&state),
         inputs: structure(&inputs),
         news: structure(&changed),
@@ -157,12 +157,12 @@ async fn echoed_secrets_are_redacted() {
     for (what, status, body) in
         [("refused", 400, json!({"__type": "ValidationException", "message": words})), ("failed", 200, asynchronous)]
     {
-        let endpoint = Endpoint::start(Manner::Says(status, AWS_JSON, body.to_string())).unwrap();
+        let endpoint = Endpoint::start(Reply::Says(status, AWS_JSON, body.to_string())).unwrap();
         let mut provider = configured(endpoint.url()).await;
-        for (call, status) in asked.cloud_errors(&mut provider.client).await {
+        for (call, status) in calls.cloud_errors(&mut provider.client).await {
             // Only check the message: the error detail legitimately contains the inputs, marked as secret.
-            let said = status.map(|status| status.message().to_owned()).unwrap_or_default();
-            assert!(!said.contains(CANARY), "{call}, {what}: {said}");
+            let output = status.map(|status| status.message().to_owned()).unwrap_or_default();
+            assert!(!output.contains(CANARY), "{call}, {what}: {output}");
         }
         assert!(!provider.log().unwrap().contains(CANARY), "{what}: in the log");
         assert_alive(&mut provider).await;

@@ -18,9 +18,9 @@ fn imported_resource_previews_empty() {
 ",
     );
     let group = json!({"LogGroupName": "by-hand", "RetentionInDays": 30, "Tags": [{"Key": "team", "Value": "one"}]});
-    cloud.make(REGION, "AWS::Logs::LogGroup", &group).unwrap();
+    cloud.create_resource(REGION, "AWS::Logs::LogGroup", &group).unwrap();
     let bus = json!({"Name": "made-by-hand", "Description": "uploads"});
-    cloud.make(REGION, "AWS::Events::EventBus", &bus).unwrap();
+    cloud.create_resource(REGION, "AWS::Events::EventBus", &bus).unwrap();
     let plan = sandbox.preview().unwrap();
     for name in ["logs", "uploads"] {
         assert!(plan.step("import", name).unwrap().changes.is_empty(), "{plan:?}");
@@ -39,7 +39,7 @@ fn imported_resource_previews_empty() {
     let updates = cloud.mutations().unwrap();
     assert_eq!(updates.iter().map(paths).collect::<Vec<_>>(), [["/RetentionInDays"]]);
     sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
-    assert!(cloud.everything().unwrap().is_empty());
+    assert!(cloud.all_resources().unwrap().is_empty());
 }
 
 #[test]
@@ -51,7 +51,9 @@ fn import_then_update_to_match_the_program() {
     options: { import: by-hand }
 ",
     );
-    cloud.make(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": "by-hand", "RetentionInDays": 30})).unwrap();
+    cloud
+        .create_resource(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": "by-hand", "RetentionInDays": 30}))
+        .unwrap();
     sandbox.up().unwrap();
     let seen = cloud.mutations().unwrap();
     assert_eq!(seen.iter().map(paths).collect::<Vec<_>>(), [["/RetentionInDays"]]);
@@ -67,8 +69,8 @@ fn partial_import_id_reports_the_expected_format() {
     options: { import: only-one }
 ",
     );
-    let said = sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
-    assert!(!said.ok && said.all().contains("RestApiId|ResourceId"), "{}", said.all());
+    let output = sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
+    assert!(!output.ok && output.all().contains("RestApiId|ResourceId"), "{}", output.all());
     assert_eq!(order(&cloud), Vec::<String>::new());
 }
 
@@ -82,7 +84,7 @@ fn l7_the_import_option_leaves_values_that_the_program_did_not_write() {
 ",
     );
     let topic = json!({"TopicName": "alerts", "DisplayName": "Alerts", "FifoTopic": false, "TracingConfig": "Active"});
-    sandbox.edit("TOPIC", &cloud.make(REGION, "AWS::SNS::Topic", &topic).unwrap()).unwrap();
+    sandbox.edit("TOPIC", &cloud.create_resource(REGION, "AWS::SNS::Topic", &topic).unwrap()).unwrap();
     sandbox.succeed(&["up", "--yes"]).unwrap();
     assert_eq!(order(&cloud), Vec::<String>::new());
     assert!(sandbox.preview().unwrap().is_empty());
@@ -95,7 +97,7 @@ fn l7_the_import_option_leaves_values_that_the_program_did_not_write() {
 fn an_entry_deleted_from_the_code_of_the_import_command_is_removed() {
     let (cloud, sandbox) = planned("  logs:\n    type: aws-native:logs:LogGroup\n    properties: {}\n");
     let tags = json!([{"Key": "a", "Value": "1"}, {"Key": "b", "Value": "2"}]);
-    cloud.make(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": "by-hand", "Tags": tags})).unwrap();
+    cloud.create_resource(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": "by-hand", "Tags": tags})).unwrap();
     let options = ["--yes", "--skip-preview", "--protect=false", "--generate-code=false"];
     sandbox.succeed(&[["import", "aws-native:logs:LogGroup", "logs", "by-hand"], options].concat()).unwrap();
     let state = sandbox.state().unwrap();

@@ -36,7 +36,7 @@ fn f04_resources_that_aws_named_are_not_replaced_once_names_are_generated() {
     );
     sandbox.succeed(&["config", "set", "--path", "pulumi:autonaming.mode", "disabled"]).unwrap();
     sandbox.up().unwrap();
-    cloud.forget_requests().unwrap();
+    cloud.clear_log().unwrap();
     for mode in ["verbatim", "default"] {
         sandbox.succeed(&["config", "set", "--path", "pulumi:autonaming.mode", mode]).unwrap();
         sandbox.succeed(&["up", "--yes", "--skip-preview", "--expect-no-changes"]).unwrap();

@@ -28,7 +28,7 @@ fn a_topic_policy_is_created_refreshed_updated_and_deleted() {
     sandbox.edit("first", "second").unwrap();
     cloud.rule(&json!({"when": {"operation": "update"}, "then": {"fail": {"code": "InvalidRequest"}}})).unwrap();
     assert!(sandbox.up().is_err());
-    cloud.forget_rules().unwrap();
+    cloud.clear_rules().unwrap();
     sandbox.up().unwrap();
     assert_eq!(cloud.resources(TYPE).unwrap()[0].1["Topics"], json!(["arn:aws:sns:eu-west-1:123456789012:second"]));
     sandbox.succeed(&["preview", "--refresh", "--expect-no-changes"]).unwrap();

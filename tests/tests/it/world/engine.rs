@@ -31,19 +31,19 @@ impl Instance<'_> {
             random_seed: vec![7; 32].into(),
             ..Default::default()
         };
-        let answer = self.world.provider.check(Request::new(request)).await;
-        let answer = answer.map_err(|status| format!("check: {}", status.message()))?.into_inner();
-        let failures = answer.failures.into_iter().map(|failure| failure.reason);
-        answer.inputs.ok_or_else(|| format!("check: {}", failures.collect::<Vec<_>>().join("; ")))
+        let response = self.world.provider.check(Request::new(request)).await;
+        let response = response.map_err(|status| format!("check: {}", status.message()))?.into_inner();
+        let failures = response.failures.into_iter().map(|failure| failure.reason);
+        response.inputs.ok_or_else(|| format!("check: {}", failures.collect::<Vec<_>>().join("; ")))
     }
 
     pub(crate) async fn created(&self, inputs: &Bytes) -> Result<State, String> {
         let request =
             pb::CreateRequest { urn: self.urn.clone(), properties: Some(inputs.clone()), ..Default::default() };
-        let answer = self.world.provider.create(Request::new(request)).await;
-        let answer = answer.map_err(|status| format!("create: {}", status.message()))?.into_inner();
-        let outputs = answer.properties.ok_or("create: no properties")?;
-        Ok(State { id: answer.id, outputs, inputs: inputs.clone() })
+        let response = self.world.provider.create(Request::new(request)).await;
+        let response = response.map_err(|status| format!("create: {}", status.message()))?.into_inner();
+        let outputs = response.properties.ok_or("create: no properties")?;
+        Ok(State { id: response.id, outputs, inputs: inputs.clone() })
     }
 
     /// A refresh of a state, or an import without one.
@@ -55,10 +55,10 @@ impl Instance<'_> {
             inputs: state.map(|state| state.inputs.clone()),
             ..Default::default()
         };
-        let answer = self.world.provider.read(Request::new(request)).await;
-        let answer = answer.map_err(|status| format!("read: {}", status.message()))?.into_inner();
-        let outputs = answer.properties.ok_or("read: it is gone")?;
-        Ok(State { id: answer.id, outputs, inputs: answer.inputs.ok_or("read: no inputs")? })
+        let response = self.world.provider.read(Request::new(request)).await;
+        let response = response.map_err(|status| format!("read: {}", status.message()))?.into_inner();
+        let outputs = response.properties.ok_or("read: it is gone")?;
+        Ok(State { id: response.id, outputs, inputs: response.inputs.ok_or("read: no inputs")? })
     }
 
     pub(crate) async fn diff(&self, state: &State, news: &Bytes) -> Result<pb::DiffResponse, String> {
@@ -70,17 +70,17 @@ impl Instance<'_> {
             old_inputs: Some(state.inputs.clone()),
             ..Default::default()
         };
-        let answer = self.world.provider.diff(Request::new(request)).await;
-        Ok(answer.map_err(|status| format!("diff: {}", status.message()))?.into_inner())
+        let response = self.world.provider.diff(Request::new(request)).await;
+        Ok(response.map_err(|status| format!("diff: {}", status.message()))?.into_inner())
     }
 
     /// The paths in the diff, with a placeholder for a state-only update.
     pub(crate) async fn changes(&self, state: &State, news: &Bytes) -> Result<BTreeMap<String, Option<Kind>>, String> {
-        let answer = self.diff(state, news).await?;
-        let named = answer.detailed_diff.into_iter();
+        let response = self.diff(state, news).await?;
+        let named = response.detailed_diff.into_iter();
         let mut changes: BTreeMap<String, Option<Kind>> =
             named.map(|(path, change)| (path, Kind::try_from(change.kind).ok())).collect();
-        if changes.is_empty() && answer.changes != i32::from(DiffChanges::DiffNone) {
+        if changes.is_empty() && response.changes != i32::from(DiffChanges::DiffNone) {
             changes.insert("(recorded)".to_owned(), None);
         }
         Ok(changes)
@@ -103,8 +103,8 @@ impl Instance<'_> {
                 ..Default::default()
             };
             match self.world.provider.update(Request::new(request)).await {
-                Ok(answer) => {
-                    let outputs = answer.into_inner().properties.ok_or("update: no properties")?;
+                Ok(response) => {
+                    let outputs = response.into_inner().properties.ok_or("update: no properties")?;
                     return Ok(Some((State { id: state.id.clone(), outputs, inputs: news.clone() }, news)));
                 }
                 // An invalid combination of properties.

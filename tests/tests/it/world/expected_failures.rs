@@ -7,11 +7,7 @@ pub const KNOWN: [[&str; 3]; 10] = [
     ["AWS::MediaPackage::Asset", "check: ", "required properties are read-only"],
     ["AWS::CloudWatch::View", "create: ", "no generated name fits the pattern: it begins with `view.`"],
     ["AWS::IoTManagedIntegrations::ManagedThing", "create: ", "no generated name fits the pattern: letters alone"],
-    [
-        "AWS::EC2::EIP",
-        "after import",
-        "the service always returns `vpc`",
-    ],
+    ["AWS::EC2::EIP", "after import", "the service always returns `vpc`"],
     ["AWS::EC2::Volume", "after import", "a KMS alias cannot be matched to its key"],
     ["AWS::RDS::DBCluster", "after import", "a KMS alias cannot be matched to its key"],
     ["AWS::RDS::DBInstance", "after import", "a KMS alias cannot be matched to its key"],

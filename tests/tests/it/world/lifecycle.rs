@@ -56,26 +56,26 @@ impl Report {
 }
 
 /// Tests a type's maximal program, minimal program and variants.
-pub async fn live(world: &World, resource: Resource) -> Report {
-    let mut life = Report::default();
+pub async fn run(world: &World, resource: Resource) -> Report {
+    let mut report = Report::default();
     if resource.handler(Operation::Create).is_none() {
-        return life;
+        return report;
     }
-    life.count(Counter::Types, 1);
+    report.count(Counter::Types, 1);
     let sized = [Size::Maximal, Size::Minimal].map(|size| program(world, resource, size));
     let spelled = sized[0].as_ref().map(|largest| variants_of(resource, largest)).unwrap_or_default();
     let sized = sized.into_iter().flatten().map(|program| (program, false));
     for (index, (program, is_variant)) in sized.chain(spelled.into_iter().map(|other| (other, true))).enumerate() {
         let urn = Urn::new("dev", "test", None, resource.token(), &format!("thing{index}")).unwrap();
         let one = Instance { world, resource, urn: urn.to_string() };
-        match one.live(&program, &mut life).await {
+        match one.run(&program, &mut report).await {
             // A variant may be invalid.
-            Err(problem) if is_variant && is_rejected(&problem) => life.count(Counter::Rejected, 1),
-            Err(problem) => life.problems.push([resource.cfn_type().to_owned(), problem, String::new()]),
+            Err(problem) if is_variant && is_rejected(&problem) => report.count(Counter::Rejected, 1),
+            Err(problem) => report.problems.push([resource.cfn_type().to_owned(), problem, String::new()]),
             Ok(()) => {}
         }
     }
-    life
+    report
 }
 
 fn is_rejected(problem: &str) -> bool {
@@ -94,66 +94,72 @@ pub(crate) struct Instance<'w> {
 }
 
 impl Instance<'_> {
-    async fn live(&self, program: &Map, life: &mut Report) -> Result<(), String> {
+    async fn run(&self, program: &Map, report: &mut Report) -> Result<(), String> {
         let mut inputs = self.checked(program, None).await?;
         let mut state = self.created(&inputs).await?;
-        self.count_leaves(&state, life)?;
-        self.check_no_diff("create", &state, &inputs, life).await?;
+        self.count_leaves(&state, report)?;
+        self.check_no_diff("create", &state, &inputs, report).await?;
         let can = |operation| self.resource.handler(operation).is_some();
         if can(Operation::Read) {
-            state = self.refresh("create", &state, &inputs, life).await?;
+            state = self.refresh("create", &state, &inputs, report).await?;
         }
         if can(Operation::Update)
             && let Some((changed, news)) = self.changed(&state, &inputs).await?
         {
-            life.count(Counter::Updated, 1);
+            report.count(Counter::Updated, 1);
             inputs = news;
-            self.check_no_diff("update", &changed, &inputs, life).await?;
-            state = self.refresh("update", &changed, &inputs, life).await?;
+            self.check_no_diff("update", &changed, &inputs, report).await?;
+            state = self.refresh("update", &changed, &inputs, report).await?;
         }
         if can(Operation::Read) {
-            self.import(&state.id, &inputs, life).await?;
+            self.import(&state.id, &inputs, report).await?;
         }
         self.delete(&state).await
     }
 
     /// Counts the leaves that the service normalized or added.
-    fn count_leaves(&self, state: &State, life: &mut Report) -> Result<(), String> {
+    fn count_leaves(&self, state: &State, report: &mut Report) -> Result<(), String> {
         let sent = to_cfn(&read(&state.inputs), Object::of(self.resource)).map_err(|error| error.to_string())?;
         let kept = self.world.cloud.admin().resources(&Which::one(self.resource.cfn_type(), &state.id));
         let kept = &kept.first().ok_or("it is not in the cloud")?.model;
-        life.count(Counter::Created, 1);
-        life.count(Counter::Sent, leaves(&sent));
-        life.count(Counter::Normalized, rewritten(&sent, kept));
-        life.count(Counter::FilledIn, leaves(kept).saturating_sub(leaves(&sent)));
+        report.count(Counter::Created, 1);
+        report.count(Counter::Sent, leaves(&sent));
+        report.count(Counter::Normalized, rewritten(&sent, kept));
+        report.count(Counter::FilledIn, leaves(kept).saturating_sub(leaves(&sent)));
         Ok(())
     }
 
     /// Checks that the unchanged program has no diff.
-    async fn check_no_diff(&self, when: &str, state: &State, news: &Bytes, life: &mut Report) -> Result<bool, String> {
+    async fn check_no_diff(
+        &self,
+        when: &str,
+        state: &State,
+        news: &Bytes,
+        report: &mut Report,
+    ) -> Result<bool, String> {
         let paths: Vec<String> = self.changes(state, news).await?.into_keys().collect();
         let nothing = paths.is_empty();
-        life.problems.extend(paths.into_iter().map(|path| self.problem(&format!("after {when}"), path)));
+        report.problems.extend(paths.into_iter().map(|path| self.problem(&format!("after {when}"), path)));
         Ok(nothing)
     }
 
     /// A refresh leaves the inputs as they are and plans nothing, and a second one changes nothing.
-    async fn refresh(&self, when: &str, state: &State, news: &Bytes, life: &mut Report) -> Result<State, String> {
+    async fn refresh(&self, when: &str, state: &State, news: &Bytes, report: &mut Report) -> Result<State, String> {
         let first = self.read(&state.id, Some(state)).await?;
         let when = format!("{when} and refresh");
         let mut differing = differences(&state.inputs, &first.inputs);
         let second = self.read(&state.id, Some(&first)).await?;
         differing.extend(differences(&first.outputs, &second.outputs));
         let quiet = differing.is_empty();
-        life.problems.extend(differing.into_iter().map(|name| self.problem(&format!("read after {when}"), name)));
-        let nothing = self.check_no_diff(&when, &second, news, life).await?;
-        life.count(Counter::Refreshed, usize::from(quiet && nothing));
+        report.problems.extend(differing.into_iter().map(|name| self.problem(&format!("read after {when}"), name)));
+        let nothing = self.check_no_diff(&when, &second, news, report).await?;
+        report.count(Counter::Refreshed, usize::from(quiet && nothing));
         Ok(second)
     }
 
     /// After an import the program removes nothing and changes only write-only values. An update that merely records the
     /// program's inputs is expected where they differ from the imported ones.
-    async fn import(&self, id: &str, program: &Bytes, life: &mut Report) -> Result<(), String> {
+    async fn import(&self, id: &str, program: &Bytes, report: &mut Report) -> Result<(), String> {
         let imported = self.read(id, None).await?;
         let news = self.checked(&read(program), Some(&imported.inputs)).await?;
         let changes = self.changes(&imported, &news).await?;
@@ -167,8 +173,8 @@ impl Instance<'_> {
             }
         }
         let found = [(Counter::Imported, otherwise.is_empty()), (Counter::Recorded, recorded)];
-        found.into_iter().for_each(|(found, seen)| life.count(found, usize::from(seen)));
-        life.problems.extend(otherwise.into_iter().map(|path| self.problem("after import", path)));
+        found.into_iter().for_each(|(found, seen)| report.count(found, usize::from(seen)));
+        report.problems.extend(otherwise.into_iter().map(|path| self.problem("after import", path)));
         Ok(())
     }
 

@@ -3,15 +3,8 @@
 //!
 //! Each type is created from a maximal program, a minimal one and [`variants`], then refreshed, updated, imported and
 //! deleted. `WORLD=AWS::EC2` selects types by prefix and prints the counters.
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "the test panics on failure and prints counters"
-)]
-#![allow(
-    clippy::disallowed_methods,
-    reason = "reads data files and the WORLD filter"
-)]
+#![allow(clippy::unwrap_used, clippy::print_stderr, reason = "the test panics on failure and prints counters")]
+#![allow(clippy::disallowed_methods, reason = "reads data files and the WORLD filter")]
 
 mod engine;
 mod environment;
@@ -39,7 +32,7 @@ fn unchanged_programs_have_no_diff_for_every_type() {
     let is_wanted = |resource: &Resource| wanted.as_ref().is_none_or(|wanted| resource.cfn_type().starts_with(wanted));
     let resources: Vec<Resource> = generated::resources().filter(is_wanted).collect();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
-    let (found, problems) = runtime.block_on(live(resources));
+    let (found, problems) = runtime.block_on(run(resources));
     let (mut effective, mut unknown) = (BTreeSet::new(), Vec::new());
     for [kind, when, path] in problems {
         let row = KNOWN.iter().position(|[known, at, _]| *known == kind && (*at == "*" || when.starts_with(at)));
@@ -72,7 +65,7 @@ const MIN_COUNTS: [(Counter, usize); 7] = [
 ];
 
 /// Tests all types and returns the counters and failures.
-async fn live(resources: Vec<Resource>) -> (BTreeMap<Counter, usize>, Vec<[String; 3]>) {
+async fn run(resources: Vec<Resource>) -> (BTreeMap<Counter, usize>, Vec<[String; 3]>) {
     let world = Arc::new(World::start().await);
     let permits = Arc::new(Semaphore::new(CONCURRENCY));
     let mut lives = JoinSet::new();
@@ -80,14 +73,14 @@ async fn live(resources: Vec<Resource>) -> (BTreeMap<Counter, usize>, Vec<[Strin
         let (world, permits) = (Arc::clone(&world), Arc::clone(&permits));
         lives.spawn(async move {
             let _permit = permits.acquire_owned().await;
-            lifecycle::live(&world, resource).await
+            lifecycle::run(&world, resource).await
         });
     }
     let (mut found, mut problems) = (BTreeMap::new(), Vec::new());
-    while let Some(life) = lives.join_next().await {
-        let life = life.unwrap();
-        life.found.into_iter().for_each(|(counter, count)| *found.entry(counter).or_default() += count);
-        problems.extend(life.problems);
+    while let Some(report) = lives.join_next().await {
+        let report = report.unwrap();
+        report.found.into_iter().for_each(|(counter, count)| *found.entry(counter).or_default() += count);
+        problems.extend(report.problems);
     }
     problems.sort_unstable();
     (found, problems)
