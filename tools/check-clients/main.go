@@ -1,5 +1,5 @@
-// Runs the AWS SDK for Go against a local Cloud Control: every operation, the waiter, the paginators, errors by class.
-// The argument is its address.
+// Command check-clients tests the emulator with the AWS SDK for Go: operations, the waiter, paginators and error types.
+// The argument is the emulator's URL.
 package main
 
 import (
@@ -44,13 +44,13 @@ func check(ctx context.Context, cloud *cloudcontrol.Client) error {
 	if err := wait(ctx, cloud, first); err != nil {
 		return fmt.Errorf("waiting for a create: %w", err)
 	}
-	// The same name again: the waiter ends with the failure, the event says why and whose name it is.
+	// Reusing the name fails the waiter, and the event has the error code and the existing identifier.
 	second, err := create(ctx, cloud, "orders")
 	if err != nil {
 		return err
 	}
 	if err := wait(ctx, cloud, second); err == nil {
-		return errors.New("the waiter did not tell of a failed request")
+		return errors.New("the waiter did not report a failed request")
 	}
 	status, err := cloud.GetResourceRequestStatus(ctx, &cloudcontrol.GetResourceRequestStatusInput{RequestToken: second.RequestToken})
 	if err != nil {
@@ -86,7 +86,7 @@ func create(ctx context.Context, cloud *cloudcontrol.Client, name string) (*type
 	return answer.ProgressEvent, nil
 }
 
-// wait looks at a request with the SDK's own waiter, which wants some pause between two looks.
+// wait polls a request with the SDK's waiter, which requires a nonzero delay.
 func wait(ctx context.Context, cloud *cloudcontrol.Client, event *types.ProgressEvent) error {
 	waiter := cloudcontrol.NewResourceRequestSuccessWaiter(cloud, func(options *cloudcontrol.ResourceRequestSuccessWaiterOptions) {
 		options.MinDelay, options.MaxDelay = time.Millisecond, 10*time.Millisecond
@@ -144,7 +144,7 @@ func refusals(ctx context.Context, cloud *cloudcontrol.Client, identifier *strin
 		return err
 	}
 	if err := wait(ctx, cloud, event); err == nil {
-		return errors.New("the waiter did not tell of a cancelled request")
+		return errors.New("the waiter did not report a cancelled request")
 	}
 	_, err = cloud.CancelResourceRequest(ctx, cancel)
 	if err := expect[*types.ConcurrentModificationException](err); err != nil {
@@ -163,7 +163,7 @@ func refusals(ctx context.Context, cloud *cloudcontrol.Client, identifier *strin
 	return expect[*types.NotUpdatableException](err)
 }
 
-// expect holds an error against the class that the SDK must have found for it.
+// expect checks that the SDK decoded an error as the expected type.
 func expect[E error](err error) error {
 	var wanted E
 	if errors.As(err, &wanted) {

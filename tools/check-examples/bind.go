@@ -19,24 +19,24 @@ import (
 func readSpec(path string) (*schema.PackageSpec, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
-		return nil, fmt.Errorf("%w; make it with `pulumi-gen-aws-native export schema -o FILE`", err)
+		return nil, fmt.Errorf("%w; generate it with `pulumi-gen-aws-native export schema -o FILE`", err)
 	}
 	var spec schema.PackageSpec
 	if err := json.Unmarshal(text, &spec); err != nil {
-		return nil, fmt.Errorf("%s is no package schema: %w", path, err)
+		return nil, fmt.Errorf("%s is not a package schema: %w", path, err)
 	}
 	return &spec, nil
 }
 
-// loader knows the one package under check and refuses all others, so that nothing is downloaded.
+// loader serves only the package under test, so that nothing is downloaded.
 type loader struct {
 	reference schema.PackageReference
 }
 
-// newLoader binds the schema of the package. Nothing is checked that `make check-sdk` checks.
+// newLoader binds the package schema, leaving its validation to `make check-sdk`.
 func newLoader(spec *schema.PackageSpec) (*loader, error) {
 	loader := &loader{}
-	// The published package refers to the type of its `region` setting in lower case, which leads nowhere.
+	// As in the Go provider, the `region` setting has a dangling type reference.
 	options := schema.ValidationOptions{AllowDanglingReferences: true}
 	pkg, diagnostics, err := schema.BindSpec(*spec, loader, options)
 	if err != nil {
@@ -76,7 +76,7 @@ func texts(findings syntax.Diagnostics) []string {
 			text += ": " + finding.Detail
 		}
 		if finding.Subject != nil {
-			// The two lines that were put before the example do not count.
+			// Subtract the two prepended lines.
 			text = fmt.Sprintf("line %d: %s", finding.Subject.Start.Line-2, text)
 		}
 		texts = append(texts, text)

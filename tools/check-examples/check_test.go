@@ -22,8 +22,8 @@ const sound = `resources:
         Version: "2012-10-17"
 `
 
-// Each example differs from the sound one in a single place.
-func TestBrokenExamplesAreRefused(t *testing.T) {
+// Each case is one edit of the valid example.
+func TestBrokenExamplesAreRejected(t *testing.T) {
 	for _, test := range []struct{ name, old, new, expected string }{
 		{"nothing is wrong", "", "", ""},
 		{"an unknown property", "count: 1", "count: 1\n      size: 1", "line 6: Property size does not exist on 'aws-native:sample:Thing'"},
@@ -41,15 +41,15 @@ func TestBrokenExamplesAreRefused(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			page := "Text.\n\n```yaml\n" + sound + "```\n\nMore text."
 			page = strings.Replace(page, test.old, test.new, 1)
-			said, err := command(t, page)
+			printed, err := command(t, page)
 			if (err != nil) != (test.expected != "") {
-				t.Errorf("unexpected end: %v\n%s", err, said)
+				t.Errorf("unexpected end: %v\n%s", err, printed)
 			}
-			if !strings.Contains(said, test.expected) {
-				t.Errorf("%q expected in:\n%s", test.expected, said)
+			if !strings.Contains(printed, test.expected) {
+				t.Errorf("%q expected in:\n%s", test.expected, printed)
 			}
-			if test.expected != "" && !strings.Contains(said, "aws-native:sample:Thing") {
-				t.Errorf("the resource is not named:\n%s", said)
+			if test.expected != "" && !strings.Contains(printed, "aws-native:sample:Thing") {
+				t.Errorf("the resource is not named:\n%s", printed)
 			}
 		})
 	}
@@ -57,21 +57,21 @@ func TestBrokenExamplesAreRefused(t *testing.T) {
 
 func TestEveryExampleOfADescriptionIsChecked(t *testing.T) {
 	broken := strings.Replace(sound, "count", "counts", 1)
-	said, err := command(t, "```yaml\n"+sound+"```\n\n```yaml\n"+broken+"```")
-	if err == nil || !strings.Contains(said, "aws-native:sample:Thing, example 2\n") || strings.Contains(said, "example 1") {
-		t.Errorf("the second example should be refused: %v\n%s", err, said)
+	printed, err := command(t, "```yaml\n"+sound+"```\n\n```yaml\n"+broken+"```")
+	if err == nil || !strings.Contains(printed, "aws-native:sample:Thing, example 2\n") || strings.Contains(printed, "example 1") {
+		t.Errorf("the second example should be rejected: %v\n%s", err, printed)
 	}
 }
 
-func TestMistakesOnTheCommandLineAreNamed(t *testing.T) {
+func TestUsageErrors(t *testing.T) {
 	for _, test := range []struct{ arguments, expected string }{
-		{"", "--schema is needed"},
-		{"--schema s more", "--schema is needed, and nothing else"},
-		{"--schema absent.json", "make it with `pulumi-gen-aws-native export schema -o FILE`"},
-		{"--schema main.go", "main.go is no package schema"},
+		{"", "--schema is required"},
+		{"--schema s more", "--schema is required, and positional arguments are not allowed"},
+		{"--schema absent.json", "generate it with `pulumi-gen-aws-native export schema -o FILE`"},
+		{"--schema main.go", "main.go is not a package schema"},
 	} {
-		var said bytes.Buffer
-		err := run(strings.Fields(test.arguments), &said, &said)
+		var printed bytes.Buffer
+		err := run(strings.Fields(test.arguments), &printed, &printed)
 		if err == nil || !strings.Contains(err.Error(), test.expected) {
 			t.Errorf("%q: %q expected: %v", test.arguments, test.expected, err)
 		}
@@ -112,7 +112,7 @@ func command(t *testing.T, description string) (string, error) {
 	if err := os.WriteFile(path, text, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	var said bytes.Buffer
-	err = run([]string{"--schema", path}, &said, &said)
-	return said.String(), err
+	var printed bytes.Buffer
+	err = run([]string{"--schema", path}, &printed, &printed)
+	return printed.String(), err
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
 )
 
-// shownFailures is how many failures are printed; one mistake in a generator easily makes thousands.
+// shownFailures limits the output, because one generator bug can cause thousands of failures.
 const shownFailures = 50
 
 // example is one program of a resource's description.
@@ -22,7 +22,7 @@ type example struct {
 
 func (e example) name() string { return fmt.Sprintf("%s, example %d", e.token, e.number) }
 
-// failure is an example with what is wrong with it.
+// failure holds the diagnostics of an example.
 type failure struct {
 	name     string
 	findings []string
@@ -77,7 +77,7 @@ func report(out io.Writer, failures []failure) {
 	}
 }
 
-// failed counts the resources that the failures are about.
+// failed counts the resources with failures.
 func failed(failures []failure) int {
 	tokens := map[string]bool{}
 	for _, failure := range failures {

@@ -1,7 +1,7 @@
 // Command check-examples binds every example in the package schema as the Pulumi YAML language host would before running it:
 // types, property names, value types and required inputs. It prints each example that does not bind with its findings.
 //
-// The generator checks its examples against its own idea of the types; this is the same question put to Pulumi.
+// This confirms the generator's own type check with Pulumi's implementation.
 package main
 
 import (
@@ -39,7 +39,7 @@ func run(args []string, stdout, stderr io.Writer) error {
 	}
 	if *path == "" || flags.NArg() > 0 {
 		flags.Usage()
-		return fmt.Errorf("%w: --schema is needed, and nothing else", errUsage)
+		return fmt.Errorf("%w: --schema is required, and positional arguments are not allowed", errUsage)
 	}
 	spec, err := readSpec(*path)
 	if err != nil {
@@ -61,8 +61,8 @@ func run(args []string, stdout, stderr io.Writer) error {
 	}
 	report(stdout, failures)
 	if len(failures) > 0 {
-		return fmt.Errorf("%d of %d resources have an example that does not bind, or none", failed(failures), len(spec.Resources))
+		return fmt.Errorf("%d of %d resources have an invalid or missing example", failed(failures), len(spec.Resources))
 	}
-	fmt.Fprintf(stdout, "%d examples of %d resources bind\n", len(examples), len(spec.Resources))
+	fmt.Fprintf(stdout, "%d examples of %d resources are valid\n", len(examples), len(spec.Resources))
 	return nil
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
 )
 
-// allowedDangling is the one reference to a type that may lead nowhere. The published package refers to the type of its
+// allowedDangling is the only permitted dangling reference. The Go provider's package refers to the type of its
 // `region` setting in lower case, so that SDKs show a plain string; the enum `Region` would change their signatures.
 const allowedDangling = "aws-native:index:region"
 
@@ -23,22 +23,22 @@ const allowedDangling = "aws-native:index:region"
 func readSpec(path string) (*schema.PackageSpec, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
-		return nil, fmt.Errorf("%w; make it with `pulumi-gen-aws-native export schema -o FILE`", err)
+		return nil, fmt.Errorf("%w; generate it with `pulumi-gen-aws-native export schema -o FILE`", err)
 	}
 	var spec schema.PackageSpec
 	if err := json.Unmarshal(text, &spec); err != nil {
-		return nil, fmt.Errorf("%s is no package schema: %w", path, err)
+		return nil, fmt.Errorf("%s is not a package schema: %w", path, err)
 	}
 	return &spec, nil
 }
 
-// bind resolves and validates a package schema and returns, beside the package, every finding in order: the binder's
-// diagnostics and each reference to a type of the package that does not exist, but for [allowedDangling].
+// bind resolves and validates a package schema. It returns the package and all findings: the binder's
+// diagnostics and every dangling type reference except [allowedDangling].
 //
 // A package serves one generator only: the generators rename enum members in place.
 func bind(spec *schema.PackageSpec, version semver.Version) (*schema.Package, []string, error) {
-	// Generators need a package with the one dangling reference in it, so the binder must accept them; which ones there are
-	// is found on the bound package.
+	// The binder must accept dangling references because of allowedDangling, so any others
+	// are detected afterwards.
 	pkg, diagnostics, err := schema.BindSpec(*spec, noLoader, schema.ValidationOptions{AllowDanglingReferences: true})
 	if err != nil {
 		return nil, nil, fmt.Errorf("cannot bind the schema: %w", err)
@@ -52,7 +52,7 @@ func bind(spec *schema.PackageSpec, version semver.Version) (*schema.Package, []
 	}
 	for _, token := range dangling(pkg) {
 		if token != allowedDangling {
-			findings = append(findings, fmt.Sprintf("error: type %s is referred to but not defined", token))
+			findings = append(findings, fmt.Sprintf("error: type %s is referenced but not defined", token))
 		}
 	}
 	pkg.Version = &version

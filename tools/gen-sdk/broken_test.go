@@ -17,8 +17,8 @@ func member(name, value string) schema.EnumValueSpec {
 	return schema.EnumValueSpec{Name: name, Value: value}
 }
 
-// The enums of broken SDKs. A cell is a text of the error that stops an SDK, in its generator or in its check; empty means
-// that the SDK of this language survives the enum.
+// Enums that break SDKs, with the expected generator or compiler error per language. Empty means
+// that the SDK is valid.
 var brokenEnums = []struct {
 	name                string
 	members             []schema.EnumValueSpec
@@ -27,7 +27,7 @@ var brokenEnums = []struct {
 	{
 		name:    "two members of one name",
 		members: []schema.EnumValueSpec{member("Same", "a"), member("Same", "b")},
-		python:  "SAME is defined already", nodejs: "multiple properties with the same name", go_: "ModeSame is declared already",
+		python:  "SAME is defined already", nodejs: "multiple properties with the same name", go_: "ModeSame is already declared",
 	},
 	{
 		name:    "an empty value without a name (devopsagent:ServiceMcpServerSigV4AuthorizationConfigRoleArn and …RoleArn1)",
@@ -41,7 +41,7 @@ var brokenEnums = []struct {
 	},
 }
 
-func TestBrokenEnumsAreRefused(t *testing.T) {
+func TestBrokenEnumsAreRejected(t *testing.T) {
 	for _, broken := range brokenEnums {
 		t.Run(broken.name, func(t *testing.T) {
 			spec := specWith(broken.members)
@@ -52,7 +52,7 @@ func TestBrokenEnumsAreRefused(t *testing.T) {
 	}
 }
 
-func TestSoundEnumsAreAccepted(t *testing.T) {
+func TestValidEnumsAreAccepted(t *testing.T) {
 	spec := specWith([]schema.EnumValueSpec{member("Empty", ""), member("OutputType", "Output"), member("Other", "Other")})
 	expect(t, "python", "", sdkError(t, spec, "python", checkPython))
 	expect(t, "nodejs", "", sdkError(t, spec, "nodejs", checkNodejs))
@@ -62,10 +62,10 @@ func TestSoundEnumsAreAccepted(t *testing.T) {
 func expect(t *testing.T, language, expected, found string) {
 	t.Helper()
 	if expected == "" && found != "" {
-		t.Errorf("the %s SDK should be sound, but: %s", language, found)
+		t.Errorf("the %s SDK should be valid, but: %s", language, found)
 	}
 	if !strings.Contains(found, expected) {
-		t.Errorf("the %s SDK should be refused with %q, but: %q", language, expected, found)
+		t.Errorf("the %s SDK should be rejected with %q, but: %q", language, expected, found)
 	}
 }
 
@@ -91,8 +91,8 @@ func specWith(members []schema.EnumValueSpec) *schema.PackageSpec {
 	}
 }
 
-// sdkError makes the SDK of one language as the command does, checks it with the check that `make check-sdk` uses, and
-// returns what either says; empty if neither objects.
+// sdkError generates an SDK, checks it as `make check-sdk` does, and
+// returns any error output.
 func sdkError(t *testing.T, spec *schema.PackageSpec, name string, check func(*testing.T, string) string) string {
 	t.Helper()
 	pkg, findings, err := bind(spec, semver.MustParse("1.2.3"))
@@ -132,7 +132,7 @@ func checkNodejs(t *testing.T, folder string) string {
 	return output(exec.Command(setting(t, "CHECK_TSC"), "--project", folder, "--noEmit"))
 }
 
-// output returns what a failing command says, and nothing for one that succeeds.
+// output returns a command's output if it fails.
 func output(command *exec.Cmd) string {
 	text, err := command.CombinedOutput()
 	if err == nil {
@@ -141,8 +141,8 @@ func output(command *exec.Cmd) string {
 	return err.Error() + ": " + string(text)
 }
 
-// setting is a path that `make check-sdk` passes. The checks are other people's programs in pinned versions, so there is no
-// default that would be right.
+// setting reads a path set by `make check-sdk`. The checks need pinned tools, so there is no
+// usable default.
 func setting(t *testing.T, name string) string {
 	t.Helper()
 	value := os.Getenv(name)

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// shownFindings is how many findings an error lists; one mistake in a schema easily makes thousands.
+// shownFindings limits the output, because one schema bug can cause thousands of findings.
 const shownFindings = 20
 
-// findingsError says how many findings there are and lists the first of them. findings must not be empty.
+// findingsError counts the findings and lists the first few. findings must not be empty.
 func findingsError(findings []string) error {
 	shown := findings
 	more := ""
@@ -16,5 +16,5 @@ func findingsError(findings []string) error {
 		shown = findings[:shownFindings]
 		more = fmt.Sprintf("\n  and %d more", len(findings)-shownFindings)
 	}
-	return fmt.Errorf("%d findings, none is allowed:\n  %s%s", len(findings), strings.Join(shown, "\n  "), more)
+	return fmt.Errorf("validation failed (%d found):\n  %s%s", len(findings), strings.Join(shown, "\n  "), more)
 }

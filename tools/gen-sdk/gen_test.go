@@ -14,7 +14,7 @@ import (
 func TestDanglingReferences(t *testing.T) {
 	for _, test := range []struct{ reference, expected string }{
 		{"aws-native:index:region", ""},
-		{"aws-native:index:elsewhere", "type aws-native:index:elsewhere is referred to but not defined"},
+		{"aws-native:index:elsewhere", "type aws-native:index:elsewhere is referenced but not defined"},
 	} {
 		spec := specWith([]schema.EnumValueSpec{member("A", "a")})
 		reference := schema.TypeSpec{Type: "string", Ref: "#/types/" + test.reference}
@@ -24,14 +24,14 @@ func TestDanglingReferences(t *testing.T) {
 	}
 }
 
-func TestMistakesOnTheCommandLineAreNamed(t *testing.T) {
+func TestUsageErrors(t *testing.T) {
 	for _, test := range []struct{ arguments, expected string }{
 		{"", "no language"},
 		{"cobol --schema s --out o --version 1.0.0", `no SDK for "cobol"; known: python, nodejs, go, all`},
 		{"go --schema s --out o --version one", `--version "one"`},
-		{"go --schema s --version 1.0.0", "--schema and --out are needed"},
-		{"go --schema absent.json --out o --version 1.0.0", "make it with `pulumi-gen-aws-native export schema -o FILE`"},
-		{"go --schema main.go --out o --version 1.0.0", "main.go is no package schema"},
+		{"go --schema s --version 1.0.0", "--schema and --out are required"},
+		{"go --schema absent.json --out o --version 1.0.0", "generate it with `pulumi-gen-aws-native export schema -o FILE`"},
+		{"go --schema main.go --out o --version 1.0.0", "main.go is not a package schema"},
 	} {
 		var said bytes.Buffer
 		check(t, test.arguments, run(strings.Fields(test.arguments), &said, os.Stderr), test.expected)
@@ -112,7 +112,7 @@ func TestTables(t *testing.T) {
 				}
 			}
 			if found != 1 {
-				t.Errorf("data/%s.tsv: %d rows for %s, one is right", name, found, language.name)
+				t.Errorf("data/%s.tsv: %d rows for %s, want 1", name, found, language.name)
 			}
 		}
 	}
@@ -127,16 +127,16 @@ func TestTables(t *testing.T) {
 func figures(t *testing.T, row []string, columns int, texts []string) {
 	t.Helper()
 	if len(row) != columns {
-		t.Errorf("%d columns, %d are right: %q", len(row), columns, row)
+		t.Errorf("%d columns, want %d: %q", len(row), columns, row)
 	}
 	for _, text := range texts {
 		if number(text) <= 0 {
-			t.Errorf("%q is no positive number: %q", text, row)
+			t.Errorf("%q is not a positive number: %q", text, row)
 		}
 	}
 }
 
-func TestNamesThatGoDeclaresTwice(t *testing.T) {
+func TestDuplicateGoDeclarations(t *testing.T) {
 	for _, test := range []struct {
 		made     files
 		expected string
@@ -144,8 +144,8 @@ func TestNamesThatGoDeclaresTwice(t *testing.T) {
 		{files{"p/a.go": []byte("package p\nconst A = 1"), "q/a.go": []byte("package q\nconst A = 1")}, ""},
 		{files{"p/a.go": []byte("package p\nfunc init() {}\nvar _ = 1\nvar _ = 2\nfunc init() {}")}, ""},
 		{files{"p/a.go": []byte("package p\ntype T int\nfunc (T) M() {}\nfunc (*T) N() {}\nfunc M() {}")}, ""},
-		{files{"p/a.go": []byte("package p\nconst A = 1"), "p/b.go": []byte("package p\ntype A int")}, "p/b.go:2:6: A is declared already at p/a.go:2:7"},
-		{files{"p/a.go": []byte("package p\ntype T int\nfunc (T) M() {}\nfunc (*T) M() {}")}, "p/a.go:4:11: T.M is declared already at p/a.go:3:10"},
+		{files{"p/a.go": []byte("package p\nconst A = 1"), "p/b.go": []byte("package p\ntype A int")}, "p/b.go:2:6: A is already declared at p/a.go:2:7"},
+		{files{"p/a.go": []byte("package p\ntype T int\nfunc (T) M() {}\nfunc (*T) M() {}")}, "p/a.go:4:11: T.M is already declared at p/a.go:3:10"},
 		{files{"p/a.go": []byte("package p\nconst = 1")}, "p/a.go:2:7: expected 'IDENT'"},
 	} {
 		found := strings.Join(goFindings(test.made), "\n")

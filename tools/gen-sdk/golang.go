@@ -36,10 +36,10 @@ func moduleVersion(module string) (string, error) {
 			}
 		}
 	}
-	return "", fmt.Errorf("this program does not know the version of %s it was built with; build it with `go build`", module)
+	return "", fmt.Errorf("the build information has no version of %s; rebuild with `go build`", module)
 }
 
-// goFindings parses every Go file and names each declaration that a package has twice. The generator itself notices few of
+// goFindings parses every Go file and reports duplicate declarations. The generator detects few of
 // those, and compiling all packages takes many minutes and gigabytes.
 func goFindings(made files) []string {
 	packages := map[string][]string{}
@@ -85,7 +85,7 @@ func packageFindings(made files, names []string) []string {
 			for _, identifier := range declaredNames(declaration) {
 				place := positions.Position(identifier.position).String()
 				if first, ok := declared[identifier.name]; ok {
-					findings = append(findings, fmt.Sprintf("%s: %s is declared already at %s", place, identifier.name, first))
+					findings = append(findings, fmt.Sprintf("%s: %s is already declared at %s", place, identifier.name, first))
 					continue
 				}
 				declared[identifier.name] = place

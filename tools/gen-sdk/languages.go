@@ -15,17 +15,17 @@ import (
 // files maps a path below an SDK's folder, with forward slashes, to the file's contents.
 type files map[string][]byte
 
-// language is one SDK that can be made.
+// language is an SDK target.
 type language struct {
-	// name is what people type and the name of the SDK's folder.
+	// name is the command-line argument and the output directory.
 	name string
-	// generate gives the files that the official language plugin writes for a package.
+	// generate returns the files that the official language plugin would write.
 	generate func(*schema.Package) (map[string][]byte, error)
-	// extras gives what the published SDK has in addition, nil where there is nothing.
+	// extras optionally returns additional files of the published SDK.
 	extras func(files) files
-	// beside gives the files that belong into the folder above the SDK's, nil where there are none.
+	// beside optionally returns files for the SDK's parent directory.
 	beside func() (files, error)
-	// findings names what is wrong with the files beyond what the generator notices, nil where others look.
+	// findings optionally checks the generated files.
 	findings func(files) []string
 }
 
@@ -70,13 +70,13 @@ func selectLanguages(name string) ([]language, error) {
 	return nil, fmt.Errorf("no SDK for %q; known: %s, all", name, strings.Join(known, ", "))
 }
 
-// run generates the SDK of pkg. A generator that panics does so about the schema it was given (two enum members that get
-// one name, source that does not parse), so the panic becomes an error that says which generator stopped and why.
+// run generates the SDK of pkg. Generators panic on invalid schemas, such as colliding enum members,
+// so a panic is converted to an error.
 func (l language) run(pkg *schema.Package) (made files, err error) {
 	defer func() {
 		if reason := recover(); reason != nil {
 			text := strings.TrimSpace(fmt.Sprint(reason))
-			err = fmt.Errorf("the %s generator stopped: %s\n%s", l.name, text, debug.Stack())
+			err = fmt.Errorf("the %s generator panicked: %s\n%s", l.name, text, debug.Stack())
 		}
 	}()
 	generated, err := l.generate(pkg)

@@ -1,7 +1,7 @@
-// Command gen-sdk makes the Python, Node and Go SDKs from the package schema, with the generators of the Pulumi engine that
-// `pulumi package gen-sdk` uses. It is there for machines without Pulumi's language plugins, and it refuses a schema or an
-// SDK that has something wrong with it: any finding of the schema's binder, a reference that leads nowhere, Go source that
-// declares a name twice, and, if asked, an SDK larger than its budget.
+// Command gen-sdk generates the Python, Node and Go SDKs with the same generators as
+// `pulumi package gen-sdk`, without needing language plugins.
+// It fails on binder diagnostics, dangling references, duplicate Go declarations
+// and, optionally, an exceeded size budget.
 package main
 
 import (
@@ -20,7 +20,7 @@ const usage = `usage: gen-sdk python|nodejs|go|all --schema FILE --out FOLDER --
 Writes OUT/python, OUT/nodejs, OUT/go (with OUT/go.mod, as the published Go module is laid out).
 `
 
-// options is what the command line says.
+// options holds the command-line arguments.
 type options struct {
 	languages   []language
 	schema, out string
@@ -101,7 +101,7 @@ func parse(args []string, stderr io.Writer) (options, error) {
 	}
 	if parsed.schema == "" || parsed.out == "" || flags.NArg() > 0 {
 		flags.Usage()
-		return options{}, fmt.Errorf("%w: --schema and --out are needed, and nothing else beside flags", errUsage)
+		return options{}, fmt.Errorf("%w: --schema and --out are required, and extra arguments are not allowed", errUsage)
 	}
 	var err error
 	if parsed.languages, err = selectLanguages(args[0]); err != nil {

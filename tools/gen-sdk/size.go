@@ -14,7 +14,7 @@ var budgetTable string
 //go:embed data/published.tsv
 var publishedTable string
 
-// size is what an SDK weighs on disk, without compression.
+// size is the uncompressed size of an SDK.
 type size struct {
 	files, bytes, biggest int
 	biggestFile           string
@@ -33,7 +33,7 @@ func measure(made files) size {
 	return total
 }
 
-// report shows the size of an SDK above the published one's, a line each.
+// report formats the sizes of our SDK and the published one.
 func (s size) report(language string) string {
 	text := s.line(language, "made")
 	for _, row := range rows(publishedTable) {
@@ -56,7 +56,7 @@ func published(row []string) size {
 	return size{number(row[2]), number(row[3]), number(row[4]), row[5]}
 }
 
-// exceeds names every figure of an SDK that is above its budget in data/budgets.tsv; nil if none is.
+// exceeds reports every exceeded budget in data/budgets.tsv.
 func (s size) exceeds(language string) error {
 	return s.above(language, budgetTable)
 }
@@ -95,7 +95,7 @@ func rows(table string) [][]string {
 	return found
 }
 
-// number reads a figure of an embedded table. TestTables holds the tables to their form, so a figure is always one.
+// number parses a table cell. TestTables ensures that all cells are valid.
 func number(text string) int {
 	value, err := strconv.Atoi(text)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 )
 
-// write puts an SDK into OUT/<language> whole: it is written into a folder beside it, which then takes the old one's place.
+// write stages an SDK in a sibling directory, then swaps it into OUT/<language>.
 // An interruption leaves the old SDK, or the new one, and at worst a hidden folder that the next run removes.
 func write(out string, l language, made files) error {
 	target := filepath.Join(out, l.name)
@@ -25,7 +25,7 @@ func write(out string, l language, made files) error {
 		return err
 	}
 	if err := os.Rename(next, target); err != nil {
-		return fmt.Errorf("%w; the SDK before it is in %s", err, old)
+		return fmt.Errorf("%w; the previous SDK is in %s", err, old)
 	}
 	if err := os.RemoveAll(old); err != nil {
 		return err
@@ -44,7 +44,7 @@ func writeFiles(root string, made files) error {
 	folders := map[string]bool{}
 	for _, name := range made.paths() {
 		if !filepath.IsLocal(name) {
-			return fmt.Errorf("the schema leads to a file outside of the SDK: %q", name)
+			return fmt.Errorf("generated path is outside of the SDK: %q", name)
 		}
 		if folder := path.Dir(name); !folders[folder] {
 			if err := os.MkdirAll(filepath.Join(root, folder), 0o755); err != nil {
