@@ -1,6 +1,6 @@
 name: first-steps
 runtime: yaml
-description: A small but complete AWS stack, the one that `make demo` tells its story with.
+description: A small but complete AWS stack, used by `make demo`.
 
 config:
   versioning:

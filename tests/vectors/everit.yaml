@@ -1,6 +1,6 @@
-# Schemas, instances and the texts of what is wrong, in the engine's words and order (members in order of name).
-# No texts: the instance is valid. From draft 7 of JSON Schema and the engine's documented texts.
-# Types: strict, and numbers are what their text says.
+# Schemas, instances and the Everit validator's messages, in its order (properties sorted by name).
+# An instance without messages is valid. From JSON Schema draft 7 and the validator's documentation.
+# Types are strict, and a number's notation determines its type.
 - { about: a text, schema: { properties: { A: { type: string } } }, instance: '{"A":"x"}' }
 - { about: a number is no text, schema: { properties: { A: { type: string } } }, instance: '{"A":1}', texts: ["#/A: expected type: String, found: Integer"] }
 - { about: a boolean is no text, schema: { properties: { A: { type: string } } }, instance: '{"A":true}', texts: ["#/A: expected type: String, found: Boolean"] }
@@ -18,7 +18,7 @@
 - { about: one of several types, schema: { properties: { A: { type: [string, object] } } }, instance: '{"A":{}}' }
 - { about: none of several types, schema: { properties: { A: { type: [string, object] } } }, instance: '{"A":1}', texts: ["#/A: no subschema matched out of the total 2 subschemas", "#/A: expected type: String, found: Integer", "#/A: expected type: JSONObject, found: Integer"] }
 - { about: a root that is no object, schema: { properties: {} }, instance: '[]', texts: ["#: expected type: JSONObject, found: JSONArray"] }
-# Texts.
+# Strings.
 - { about: length counts characters, schema: { properties: { A: { type: string, maxLength: 2 } } }, instance: '{"A":"éé"}' }
 - { about: too short, schema: { properties: { A: { type: string, minLength: 3 } } }, instance: '{"A":"ab"}', texts: ["#/A: expected minLength: 3, actual: 2"] }
 - { about: too long, schema: { properties: { A: { type: string, maxLength: 1 } } }, instance: '{"A":"ab"}', texts: ["#/A: expected maxLength: 1, actual: 2"] }
@@ -72,5 +72,5 @@
 - { about: the root's own keywords count too, schema: { required: [C], additionalProperties: false, properties: { A: {}, C: {} }, anyOf: [{ required: [A] }] }, instance: '{"A":1,"D":1}', texts: ["#: required key [C] not found", "#: extraneous key [D] is not permitted"] }
 - { about: a choice below, schema: { properties: { A: { oneOf: [{ type: object, required: [X] }, { type: string }] } } }, instance: '{"A":{}}', texts: ["#/A: 0 subschemas matched instead of one", "#/A: required key [X] not found", "#/A: expected type: String, found: JSONObject"] }
 - { about: what must not be, schema: { properties: { A: { not: { const: x } } } }, instance: '{"A":"x"}', texts: ["#/A: failed validation constraint for keyword [not]"] }
-# Everything wrong is told, not only the first.
+# All violations are reported.
 - { about: three at once, schema: { required: [Z], properties: { A: { type: string }, B: { items: { maxLength: 1 } } } }, instance: '{"A":1,"B":["xx"]}', texts: ["#: required key [Z] not found", "#/A: expected type: String, found: Integer", "#/B/0: expected maxLength: 1, actual: 2"] }

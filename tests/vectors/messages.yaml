@@ -1,7 +1,7 @@
-# Refusals of calls and failures of requests, text by text. One type, and what calls about it are answered with.
-# `create`: a desired state; `update`: a patch of a resource that exists as `existing` says; `call`: any other call.
-# `error`: the code of a refused call; `failure`: the code in the FAILED event of an accepted one.
-# Where an answer holds a token that is drawn, the text has `{token}`.
+# Error messages for rejected calls and failed requests on one type.
+# `create`: a desired state; `update`: a patch of the `existing` resource; `call`: any other call.
+# `error`: the code of a rejected call; `failure`: the code in the FAILED event of an accepted one.
+# `{token}` matches a random token.
 schema:
   typeName: Test::Message::Thing
   additionalProperties: false

@@ -1,6 +1,6 @@
-# What every expression of `propertyTransform` comes to: on an object, a value, nothing, or a regular expression that finds one
-# text (`finds`) and not another (`misses`). `partial`: a part of the text is not there, so that it says nothing. Written from the
-# language's reference and the meaning of each expression.
+# The result of each `propertyTransform` expression on an object: a value, nothing, or a regular expression that matches
+# `finds` but not `misses`. `partial` marks an incomplete string, which is unusable. Written from the
+# JSONata reference and the intent of each expression.
 
 - expression: "$uppercase(AuthenticationStrategy)"
   cases:

@@ -1,6 +1,6 @@
 name: interop
 runtime: yaml
-description: Types with tags of every shape, secrets, write-only values, generated and imported names, parts of identifiers.
+description: Every tag style, secrets, write-only values, generated names, imports and composite identifiers.
 
 config:
   apiKey:

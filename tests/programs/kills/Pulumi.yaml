@@ -1,6 +1,6 @@
 name: kills
 runtime: yaml
-description: Names that are given, names that are generated, identifiers that the service makes, one of two parts.
+description: Explicit and generated names, and service-generated and composite identifiers.
 
 config:
   version:

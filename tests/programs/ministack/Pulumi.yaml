@@ -1,6 +1,6 @@
 name: double
 runtime: yaml
-description: Types that need no output of another, as the double makes no values of its own.
+description: Independent resources, because ministack generates no outputs.
 
 config:
   apiKey:

@@ -40,7 +40,7 @@ pub async fn play(lines: &[Json]) {
     let (mut wire, mut names) = (Names::default(), Names::with_secrets());
     for line in lines {
         let (id, method) = (line["id"].as_str().unwrap(), line["rpc"].as_str().unwrap());
-        // One provider serves the whole transcript.
+        // Each Configure starts a new provider, which serves the lines that follow.
         if method == "Configure" {
             provider = self::provider();
         }
