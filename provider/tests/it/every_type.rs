@@ -39,7 +39,7 @@ fn converted_properties_use_schema_names() {
         let props = resource.object_types().iter().flat_map(|object| object.properties().iter());
         for property in resource.properties().iter().chain(props) {
             let name = property.cfn_name();
-            assert!(names.contains(name), "{}: the schema has no member {name}", resource.token());
+            assert!(names.contains(name), "{}: the schema has no property {name}", resource.token());
         }
     }
 }

@@ -160,7 +160,7 @@ fn none_stays_none() {
             found.insert(diff.id.clone());
         }
     }
-    assert_listed("DIFF_SOME where the published provider finds nothing", &found, &loud);
+    assert_listed("DIFF_SOME where the Go provider finds no diff", &found, &loud);
     println!("{kept} responses stayed DIFF_NONE, {recorded} change only secretness, {} see a change", found.len());
 }
 

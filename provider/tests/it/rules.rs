@@ -77,7 +77,7 @@ fn named(resource: metadata::view::Resource, schema: &Schema, logical_name: &str
 #[test]
 fn c38_generated_names_use_allowed_characters_for_every_type() {
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
-    let (mut changed, mut refused, mut decided) = (0, Vec::new(), Vec::new());
+    let (mut changed, mut rejected, mut decided) = (0, Vec::new(), Vec::new());
     for resource in generated::resources() {
         let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
         // A simple name must keep the Go provider's format.
@@ -90,13 +90,13 @@ fn c38_generated_names_use_allowed_characters_for_every_type() {
             let (name, published, fits) = named(resource, &schema, logical_name).unwrap();
             changed += usize::from(name != published);
             if taken && !fits {
-                refused.push(format!("{} {name}", resource.cfn_type()));
+                rejected.push(format!("{} {name}", resource.cfn_type()));
             }
         }
     }
     // These patterns reject uppercase in a way that the metadata does not capture.
     let expected = ["AWS::RedshiftServerless::Snapshot", "AWS::RedshiftServerless::Workgroup"];
     assert_eq!(decided, expected.map(|cfn_type| format!("{cfn_type} myname-5a8a508")));
-    assert!(refused.is_empty(), "{}", refused.join("\n"));
+    assert!(rejected.is_empty(), "{}", rejected.join("\n"));
     assert!(changed > 1000, "{changed}");
 }

@@ -13,9 +13,9 @@ use tests::harness::binaries::repository;
 fn output(arrange: impl FnOnce(&mut Vec<Source>)) -> Output {
     let folder = repository().join("cf-schemas/overlays");
     let files: Vec<PathBuf> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-    let texts: Vec<(String, String)> =
+    let contents: Vec<(String, String)> =
         files.iter().map(|path| (path.display().to_string(), std::fs::read_to_string(path).unwrap())).collect();
-    let overlays = Overlays::parse(texts.iter().map(|(name, text)| (name.as_str(), text.as_str()))).unwrap();
+    let overlays = Overlays::parse(contents.iter().map(|(name, text)| (name.as_str(), text.as_str()))).unwrap();
     let schemas = schema_files(&repository().join("cf-schemas/download")).unwrap();
     let mut sources: Vec<Source> = schemas
         .into_iter()
@@ -30,8 +30,8 @@ fn output(arrange: impl FnOnce(&mut Vec<Source>)) -> Output {
     arrange(&mut sources);
     let read = |path: &str| std::fs::read_to_string(repository().join("cf-schemas").join(path)).unwrap();
     let names = NameLock::parse(&read("names.lock")).unwrap();
-    let texts = semantics::FILES.map(|name| (name, read(&format!("semantics/{name}"))));
-    let semantics = Semantics::parse(std::array::from_fn(|at| (texts[at].0, texts[at].1.as_str()))).unwrap();
+    let contents = semantics::FILES.map(|name| (name, read(&format!("semantics/{name}"))));
+    let semantics = Semantics::parse(std::array::from_fn(|at| (contents[at].0, contents[at].1.as_str()))).unwrap();
     generate(Input { semantics, names: Some(names), ..Input::new(sources) })
 }
 

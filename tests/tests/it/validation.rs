@@ -83,7 +83,7 @@ fn generated_examples_validate_without_warnings() {
         match (diagnostics.is_empty(), BROKEN.contains(&token.as_str()) || LINTED.contains(&token.as_str())) {
             (true, false) => silent += 1,
             (false, true) => {}
-            (true, true) => wrong.push(format!("{token}: says nothing any more; take it from the list")),
+            (true, true) => wrong.push(format!("{token}: is now valid; remove it from the list")),
             (false, false) => wrong.push(format!("{token}: {diagnostics:?}")),
         }
     }

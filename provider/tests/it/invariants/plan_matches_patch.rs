@@ -95,7 +95,7 @@ fn agree(case: &Case, old: &Map, new: &Map) -> Result<usize, String> {
     let driver = Driver::of(case.resource);
     let state = driver.created(old);
     let response = driver.diff(&state, new);
-    same("asked again", &driver.diff(&state, new), &response)?;
+    same("repeated diff", &driver.diff(&state, new), &response)?;
     if !response.replaces.is_empty() {
         return Ok(0);
     }

@@ -196,7 +196,7 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
     let mut met: BTreeMap<&str, usize> = BTreeMap::new();
     for ((style, takes), seed) in STYLES.into_iter().flat_map(|style| (0..VALUES).map(move |seed| (style, seed))) {
         let subject = Subject { resource: tagged(style), tags: rules };
-        let ask = |news: Map| -> Result<CheckAnswer, Failure> {
+        let run_check = |news: Map| -> Result<CheckAnswer, Failure> {
             let urn = Urn::new("dev", "test", None, "aws-native:test:Thing", "thing").unwrap();
             check(
                 subject,
@@ -207,7 +207,7 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
         let given = TagGenerator { random: Random::new(seed), style }.tags();
         let inputs: Map = given.iter().map(|tags| ("tags".to_owned(), tags.clone())).collect();
         let shown = || format!("{style:?}, seed {seed}: {given:?}");
-        let response = match ask(inputs) {
+        let response = match run_check(inputs) {
             Ok(response) => response,
             Err(Failure::Refused { code: Code::InvalidArgument, message }) => {
                 assert!(takes && message.starts_with("expected tags to be "), "{message}: {}", shown());
@@ -235,7 +235,7 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
             response.failures.iter().for_each(|failure| found.push_str(&failure.reason));
             same("secrets in plaintext", found.contains(CANARY), false)?;
             if response.failures.is_empty() {
-                let again = ask(response.inputs.clone()).map_err(|failure| format!("{failure:?}"))?;
+                let again = run_check(response.inputs.clone()).map_err(|failure| format!("{failure:?}"))?;
                 same("checked again", &again.inputs, &response.inputs)?;
                 same("failures of the second", again.failures.len(), 0)?;
             }
@@ -244,7 +244,7 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
         show().unwrap_or_else(|problem| panic!("{problem}: {}", shown()));
         for (what, there) in [
             ("tags that were added", takes && given.as_ref().is_some_and(|tags| !has_unknown_keys(tags))),
-            ("tags that nobody knows yet", given.as_ref().is_some_and(has_unknown_keys)),
+            ("unknown tags", given.as_ref().is_some_and(has_unknown_keys)),
             ("secret tags", given.as_ref().is_some_and(Value::contains_secret)),
             (
                 "tags that are ignored",

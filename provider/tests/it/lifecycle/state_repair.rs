@@ -183,7 +183,7 @@ async fn legacy_states_are_repaired() {
     )
     .await;
     assert_repaired(
-        "members that no schema has",
+        "unknown properties",
         edited(&|_, inputs| {
             inputs["__defaults"] = json!([]);
             inputs["encryption"] = json!({ "kmsKeyId": "k", "gone": { "a": 1 } });
@@ -204,16 +204,16 @@ async fn legacy_states_are_repaired() {
     )
     .await;
     for text in ["5432", "5432.0"] {
-        assert_repaired("a number as text", edited(&|_, inputs| inputs["port"] = json!(text)), None).await;
+        assert_repaired("a stringified number", edited(&|_, inputs| inputs["port"] = json!(text)), None).await;
         let recorded = edited(&|outputs, inputs| {
             outputs["port"] = json!(text);
             inputs["port"] = json!(text);
         });
-        assert_repaired("a number as text on both sides", recorded.clone(), None).await;
+        assert_repaired("a stringified number on both sides", recorded.clone(), None).await;
         let inputs = provider::checkpoint::inputs(&recorded).cloned();
         let mut bare = recorded;
         bare.remove(INPUTS);
-        assert_repaired("a number as text that the engine has", bare, inputs).await;
+        assert_repaired("a stringified number that the engine has", bare, inputs).await;
     }
     assert_repaired("polluted by a default", edited(&|_, inputs| inputs["deletionProtection"] = json!(false)), None)
         .await;

@@ -175,7 +175,7 @@ fn to_transcript(seen: &ReceivedRequest) -> Json {
 /// Sends a request. The result is read from the log.
 async fn send(provider: &Provider, method: &str, request: &Json) {
     let text = |name: &str| request[name].as_str().unwrap_or_default().to_owned();
-    let texts = |name: &str| -> Vec<String> { serde_json::from_value(request[name].clone()).unwrap_or_default() };
+    let strings = |name: &str| -> Vec<String> { serde_json::from_value(request[name].clone()).unwrap_or_default() };
     let flag = |name: &str| request[name].as_bool().unwrap_or_default();
     let seconds = |name: &str| request[name].as_f64().unwrap_or_default();
     let structure = |name: &str| {
@@ -213,7 +213,7 @@ async fn send(provider: &Provider, method: &str, request: &Json) {
                 olds: structure("olds"),
                 news: structure("news"),
                 old_inputs: structure("old_inputs"),
-                ignore_changes: texts("ignoreChanges"),
+                ignore_changes: strings("ignoreChanges"),
                 ..Default::default()
             };
             done(provider.diff(Request::new(diff)).await);
@@ -245,7 +245,7 @@ async fn send(provider: &Provider, method: &str, request: &Json) {
                 olds: structure("olds"),
                 news: structure("news"),
                 old_inputs: structure("old_inputs"),
-                ignore_changes: texts("ignoreChanges"),
+                ignore_changes: strings("ignoreChanges"),
                 timeout: seconds("timeout"),
                 preview: flag("preview"),
                 ..Default::default()

@@ -6,7 +6,7 @@ use serde_json::json;
 use tonic::{Code, Request};
 
 use super::server::{Reply, Server};
-use super::service::{configure, plain, provider, refused, structure};
+use super::service::{configure, plain, provider, rejected, structure};
 
 #[tokio::test]
 async fn accepts_valid_and_rejects_invalid_configurations() {
@@ -32,7 +32,7 @@ async fn accepts_valid_and_rejects_invalid_configurations() {
     assert_eq!((diff.replaces, diff.diffs), (vec!["region".to_owned()], vec!["region".to_owned()]));
     assert!(diff.has_detailed_diff);
 
-    let (code, text) = refused(provider.configure(Request::new(Default::default())).await);
+    let (code, text) = rejected(provider.configure(Request::new(Default::default())).await);
     assert_eq!(code, Code::InvalidArgument);
     assert!(text.starts_with("missing required configuration key \"aws-native:region\":The region where"), "{text}");
 
@@ -40,7 +40,7 @@ async fn accepts_valid_and_rejects_invalid_configurations() {
     provider.configure(same()).await.unwrap();
     provider.configure(same()).await.unwrap();
     let other = configure("http://127.0.0.1:9", json!({"region": "eu-west-1"}));
-    assert_eq!(refused(provider.configure(other).await).0, Code::FailedPrecondition);
+    assert_eq!(rejected(provider.configure(other).await).0, Code::FailedPrecondition);
 }
 
 #[tokio::test]
@@ -51,7 +51,7 @@ async fn the_account_guard_holds_even_without_validation() {
     let guarded = |lists| configure(&server.url, lists);
     let response = provider().configure(guarded(json!({"forbiddenAccountIds": ["111122223333"]}))).await;
     assert_eq!(
-        refused(response),
+        rejected(response),
         (
             Code::PermissionDenied,
             "forbidden account ID (111122223333): `aws-native:forbiddenAccountIds` has it; use credentials of another account, \
@@ -61,7 +61,7 @@ async fn the_account_guard_holds_even_without_validation() {
     );
     let response = provider().configure(guarded(json!({"allowedAccountIds": "[\"1\"]"}))).await;
     assert_eq!(
-        refused(response).1,
+        rejected(response).1,
         "account ID not allowed (111122223333): `aws-native:allowedAccountIds` does not have it; use credentials of an account on \
          the list, or add it"
     );

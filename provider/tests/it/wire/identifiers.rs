@@ -95,7 +95,7 @@ async fn both_identifiers_of_one_request_are_reported() {
         ("status CANCEL_COMPLETE\nget {}", "partial b", "was canceled at the service"),
         ("status !AccessDeniedException\nget {}", "partial b", "getting resource request status"),
         // A collision records no state, but the error mentions the earlier identifier.
-        ("status FAILED/AlreadyExists#taken", "left out b", "failed with \"AlreadyExists\": taken"),
+        ("status FAILED/AlreadyExists#taken", "unowned b", "failed with \"AlreadyExists\": taken"),
         (
             "status FAILED@c/InvalidRequest#bad\nget !ResourceNotFoundException",
             "nothing",

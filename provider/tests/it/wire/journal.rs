@@ -154,8 +154,8 @@ async fn resume_depends_on_the_earlier_outcome() {
 async fn rejected_resume_keeps_the_entry() {
     let folder = folder();
     let tokens = killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
-    for refusal in ["create !AccessDeniedException#no", "create ?"] {
-        let harness = Harness::with_journal(refusal, folder.path());
+    for rejection in ["create !AccessDeniedException#no", "create ?"] {
+        let harness = Harness::with_journal(rejection, folder.path());
         assert!(create(&harness, &desired()).await.starts_with("nothing: "));
         assert_eq!(harness.client_tokens(), tokens);
     }

@@ -18,7 +18,7 @@ pub(super) async fn create(harness: &Harness, deadline: Duration) -> (String, St
     match harness.client.create(&operation(deadline), &json!({"QueueName": "orders"})).await {
         Ok(created) => (format!("created {}", created.identifier), String::new()),
         Err(CreateFailure::Nothing(error)) => {
-            (error.existing.as_ref().map_or("nothing".to_owned(), |id| format!("left out {id}")), text(&error))
+            (error.existing.as_ref().map_or("nothing".to_owned(), |id| format!("unowned {id}")), text(&error))
         }
         Err(CreateFailure::Partial { identifier, error, .. }) => (format!("partial {identifier}"), text(&error)),
     }
@@ -28,16 +28,16 @@ pub(super) async fn create(harness: &Harness, deadline: Duration) -> (String, St
 async fn failed_create_owns_only_what_it_provably_created() {
     for (script, owned, note) in [
         // A collision owns nothing and reads nothing.
-        ("create FAILED@orders/AlreadyExists#taken\nstatus FAILED@orders/AlreadyExists#taken", "left out orders", None),
+        ("create FAILED@orders/AlreadyExists#taken\nstatus FAILED@orders/AlreadyExists#taken", "unowned orders", None),
         // A message that suggests a collision is ambiguous, unless the resource does not exist.
         (
             "create IN_PROGRESS\nstatus FAILED@orders/GeneralServiceException#orders already exists\nget {}",
-            "left out orders",
+            "unowned orders",
             Some("note: orders exists, but nothing shows that this create made it, so it is not recorded"),
         ),
         (
             "create IN_PROGRESS\nstatus FAILED@orders/GeneralServiceException#orders already exists\nget ?",
-            "left out orders",
+            "unowned orders",
             Some("note: orders may exist, but nothing shows that this create made it, so it is not recorded"),
         ),
         (
@@ -48,12 +48,12 @@ async fn failed_create_owns_only_what_it_provably_created() {
         // An explicit name that first appears in the failure proves nothing.
         (
             "create IN_PROGRESS\nstatus FAILED@orders/InvalidRequest#bad\nget {}",
-            "left out orders",
+            "unowned orders",
             Some("note: orders exists, but nothing shows that this create made it, so it is not recorded"),
         ),
         (
             "create IN_PROGRESS\nstatus FAILED@orders\nget {}",
-            "left out orders",
+            "unowned orders",
             Some("note: orders exists, but nothing shows that this create made it, so it is not recorded"),
         ),
         // A sub-resource collided after the resource itself was created.
@@ -100,32 +100,32 @@ async fn interrupted_create_does_not_own_an_explicit_name() {
     let none = "note: the service named orders, but no such resource exists";
     for (script, cancel, owned, note) in [
         // The deadline and Cancel while the handler has not begun.
-        (pending("orders") + "get {}", false, "left out orders", Some(exists)),
-        (pending("orders") + "get ?", false, "left out orders", Some(may)),
-        (pending("orders") + "get !ResourceNotFoundException", false, "left out orders", Some(not_yet)),
-        (pending("orders"), true, "left out orders", Some(may)),
-        (pending("arn:aws:sqs:eu-west-1:1:orders"), true, "left out arn:aws:sqs:eu-west-1:1:orders", None),
+        (pending("orders") + "get {}", false, "unowned orders", Some(exists)),
+        (pending("orders") + "get ?", false, "unowned orders", Some(may)),
+        (pending("orders") + "get !ResourceNotFoundException", false, "unowned orders", Some(not_yet)),
+        (pending("orders"), true, "unowned orders", Some(may)),
+        (pending("arn:aws:sqs:eu-west-1:1:orders"), true, "unowned arn:aws:sqs:eu-west-1:1:orders", None),
         // A service-generated identifier belongs to this request.
         (pending("q-1"), true, "partial q-1", None),
         (pending("q-1") + "get ?", false, "partial q-1", None),
         // Cancelled at the service, before and after the handler began.
-        ("create PENDING@orders\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "left out orders", Some(exists)),
+        ("create PENDING@orders\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "unowned orders", Some(exists)),
         (
             "create PENDING@orders\nstatus CANCEL_COMPLETE\nget !ResourceNotFoundException".to_owned(),
             false,
             "nothing",
             Some(none),
         ),
-        ("create IN_PROGRESS@orders\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "left out orders", None),
+        ("create IN_PROGRESS@orders\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "unowned orders", None),
         ("create PENDING@q-1\nstatus CANCEL_COMPLETE\nget {}".to_owned(), false, "partial q-1", None),
         // Rejected polls, and an unrecognized status.
         (
             "create PENDING@orders\nstatus !AccessDeniedException#no\nget {}".to_owned(),
             false,
-            "left out orders",
+            "unowned orders",
             Some(exists),
         ),
-        ("create PENDING@orders\nstatus WEIRD\nget {}".to_owned(), false, "left out orders", Some(exists)),
+        ("create PENDING@orders\nstatus WEIRD\nget {}".to_owned(), false, "unowned orders", Some(exists)),
     ] {
         let (found, text) = run_interrupted(&script, cancel).await;
         assert_eq!(found, owned, "script {script:?}: {text}");
@@ -147,7 +147,7 @@ async fn next_run_resolves_ownership_of_an_explicit_name() {
             "nothing",
         ),
         // Cancelled before the handler began, so the existing resource is foreign.
-        ("create CANCEL_COMPLETE@orders\nget {}\nget {}", "left out orders"),
+        ("create CANCEL_COMPLETE@orders\nget {}\nget {}", "unowned orders"),
         // Cancelled and absent, so it is created again.
         (
             "create CANCEL_COMPLETE@orders\nget !ResourceNotFoundException\ncreate SUCCESS@orders\nget {}",
@@ -185,7 +185,7 @@ async fn fetching_hook_results_preserves_the_error_code() {
     let (owned, text) = create(&harness, HOUR).await;
     assert_eq!(
         (owned.as_str(), text.as_str()),
-        ("left out orders", "operation CREATE failed with \"AlreadyExists\": taken")
+        ("unowned orders", "operation CREATE failed with \"AlreadyExists\": taken")
     );
     harness.calls();
 }
@@ -231,14 +231,14 @@ async fn unresponsive_engine_does_not_delay_cancellation() {
 #[tokio::test(start_paused = true)]
 async fn k01_only_the_final_status_proves_ownership_of_an_explicit_name() {
     for (rest, cancel, expected) in [
-        ("+60\nstatus FAILED/AlreadyExists\ncancel ok", true, "left out orders"),
-        ("+60\nstatus IN_PROGRESS@orders\ncancel ok", true, "left out orders"),
-        ("+60\nstatus ...\ncancel ...", true, "left out orders"),
+        ("+60\nstatus FAILED/AlreadyExists\ncancel ok", true, "unowned orders"),
+        ("+60\nstatus IN_PROGRESS@orders\ncancel ok", true, "unowned orders"),
+        ("+60\nstatus ...\ncancel ...", true, "unowned orders"),
         ("+60\nstatus SUCCESS\ncancel ok", true, "partial orders"),
         ("+60\nstatus SUCCESS\nget {}", false, "created orders"),
-        ("\nstatus FAILED/AccessDenied\nget {}", false, "left out orders"),
-        ("\nstatus !AccessDeniedException\nget {}", false, "left out orders"),
-        ("\nstatus IN_PROGRESS@orders\nstatus FAILED/InvalidRequest\nget {}", false, "left out orders"),
+        ("\nstatus FAILED/AccessDenied\nget {}", false, "unowned orders"),
+        ("\nstatus !AccessDeniedException\nget {}", false, "unowned orders"),
+        ("\nstatus IN_PROGRESS@orders\nstatus FAILED/InvalidRequest\nget {}", false, "unowned orders"),
     ] {
         assert_eq!(run_interrupted(&format!("create IN_PROGRESS@orders{rest}"), cancel).await.0, expected, "{rest:?}");
     }

@@ -17,7 +17,7 @@ async fn create(harness: &Harness) {
 
 #[tokio::test(start_paused = true)]
 async fn progress_shows_service_messages_or_a_default() {
-    let polls = |words: &str, times: usize| format!("status IN_PROGRESS+4{words}\n").repeat(times);
+    let polls = |message: &str, times: usize| format!("status IN_PROGRESS+4{message}\n").repeat(times);
     let end = "status SUCCESS@q-1\nget {}";
     // Each service message appears once.
     let script = format!("create IN_PROGRESS+4\n{}{}{end}", polls("#Creating queue", 2), polls("#Waiting for it", 2));
@@ -68,14 +68,14 @@ async fn delete_reports_progress() {
 #[tokio::test(start_paused = true)]
 async fn type_warning_is_issued_once_per_process() {
     let once = std::sync::Arc::default();
-    let stages = [(); 2].map(|()| Harness::new("", 25).saying_once(&once));
-    for harness in &stages {
+    let harnesses = [(); 2].map(|()| Harness::new("", 25).saying_once(&once));
+    for harness in &harnesses {
         harness.client.warn_once(URN, "a").await;
         harness.client.warn_once(URN, "a").await;
         harness.client.debug(URN, "d").await;
     }
-    stages[1].client.warn_once(URN, "b").await;
-    assert_eq!(stages.map(|harness| harness.notices().join(" ")), ["a d", "d b"]);
+    harnesses[1].client.warn_once(URN, "b").await;
+    assert_eq!(harnesses.map(|harness| harness.notices().join(" ")), ["a d", "d b"]);
 }
 
 #[tokio::test(start_paused = true)]

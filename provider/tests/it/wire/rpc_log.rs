@@ -232,14 +232,14 @@ async fn abandoned_rpc_is_logged() {
     provider.configure(configure(&server.url)).await.unwrap();
     let create =
         pb::CreateRequest { urn: URN.to_owned(), properties: structure(json!({"name": "q"})), ..Default::default() };
-    let asked = async {
+    let requested = async {
         while server.count("getresourcerequeststatus") == 0 {
             tokio::task::yield_now().await;
         }
     };
     tokio::select! {
         _ = provider.create(Request::new(create)) => panic!("the create ended"),
-        () = asked => {}
+        () = requested => {}
     }
     let line = lines(&file).pop().unwrap();
     assert_eq!((&line["rpc"], &line["res"]), (&json!("Create"), &json!({"dropped": true})));

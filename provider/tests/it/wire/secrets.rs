@@ -102,9 +102,9 @@ async fn interrupt(harness: &mut Harness, case: &Case, count: &mut u32) {
     harness.script_responses(CANCELED, case.resource, &[&inputs]);
     let urn = format!("urn:pulumi:dev::p::{}::last", case.resource.token());
     let create = pb::CreateRequest { urn, properties: structure(&inputs), ..Default::default() };
-    let asked = harness.server.count("getresourcerequeststatus");
+    let requested = harness.server.count("getresourcerequeststatus");
     let cancel = async {
-        while harness.server.count("getresourcerequeststatus") == asked {
+        while harness.server.count("getresourcerequeststatus") == requested {
             tokio::task::yield_now().await;
         }
         harness.provider.cancel(Request::new(())).await.unwrap();

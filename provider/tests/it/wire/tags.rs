@@ -99,10 +99,10 @@ async fn invalid_tags_are_a_caller_error() {
     assert_eq!(status.code(), Code::InvalidArgument);
     assert_eq!(status.message(), "expected tags to be an array but found string");
 
-    let refused = configured(json!({ "ignoreTags": { "keys": "x" } }), true).await.err().unwrap();
-    assert_eq!(refused.code(), Code::InvalidArgument);
-    let refused = configured(json!({ "defaultTags": { "aws:x": "1" } }), false).await.err().unwrap();
-    assert_eq!(refused.message(), "defaultTags: aws:x: keys that begin with aws: belong to AWS");
+    let rejected = configured(json!({ "ignoreTags": { "keys": "x" } }), true).await.err().unwrap();
+    assert_eq!(rejected.code(), Code::InvalidArgument);
+    let rejected = configured(json!({ "defaultTags": { "aws:x": "1" } }), false).await.err().unwrap();
+    assert_eq!(rejected.message(), "defaultTags: aws:x: keys that begin with aws: belong to AWS");
 }
 
 #[tokio::test]

@@ -80,7 +80,7 @@ async fn plain_checkpoint_preserves_secrets_from_the_engine() {
     calls.create(&mut provider.client).await.unwrap();
     let read = calls.read(&mut provider.client).await.unwrap();
     for (what, wire) in [("inputs", &read.inputs), ("outputs", &read.properties)] {
-        let members = properties(wire.as_ref()).unwrap();
-        assert!(members.get("value").is_some_and(Value::is_secret), "{what}: no longer secret");
+        let fields = properties(wire.as_ref()).unwrap();
+        assert!(fields.get("value").is_some_and(Value::is_secret), "{what}: no longer secret");
     }
 }

@@ -162,8 +162,8 @@ async fn numbers_beyond_integer_range() {
     let cloud = Cloud::start().unwrap();
     let mut provider = configured(cloud.url()).await;
     for number in [f64::NAN, f64::INFINITY, 1.5, 1e308, 9_007_199_254_740_994.0] {
-        let members = [("visibilityTimeout".to_owned(), Value::Number(number))].into_iter().collect();
-        let news = encode(&members, EncodeOptions::KEEP);
+        let fields = [("visibilityTimeout".to_owned(), Value::Number(number))].into_iter().collect();
+        let news = encode(&fields, EncodeOptions::KEEP);
         let calls = Calls { news, ..Calls::of("aws-native:sqs:Queue", "q") };
         let response = calls.check(&mut provider.client).await.unwrap();
         let named = response.failures.iter().any(|failure| failure.property == "visibilityTimeout");

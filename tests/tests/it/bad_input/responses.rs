@@ -148,15 +148,16 @@ async fn echoed_secrets_are_redacted() {
         news: structure(&changed),
         ..Calls::of(PARAMETER, "/p")
     };
-    let words = format!("Value '{CANARY}' at 'value' is not good");
+    let long_message = format!("Value '{CANARY}' at 'value' is not good");
     let event = json!({"OperationStatus": "FAILED", "Identifier": "/p", "RequestToken": "t", "ErrorCode": "InvalidRequest",
-        "StatusMessage": words});
+        "StatusMessage": long_message});
     let model = json!({"Name": "/p", "Type": "String", "Value": CANARY}).to_string();
     let asynchronous =
         json!({"ProgressEvent": event, "ResourceDescription": {"Identifier": "/p", "Properties": model}});
-    for (what, status, body) in
-        [("refused", 400, json!({"__type": "ValidationException", "message": words})), ("failed", 200, asynchronous)]
-    {
+    for (what, status, body) in [
+        ("refused", 400, json!({"__type": "ValidationException", "message": long_message})),
+        ("failed", 200, asynchronous),
+    ] {
         let endpoint = Endpoint::start(Reply::Says(status, AWS_JSON, body.to_string())).unwrap();
         let mut provider = configured(endpoint.url()).await;
         for (call, status) in calls.cloud_errors(&mut provider.client).await {

@@ -44,14 +44,14 @@ pub enum Counter {
 /// The results for one type.
 #[derive(Default)]
 pub struct Report {
-    pub found: BTreeMap<Counter, usize>,
+    pub counts: BTreeMap<Counter, usize>,
     /// Failures: type, phase and path.
     pub problems: Vec<[String; 3]>,
 }
 
 impl Report {
-    fn count(&mut self, found: Counter, count: usize) {
-        *self.found.entry(found).or_default() += count;
+    fn count(&mut self, counter: Counter, count: usize) {
+        *self.counts.entry(counter).or_default() += count;
     }
 }
 
@@ -63,9 +63,9 @@ pub async fn run(world: &World, resource: Resource) -> Report {
     }
     report.count(Counter::Types, 1);
     let sized = [Size::Maximal, Size::Minimal].map(|size| program(world, resource, size));
-    let spelled = sized[0].as_ref().map(|largest| variants_of(resource, largest)).unwrap_or_default();
+    let variants = sized[0].as_ref().map(|largest| variants_of(resource, largest)).unwrap_or_default();
     let sized = sized.into_iter().flatten().map(|program| (program, false));
-    for (index, (program, is_variant)) in sized.chain(spelled.into_iter().map(|other| (other, true))).enumerate() {
+    for (index, (program, is_variant)) in sized.chain(variants.into_iter().map(|other| (other, true))).enumerate() {
         let urn = Urn::new("dev", "test", None, resource.token(), &format!("thing{index}")).unwrap();
         let one = Instance { world, resource, urn: urn.to_string() };
         match one.run(&program, &mut report).await {

@@ -68,18 +68,18 @@ const MIN_COUNTS: [(Counter, usize); 7] = [
 async fn run(resources: Vec<Resource>) -> (BTreeMap<Counter, usize>, Vec<[String; 3]>) {
     let world = Arc::new(World::start().await);
     let permits = Arc::new(Semaphore::new(CONCURRENCY));
-    let mut lives = JoinSet::new();
+    let mut runs = JoinSet::new();
     for resource in resources {
         let (world, permits) = (Arc::clone(&world), Arc::clone(&permits));
-        lives.spawn(async move {
+        runs.spawn(async move {
             let _permit = permits.acquire_owned().await;
             lifecycle::run(&world, resource).await
         });
     }
     let (mut found, mut problems) = (BTreeMap::new(), Vec::new());
-    while let Some(report) = lives.join_next().await {
+    while let Some(report) = runs.join_next().await {
         let report = report.unwrap();
-        report.found.into_iter().for_each(|(counter, count)| *found.entry(counter).or_default() += count);
+        report.counts.into_iter().for_each(|(counter, count)| *found.entry(counter).or_default() += count);
         problems.extend(report.problems);
     }
     problems.sort_unstable();

@@ -109,7 +109,7 @@ pub fn variants_of(resource: Resource, program: &Map) -> Vec<Map> {
 
 /// Values that this normalization affects.
 fn forms(to: &Json) -> Vec<Value> {
-    let texts: &[&str] = match to.as_str() {
+    let strings: &[&str] = match to.as_str() {
         Some("key-arn") => &["1234abcd-12ab-34cd-56ef-1234567890ab", "alias/mine"],
         Some("json-object") => &[r#"{"a":[1,"b"],"c":{"d":true}}"#],
         Some("trailing-dot") => &["a.example.com"],
@@ -118,7 +118,7 @@ fn forms(to: &Json) -> Vec<Value> {
         Some("text") => return vec![Value::Number(7.0), Value::Bool(true)],
         _ => &[],
     };
-    texts.iter().map(|text| Value::from(*text)).collect()
+    strings.iter().map(|text| Value::from(*text)).collect()
 }
 
 fn cfn_name(name: &str) -> String {

@@ -27,7 +27,7 @@ use crate::wire::service::configure;
 /// The cloud's next responses.
 #[derive(Default)]
 struct Script {
-    words: String,
+    message: String,
     model: String,
     /// The model after an update.
     next: String,
@@ -40,16 +40,16 @@ impl Script {
             self.model.clone_from(&self.next);
         }
         let event = |status: &str, more: Json| {
-            let mut event = json!({"OperationStatus": status, "RequestToken": "t", "StatusMessage": self.words});
+            let mut event = json!({"OperationStatus": status, "RequestToken": "t", "StatusMessage": self.message});
             more.as_object().unwrap().iter().for_each(|(name, value)| event[name] = value.clone());
             event
         };
         let failed = event("FAILED", json!({"Identifier": "n", "ErrorCode": "NotStabilized"}));
-        let refused = json!({"__type": "ValidationException", "Message": self.words});
+        let rejected = json!({"__type": "ValidationException", "Message": self.message});
         let progress = |event: Json| Reply::json(200, json!({"ProgressEvent": event}).to_string());
         match (target, self.scenario) {
             ("getresource", 4) | ("createresource" | "updateresource" | "deleteresource", 2) => {
-                Reply::json(400, refused.to_string())
+                Reply::json(400, rejected.to_string())
             }
             ("getresource", _) => Reply::json(
                 200,
@@ -57,7 +57,7 @@ impl Script {
             ),
             ("getresourcerequeststatus", scenario) => {
                 let hook = json!({"HookTypeName": "Acme::Guard", "HookStatus": "HOOK_COMPLETE_FAILED",
-                    "HookStatusMessage": self.words, "FailureMode": "FAIL"});
+                    "HookStatusMessage": self.message, "FailureMode": "FAIL"});
                 let event = if scenario == CANCELED { event("IN_PROGRESS", json!({})) } else { failed };
                 Reply::json(200, json!({"ProgressEvent": event, "HooksProgressEvent": [hook]}).to_string())
             }
@@ -68,7 +68,7 @@ impl Script {
             ("createresource" | "updateresource" | "deleteresource", _) => {
                 progress(event("SUCCESS", json!({"Identifier": "n"})))
             }
-            _ => Reply::json(400, refused.to_string()),
+            _ => Reply::json(400, rejected.to_string()),
         }
     }
 }
@@ -211,7 +211,7 @@ impl Harness {
         let model =
             |map: &Map| to_cfn(map, Object::of(resource)).map_or_else(|_| "{}".to_owned(), |model| model.to_string());
         let (model, next) = (model(maps[0]), model(maps[maps.len() - 1]));
-        *self.script.lock().unwrap() = Script { words: quoted(maps), model, next, scenario };
+        *self.script.lock().unwrap() = Script { message: quoted(maps), model, next, scenario };
     }
 
     /// Records a response's plaintext and returns its state.
