@@ -11,7 +11,7 @@ use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
 use crate::invariants::faithful_cloud::{FaithfulCloud, without};
-use crate::invariants::rng::Random;
+use crate::support::rng::Random;
 
 /// A resource type and the cloud that holds its one resource.
 pub struct Driver {

@@ -2,7 +2,6 @@
 
 use crate::support::faithful_cloud;
 use crate::support::models;
-use crate::support::numbers;
 use crate::support::random;
 #[cfg(feature = "embedded")]
 use crate::support::samples;

@@ -13,7 +13,7 @@ use value::{Map, Unknown, Urn, Value};
 
 use crate::invariants::driver::same;
 use crate::invariants::models::{list, map, object, prop, resource};
-use crate::invariants::rng::Random;
+use crate::support::rng::Random;
 
 /// Samples per style.
 const VALUES: u64 = 500;

@@ -10,7 +10,7 @@ use value::{Map, Value};
 
 use crate::invariants::driver::{Driver, hidden, same, with_secrets};
 use crate::invariants::random::{Case, NAME};
-use crate::invariants::rng::Random;
+use crate::support::rng::Random;
 
 /// Samples per type.
 const VALUES: u64 = 8;

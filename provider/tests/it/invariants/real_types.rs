@@ -7,8 +7,8 @@ use provider::place::Object;
 use value::{Map, Value};
 
 use crate::invariants::driver::{Driver, hidden, same, with_secrets};
-use crate::invariants::rng::Random;
 use crate::invariants::samples::samples_of;
+use crate::support::rng::Random;
 
 /// A sample of all input properties, using the first arm of each union.
 fn sample(resource: Resource) -> Map {

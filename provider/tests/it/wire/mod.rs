@@ -1,7 +1,6 @@
 //! Tests the cloud client and the gRPC service against scripted responses, on a virtual clock or over real HTTP.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods)] // tests panic on failure
 
-use crate::support::numbers;
 use crate::support::random;
 
 mod adoption;

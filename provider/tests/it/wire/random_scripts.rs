@@ -16,7 +16,7 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use super::script::operation;
-use crate::wire::rng::Random;
+use crate::support::rng::Random;
 
 const SCRIPTS: u64 = 2_000;
 

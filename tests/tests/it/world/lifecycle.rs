@@ -184,7 +184,7 @@ impl Instance<'_> {
 
     /// Whether any part of the property is write-only.
     fn is_write_only(&self, name: &str) -> bool {
-        let place = Object::of(self.resource).field(name).1;
+        let place = Object::of(self.resource).member(name).1;
         place.hidden() || place.marks.below(Mark::WriteOnly)
     }
 }

@@ -8,8 +8,8 @@ use metadata::view::Resource;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
+use crate::support::rng::Random;
 use crate::wire::random::{Case, NAME};
-use crate::wire::rng::Random;
 use crate::wire::service::models;
 
 const TYPES: u64 = 48;
