@@ -9,9 +9,10 @@
 //! | `import` | the section about import in a resource's description |
 //! | [`coverage`] | how many properties have a description |
 //!
-//! Examples are made in [`crate::example`].
+//! Examples are made in [`crate::docs::example`].
 
 pub mod coverage;
+pub mod example;
 pub(crate) mod describe;
 pub(crate) mod import;
 pub mod markdown;

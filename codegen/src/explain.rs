@@ -1,6 +1,6 @@
 //! Why something is called what it is called and has the type that it has: one name at a time, for people and as JSON.
 //!
-//! Everything is taken from what the lowering noted down ([`crate::trace`]) and from the package that it made; no rule
+//! Everything is taken from what the lowering noted down ([`crate::lower::trace`]) and from the package that it made; no rule
 //! is applied again here.
 //!
 //! | module | what is in it |
@@ -19,11 +19,11 @@ pub use marks::Mark;
 pub use subject::{ExplainError, known_names};
 
 use crate::generate::Output;
-use crate::inventory::short;
-use crate::overlay::Overlays;
+use crate::generate::inventory::short;
+use crate::source::overlay::Overlays;
 use crate::package::{EnumType, ObjectType, TypeDefinition, TypeSpec};
-use crate::trace::rules::{Described, Rule};
-use crate::trace::{ResourceTrace, Step};
+use crate::package::rules::{Described, Rule};
+use crate::lower::trace::{ResourceTrace, Step};
 use serde::Serialize;
 use subject::Subject;
 

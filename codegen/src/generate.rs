@@ -1,24 +1,28 @@
 //! A whole run: schemas in, package schema, metadata and report out. Nothing is read or written here.
 
-use crate::availability::Availability;
-use crate::data::Region;
+pub(crate) mod inventory;
+pub(crate) mod metadata_json;
+pub mod report;
+
+use crate::source::availability::Availability;
+use crate::package::data::Region;
 use crate::docs::coverage::Coverage;
 use crate::docs::{self, Docs};
 use crate::emit::names::rust_names;
-use crate::example::values::TooLarge;
-use crate::example::{self, Example};
-use crate::header;
-use crate::merge::MergeReport;
-use crate::names::{Claims, NameLock, Resolver};
+use crate::docs::example::values::TooLarge;
+use crate::docs::example::{self, Example};
+use crate::package::header;
+use crate::source::merge::MergeReport;
+use crate::compat::names::{Claims, NameLock, Resolver};
 use crate::package::{Package, Text};
-use crate::report::Report;
-use crate::resource::{self, Resource};
-use crate::runtime::RuntimeResource;
-use crate::semantics::{Effects, Semantics, Unused};
-use crate::skip::{Skip, SkipReason};
-use crate::supported::Supported;
-use crate::tokens::Names;
-use crate::trace::ResourceTrace;
+use crate::generate::report::Report;
+use crate::lower::resource::{self, Resource};
+use crate::lower::go_metadata::RuntimeResource;
+use crate::source::semantics::{Effects, Semantics, Unused};
+use crate::source::skip::{Skip, SkipReason};
+use crate::source::supported::Supported;
+use crate::package::tokens::Names;
+use crate::lower::trace::ResourceTrace;
 use cfn::ResourceSchema;
 use cfn::schema::{Fault, document, faults};
 use metadata::model;
@@ -97,8 +101,8 @@ impl Input {
     pub fn new(sources: Vec<Source>) -> Input {
         Input {
             sources,
-            supported: Supported::Handlers { extras: crate::data::supported_extras() },
-            regions: crate::data::regions(),
+            supported: Supported::Handlers { extras: crate::package::data::supported_extras() },
+            regions: crate::package::data::regions(),
             availability: Availability::default(),
             semantics: Semantics::default(),
             merge: None,

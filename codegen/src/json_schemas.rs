@@ -5,11 +5,11 @@
 use schemars::{JsonSchema, SchemaGenerator, generate::SchemaSettings};
 
 use crate::fetch::lock::Lock;
-use crate::overlay::Overlay;
-use crate::semantics::equality::EqualityRule;
-use crate::semantics::name_limits::NameLimit;
-use crate::semantics::sets::SetRules;
-use crate::yaml::Located;
+use crate::source::overlay::Overlay;
+use crate::source::semantics::equality::EqualityRule;
+use crate::source::semantics::name_limits::NameLimit;
+use crate::source::semantics::sets::SetRules;
+use crate::source::yaml::Located;
 
 /// All of them: file name below `docs/schemas/`, and text.
 #[must_use]

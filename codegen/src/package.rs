@@ -2,7 +2,14 @@
 //!
 //! Only what this package uses of the public format exists here. How the values come about is in the sibling modules.
 
+pub mod data;
+pub(crate) mod header;
+pub mod rules;
+pub(crate) mod rust_names;
 mod spec;
+pub(crate) mod tags;
+pub(crate) mod text;
+pub mod tokens;
 
 pub use spec::{DefaultValue, Extras, PropertySpec, TypeSpec};
 

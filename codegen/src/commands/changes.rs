@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use clap::ValueEnum;
-use codegen::changes::{Base, Change, Changes};
+use codegen::compat::changes::{Base, Change, Changes};
 use codegen::emit::{OutputFile, report};
-use codegen::inventory::{Inventory, package_schema};
+use codegen::compat::inventory::{Inventory, package_schema};
 
 use super::console::{Console, counted};
 use super::workspace::Workspace;

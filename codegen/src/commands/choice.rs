@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Result, bail};
-use codegen::data;
+use codegen::package::data;
 use codegen::fetch::aws::{self, Site};
 use codegen::fetch::origin::{Origin, Place};
 

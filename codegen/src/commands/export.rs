@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use codegen::digest;
+use codegen::compat::digest;
 
 use super::console::Console;
 use super::workspace::Workspace;

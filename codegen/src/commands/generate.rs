@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::{Result, bail};
 use codegen::emit::{OutputFile, report};
-use codegen::names::NameLock;
+use codegen::compat::names::NameLock;
 
 use super::choice::Choice;
 use super::console::{Console, counted};

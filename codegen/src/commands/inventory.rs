@@ -8,7 +8,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow};
 use codegen::emit::OutputFile;
-use codegen::inventory::{Inventory, LEFT_OUT};
+use codegen::compat::inventory::{Inventory, LEFT_OUT};
 
 use super::workspace::INVENTORY;
 

@@ -7,8 +7,8 @@ use std::path::Path;
 use anyhow::{Context, Result, anyhow, bail};
 use codegen::Output;
 use codegen::emit::OutputFile;
-use codegen::inventory::Inventory;
-use codegen::names::{Forgotten, NameLock};
+use codegen::compat::inventory::Inventory;
+use codegen::compat::names::{Forgotten, NameLock};
 use sha2::{Digest as _, Sha256};
 
 use super::published::RESTORE;

@@ -8,9 +8,9 @@ use anyhow::{Context, Result, bail};
 use codegen::emit::{self, OutputFile, report};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
-use codegen::inventory::Inventory;
-use codegen::names::NameLock;
-use codegen::overlay::Overlays;
+use codegen::compat::inventory::Inventory;
+use codegen::compat::names::NameLock;
+use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, Supported};
 
 use super::choice::Choice;

@@ -5,7 +5,7 @@
 //! command. It never mends itself: the files come back from version control.
 
 use anyhow::{Context, Result, bail};
-use codegen::names::NameLock;
+use codegen::compat::names::NameLock;
 
 use super::swap::Journal;
 use super::workspace::{INVENTORY, NAMES, Workspace};

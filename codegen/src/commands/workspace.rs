@@ -5,8 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
-use codegen::overlay::Overlays;
-use codegen::semantics::{self, Semantics};
+use codegen::source::overlay::Overlays;
+use codegen::source::semantics::{self, Semantics};
 
 /// The folder of the inventory, relative to the checkout.
 pub const INVENTORY: &str = "cf-schemas/inventory";

@@ -8,8 +8,8 @@ use cfn::{Node, PropertyPath, ResourceSchema};
 use serde_json::Value;
 
 use crate::package::Text;
-use crate::text::visible;
-use crate::types::value_text;
+use crate::package::text::visible;
+use crate::lower::types::value_text;
 
 /// What a property says that neither the documentation nor the schema describes.
 pub const UNDESCRIBED: &str = "AWS publishes no description of this property.";

@@ -7,7 +7,7 @@ use syn::parse_quote;
 use super::names::Entry;
 use super::services::rust_file;
 use super::{EmitError, OutputFile};
-use crate::availability::Availability;
+use crate::source::availability::Availability;
 
 /// `src/regions.rs`, with the sets of the records in their order.
 ///

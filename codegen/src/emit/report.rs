@@ -5,11 +5,11 @@ use std::fmt::Write as _;
 use serde::Serialize;
 
 use super::{EmitError, OutputFile};
-use crate::Skip;
-use crate::changes::Changes;
+use crate::source::skip::Skip;
+use crate::compat::changes::Changes;
 use crate::docs::coverage::Coverage;
-use crate::merge::MergeReport;
-use crate::report::Report;
+use crate::source::merge::MergeReport;
+use crate::generate::report::Report;
 
 /// A type that was left out, as it is written down.
 #[derive(Serialize)]
@@ -187,7 +187,7 @@ mod tests {
     #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
 
     use super::*;
-    use crate::SkipReason;
+    use crate::source::skip::SkipReason;
 
     #[test]
     fn every_skip_is_named() {

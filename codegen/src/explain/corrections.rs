@@ -1,7 +1,7 @@
 //! Which operations of overlays changed the places that decided.
 
 use super::{ExplainedCorrection, Explanation};
-use crate::overlay::{Correction, Overlays};
+use crate::source::overlay::{Correction, Overlays};
 use json_patch::PatchOperation;
 use serde_json::Value;
 

@@ -2,7 +2,7 @@
 
 use crate::generate::Output;
 use crate::package::{PropertySpec, TypeDefinition};
-use crate::trace::{Member, PathList, ResourceTrace, Step};
+use crate::lower::trace::{Member, PathList, ResourceTrace, Step};
 use serde::Serialize;
 
 /// Something that holds for a property or does not.

@@ -4,7 +4,7 @@ use super::definition;
 use crate::emit::report::name;
 use crate::generate::Output;
 use crate::package::{EnumType, ObjectType, Properties, TypeDefinition, TypeSpec};
-use crate::trace::ResourceTrace;
+use crate::lower::trace::ResourceTrace;
 use cfn::naming::to_cfn;
 use std::collections::BTreeSet;
 

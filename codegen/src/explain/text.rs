@@ -1,7 +1,7 @@
 //! An explanation as people read it.
 
 use super::{ExplainedStep, Explanation};
-use crate::trace::rules::Described;
+use crate::package::rules::Described;
 use std::fmt;
 
 impl fmt::Display for Explanation {

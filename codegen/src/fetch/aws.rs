@@ -18,7 +18,7 @@ use ureq::tls::{Certificate, RootCerts, TlsConfig};
 use super::FetchError;
 use super::contents::hash;
 use super::source::open_archive;
-use crate::availability::is_region_name;
+use crate::source::availability::is_region_name;
 
 /// The region that is asked when none is named: it gets most types first.
 pub const DEFAULT_REGION: &str = "us-east-1";

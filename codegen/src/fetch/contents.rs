@@ -15,7 +15,7 @@ use sha2::{Digest, Sha256};
 
 use super::FetchError;
 use super::lock::Lock;
-use crate::digest::hexadecimal;
+use crate::compat::digest::hexadecimal;
 
 /// What is unpacked: resource type schemas, and which type exists in which region.
 pub(super) const FOLDERS: [&str; 2] = ["resources", "providers"];

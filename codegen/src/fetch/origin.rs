@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use crate::availability::is_region_name;
+use crate::source::availability::is_region_name;
 
 /// The word that stands for AWS's own archives. A folder of that name is `./aws`.
 pub const AWS: &str = "aws";

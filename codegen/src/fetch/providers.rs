@@ -8,7 +8,7 @@ use std::path::Path;
 use serde::de::IgnoredAny;
 
 use super::FetchError;
-use crate::availability::{Availability, is_region_name};
+use crate::source::availability::{Availability, is_region_name};
 
 /// Reads the files of the folder `providers` in `folder`.
 ///

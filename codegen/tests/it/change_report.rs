@@ -2,8 +2,8 @@
 
 use crate::common;
 
-use codegen::changes::{Base, Changes, Impact, Kind};
-use codegen::inventory::{Inventory, package_schema};
+use codegen::compat::changes::{Base, Changes, Impact, Kind};
+use codegen::compat::inventory::{Inventory, package_schema};
 use common::run;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -42,7 +42,7 @@ fn changes(edit: impl Fn(&mut Value)) -> Vec<(Kind, String, Option<String>, Opti
     edit(&mut cage);
     let changes = Changes::between(Base::Inventory, &before, &inventory([cage, keeper]));
     let fact =
-        |change: &codegen::changes::Change| (change.kind, change.place(), change.before.clone(), change.after.clone());
+        |change: &codegen::compat::changes::Change| (change.kind, change.place(), change.before.clone(), change.after.clone());
     changes.changes.iter().map(fact).collect()
 }
 
@@ -220,7 +220,7 @@ fn by_rule() -> Vec<Kind> {
     );
     check(
         &|after| {
-            let mode = codegen::inventory::TypeFacts::Object(Default::default());
+            let mode = codegen::compat::inventory::TypeFacts::Object(Default::default());
             after.types.insert("aws-native:zoo:CageLockMode".to_owned(), mode);
         },
         &[Kind::TypeReplaced],
@@ -228,7 +228,7 @@ fn by_rule() -> Vec<Kind> {
     check(
         &|after| {
             let members = [("OPEN", "Ajar"), ("SHUT", "Shut")].map(|(value, name)| (value.to_owned(), name.to_owned()));
-            let mode = codegen::inventory::TypeFacts::Enum(members.into_iter().collect());
+            let mode = codegen::compat::inventory::TypeFacts::Enum(members.into_iter().collect());
             after.types.insert("aws-native:zoo:CageLockMode".to_owned(), mode);
         },
         &[Kind::MemberRenamed],

@@ -4,8 +4,8 @@ use crate::common;
 
 use codegen::explain::{Explanation, explain};
 use codegen::fetch::source::schema_files;
-use codegen::names::NameLock;
-use codegen::overlay::Overlays;
+use codegen::compat::names::NameLock;
+use codegen::source::overlay::Overlays;
 use codegen::package::{PropertySpec, TypeDefinition};
 use codegen::{Input, Output, Source, generate};
 use common::{cage, short};
@@ -243,7 +243,7 @@ fn names_that_the_lock_decided_are_the_locks() {
         codegen::generate(Input { trace: true, names: Some(names), ..Input::new(sources) })
     };
     let first = generate(&["on-off", "ON_OFF"], NameLock::default());
-    let lock = NameLock::default().after(&first.claims, &codegen::inventory::Inventory::of(&first));
+    let lock = NameLock::default().after(&first.claims, &codegen::compat::inventory::Inventory::of(&first));
     // The order has changed, and two values are new.
     let output = generate(&["ON_OFF", "on-off", "On Off", "Input"], lock);
     for (member, value, expected) in [
@@ -353,7 +353,7 @@ why this name
 
 how the type came about
   #/definitions/Rule/properties/VPCId → string
-    one-type: the only type that the schema names (codegen/src/types.rs)
+    one-type: the only type that the schema names (codegen/src/lower/types.rs)
 
 marks
   required                        yes  listed in required of the object  (#/definitions/Rule/required/0)

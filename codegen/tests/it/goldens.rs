@@ -6,7 +6,7 @@
 
 use crate::common;
 
-use codegen::semantics::{FILES, Semantics};
+use codegen::source::semantics::{FILES, Semantics};
 use common::facts::facts;
 use common::run_with;
 use serde_json::Value;

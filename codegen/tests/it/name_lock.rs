@@ -3,8 +3,8 @@
 use crate::common;
 
 use codegen::Output;
-use codegen::inventory::Inventory;
-use codegen::names::NameLock;
+use codegen::compat::inventory::Inventory;
+use codegen::compat::names::NameLock;
 use common::{members, run, run_with_names};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -266,8 +266,8 @@ fn nothing_leaves_the_lock_when_a_type_becomes_one_of_the_other_kind() {
     let mut output = run_with_names([resource("Ant", json!({}))], lock.clone());
     let mut inventory = Inventory::of(&output);
     output.names = Some(lock.clone());
-    let member = codegen::inventory::PropertyFacts { cfn_name: "Legs".to_owned(), ..Default::default() };
-    let object = codegen::inventory::TypeFacts::Object([("legs".to_owned(), member)].into_iter().collect());
+    let member = codegen::compat::inventory::PropertyFacts { cfn_name: "Legs".to_owned(), ..Default::default() };
+    let object = codegen::compat::inventory::TypeFacts::Object([("legs".to_owned(), member)].into_iter().collect());
     inventory.types.insert("aws-native:zoo:FoxMode".to_owned(), object);
     let gone = lock.gone_from(&inventory);
     assert!(gone.contains(&"aws-native:zoo:FoxMode.A".to_owned()), "{gone:?}");

@@ -4,10 +4,10 @@
 use crate::common;
 
 use codegen::Output;
-use codegen::changes::{Base, Changes};
+use codegen::compat::changes::{Base, Changes};
 use codegen::emit::{self, OutputFile};
-use codegen::inventory::Inventory;
-use codegen::names::NameLock;
+use codegen::compat::inventory::Inventory;
+use codegen::compat::names::NameLock;
 use common::run;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

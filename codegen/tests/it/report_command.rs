@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use codegen::inventory::Inventory;
-use codegen::names::NameLock;
+use codegen::compat::inventory::Inventory;
+use codegen::compat::names::NameLock;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

@@ -2,7 +2,7 @@
 
 use crate::common;
 
-use codegen::semantics::Semantics;
+use codegen::source::semantics::Semantics;
 use common::{run, run_with, view};
 use metadata::model;
 use serde_json::{Value, json};

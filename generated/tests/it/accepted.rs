@@ -1,6 +1,6 @@
 //! Checks the package schema against the accepted digests, so that API changes get reviewed.
 
-use codegen::digest::tokens::{differences, digests, read};
+use codegen::compat::digest::tokens::{differences, digests, read};
 use generated::PACKAGE_SCHEMA_ZST;
 
 const ACCEPTED: &str = include_str!("../../../codegen/compat/digests.tsv");

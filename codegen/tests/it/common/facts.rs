@@ -3,7 +3,7 @@
 //! Types are written as in [`super::short`]; `zoo:` and the package's name are left out.
 
 use super::{short, short_token};
-use codegen::digest::metadata as published_lines;
+use codegen::compat::digest::metadata as published_lines;
 use codegen::package::{FunctionObject, TypeDefinition};
 use codegen::{Output, metadata_json};
 use metadata::model::{ObjectType, Property, Resource, Type};

@@ -3,9 +3,9 @@
 
 pub mod facts;
 
-use codegen::names::NameLock;
+use codegen::compat::names::NameLock;
 use codegen::package::{TypeDefinition, TypeSpec};
-use codegen::semantics::Semantics;
+use codegen::source::semantics::Semantics;
 use codegen::{Input, Output, Source, generate};
 use metadata::model;
 use serde_json::{Value, json};
