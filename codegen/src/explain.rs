@@ -19,11 +19,11 @@ pub use marks::Mark;
 pub use subject::{ExplainError, known_names};
 
 use crate::generate::Output;
-use crate::generate::inventory::short;
-use crate::source::overlay::Overlays;
-use crate::package::{EnumType, ObjectType, TypeDefinition, TypeSpec};
-use crate::package::rules::{Described, Rule};
+use crate::generate::inventory::type_notation;
 use crate::lower::trace::{ResourceTrace, Step};
+use crate::package::rules::{Described, Rule};
+use crate::package::{EnumType, ObjectType, TypeDefinition, TypeSpec};
+use crate::source::overlay::Overlays;
 use serde::Serialize;
 use subject::Subject;
 
@@ -159,7 +159,7 @@ impl Explanation {
 
 /// A type in short, tokens whole.
 fn type_text(spec: &TypeSpec) -> String {
-    short(spec).replace('#', "")
+    type_notation(spec).replace('#', "")
 }
 
 /// A step and what is inside it, but not the properties of types of their own.

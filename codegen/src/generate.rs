@@ -1,53 +1,53 @@
-//! A whole run: schemas in, package schema, metadata and report out. Nothing is read or written here.
+//! Converts a set of schemas to the package schema, runtime metadata and a report, without I/O.
 
 pub(crate) mod inventory;
 pub(crate) mod metadata_json;
 pub mod report;
 
-use crate::source::availability::Availability;
-use crate::package::data::Region;
+use crate::compat::names::{Claims, NameLock, Resolver};
 use crate::docs::coverage::Coverage;
-use crate::docs::{self, Docs};
-use crate::emit::names::rust_names;
 use crate::docs::example::values::TooLarge;
 use crate::docs::example::{self, Example};
-use crate::package::header;
-use crate::source::merge::MergeReport;
-use crate::compat::names::{Claims, NameLock, Resolver};
-use crate::package::{Package, Text};
+use crate::docs::{self, Docs};
 use crate::generate::report::Report;
-use crate::lower::resource::{self, Resource};
 use crate::lower::go_metadata::RuntimeResource;
+use crate::lower::resource::{self, Resource};
+use crate::lower::trace::ResourceTrace;
+use crate::package::data::Region;
+use crate::package::header;
+use crate::package::rust_names::rust_names;
+use crate::package::tokens::Names;
+use crate::package::{Package, Text};
+use crate::source::availability::Availability;
+use crate::source::merge::MergeReport;
 use crate::source::semantics::{Effects, Semantics, Unused};
 use crate::source::skip::{Skip, SkipReason};
 use crate::source::supported::Supported;
-use crate::package::tokens::Names;
-use crate::lower::trace::ResourceTrace;
 use cfn::ResourceSchema;
 use cfn::schema::{Fault, document, faults};
 use metadata::model;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// One schema file, read.
+/// A parsed schema file.
 #[derive(Debug)]
 pub struct Source {
     /// The file's name, for messages.
     pub file: String,
     /// The schema, or why it cannot be read.
     pub schema: Result<ResourceSchema, SkipReason>,
-    /// What looks wrong in the document although it can be read.
+    /// Non-fatal problems in the document.
     pub faults: Vec<Fault>,
 }
 
 impl Source {
-    /// Reads the schema in a document, which is consumed.
+    /// Parses a schema from a JSON value.
     pub fn from_document(file: impl Into<String>, document: Value) -> Source {
         let faults = faults(&document);
         Source { file: file.into(), schema: ResourceSchema::from_value(document).map_err(SkipReason::from), faults }
     }
 
-    /// Reads the schema in a text.
+    /// Parses a schema from JSON bytes.
     pub fn from_slice(file: impl Into<String>, text: &[u8]) -> Source {
         match document(text) {
             Ok((document, repeated)) => Source::from_document(file, document).with_faults(repeated),
@@ -55,49 +55,47 @@ impl Source {
         }
     }
 
-    /// The same with more faults, put in front.
+    /// Prepends `more` to the faults.
     pub fn with_faults(self, mut more: Vec<Fault>) -> Source {
         more.extend(self.faults);
         Source { faults: more, ..self }
     }
 
-    /// A file without a schema, and why.
+    /// Represents a file that has no usable schema.
     pub fn unusable(file: impl Into<String>, reason: SkipReason) -> Source {
         Source { file: file.into(), schema: Err(reason), faults: Vec::new() }
     }
 }
 
-/// Everything that a run depends on.
+/// The inputs of [`generate()`].
 #[derive(Debug)]
 pub struct Input {
     /// The schemas, in any order.
     pub sources: Vec<Source>,
-    /// Which types are generated.
+    /// Selects the types to generate.
     pub supported: Supported,
     /// The regions that have a description.
     pub regions: Vec<Region>,
-    /// Which type is offered in which region. Regions that only this knows join the region enum.
+    /// Regional availability. Regions missing from `regions` are added to the region enum.
     pub availability: Availability,
-    /// What services do that no schema states.
+    /// Service behavior that the schemas omit.
     pub semantics: Semantics,
-    /// Where several sources do not agree, when the schemas come from several.
+    /// Differences between sources, if there are several.
     pub merge: Option<MergeReport>,
     /// The documentation source, which may be empty.
     pub docs: Docs,
-    /// What that source is, or why there is none, for the report.
+    /// Name of the documentation source, for the report.
     pub docs_source: String,
-    /// Whether to trace how names and types come about.
+    /// Whether to record [`Output::traces`].
     pub trace: bool,
-    /// Whether to keep what the published metadata layout needs, see [`Output::runtime`].
+    /// Whether to fill [`Output::runtime`].
     pub runtime: bool,
-    /// Names that were published and whose they are. With `None`, names are what the published rule alone gives, in which
-    /// a resource type that joins a module can take the name of another's type.
+    /// Published names and their owners. Without a lock, a new resource can take the name of another resource's type.
     pub names: Option<NameLock>,
 }
 
 impl Input {
-    /// The schemas with the committed tables; nothing is known about regions, nothing beyond the schemas, and no name is
-    /// locked.
+    /// Creates an input with the static tables and without availability, semantics, documentation or name lock.
     pub fn new(sources: Vec<Source>) -> Input {
         Input {
             sources,
@@ -115,36 +113,35 @@ impl Input {
     }
 }
 
-/// What a run makes.
+/// The result of [`generate()`].
 #[derive(Debug)]
 pub struct Output {
     /// The package schema.
     pub package: Package,
     /// The runtime metadata, sorted by token.
     pub resources: Vec<model::Resource>,
-    /// What the published metadata layout needs beyond `package`, by resource token; empty unless that was asked for.
+    /// Metadata in the Go provider's format, by token. Empty unless [`Input::runtime`] is set.
     pub runtime: BTreeMap<String, RuntimeResource>,
-    /// Schemas that became no resource, sorted by type name and file.
+    /// Skipped schemas, sorted by type name and file.
     pub skips: Vec<Skip>,
-    /// What a maintainer may want to look at.
+    /// Findings for maintainers.
     pub report: Report,
-    /// Which type is offered in which region, as it was given.
+    /// The input's regional availability.
     pub availability: Availability,
-    /// How names and types came about, by resource in the order of processing; empty unless that was asked for.
+    /// Lowering traces in processing order. Empty unless [`Input::trace`] is set.
     pub traces: Vec<ResourceTrace>,
-    /// Entries of the semantics that changed nothing, in order of place.
+    /// Semantics entries that had no effect, sorted by location.
     pub unused: Vec<Unused>,
-    /// Whose the types are, by token; those that are written by hand are nobody's.
+    /// Owners of each generated type, by token.
     pub claims: BTreeMap<String, Claims>,
-    /// The locked names, as they were given. [`NameLock::after`] makes those after this run.
+    /// The input's name lock. [`NameLock::after`] updates it.
     pub names: Option<NameLock>,
 }
 
-/// Generates everything from `input`.
+/// Generates the package.
 ///
-/// Schemas are taken in order of type name, whatever the order of `input`, because the later one decides
-/// where two resources give one nested type different contents. A schema that cannot be used is skipped with its reason and
-/// leaves no trace in the output.
+/// Schemas are processed in type name order, because the last one wins when two resources define the same nested type.
+/// An unusable schema is recorded in [`Output::skips`] and has no other effect.
 pub fn generate(input: Input) -> Output {
     let mut run = Run::new(&input);
     let mut resolver = Resolver::new(input.names.as_ref());
@@ -167,7 +164,7 @@ pub fn generate(input: Input) -> Output {
             continue;
         }
         last = Some((name.clone(), file.clone()));
-        if let Some(reason) = input.supported.refuse(&schema) {
+        if let Some(reason) = input.supported.skip_reason(&schema) {
             run.skip(Some(name), file, reason);
             continue;
         }
@@ -199,15 +196,15 @@ fn type_name(source: &Source) -> &str {
     }
 }
 
-/// What joins a resource's description once all types are known.
-struct Page {
+/// Sections appended to a resource's description once all types are known.
+struct DocSections {
     import: Option<String>,
     example: Result<Example, TooLarge>,
 }
 
 struct Run {
     /// By resource token.
-    pages: BTreeMap<String, Page>,
+    sections: BTreeMap<String, DocSections>,
     package: Package,
     namespaces: BTreeMap<String, String>,
     resources: Vec<model::Resource>,
@@ -225,9 +222,9 @@ struct Run {
 impl Run {
     fn new(input: &Input) -> Run {
         Run {
-            pages: header::examples()
+            sections: header::examples()
                 .map(|(token, inputs)| {
-                    (token.to_owned(), Page { import: None, example: Ok(Example { inputs, breaches: None }) })
+                    (token.to_owned(), DocSections { import: None, example: Ok(Example { inputs, violations: None }) })
                 })
                 .into(),
             package: header::package(&input.availability.complete(input.regions.clone())),
@@ -248,7 +245,7 @@ impl Run {
         }
     }
 
-    /// What has one of the names that a resource would get already: what the package itself brings, or an earlier type.
+    /// Returns the built-in token or earlier type that already uses one of `names`.
     fn owner_of_name(&self, names: &Names) -> Option<String> {
         let rust_owner = rust_names(&names.token).and_then(|rust_names| self.rust_names.get(&rust_names));
         let is_resource = self.package.resources.contains_key(&names.token).then_some(&names.token);
@@ -260,7 +257,6 @@ impl Run {
         self.skips.push(Skip { type_name, file, reason });
     }
 
-    /// Lets a resource join the package.
     fn add(&mut self, resource: Resource) {
         self.report.add(&resource);
         if let Some(rust_names) = rust_names(&resource.names.token) {
@@ -272,7 +268,7 @@ impl Run {
         for (token, claims) in claims {
             self.claims.entry(token).or_default().extend(claims);
         }
-        self.pages.insert(names.token.clone(), Page { import, example });
+        self.sections.insert(names.token.clone(), DocSections { import, example });
         self.effects.extend(findings.effects);
         let types = types.into_iter().map(|(token, registered)| (token, registered.definition));
         self.package.types.extend(types);
@@ -287,12 +283,12 @@ impl Run {
         self.resources.push(model);
     }
 
-    /// Writes examples and the forms of identifiers into the descriptions of resources.
-    fn write_pages(&mut self) {
-        for (token, Page { import, example }) in std::mem::take(&mut self.pages) {
+    /// Appends the example and import sections to resource descriptions.
+    fn append_doc_sections(&mut self) {
+        for (token, DocSections { import, example }) in std::mem::take(&mut self.sections) {
             let example = match example::section(&self.package, &token, example) {
                 Ok((section, example)) => {
-                    self.report.examples.add(token.clone(), example.breaches.as_deref());
+                    self.report.examples.add(token.clone(), example.violations.as_deref());
                     Some(section)
                 }
                 Err(reason) => {
@@ -303,13 +299,13 @@ impl Run {
             let Some(resource) = self.package.resources.get_mut(&token) else { continue };
             let text = resource.description.take();
             let parts = [text.as_deref(), example.as_deref(), import.as_deref()];
-            let page = parts.into_iter().flatten().collect::<Vec<_>>().join("\n\n");
-            resource.description = Some(Text::from(page)).filter(|page| !page.is_empty());
+            let description = parts.into_iter().flatten().collect::<Vec<_>>().join("\n\n");
+            resource.description = Some(Text::from(description)).filter(|description| !description.is_empty());
         }
     }
 
     fn finish(mut self, availability: Availability, docs_source: &str, semantics: &Semantics) -> Output {
-        self.write_pages();
+        self.append_doc_sections();
         self.package.language = header::language_block(&self.namespaces);
         self.resources.sort_unstable_by(|a, b| a.token.cmp(&b.token));
         self.report.count(&self.package, &self.skips);

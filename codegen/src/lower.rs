@@ -2,17 +2,17 @@
 //!
 //! The entry point is `resource::assemble`.
 
-pub mod go_metadata;
-pub mod trace;
-pub(crate) mod getter;
-pub(crate) mod resource;
 mod autoname;
 mod combine;
 mod create_only;
+pub(crate) mod getter;
+pub mod go_metadata;
 mod list_inputs;
 mod model;
 mod name_pattern;
 mod pointers;
 mod provider_metadata;
+pub(crate) mod resource;
+pub mod trace;
 mod types;
 mod unordered;

@@ -1,6 +1,4 @@
-//! The Pulumi package schema as typed values that serialize with sorted keys and without empty members.
-//!
-//! Only what this package uses of the public format exists here. How the values come about is in the sibling modules.
+//! The subset of the Pulumi package schema that this package uses. Serialization sorts keys and omits empty fields.
 
 pub mod data;
 pub(crate) mod header;
@@ -19,8 +17,7 @@ use serde::ser::{SerializeMap, Serializer};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A token of a type, resource or function, for example `aws-native:s3:Bucket`. Shared, because types are referred to
-/// from everywhere.
+/// A type, resource or function token, such as `aws-native:s3:Bucket`.
 pub type Token = Arc<str>;
 
 /// A description. Shared, because inputs, outputs and getters repeat it.
@@ -29,7 +26,7 @@ pub type Text = Arc<str>;
 /// Properties by SDK name.
 pub type Properties = LiteMap<String, PropertySpec>;
 
-/// Properties as a JSON object.
+/// Serializes properties as a JSON object.
 pub(crate) struct AsMap<'p>(pub(crate) &'p Properties);
 
 impl Serialize for AsMap<'_> {
@@ -38,7 +35,6 @@ impl Serialize for AsMap<'_> {
     }
 }
 
-/// Properties as a JSON object, for `serialize_with`.
 pub(crate) fn as_map<S: Serializer>(properties: &Properties, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_map(properties)
 }
@@ -46,9 +42,9 @@ pub(crate) fn as_map<S: Serializer>(properties: &Properties, serializer: S) -> R
 /// An entry of [`Package::types`].
 #[derive(Debug, Clone, PartialEq)]
 pub enum TypeDefinition {
-    /// A class of values.
+    /// An object type.
     Object(ObjectType),
-    /// A named list of strings.
+    /// A string enum.
     Enum(EnumType),
 }
 
@@ -64,27 +60,27 @@ impl Serialize for TypeDefinition {
 /// An object type.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct ObjectType {
-    /// What the type means.
+    /// Documentation.
     pub description: Option<Text>,
     /// Its properties.
     pub properties: Properties,
-    /// Names of the required ones, in ascending order.
+    /// Sorted names of the required properties.
     pub required: Vec<String>,
-    /// SDK name to CloudFormation name where the published runtime metadata says so. Not part of the package schema.
+    /// The `irreversibleNames` of the Go provider's metadata. Not serialized.
     pub irreversible: BTreeMap<String, String>,
-    /// SDK name to CloudFormation name where that is not the SDK name with a capital. Not part of the package schema.
+    /// CloudFormation names that differ from the capitalized SDK name. Not serialized.
     pub cfn_names: BTreeMap<String, String>,
 }
 
 impl Serialize for ObjectType {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(None)?;
-        object_members(&mut map, &self.description, &self.properties, &self.required, true)?;
+        serialize_object(&mut map, &self.description, &self.properties, &self.required, true)?;
         map.end()
     }
 }
 
-fn object_members<M: SerializeMap>(
+fn serialize_object<M: SerializeMap>(
     map: &mut M,
     description: &Option<Text>,
     properties: &Properties,
@@ -109,7 +105,7 @@ fn object_members<M: SerializeMap>(
 /// An enum type over strings.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct EnumType {
-    /// What the type means.
+    /// Documentation.
     pub description: Option<Text>,
     /// The values in schema order.
     pub values: Vec<EnumValue>,
@@ -130,10 +126,10 @@ impl Serialize for EnumType {
 /// A value of an enum type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EnumValue {
-    /// What the value means.
+    /// Documentation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// The name in SDKs; empty = SDKs derive one from the value.
+    /// The member name. If empty, SDK generators derive one from the value.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub name: String,
     /// The value.
@@ -143,19 +139,19 @@ pub struct EnumValue {
 /// A resource, or the provider.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct ResourceSpec {
-    /// What the resource is.
+    /// Documentation.
     pub description: Option<Text>,
-    /// What programs set.
+    /// Input properties.
     pub inputs: Properties,
     /// Names of the inputs that programs must set.
     pub required_inputs: Vec<String>,
-    /// Inputs of listing, for types that can be listed.
+    /// Inputs of the list handler, if there is one.
     pub list_inputs: Option<FunctionObject>,
-    /// What programs can read.
+    /// Output properties.
     pub properties: Properties,
     /// Names of the outputs that always have a value.
     pub required: Vec<String>,
-    /// Whether to say `type: object`, which resources made from schemas do.
+    /// Whether to emit `type: object`, as generated resources do.
     pub typed: bool,
 }
 
@@ -187,21 +183,21 @@ impl Serialize for ResourceSpec {
     }
 }
 
-/// The inputs or outputs of a function, or the inputs of listing.
+/// The inputs or outputs of a function, or the inputs of a list handler.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct FunctionObject {
-    /// The members.
+    /// The properties.
     pub properties: Properties,
-    /// Names of the required ones; for functions in the order of the identifier's parts.
+    /// Names of the required properties. For getters, in identifier order.
     pub required: Vec<String>,
-    /// Whether to say `type: object`, which list inputs do and functions do not.
+    /// Whether to emit `type: object`, as list inputs do.
     pub typed: bool,
 }
 
 impl Serialize for FunctionObject {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(None)?;
-        object_members(&mut map, &None, &self.properties, &self.required, self.typed)?;
+        serialize_object(&mut map, &None, &self.properties, &self.required, self.typed)?;
         map.end()
     }
 }
@@ -209,9 +205,9 @@ impl Serialize for FunctionObject {
 /// A function.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct FunctionSpec {
-    /// What the function answers.
+    /// Documentation.
     pub description: Option<Text>,
-    /// Its arguments; `None` = it takes none.
+    /// Its arguments, if any.
     pub inputs: Option<FunctionObject>,
     /// Its result.
     pub outputs: FunctionObject,
@@ -234,7 +230,7 @@ impl Serialize for FunctionSpec {
 /// The configuration variables of the package.
 #[derive(Debug, Clone, PartialEq, Default, Serialize)]
 pub struct Config {
-    /// Names of the required variables. The public format's name for them is `defaults`.
+    /// Names of the required variables.
     pub defaults: Vec<String>,
     /// The variables.
     #[serde(serialize_with = "as_map")]
@@ -247,15 +243,15 @@ pub struct Config {
 pub struct Package {
     /// Configuration variables.
     pub config: Config,
-    /// What the package is.
+    /// Documentation.
     pub description: &'static str,
-    /// The package's name for people.
+    /// Human-readable name.
     pub display_name: &'static str,
     /// Functions by token.
     pub functions: BTreeMap<String, FunctionSpec>,
-    /// Where the package lives.
+    /// Home page URL.
     pub homepage: &'static str,
-    /// How the registry files the package.
+    /// Registry keywords.
     pub keywords: &'static [&'static str],
     /// Settings of the SDK generators.
     pub language: serde_json::Value,
@@ -265,9 +261,9 @@ pub struct Package {
     pub name: &'static str,
     /// The provider.
     pub provider: ResourceSpec,
-    /// Who publishes the package.
+    /// Publisher name.
     pub publisher: &'static str,
-    /// Where the package's source is.
+    /// Source repository URL.
     pub repository: &'static str,
     /// Resources by token.
     pub resources: BTreeMap<String, ResourceSpec>,

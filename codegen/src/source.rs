@@ -3,10 +3,10 @@
 //! These modules parse strings; the command reads the files.
 
 pub mod availability;
+pub(crate) mod error;
 pub mod merge;
 pub mod overlay;
 pub mod semantics;
-pub mod yaml;
-pub(crate) mod error;
 pub(crate) mod skip;
 pub(crate) mod supported;
+pub mod yaml;

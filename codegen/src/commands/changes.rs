@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use clap::ValueEnum;
 use codegen::compat::changes::{Base, Change, Changes};
-use codegen::emit::{OutputFile, report};
 use codegen::compat::inventory::{Inventory, package_schema};
+use codegen::emit::{OutputFile, report};
 
 use super::console::{Console, counted};
 use super::workspace::Workspace;

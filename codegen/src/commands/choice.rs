@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Result, bail};
-use codegen::package::data;
 use codegen::fetch::aws::{self, Site};
 use codegen::fetch::origin::{Origin, Place};
+use codegen::package::data;
 
 use super::InputArgs;
 use super::workspace::Workspace;

@@ -4,8 +4,8 @@ use std::fs::File;
 use std::path::Path;
 
 use anyhow::{Result, bail};
-use codegen::emit::{OutputFile, report};
 use codegen::compat::names::NameLock;
+use codegen::emit::{OutputFile, report};
 
 use super::choice::Choice;
 use super::console::{Console, counted};
@@ -82,8 +82,8 @@ pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, opt
     let is_published = choice.is_pinned() && input.supported.is_none();
     if !options.forget.is_empty() && !writes_committed {
         bail!(
-            "--forget-names changes cf-schemas/names.lock, which only a run on the pinned schemas writes; leave out the \
-             options about schemas and --out"
+            "--forget-names changes cf-schemas/names.lock, which only a run on the pinned schemas writes; leave out \
+             the options about schemas and --out"
         );
     }
     let asked = format!("{input:?}, writes committed files: {writes_committed}, typed modules: {}", options.types);

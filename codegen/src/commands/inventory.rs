@@ -7,8 +7,8 @@ use std::io;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow};
-use codegen::emit::OutputFile;
 use codegen::compat::inventory::{Inventory, LEFT_OUT};
+use codegen::emit::OutputFile;
 
 use super::workspace::INVENTORY;
 

@@ -6,9 +6,9 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
 use codegen::Output;
-use codegen::emit::OutputFile;
 use codegen::compat::inventory::Inventory;
 use codegen::compat::names::{Forgotten, NameLock};
+use codegen::emit::OutputFile;
 use sha2::{Digest as _, Sha256};
 
 use super::published::RESTORE;
@@ -59,7 +59,7 @@ pub fn read_file(path: &Path) -> Result<Option<NameLock>> {
     };
     let lock = NameLock::parse(&text).map_err(|error| {
         anyhow!(
-            "{}:{}: {}; restore the file from version control, or mend the line",
+            "{}:{}: {}; restore the file from version control, or fix the line",
             path.display(),
             error.line,
             error.reason
@@ -79,8 +79,8 @@ pub fn forget(lock: &mut NameLock, patterns: &[String]) -> Result<Vec<String>> {
         let forgotten = lock.forget(pattern);
         if forgotten.names == 0 {
             bail!(
-                "--forget-names {pattern}: no name in {NAMES} matches; write a token as aws-native:s3:Bucket or a member as \
-                 aws-native:s3:Bucket.bucketName, with * for any text"
+                "--forget-names {pattern}: no name in {NAMES} matches; write a token as aws-native:s3:Bucket or a \
+                 member as aws-native:s3:Bucket.bucketName, with * for any text"
             );
         }
         lines.push(format!("--forget-names {pattern}: {}", describe(&forgotten)));

@@ -72,8 +72,8 @@ impl Differences {
             count => format!(" (and {count} more)"),
         };
         bail!(
-            "{}{others}: not written by the generator; nothing was changed. Move it elsewhere, or choose another folder \
-             with --out",
+            "{}{others}: not written by the generator; nothing was changed. Move it elsewhere, or choose another \
+             folder with --out",
             folder.join(first).display()
         )
     }
@@ -167,7 +167,7 @@ fn names_in(folder: &Path) -> Result<Vec<String>> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use codegen::emit::MARKER;
 

@@ -5,11 +5,11 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use codegen::compat::inventory::Inventory;
+use codegen::compat::names::NameLock;
 use codegen::emit::{self, OutputFile, report};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
-use codegen::compat::inventory::Inventory;
-use codegen::compat::names::NameLock;
 use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, Supported};
 

@@ -176,8 +176,8 @@ pub fn recover(places: Places<'_>) -> Result<bool> {
     let touches_checkout = !journal.commit.is_empty() || !journal.withdraw.is_empty();
     if touches_checkout && !is_same_folder(places.folder, &places.checkout.join(GENERATED)) {
         bail!(
-            "{}: an interrupted run of the checkout that this folder belongs to is to be finished there; run `make generate` \
-             in it",
+            "{}: an interrupted run of the checkout that this folder belongs to is to be finished there; run `make \
+             generate` in it",
             places.folder.display()
         );
     }
@@ -281,7 +281,7 @@ fn remove_folder(folder: &Path) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use std::collections::BTreeMap;
 

@@ -46,7 +46,8 @@ impl Line {
     /// Whether the fact comes from a resource type schema; the package's own resources, types and functions do not.
     pub fn is_generated(&self) -> bool {
         let own = ["aws-native:index:", "aws-native:config:", "aws-native:cloudcontrol:"];
-        !own.iter().any(|prefix| self.subject.starts_with(prefix)) && self.subject != crate::package::header::CUSTOM_RESOURCE
+        !own.iter().any(|prefix| self.subject.starts_with(prefix))
+            && self.subject != crate::package::header::CUSTOM_RESOURCE
     }
 }
 

@@ -1,15 +1,7 @@
-//! The published surface as facts that a person can review and two runs can be compared by.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | `collect` | the facts of a run |
-//! | `text` | one text per module of the package, and back |
-//! | [`package_schema`] | the facts that a package schema states, of whatever generator |
-//!
-//! What is compared, and what a difference means to users, is in [`crate::compat::changes`].
+//! A reviewable record of the package's API, which [`crate::compat::changes`] compares between versions.
 
-pub mod package_schema;
 mod format;
+pub mod package_schema;
 
 pub(crate) use format::map_tokens;
 pub use format::{InventoryError, LEFT_OUT};
@@ -20,16 +12,16 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Properties by SDK name.
 pub type Members = LiteMap<String, PropertyFacts>;
 
-/// The facts of one run.
+/// The API of one version of the package.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Inventory {
     /// Resources by token.
     pub resources: BTreeMap<String, ResourceFacts>,
     /// Object and enum types by token.
     pub types: BTreeMap<String, TypeFacts>,
-    /// Tokens of the functions that are no resource's getter.
+    /// Tokens of the functions other than getters.
     pub functions: BTreeSet<String>,
-    /// Schemas that became no resource: what they describe, or else their file, and why.
+    /// Skip reasons by type name, or by file name if the type is unknown.
     pub left_out: BTreeMap<String, String>,
 }
 
@@ -57,23 +49,22 @@ pub struct ResourceFacts {
 pub struct PropertyFacts {
     /// CloudFormation name.
     pub cfn_name: String,
-    /// The type in short: `string`, `[T]` for lists, `{T}` for maps, `(A|B)` for unions, `#token` for named types.
+    /// Type notation: `string`, `[T]` for lists, `{T}` for maps, `(A|B)` for unions, `#token` for named types.
     pub ty: String,
-    /// Whether programs may set it; true for members of object types.
+    /// Whether programs may set it. Always true in object types.
     pub input: bool,
     /// Whether programs must set it.
     pub required: bool,
-    /// Whether it always has a value when read; false for members of object types.
+    /// Whether it is a required output. Always false in object types.
     pub always: bool,
-    /// Whether the package schema marks it with `replaceOnChanges`; for members of object types only, since those of
-    /// resources follow from [`ResourceFacts::create_only`].
+    /// Whether it has `replaceOnChanges`. Only set in object types; resources use [`ResourceFacts::create_only`].
     pub replaces: bool,
 }
 
 /// One named type.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum TypeFacts {
-    /// Members by SDK name.
+    /// Properties by SDK name.
     Object(Members),
     /// Member names by value; an empty name means that SDKs derive one.
     Enum(LiteMap<String, String>),

@@ -1,27 +1,18 @@
-//! The name lock: names that were published once, and whose they are.
+//! The name lock: every published name and its owner.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | `claims` | whose a type is |
-//! | `text` | the lock as text, and back |
-//! | `resolve` | which name a resource type gets for what it wants to call something |
-//! | `update` | the lock after a run, and forgetting |
-//! | `agree` | whether the inventory beside the lock has the same names |
-//!
-//! A token belongs to the resource types that the lock names for it, so another one that would take it gets the next
-//! free name, which the lock remembers. What has gone stays in the lock, so that its name never means something else.
-//! What people do with it is in `docs/dev/names.md`.
+//! A resource that wants a locked token gets the next free name instead. Removed names stay locked, so that they never
+//! change meaning. See `docs/dev/names.md`.
 
-mod consistency;
 mod claims;
-mod resolve;
+mod consistency;
 mod format;
+mod resolve;
 mod update;
 
-pub use consistency::Disagreement;
 pub use claims::{Claim, Claims};
-pub(crate) use resolve::{Resolver, Standing};
+pub use consistency::Disagreement;
 pub use format::NameLockError;
+pub(crate) use resolve::{NameStatus, Resolver};
 pub use update::Forgotten;
 
 use litemap::LiteMap;
@@ -37,7 +28,7 @@ pub struct NameLock {
 /// The names of a module; each is the last part of a token.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LockedModule {
-    /// Functions that are no resource's getter; true for those that have gone.
+    /// Functions other than getters. The value is true for removed ones.
     pub functions: BTreeMap<String, bool>,
     /// Resources.
     pub resources: BTreeMap<String, LockedResource>,
@@ -48,9 +39,9 @@ pub struct LockedModule {
 /// A resource.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LockedResource {
-    /// The CloudFormation type that has the name; `None` for what is written by hand.
+    /// The owning CloudFormation type, or `None` for a hand-written resource.
     pub cfn_type: Option<String>,
-    /// The name of the getter, when there ever was one.
+    /// The getter's name, if one was ever published.
     pub getter: Option<String>,
     /// CloudFormation names by SDK name.
     pub properties: LockedMembers,
@@ -61,17 +52,17 @@ pub struct LockedResource {
 /// An object or enum type.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LockedType {
-    /// What it is.
+    /// Object or enum.
     pub kind: TypeKind,
-    /// Whose it is; empty for what is written by hand.
+    /// The owning resources. Empty for a hand-written type.
     pub claims: Claims,
-    /// Of an object: CloudFormation names by SDK name. Of an enum: member names by value.
+    /// For an object, CloudFormation names by SDK name. For an enum, member names by value.
     pub members: LockedMembers,
     /// Whether it is no longer published.
     pub gone: bool,
 }
 
-/// What a named type is.
+/// The kind of a named type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TypeKind {
     /// An object.
@@ -80,19 +71,19 @@ pub enum TypeKind {
     Enum,
 }
 
-/// What is locked by name. As small as it can be, since there are tens of thousands.
+/// Locked properties or enum members. A compact map, because there are tens of thousands.
 pub type LockedMembers = LiteMap<String, Member>;
 
-/// What a property or a member of an enum is locked to.
+/// A locked property or enum member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Member {
-    /// The CloudFormation name of a property, the name of an enum's member.
+    /// The property's CloudFormation name, or the enum member's name.
     pub text: String,
     /// Whether it is no longer published.
     pub gone: bool,
 }
 
-/// Module and name of a token.
+/// Splits a token into module and name.
 fn parts(token: &str) -> Option<(&str, &str)> {
     let mut parts = token.splitn(3, ':').skip(1);
     parts.next().zip(parts.next())

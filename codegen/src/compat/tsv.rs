@@ -1,10 +1,8 @@
-//! Fields of tab-separated text: the escapes of the inventory and of the name lock.
-//!
-//! Names and enum values come from schemas, so they may hold anything; a field never holds a tab or a line break.
+//! Escaping for the tab-separated inventory and name lock.
 
 use std::borrow::Cow;
 
-/// A field as it is written: `\t`, `\n`, `\r` and `\\` for what would end a field, `\e` for an empty one.
+/// Escapes tabs, line breaks and backslashes. An empty field becomes `\e`.
 pub(crate) fn escape(field: &str) -> Cow<'_, str> {
     if field.is_empty() {
         return Cow::Borrowed("\\e");
@@ -25,7 +23,7 @@ pub(crate) fn escape(field: &str) -> Cow<'_, str> {
     Cow::Owned(text)
 }
 
-/// The field behind its written form; `None` for an escape that [`escape`] does not make.
+/// Reverses [`escape`]. Returns `None` for an unknown escape sequence.
 pub(crate) fn unescape(field: &str) -> Option<Cow<'_, str>> {
     if field == "\\e" {
         return Some(Cow::Borrowed(""));
@@ -56,7 +54,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn fields() {
+    fn escapes_fields() {
         for (field, written) in
             [("name", "name"), ("", "\\e"), ("a\tb\nc\r", "a\\tb\\nc\\r"), ("\\e", "\\\\e"), ("ü|=", "ü|=")]
         {
@@ -70,7 +68,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn every_field_comes_back(field in any::<String>()) {
+        fn fields_round_trip(field in any::<String>()) {
             let written = escape(&field).into_owned();
             prop_assert!(!written.is_empty() && !written.contains(['\t', '\n', '\r']));
             let read = unescape(&written).map(Cow::into_owned);

@@ -1,16 +1,7 @@
-//! A small program in YAML for every resource, made from its schema and checked against the package.
+//! Generates a Pulumi YAML example for each resource.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | `values` | plausible values for the required inputs |
-//! | `groups` | which members an object needs beside the required ones |
-//! | `texts` | plausible texts by name, format, length and pattern |
-//! | [`check`] | whether values fit the types of a package |
-//! | `valid` | whether they satisfy the CloudFormation schema |
-//! | `yaml` | values as YAML |
-//!
-//! Nothing is offered that does not bind: what fails the check is made again from the published types alone, and left
-//! out by name where that fails as well.
+//! An example that fails type checking is regenerated from the package's types alone. If that also fails, it is omitted
+//! and reported.
 
 pub mod check;
 pub(crate) mod groups;
@@ -25,46 +16,45 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::package::Package;
-use validate::Breach;
+use validate::Violation;
 use values::TooLarge;
 
 /// Inputs for an example.
 pub(crate) struct Example {
     pub(crate) inputs: Value,
-    /// The rules of the schema that the inputs break; `None` where no schema was at hand, or
-    /// where it would take too long to find out.
-    pub(crate) breaches: Option<Vec<Breach>>,
+    /// Schema violations, or `None` if there was no schema or validation was too expensive.
+    pub(crate) violations: Option<Vec<Violation>>,
 }
 
-/// How well the examples fit.
+/// Validation results of the examples.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Examples {
-    /// How many satisfy their schema whole.
+    /// Number of examples that satisfy their schema.
     pub valid: usize,
-    /// Examples that break nothing but patterns: the places of the texts.
+    /// Property paths of examples that violate only patterns.
     pub break_patterns: BTreeMap<String, Vec<String>>,
-    /// Examples that break other rules: the places with the keywords.
+    /// Property paths and keywords of examples that violate other constraints.
     pub break_rules: BTreeMap<String, Vec<String>>,
-    /// Examples that were held against no schema, only against the package.
+    /// Examples that were only type-checked against the package.
     pub unchecked: Vec<String>,
     /// Resources without an example, with the reason.
     pub without: BTreeMap<String, String>,
 }
 
 impl Examples {
-    /// Counts an example by what it breaks.
-    pub(crate) fn add(&mut self, token: String, breaches: Option<&[Breach]>) {
-        let Some(breaches) = breaches else {
+    /// Records an example's validation result.
+    pub(crate) fn add(&mut self, token: String, violations: Option<&[Violation]>) {
+        let Some(violations) = violations else {
             self.unchecked.push(token);
             return;
         };
-        let (patterns, rules): (Vec<_>, Vec<_>) = breaches.iter().partition(|breach| breach.rule == "pattern");
+        let (patterns, rules): (Vec<_>, Vec<_>) = violations.iter().partition(|violation| violation.rule == "pattern");
         if !rules.is_empty() {
-            let texts = rules.iter().map(|breach| format!("{}: {}", breach.place, breach.rule));
-            self.break_rules.insert(token, texts.collect());
+            let messages = rules.iter().map(|violation| format!("{}: {}", violation.place, violation.rule));
+            self.break_rules.insert(token, messages.collect());
         } else if !patterns.is_empty() {
-            let places = patterns.iter().map(|breach| breach.place.clone());
+            let places = patterns.iter().map(|violation| violation.place.clone());
             self.break_patterns.insert(token, places.collect());
         } else {
             self.valid += 1;
@@ -72,20 +62,20 @@ impl Examples {
     }
 }
 
-/// The section `Example Usage` of a resource's description, in the shortcodes that doc generators look for, and the inputs
-/// in it; the reason when no program binds.
+/// Returns the `Example Usage` section, in Pulumi's documentation shortcodes, and its inputs. Fails if no example
+/// type-checks.
 pub(crate) fn section(
     package: &Package,
     token: &str,
-    made: Result<Example, TooLarge>,
+    candidate: Result<Example, TooLarge>,
 ) -> Result<(String, Example), String> {
-    let made = made.map_err(|reason| reason.to_string())?;
-    let example = match check::inputs(package, token, &made.inputs) {
-        Ok(()) => made,
+    let candidate = candidate.map_err(|reason| reason.to_string())?;
+    let example = match check::inputs(package, token, &candidate.inputs) {
+        Ok(()) => candidate,
         Err(_) => {
             let inputs = values::from_types(package, token).map_err(|reason| reason.to_string())?;
             check::inputs(package, token, &inputs)?;
-            Example { inputs, breaches: None }
+            Example { inputs, violations: None }
         }
     };
     let text = format!(
@@ -96,7 +86,6 @@ pub(crate) fn section(
     Ok((text, example))
 }
 
-/// The program as YAML.
 fn program(token: &str, inputs: &Value) -> String {
     let mut text = format!("resources:\n  example:\n    type: {token}\n");
     if inputs.as_object().is_some_and(|inputs| !inputs.is_empty()) {

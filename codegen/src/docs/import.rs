@@ -36,7 +36,7 @@ fn item(schema: &ResourceSchema, name: &str, path: &PropertyPath) -> String {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use serde_json::{Value, json};
 

@@ -8,8 +8,7 @@ use cfn::{Node, PropertyPath, ResourceSchema};
 use serde_json::Value;
 
 use crate::package::Text;
-use crate::package::text::visible;
-use crate::lower::types::value_text;
+use crate::package::text::{value_text, visible};
 
 /// What a property says that neither the documentation nor the schema describes.
 pub const UNDESCRIBED: &str = "AWS publishes no description of this property.";
@@ -182,7 +181,7 @@ fn limits(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use serde_json::json;
 

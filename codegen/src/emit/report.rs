@@ -1,36 +1,38 @@
-//! The report as files: what was left out and why, and what a maintainer should look at after a refresh.
+//! Renders the generator report and the change report.
 
 use std::fmt::Write as _;
 
 use serde::Serialize;
 
 use super::{EmitError, OutputFile};
-use crate::source::skip::Skip;
 use crate::compat::changes::Changes;
 use crate::docs::coverage::Coverage;
-use crate::source::merge::MergeReport;
 use crate::generate::report::Report;
+use crate::source::merge::MergeReport;
+use crate::source::skip::Skip;
 
-/// A type that was left out, as it is written down.
+pub use crate::source::skip::name;
+
+/// An entry of `skips.json`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct SkipEntry<'a> {
     /// CloudFormation type name, or the name of a file that has none.
     #[serde(rename = "type")]
     name: &'a str,
-    /// Where something is wrong: the file to look at.
+    /// The schema file, if it is defective.
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<&'a str>,
     reason: String,
-    /// Whether something is wrong with the schema, rather than that Cloud Control does not manage the type.
+    /// Whether the schema is defective, as opposed to unsupported by Cloud Control.
     defect: bool,
 }
 
-/// `report/*`: JSON files and a summary to read.
+/// Renders `report/*`: JSON files and a Markdown summary.
 ///
 /// # Errors
 ///
-/// [`EmitError::Json`], which no report causes.
+/// [`EmitError::Json`] if serialization fails.
 pub fn emit(report: &Report, skips: &[Skip]) -> Result<Vec<OutputFile>, EmitError> {
     let skips: Vec<SkipEntry<'_>> = skips
         .iter()
@@ -58,11 +60,11 @@ pub fn emit(report: &Report, skips: &[Skip]) -> Result<Vec<OutputFile>, EmitErro
     Ok(files)
 }
 
-/// `report/changes.*`: what changes for users against the last inventory; `None` = there was none.
+/// Renders `report/changes.*`. `None` means that there is no baseline.
 ///
 /// # Errors
 ///
-/// [`EmitError::Json`], which no report causes.
+/// [`EmitError::Json`] if serialization fails.
 pub fn changes(changes: Option<&Changes>) -> Result<Vec<OutputFile>, EmitError> {
     let markdown = match changes {
         Some(changes) => changes.markdown(),
@@ -72,21 +74,16 @@ pub fn changes(changes: Option<&Changes>) -> Result<Vec<OutputFile>, EmitError> 
     Ok(vec![OutputFile::new("report/changes.json", json), OutputFile::new("report/changes.md", markdown)])
 }
 
-/// The change report as JSON text; `null` without a base.
+/// Renders the change report as JSON, or `null` without a baseline.
 ///
 /// # Errors
 ///
-/// None that a report causes.
+/// Fails if serialization fails.
 pub fn changes_json(changes: Option<&Changes>) -> serde_json::Result<String> {
     Ok(serde_json::to_string_pretty(&changes)? + "\n")
 }
 
-/// What a skipped schema is called: its type, else its file.
-pub fn name(skip: &Skip) -> &str {
-    skip.type_name.as_deref().unwrap_or(&skip.file)
-}
-
-/// What a skipped schema is called where somebody has to find it: its type and its file.
+/// Returns a skipped schema's type name and file name.
 pub fn name_and_file(skip: &Skip) -> String {
     match &skip.type_name {
         Some(type_name) => format!("{type_name} ({})", skip.file),
@@ -94,7 +91,6 @@ pub fn name_and_file(skip: &Skip) -> String {
     }
 }
 
-/// Indented with two spaces, with a final newline.
 pub(super) fn json_file(path: &str, value: &impl Serialize) -> Result<OutputFile, EmitError> {
     let mut text = serde_json::to_string_pretty(value)?;
     text.push('\n');
@@ -103,26 +99,26 @@ pub(super) fn json_file(path: &str, value: &impl Serialize) -> Result<OutputFile
 
 fn summary(report: &Report, skips: &[SkipEntry<'_>]) -> String {
     let counts = &report.counts;
-    let mut text = "# Generator report\n\n| what | how many |\n|---|---:|\n".to_owned();
+    let mut text = "# Generator report\n\n| item | count |\n|---|---:|\n".to_owned();
     for (what, count) in [
         ("resources", counts.resources),
         ("functions", counts.functions),
         ("object types", counts.object_types),
         ("enum types", counts.enum_types),
-        ("types that Cloud Control does not manage, left out", counts.not_provisionable),
-        ("defective schemas, left out", counts.defective),
+        ("skipped types that Cloud Control does not manage", counts.not_provisionable),
+        ("skipped defective schemas", counts.defective),
         ("resources without automatic naming (autonaming-gaps.json)", report.missed_autonaming.len()),
         ("tags properties of unknown shape (tag-shapes.json)", report.unexpected_tag_shapes.len()),
         (
             "resources with create-only paths that only the runtime knows (unmarked-create-only.json)",
             report.unmarked_create_only.len(),
         ),
-        ("types that found their name taken (renamed-types.json)", report.renamed_types.len()),
+        ("types renamed to avoid a collision (renamed-types.json)", report.renamed_types.len()),
         ("resources without an example (examples.json)", report.examples.without.len()),
         ("examples that satisfy their CloudFormation schema", report.examples.valid),
-        ("examples that break a pattern of it, and nothing else", report.examples.break_patterns.len()),
-        ("examples that break another rule of it", report.examples.break_rules.len()),
-        ("resources whose schema has a fault, generated all the same (warnings.json)", report.warnings.len()),
+        ("examples that violate only patterns", report.examples.break_patterns.len()),
+        ("examples that violate other constraints", report.examples.break_rules.len()),
+        ("resources with schema warnings (warnings.json)", report.warnings.len()),
         ("regions without a description (undescribed-regions.json)", report.undescribed_regions.len()),
     ] {
         let _ = writeln!(text, "| {what} | {count} |");
@@ -132,7 +128,7 @@ fn summary(report: &Report, skips: &[SkipEntry<'_>]) -> String {
     }
     text.push_str(&descriptions(&report.coverage));
     if !skips.is_empty() {
-        text.push_str("\n## Left out\n\n| type | reason |\n|---|---|\n");
+        text.push_str("\n## Skipped\n\n| type | reason |\n|---|---|\n");
         for skip in skips {
             let file =
                 skip.file.filter(|file| *file != skip.name).map_or_else(String::new, |file| format!(" ({file})"));
@@ -142,14 +138,12 @@ fn summary(report: &Report, skips: &[SkipEntry<'_>]) -> String {
     text
 }
 
-/// Where the sources do not agree.
+/// Renders the differences between sources.
 fn merged(merge: &MergeReport) -> String {
-    let mut text = format!(
-        "\n## Sources (regions.json)\n\nOf a type that several have, the first one's schema is used: {}.\n",
-        merge.sources.join(", ")
-    );
+    let mut text =
+        format!("\n## Sources (regions.json)\n\nSources in order of precedence: {}.\n", merge.sources.join(", "));
     if !merge.differing.is_empty() {
-        text.push_str("\n| type | schema of | another one in |\n|---|---|---|\n");
+        text.push_str("\n| type | source used | differs in |\n|---|---|---|\n");
         for differing in &merge.differing {
             let _ =
                 writeln!(text, "| {} | {} | {} |", differing.type_name, differing.used, differing.otherwise.join(", "));
@@ -164,33 +158,31 @@ fn merged(merge: &MergeReport) -> String {
     text
 }
 
-/// How many properties have a description.
+/// Renders the description coverage.
 fn descriptions(coverage: &Coverage) -> String {
-    let mut text = format!("\n## Descriptions\n\nTexts come from {}.\n\n", coverage.source);
+    let mut text = format!("\n## Descriptions\n\nDescriptions come from {}.\n\n", coverage.source);
     text.push_str("| properties | with a description | of | % |\n|---|---:|---:|---:|\n");
-    for (what, counted) in
-        [("inputs of resources", &coverage.inputs), ("properties of the types that inputs lead to", &coverage.nested)]
-    {
+    for (what, counted) in [("inputs of resources", &coverage.inputs), ("nested inputs", &coverage.nested)] {
         let _ = writeln!(text, "| {what} | {} | {} | {:.1} |", counted.described(), counted.total, counted.percent());
     }
-    text.push_str("\nThose without one are named in descriptions.json.\n");
+    text.push_str("\ndescriptions.json lists the undocumented properties.\n");
     text
 }
 
-/// Text within a cell of a table.
+/// Escapes a Markdown table cell.
 fn cell(text: &str) -> String {
     text.replace('|', "\\|").replace('\n', " ")
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
     use crate::source::skip::SkipReason;
 
     #[test]
-    fn every_skip_is_named() {
+    fn report_lists_every_skip() {
         let skip = |type_name: Option<&str>, reason| Skip {
             type_name: type_name.map(str::to_owned),
             file: "b.json".to_owned(),
@@ -213,7 +205,7 @@ mod tests {
         );
         assert_eq!(text(1), "{}\n");
         let summary = files.iter().position(|file| file.path == "report/summary.md").map(text).unwrap_or_default();
-        assert!(summary.starts_with("# Generator report\n\n| what | how many |\n|---|---:|\n| resources | 0 |\n"));
+        assert!(summary.starts_with("# Generator report\n\n| item | count |\n|---|---:|\n| resources | 0 |\n"));
         assert!(summary.contains("\n| AWS::Some::Type | not provisionable: no create \\| read handler |\n"));
         assert!(summary.contains("\n| AWS::Other::Type (b.json) | #/typeName: a.json describes the same type; remove one of the two files |\n"));
         assert!(

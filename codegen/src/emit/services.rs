@@ -102,7 +102,7 @@ pub(super) fn add_item(text: &mut String, item: Item) {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
     use crate::emit::names::entries;

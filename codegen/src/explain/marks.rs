@@ -1,8 +1,8 @@
 //! Why a property is required, forces a replacement, cannot be set or cannot be read.
 
 use crate::generate::Output;
-use crate::package::{PropertySpec, TypeDefinition};
 use crate::lower::trace::{Member, PathList, ResourceTrace, Step};
+use crate::package::{PropertySpec, TypeDefinition};
 use serde::Serialize;
 
 /// Something that holds for a property or does not.

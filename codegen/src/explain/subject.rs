@@ -1,10 +1,10 @@
 //! What a name or a pointer means.
 
 use super::definition;
-use crate::emit::report::name;
 use crate::generate::Output;
-use crate::package::{EnumType, ObjectType, Properties, TypeDefinition, TypeSpec};
 use crate::lower::trace::ResourceTrace;
+use crate::package::{EnumType, ObjectType, Properties, TypeDefinition, TypeSpec};
+use crate::source::skip::name;
 use cfn::naming::to_cfn;
 use std::collections::BTreeSet;
 

@@ -229,7 +229,7 @@ fn tar_entry<'t>(tar: &'t [u8], name: &str) -> Option<&'t [u8]> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use std::io::Write as _;
 

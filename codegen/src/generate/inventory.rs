@@ -1,15 +1,15 @@
-//! The facts of a run.
+//! Builds the inventory of a generated package.
 
 use crate::compat::inventory::{Inventory, PropertyFacts, ResourceFacts, TypeFacts};
-use crate::emit::report::name;
 use crate::generate::Output;
 use crate::package::{ObjectType, PropertySpec, ResourceSpec, TypeDefinition, TypeSpec};
+use crate::source::skip::name;
 use cfn::naming::to_cfn;
 use metadata::model;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 impl Inventory {
-    /// The facts of what a run made.
+    /// Collects the API of `output`.
     pub fn of(output: &Output) -> Inventory {
         let models: BTreeMap<&str, &model::Resource> =
             output.resources.iter().map(|model| (model.token.as_str(), model)).collect();
@@ -44,7 +44,7 @@ fn resource(spec: &ResourceSpec, model: Option<&model::Resource>) -> ResourceFac
         let shown = spec.properties.get(name).or_else(|| spec.inputs.get(name));
         let facts = PropertyFacts {
             cfn_name: cfn_names.get(name.as_str()).map_or_else(|| to_cfn(name), |cfn_name| (*cfn_name).to_owned()),
-            ty: shown.map(|property| short(&property.ty)).unwrap_or_default(),
+            ty: shown.map(|property| type_notation(&property.ty)).unwrap_or_default(),
             input: spec.inputs.contains_key(name),
             required: required.contains(name),
             always: always.contains(name),
@@ -82,7 +82,7 @@ fn named_type(definition: &TypeDefinition) -> TypeFacts {
 fn member(object: &ObjectType, name: &str, spec: &PropertySpec, required: bool) -> PropertyFacts {
     PropertyFacts {
         cfn_name: object.cfn_names.get(name).cloned().unwrap_or_else(|| to_cfn(name)),
-        ty: short(&spec.ty),
+        ty: type_notation(&spec.ty),
         input: true,
         required,
         always: false,
@@ -90,8 +90,8 @@ fn member(object: &ObjectType, name: &str, spec: &PropertySpec, required: bool) 
     }
 }
 
-/// A type in short, as [`PropertyFacts::ty`] has it.
-pub(crate) fn short(spec: &TypeSpec) -> String {
+/// Formats a type in the notation of [`PropertyFacts::ty`].
+pub(crate) fn type_notation(spec: &TypeSpec) -> String {
     match spec {
         TypeSpec::Any => "any".to_owned(),
         TypeSpec::Boolean => "boolean".to_owned(),
@@ -100,8 +100,8 @@ pub(crate) fn short(spec: &TypeSpec) -> String {
         TypeSpec::String => "string".to_owned(),
         TypeSpec::Region => "region".to_owned(),
         TypeSpec::Ref(token) => format!("#{token}"),
-        TypeSpec::Array(items) => format!("[{}]", short(items)),
-        TypeSpec::Map(values) => format!("{{{}}}", short(values)),
-        TypeSpec::Union(arms) => format!("({})", arms.iter().map(short).collect::<Vec<_>>().join("|")),
+        TypeSpec::Array(items) => format!("[{}]", type_notation(items)),
+        TypeSpec::Map(values) => format!("{{{}}}", type_notation(values)),
+        TypeSpec::Union(arms) => format!("({})", arms.iter().map(type_notation).collect::<Vec<_>>().join("|")),
     }
 }

@@ -1,10 +1,10 @@
-//! What a maintainer may want to look at after a run.
+//! Statistics and findings for maintainers.
 
 use crate::docs::coverage::Coverage;
 use crate::docs::example::Examples;
-use crate::source::merge::MergeReport;
-use crate::package::{Package, TypeDefinition};
 use crate::lower::resource::Resource;
+use crate::package::{Package, TypeDefinition};
+use crate::source::merge::MergeReport;
 use crate::source::skip::Skip;
 use metadata::model::TagsStyle;
 use serde::Serialize;
@@ -14,31 +14,30 @@ use std::collections::BTreeMap;
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
-    /// How much was made.
+    /// Totals.
     pub counts: Counts,
-    /// Resources for which no name is generated, with the inputs that there are to choose from.
+    /// Resources without auto-naming.
     pub missed_autonaming: BTreeMap<String, MissedAutonaming>,
-    /// Resources whose tags property has a shape that nothing is known about, or does not exist at top level; the value
-    /// is the property's SDK path.
+    /// SDK paths of tags properties that have an unknown shape or are not at the top level.
     pub unexpected_tag_shapes: BTreeMap<String, String>,
-    /// Create-only paths of a resource that the package schema cannot mark. The runtime knows them all the same.
+    /// Create-only paths that the package schema cannot express. The provider still honors them.
     pub unmarked_create_only: BTreeMap<String, Vec<String>>,
-    /// Types that found their token taken, by another type or in the name lock: the token they wanted and the one they got.
+    /// Types renamed to avoid a collision, from preferred token to actual token.
     pub renamed_types: BTreeMap<String, String>,
-    /// Resources whose schema has a fault that does not keep them from being generated; a sentence per fault.
+    /// Non-fatal schema problems by resource.
     pub warnings: BTreeMap<String, Vec<String>>,
-    /// Regions in the package whose description stands nowhere; `codegen/data/regions.json` is the place for it.
+    /// Regions missing from `codegen/data/regions.json`.
     pub undescribed_regions: Vec<String>,
-    /// Where several sources do not agree, when the schemas come from several.
+    /// Differences between sources, if there are several.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub merge: Option<MergeReport>,
-    /// How well the examples fit.
+    /// Validation results of the examples.
     pub examples: Examples,
-    /// How many properties have a description.
+    /// Description coverage.
     pub coverage: Coverage,
 }
 
-/// A resource for which no name is generated.
+/// A resource without auto-naming.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MissedAutonaming {
@@ -48,7 +47,7 @@ pub struct MissedAutonaming {
     pub inputs: Vec<String>,
 }
 
-/// How much a run made.
+/// Totals of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Counts {
@@ -62,7 +61,7 @@ pub struct Counts {
     pub enum_types: usize,
     /// Schemas of types that Cloud Control does not manage.
     pub not_provisionable: usize,
-    /// Schemas that something is wrong with.
+    /// Defective schemas.
     pub defective: usize,
 }
 

@@ -1,4 +1,4 @@
-//! Which property gets a generated name, and what a name must look like.
+//! Selects the auto-named property and derives the constraints on generated names.
 
 use cfn::naming::to_sdk;
 use cfn::{Node, ResourceSchema};
@@ -9,19 +9,17 @@ use crate::source::semantics::name_limits::NameLimit;
 
 /// A string input that could take a generated name.
 pub(crate) struct Candidate<'a> {
-    /// CloudFormation name.
     pub cfn_name: &'a str,
-    /// The property's schema.
     pub node: &'a Node,
 }
 
-/// The property that gets a generated name, by CloudFormation name.
+/// Selects the auto-named property among the string inputs.
 ///
-/// `name` comes first, then `<resource>name`, then the only `<x>name` where the resource's name ends in `<x>`;
-/// capitals do not count. `candidates` are the inputs of type string.
+/// Prefers `name`, then `<resource>name`, then the only `<x>name` where the resource name ends in `<x>`. Matching is
+/// case-insensitive.
 pub(crate) fn find<'c, 'a>(resource: &str, candidates: &'c [Candidate<'a>]) -> Option<&'c Candidate<'a>> {
     let resource = resource.to_lowercase();
-    // Two names that differ by case only: the later one counts, as in a table that is filled in order.
+    // If two names differ only in case, the last one wins.
     let named = |name: &str| candidates.iter().rev().find(|candidate| candidate.cfn_name.to_lowercase() == name);
     if let Some(candidate) = named("name").or_else(|| named(&format!("{resource}name"))) {
         return Some(candidate);
@@ -39,18 +37,16 @@ pub(crate) fn find<'c, 'a>(resource: &str, candidates: &'c [Candidate<'a>]) -> O
     found
 }
 
-/// The rules for one name.
+/// Auto-naming constraints of one property.
 pub(crate) struct Rules {
-    /// What is published: lengths of the property itself, and what is published of the limit.
+    /// Constraints in the Go provider's metadata: the property's own lengths and the published part of the limit.
     pub published: AutoName,
-    /// What the runtime knows: also what the definition that the property refers to says, what the pattern says, and all of
-    /// the limit.
+    /// Constraints used at run time, which add the referenced definition, the pattern and the whole limit.
     pub complete: AutoName,
-    /// What of the limit has no effect, as sentences.
+    /// Messages about parts of the limit that have no effect.
     pub faults: Vec<String>,
 }
 
-/// The rules for the name of `candidate`.
 pub(crate) fn rules(schema: &ResourceSchema, candidate: &Candidate<'_>, limit: Option<&NameLimit>) -> Rules {
     let mut published = AutoName {
         property: to_sdk(candidate.cfn_name),
@@ -59,19 +55,19 @@ pub(crate) fn rules(schema: &ResourceSchema, candidate: &Candidate<'_>, limit: O
         suffix_rule: None,
         form: NameForm::default(),
     };
-    let mut complete = stated(schema, candidate);
+    let mut complete = declared(schema, candidate);
     let mut faults = Vec::new();
     if let Some(limit) = limit {
         let effective = limit.publish(&mut published);
-        let mut idle = limit.complete(&mut complete);
-        idle.retain(|part| !effective.contains(part));
-        faults = limit.faults(&idle);
+        let mut redundant = limit.complete(&mut complete);
+        redundant.retain(|part| !effective.contains(part));
+        faults = limit.faults(&redundant);
     }
     Rules { published, complete, faults }
 }
 
-/// What the schema itself says about the name.
-fn stated(schema: &ResourceSchema, candidate: &Candidate<'_>) -> AutoName {
+/// Returns the constraints that the schema declares.
+fn declared(schema: &ResourceSchema, candidate: &Candidate<'_>) -> AutoName {
     let definition = schema.resolve(candidate.node);
     let of = |part: fn(&Node) -> Option<u64>| part(candidate.node).or_else(|| definition.and_then(part));
     let mut name = AutoName {
@@ -82,7 +78,7 @@ fn stated(schema: &ResourceSchema, candidate: &Candidate<'_>) -> AutoName {
         form: NameForm::default(),
     };
     let pattern = pattern_of(candidate.node).or_else(|| definition.and_then(pattern_of));
-    if let Some(names) = pattern.and_then(name_pattern::names) {
+    if let Some(names) = pattern.and_then(name_pattern::constraints) {
         name.min_length = name.min_length.max(length(Some(names.shortest)));
         if let Some(longest) = names.longest.filter(|longest| *longest > 0) {
             let longest = length(Some(longest));
@@ -91,7 +87,7 @@ fn stated(schema: &ResourceSchema, candidate: &Candidate<'_>) -> AutoName {
     }
     if let Some(names) = pattern.and_then(name_pattern::alphabet) {
         name.form = NameForm {
-            lower_case: !names.capitals,
+            lower_case: !names.uppercase,
             separator: match (names.dash, names.underscore) {
                 (true, _) => Separator::Dash,
                 (false, true) => Separator::Underscore,
@@ -102,14 +98,13 @@ fn stated(schema: &ResourceSchema, candidate: &Candidate<'_>) -> AutoName {
     name
 }
 
-/// The regular expression that a schema states.
 fn pattern_of(node: &Node) -> Option<&str> {
     node.constraints.as_deref()?.pattern.as_deref()
 }
 
-/// A length as the metadata has it; 0 = none.
-fn length(stated: Option<u64>) -> u32 {
-    stated.map_or(0, |stated| u32::try_from(stated).unwrap_or(u32::MAX))
+/// Converts a length to the metadata encoding, where 0 means no limit.
+fn length(declared: Option<u64>) -> u32 {
+    declared.map_or(0, |declared| u32::try_from(declared).unwrap_or(u32::MAX))
 }
 
 #[cfg(test)]
@@ -117,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_property_is_named() {
+    fn selects_at_most_one_property() {
         for (resource, properties, expected) in [
             ("App", &["Name", "AppName"][..], Some("Name")),
             ("DbCluster", &["DBClusterName"], Some("DBClusterName")),

@@ -1,16 +1,16 @@
-//! Laying schemas over one another: overlay, flattening of unions, merging of object unions, members of alternatives.
+//! Merges schema nodes and flattens unions.
 
 use cfn::schema::{AdditionalProperties, Constraints, JsonType, NodeMap};
 use cfn::{Node, ResourceSchema};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
 
-/// So many declarations of a member are told apart. Of more the equal ones stay, and give the same type.
+/// Limits the quadratic deduplication of a property's declarations. Further duplicates yield the same type.
 const MAX_COMPARED: usize = 500;
 
-/// Lays `src` over `dest`: what `src` says wins, lists join with `src` in front, properties unite.
+/// Merges `src` into `dest`. Scalars of `src` win, lists are concatenated with `src` first, and properties are merged.
 ///
-/// `additionalProperties` as a boolean does not survive, which no type depends on.
+/// A boolean `additionalProperties` is dropped; no type depends on it.
 pub(crate) fn overlay(dest: &Node, src: &Node) -> Node {
     let mut types = dest.types;
     src.types.iter().for_each(|ty| types.push(ty));
@@ -18,8 +18,8 @@ pub(crate) fn overlay(dest: &Node, src: &Node) -> Node {
         reference: pick(&src.reference, &dest.reference),
         types,
         description: pick(&src.description, &dest.description),
-        properties: unite(&dest.properties, &src.properties),
-        pattern_properties: unite(&dest.pattern_properties, &src.pattern_properties),
+        properties: merge_maps(&dest.properties, &src.properties),
+        pattern_properties: merge_maps(&dest.pattern_properties, &src.pattern_properties),
         additional_properties: match (&dest.additional_properties, &src.additional_properties) {
             (AdditionalProperties::Schema(dest), AdditionalProperties::Schema(src)) => {
                 AdditionalProperties::Schema(Box::new(overlay(dest, src)))
@@ -64,9 +64,9 @@ fn overlay_constraints(dest: &Constraints, src: &Constraints) -> Constraints {
         multiple_of: src.multiple_of.clone().or_else(|| dest.multiple_of.clone()),
         not: src.not.clone().or_else(|| dest.not.clone()),
         dependencies: src.dependencies.clone().or_else(|| dest.dependencies.clone()),
-        required_xor: first_stated(&src.required_xor, &dest.required_xor),
-        required_or: first_stated(&src.required_or, &dest.required_or),
-        dependent_required: first_stated(&src.dependent_required, &dest.dependent_required),
+        required_xor: first_non_empty(&src.required_xor, &dest.required_xor),
+        required_or: first_non_empty(&src.required_or, &dest.required_or),
+        dependent_required: first_non_empty(&src.dependent_required, &dest.dependent_required),
     }
 }
 
@@ -74,8 +74,7 @@ fn pick(src: &Option<String>, dest: &Option<String>) -> Option<String> {
     src.as_ref().filter(|text| !text.is_empty()).or(dest.as_ref()).cloned()
 }
 
-/// The first list, the second where the first is empty.
-fn first_stated<T: Clone>(first: &[T], second: &[T]) -> Vec<T> {
+fn first_non_empty<T: Clone>(first: &[T], second: &[T]) -> Vec<T> {
     if first.is_empty() { second.to_vec() } else { first.to_vec() }
 }
 
@@ -83,16 +82,16 @@ fn join<T: Clone>(first: &[T], second: &[T]) -> Vec<T> {
     first.iter().chain(second).cloned().collect()
 }
 
-fn unite(dest: &NodeMap, src: &NodeMap) -> NodeMap {
-    let mut united = dest.clone();
+fn merge_maps(dest: &NodeMap, src: &NodeMap) -> NodeMap {
+    let mut merged = dest.clone();
     for (name, node) in src.iter() {
-        united.insert(name.to_owned(), node.clone());
+        merged.insert(name.to_owned(), node.clone());
     }
-    united
+    merged
 }
 
-/// The alternatives of a union, each with what the union itself says; a node that is no union is its only alternative.
-/// References inside alternatives are not followed.
+/// Returns the alternatives of a union, each merged with the union's own keywords. Any other node is its own single
+/// alternative. References are not followed.
 pub(crate) fn flatten(node: &Node) -> Vec<Cow<'_, Node>> {
     if !node.is_union() {
         return vec![Cow::Borrowed(node)];
@@ -102,19 +101,19 @@ pub(crate) fn flatten(node: &Node) -> Vec<Cow<'_, Node>> {
     alternatives.map(|alternative| Cow::Owned(overlay(&base, &alternative))).collect()
 }
 
-/// The node less its `anyOf` and `oneOf`.
+/// Returns the node without `anyOf` and `oneOf`.
 pub(crate) fn without_union(node: &Node) -> Node {
     Node { any_of: Vec::new(), one_of: Vec::new(), ..node.clone() }
 }
 
-/// One object for a definition that is a union of objects: all properties of all alternatives, none of them required
-/// by an alternative. `None` when an alternative is no such object, or two disagree about a property.
+/// Merges a union of objects into one object, ignoring the alternatives' `required` lists. Returns `None` if an
+/// alternative is not an object or two declare a property differently.
 pub(crate) fn merge_object_union(definition: &Node) -> Option<Node> {
     if !definition.is_union() || definition.types.only() != Some(JsonType::Object) {
         return None;
     }
     let mut properties = definition.properties.clone();
-    // Each alternative also has what the union itself says; laying that under every one of them would multiply both.
+    // Merging the union's own properties into every alternative would be quadratic.
     for branch in definition.any_of.iter().chain(&definition.one_of).flat_map(flatten) {
         let mut types = definition.types;
         branch.types.iter().for_each(|ty| types.push(ty));
@@ -136,10 +135,9 @@ pub(crate) fn merge_object_union(definition: &Node) -> Option<Node> {
     Some(Node { properties, ..without_union(definition) })
 }
 
-/// The node with the members that only its alternatives declare, none of them required. Where alternatives disagree about
-/// a member, it may be what any of them says.
+/// Adds the properties that only the node's alternatives declare, as optional. Conflicting declarations become a union.
 ///
-/// A node without members of its own stays as it is: it is a union, not an object with more members.
+/// A node without properties of its own is a plain union and is returned unchanged.
 pub(crate) fn with_members_of_alternatives<'n>(node: &'n Node, schema: &'n ResourceSchema) -> Cow<'n, Node> {
     if node.properties.is_empty() {
         return Cow::Borrowed(node);
@@ -148,32 +146,32 @@ pub(crate) fn with_members_of_alternatives<'n>(node: &'n Node, schema: &'n Resou
     if found.is_empty() {
         return Cow::Borrowed(node);
     }
-    let mut whole = without_union(node);
+    let mut merged = without_union(node);
     for (name, variants) in found {
         let member = match variants.as_slice() {
             [only] => (*only).clone(),
             several => Node { any_of: several.iter().map(|one| (*one).clone()).collect(), ..Node::default() },
         };
-        whole.properties.insert(name.to_owned(), member);
+        merged.properties.insert(name.to_owned(), member);
     }
-    Cow::Owned(whole)
+    Cow::Owned(merged)
 }
 
-/// The declaration of a member: its own, else that of the first alternative that has one.
+/// Finds a property's declaration in the node, or else in the first alternative that has one.
 pub(crate) fn declaration<'n>(node: &'n Node, schema: &'n ResourceSchema, member: &str) -> Option<&'n Node> {
     let of_alternatives = || members_of_alternatives(node, schema).remove(member)?.first().copied();
     node.properties.get(member).or_else(of_alternatives)
 }
 
-/// The members that only a node's alternatives declare, with each declaration that differs.
+/// Collects the distinct declarations of the properties that only a node's alternatives declare.
 fn members_of_alternatives<'n>(node: &'n Node, schema: &'n ResourceSchema) -> BTreeMap<&'n str, Vec<&'n Node>> {
     let mut found: BTreeMap<&str, Vec<&Node>> = BTreeMap::new();
     let mut seen: HashSet<*const Node> = HashSet::from([std::ptr::from_ref(node)]);
-    let mut open: Vec<&Node> = alternatives(node).collect();
-    // From the back, so that members keep the order of the alternatives that declare them.
-    open.reverse();
-    while let Some(alternative) = open.pop() {
-        // Identity, not equality: a definition that refers to itself comes by again as the same node.
+    let mut stack: Vec<&Node> = alternatives(node).collect();
+    // The stack is reversed to preserve declaration order.
+    stack.reverse();
+    while let Some(alternative) = stack.pop() {
+        // Compare addresses to detect recursive definitions.
         if !seen.insert(std::ptr::from_ref(alternative)) {
             continue;
         }
@@ -185,7 +183,7 @@ fn members_of_alternatives<'n>(node: &'n Node, schema: &'n ResourceSchema) -> BT
         }
         let mut next: Vec<&Node> = alternatives(alternative).chain(schema.definition_of(alternative)).collect();
         next.reverse();
-        open.extend(next);
+        stack.extend(next);
     }
     found
 }
@@ -206,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn the_source_wins_and_lists_join() {
+    fn overlay_prefers_source_and_concatenates_lists() {
         let dest = json!({"type": "object", "description": "old", "required": ["A"], "maxLength": 3,
             "properties": {"A": {"type": "string"}, "B": {"type": "string"}}, "additionalProperties": false});
         let src = json!({"type": "string", "required": ["B"], "minLength": 1, "enum": ["x"],
@@ -255,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn members_of_alternatives_join_the_object() {
+    fn object_gains_properties_of_alternatives() {
         let text = || json!({"type": "string"});
         let schema = ResourceSchema::from_value(json!({"typeName": "AWS::Zoo::Cage", "definitions": {
             "B": {"properties": {"B": text()}, "oneOf": [{"$ref": "#/definitions/B"}, {"properties": {"C": text()}}]}

@@ -1,19 +1,19 @@
-//! The mark `replaceOnChanges` on outputs and on members of nested types.
+//! Sets `replaceOnChanges` on outputs and nested properties.
 
+use crate::lower::model::Registered;
 use crate::package::{Properties, Token, TypeDefinition, TypeSpec};
-use crate::lower::types::Registered;
 use std::collections::{BTreeMap, BTreeSet};
 
 type Types = BTreeMap<Token, Registered>;
 
-/// Marks what each path of create-only properties leads to. Returns the paths that lead to nothing markable: through
-/// maps, unions and shared tags, or to a property that does not exist.
+/// Marks the target of each create-only path. Returns the paths that cannot be marked because they cross a map, union
+/// or shared tag type, or name a missing property.
 pub(crate) fn mark(paths: &BTreeSet<String>, outputs: &mut Properties, types: &mut Types) -> Vec<String> {
     paths.iter().filter(|path| mark_path(path, outputs, types).is_none()).cloned().collect()
 }
 
 fn mark_path(path: &str, outputs: &mut Properties, types: &mut Types) -> Option<()> {
-    let Place { token, property } = find(path, outputs, types)?;
+    let Target { token, property } = find(path, outputs, types)?;
     let spec = match token {
         None => outputs.get_mut(&property),
         Some(token) => match &mut types.get_mut(&token)?.definition {
@@ -25,33 +25,33 @@ fn mark_path(path: &str, outputs: &mut Properties, types: &mut Types) -> Option<
     Some(())
 }
 
-/// A property that a path leads to.
+/// The target of a property path.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Place {
-    /// The nested type that has it; `None` = the resource.
+pub(crate) struct Target {
+    /// The enclosing nested type, or `None` for the resource.
     pub token: Option<Token>,
-    /// Its SDK name.
+    /// SDK name.
     pub property: String,
 }
 
-/// What a path in SDK names leads to; `None` where that is nothing markable.
-pub(crate) fn find(path: &str, outputs: &Properties, types: &Types) -> Option<Place> {
+/// Resolves an SDK path to a property that can be marked.
+pub(crate) fn find(path: &str, outputs: &Properties, types: &Types) -> Option<Target> {
     let mut segments = path.split('/');
     let head = segments.next()?;
     let mut spec = outputs.get(head)?;
-    let mut place = Place { token: None, property: head.to_owned() };
+    let mut target = Target { token: None, property: head.to_owned() };
     for segment in segments.filter(|segment| *segment != "*") {
         let token = descend(&spec.ty)?;
         spec = match &types.get(&token)?.definition {
             TypeDefinition::Object(object) => object.properties.get(segment)?,
             TypeDefinition::Enum(_) => return None,
         };
-        place = Place { token: Some(token), property: segment.to_owned() };
+        target = Target { token: Some(token), property: segment.to_owned() };
     }
-    Some(place)
+    Some(target)
 }
 
-/// The type whose members come next: that of an object or of a list of objects, unless all resources share it.
+/// Returns the object type of `spec` or of its elements, unless all resources share that type.
 fn descend(spec: &TypeSpec) -> Option<Token> {
     let token = match spec {
         TypeSpec::Array(items) => items.token()?,
@@ -60,14 +60,14 @@ fn descend(spec: &TypeSpec) -> Option<Token> {
     (!token.starts_with("aws-native:index:")).then(|| token.clone())
 }
 
-/// Takes the marks from every inline type that is reached from `spec` without passing through a definition's type.
+/// Clears `replaceOnChanges` on the inline types reachable from `spec` without crossing a definition.
 ///
-/// The published schema lacks them wherever a getter returns such a type, because the getter came after the marks and
-/// made its inline types anew. SDKs were built from it, so the marks stay absent; the runtime looks at its own paths.
+/// The Go generator loses these flags when it rebuilds a getter's inline types. Clearing them keeps the SDKs identical;
+/// the provider uses its own create-only paths.
 pub(crate) fn unmark_inline(spec: &TypeSpec, types: &mut Types) {
-    let mut open = vec![spec.clone()];
+    let mut stack = vec![spec.clone()];
     let mut seen = BTreeSet::new();
-    while let Some(spec) = open.pop() {
+    while let Some(spec) = stack.pop() {
         match spec {
             TypeSpec::Ref(token) => {
                 let Some(registered) = types.get_mut(&token).filter(|registered| registered.inline) else { continue };
@@ -77,11 +77,11 @@ pub(crate) fn unmark_inline(spec: &TypeSpec, types: &mut Types) {
                 }
                 for (_, property) in &mut object.properties {
                     property.replace_on_changes = false;
-                    open.push(property.ty.clone());
+                    stack.push(property.ty.clone());
                 }
             }
-            TypeSpec::Array(inner) | TypeSpec::Map(inner) => open.push(*inner),
-            TypeSpec::Union(arms) => open.extend(arms),
+            TypeSpec::Array(inner) | TypeSpec::Map(inner) => stack.push(*inner),
+            TypeSpec::Union(arms) => stack.extend(arms),
             TypeSpec::Any
             | TypeSpec::Boolean
             | TypeSpec::Integer

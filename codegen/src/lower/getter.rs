@@ -1,24 +1,23 @@
-//! The getter function of a resource.
+//! Builds a resource's getter function.
 
 use crate::lower::create_only::unmark_inline;
+use crate::lower::model::{Listed, Registered, TopLevel, find};
 use crate::package::{FunctionObject, FunctionSpec, ResourceSpec, Token};
-use crate::lower::resource::{Listed, TopLevel, find};
-use crate::lower::types::Registered;
 use cfn::ResourceSchema;
 use cfn::naming::to_sdk;
 use std::collections::BTreeMap;
 
-/// Resources without a getter by decision.
+/// Resources that deliberately have no getter, with the reason.
 const NO_GETTER: &[(&str, &str)] =
-    &[("AWS::MediaConnect::FlowOutput", "published SDKs have a type of the name that its result would get")];
+    &[("AWS::MediaConnect::FlowOutput", "its result type would collide with a published type")];
 
-/// Why a resource has no getter.
+/// The reason a resource has no getter.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NoGetter {
-    /// By decision, see `NO_GETTER`.
-    #[error("left out by the table NO_GETTER: {0}")]
+    /// The resource is listed in `NO_GETTER`.
+    #[error("excluded by the table NO_GETTER: {0}")]
     ByDecision(&'static str),
-    /// Arguments of a getter are top-level properties.
+    /// Part of the identifier is not a top-level property.
     #[error("primaryIdentifier: {0} names no top-level property")]
     IdentifierElsewhere(String),
     /// Every property is write-only or create-only.
@@ -31,9 +30,7 @@ pub(crate) fn identifier_names(schema: &ResourceSchema) -> Vec<String> {
     schema.primary_identifier.iter().map(|path| to_sdk(path.stripped())).collect()
 }
 
-/// The getter, or why there is none.
-///
-/// Takes the marks from the inline types that it returns, see [`unmark_inline`].
+/// Builds the getter and applies [`unmark_inline`] to the types that it uses.
 pub(crate) fn assemble(
     schema: &ResourceSchema,
     listed: &Listed<'_>,

@@ -1,14 +1,13 @@
-//! What listing resources of a type asks for.
+//! Lowers the inputs of a type's list handler.
 
-use crate::package::{FunctionObject, PropertySpec, TypeSpec};
 use crate::package::text;
+use crate::package::{FunctionObject, PropertySpec, TypeSpec};
 use cfn::naming::{to_cfn, to_sdk};
 use std::collections::BTreeMap;
 
 pub use cfn::list_inputs::{ListHandlerSchema, ListProperty};
 
-/// The list inputs of the package schema.
-pub(crate) fn package_form(handler: Option<&ListHandlerSchema>) -> FunctionObject {
+pub(crate) fn lower(handler: Option<&ListHandlerSchema>) -> FunctionObject {
     let mut inputs = FunctionObject { typed: true, ..FunctionObject::default() };
     let Some(handler) = handler else { return inputs };
     for (cfn_name, property) in &handler.properties {
@@ -28,7 +27,7 @@ pub(crate) fn package_form(handler: Option<&ListHandlerSchema>) -> FunctionObjec
     inputs
 }
 
-/// SDK names of list inputs whose CloudFormation name does not follow from them.
+/// Maps SDK names to the CloudFormation names that cannot be derived from them.
 pub(crate) fn irreversible(handler: &ListHandlerSchema) -> BTreeMap<String, String> {
     let names = handler.properties.keys().map(|cfn_name| (to_sdk(cfn_name), cfn_name));
     names.filter(|(sdk, cfn_name)| to_cfn(sdk) != **cfn_name).map(|(sdk, cfn_name)| (sdk, cfn_name.clone())).collect()

@@ -1,57 +1,55 @@
-//! What a regular expression of a schema says about names: how long they may be, and which characters they are made of.
+//! Derives length and character constraints on names from a schema's regular expression.
 //!
-//! An expression from `^` to `$` says all of this ([`names`]). Without these signs it may describe a part of the text; but
-//! where it is one class of characters, repeated, it is meant for the whole name, and services check it so: it says which
-//! characters there are ([`alphabet`]). What cannot be understood says nothing. Assertions about what follows or precedes are
-//! left out first: they only forbid more, so every limit found here holds.
+//! An anchored expression yields both ([`constraints`]). An unanchored repeated character class yields only the
+//! [`alphabet`], because services apply it to the whole name. Lookarounds are ignored: they only restrict further, so
+//! the derived limits still hold.
 
 use regex_syntax::hir::{Class, Hir, HirKind, Look};
 use regex_syntax::parse;
 
-/// What all texts have in common that an expression accepts.
+/// Properties of all strings that an expression matches.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Names {
+pub struct NameConstraints {
     /// In characters.
     pub shortest: u64,
-    /// In characters; `None` = no bound.
+    /// In characters, or `None` if unbounded.
     pub longest: Option<u64>,
-    /// Whether capitals may occur.
-    pub capitals: bool,
+    /// Whether uppercase letters may occur.
+    pub uppercase: bool,
     /// Whether `-` may occur.
     pub dash: bool,
     /// Whether `_` may occur.
     pub underscore: bool,
 }
 
-/// Longer expressions than any published schema has are not looked at.
+/// Longer expressions are ignored. No published schema has one.
 const MAX_BYTES: usize = 20_000;
 
-/// What the expression says; `None` when it is not about the whole text or not understood.
-pub fn names(pattern: &str) -> Option<Names> {
-    let hir = understood(pattern)?;
+/// Analyzes an anchored expression. Returns `None` if it is unanchored or unsupported.
+pub fn constraints(pattern: &str) -> Option<NameConstraints> {
+    let hir = parse_pattern(pattern)?;
     let properties = hir.properties();
-    let is_whole =
+    let is_anchored =
         properties.look_set_prefix().contains(Look::Start) && properties.look_set_suffix().contains(Look::End);
-    is_whole.then(|| look_at(&hir))
+    is_anchored.then(|| analyze(&hir))
 }
 
-/// What the expression says about the characters of names, also where `^` or `$` is missing; its lengths count only in
-/// [`names`]. `None` when it says nothing about the whole name or is not understood.
-pub fn alphabet(pattern: &str) -> Option<Names> {
-    names(pattern).or_else(|| {
-        let hir = understood(pattern)?;
-        is_repeated_class(&hir).then(|| look_at(&hir))
+/// Like [`constraints`], but also accepts an unanchored repeated class. Only the character fields are meaningful.
+pub fn alphabet(pattern: &str) -> Option<NameConstraints> {
+    constraints(pattern).or_else(|| {
+        let hir = parse_pattern(pattern)?;
+        is_repeated_class(&hir).then(|| analyze(&hir))
     })
 }
 
-fn understood(pattern: &str) -> Option<Hir> {
+fn parse_pattern(pattern: &str) -> Option<Hir> {
     if pattern.len() > MAX_BYTES || ["&&", "--", "~~"].iter().any(|operator| pattern.contains(operator)) {
-        return None; // Two such signs in a class are an operator to this parser and characters to JSON Schema.
+        return None; // Class operators in regex-syntax, but literals in JSON Schema.
     }
-    parse(&without_assertions(pattern)?).ok()
+    parse(&without_lookarounds(pattern)?).ok()
 }
 
-/// Whether the expression is a class of characters, repeated, perhaps after another class for the first character.
+/// Whether the expression is a repeated character class, optionally preceded by a class for the first character.
 fn is_repeated_class(hir: &Hir) -> bool {
     let parts = match hir.kind() {
         HirKind::Concat(parts) => parts.as_slice(),
@@ -61,7 +59,7 @@ fn is_repeated_class(hir: &Hir) -> bool {
     let is_class = |hir: &Hir| matches!(hir.kind(), HirKind::Class(_));
     let is_repeated = |hir: &Hir| match hir.kind() {
         HirKind::Repetition(repetition) => {
-            repetition.max.is_none_or(|most| most > 1) && is_class(without_captures(&repetition.sub))
+            repetition.max.is_none_or(|max| max > 1) && is_class(without_captures(&repetition.sub))
         }
         _ => false,
     };
@@ -79,17 +77,17 @@ fn without_captures(hir: &Hir) -> &Hir {
     }
 }
 
-/// The parser limits how deeply expressions nest, so that this ends.
-fn look_at(hir: &Hir) -> Names {
+/// Recursion is bounded by the parser's nesting limit.
+fn analyze(hir: &Hir) -> NameConstraints {
     match hir.kind() {
-        HirKind::Empty | HirKind::Look(_) => Names { longest: Some(0), ..Names::default() },
+        HirKind::Empty | HirKind::Look(_) => NameConstraints { longest: Some(0), ..NameConstraints::default() },
         HirKind::Literal(literal) => {
             let text = String::from_utf8_lossy(&literal.0);
             let length = text.chars().count() as u64;
-            Names {
+            NameConstraints {
                 shortest: length,
                 longest: Some(length),
-                capitals: text.bytes().any(|byte| byte.is_ascii_uppercase()),
+                uppercase: text.bytes().any(|byte| byte.is_ascii_uppercase()),
                 dash: text.contains('-'),
                 underscore: text.contains('_'),
             }
@@ -101,34 +99,35 @@ fn look_at(hir: &Hir) -> Names {
                     class.iter().any(|range| char::from(range.start()) <= last && char::from(range.end()) >= first)
                 }
             };
-            Names {
+            NameConstraints {
                 shortest: 1,
                 longest: Some(1),
-                capitals: has('A', 'Z'),
+                uppercase: has('A', 'Z'),
                 dash: has('-', '-'),
                 underscore: has('_', '_'),
             }
         }
         HirKind::Repetition(repetition) => {
-            let inner = look_at(&repetition.sub);
+            let inner = analyze(&repetition.sub);
             let longest = match (inner.longest, repetition.max) {
                 (Some(0), _) => Some(0),
                 (Some(longest), Some(times)) => Some(longest.saturating_mul(u64::from(times))),
                 _ => None,
             };
-            Names { shortest: inner.shortest.saturating_mul(u64::from(repetition.min)), longest, ..inner }
+            NameConstraints { shortest: inner.shortest.saturating_mul(u64::from(repetition.min)), longest, ..inner }
         }
-        HirKind::Capture(capture) => look_at(&capture.sub),
-        HirKind::Concat(parts) => {
-            parts.iter().map(look_at).fold(Names { longest: Some(0), ..Names::default() }, |sum, part| Names {
+        HirKind::Capture(capture) => analyze(&capture.sub),
+        HirKind::Concat(parts) => parts.iter().map(analyze).fold(
+            NameConstraints { longest: Some(0), ..NameConstraints::default() },
+            |sum, part| NameConstraints {
                 shortest: sum.shortest.saturating_add(part.shortest),
                 longest: sum.longest.zip(part.longest).map(|(one, other)| one.saturating_add(other)),
                 ..characters(sum, part)
-            })
-        }
+            },
+        ),
         HirKind::Alternation(arms) => {
-            let arms = arms.iter().map(look_at);
-            arms.reduce(|one, other| Names {
+            let arms = arms.iter().map(analyze);
+            arms.reduce(|one, other| NameConstraints {
                 shortest: one.shortest.min(other.shortest),
                 longest: one.longest.zip(other.longest).map(|(one, other)| one.max(other)),
                 ..characters(one, other)
@@ -138,28 +137,28 @@ fn look_at(hir: &Hir) -> Names {
     }
 }
 
-fn characters(one: Names, other: Names) -> Names {
-    Names {
-        capitals: one.capitals || other.capitals,
+fn characters(one: NameConstraints, other: NameConstraints) -> NameConstraints {
+    NameConstraints {
+        uppercase: one.uppercase || other.uppercase,
         dash: one.dash || other.dash,
         underscore: one.underscore || other.underscore,
         ..one
     }
 }
 
-/// The expression without `(?=…)`, `(?!…)`, `(?<=…)` and `(?<!…)`; `None` when its parentheses do not match.
-fn without_assertions(pattern: &str) -> Option<String> {
+/// Strips lookarounds. Returns `None` if the parentheses are unbalanced.
+fn without_lookarounds(pattern: &str) -> Option<String> {
     const OPENINGS: [&str; 4] = ["(?=", "(?!", "(?<=", "(?<!"];
-    let mut kept = String::with_capacity(pattern.len());
+    let mut stripped = String::with_capacity(pattern.len());
     let mut rest = pattern;
-    // How many parentheses are open within an assertion; 0 = outside.
+    // Parenthesis depth inside a lookaround.
     let mut depth = 0_usize;
     let mut in_class = false;
     while let Some(character) = rest.chars().next() {
         let mut length = character.len_utf8();
         match character {
             '\\' => length += rest.get(1..).and_then(|rest| rest.chars().next()).map_or(0, char::len_utf8),
-            '[' if in_class => return None, // A class within a class to this parser, a character to JSON Schema.
+            '[' if in_class => return None, // A nested class in regex-syntax, but a literal in JSON Schema.
             '[' => in_class = true,
             ']' => in_class = false,
             '(' if !in_class && depth > 0 => depth += 1,
@@ -173,11 +172,11 @@ fn without_assertions(pattern: &str) -> Option<String> {
         }
         let (text, after) = rest.split_at_checked(length)?;
         if depth == 0 {
-            kept.push_str(text);
+            stripped.push_str(text);
         }
         rest = after;
     }
-    (depth == 0 && !in_class).then_some(kept)
+    (depth == 0 && !in_class).then_some(stripped)
 }
 
 #[cfg(test)]
@@ -195,11 +194,11 @@ mod tests {
         check("^[^\\/#:\\n]{1,64}$", Some((1, Some(64))));
         check("^(terms-of-use|privacy-policy)$", Some((12, Some(14))));
         check("^é{2}$", Some((2, Some(2))));
-        // Of a part of the text.
+        // Unanchored.
         check("[a-z]{1,63}", None);
         check("^[a-z]{1,63}", None);
         check("^a$|b", None);
-        // Not understood.
+        // Unsupported.
         check("^[a-z]{1,63$", None);
         check("^(?!a$", None);
         check("^[a[b]$", None);
@@ -208,7 +207,11 @@ mod tests {
 
         #[track_caller]
         fn check(pattern: &str, expected: Option<(u64, Option<u64>)>) {
-            assert_eq!(names(pattern).map(|names| (names.shortest, names.longest)), expected, "{pattern}");
+            assert_eq!(
+                constraints(pattern).map(|constraints| (constraints.shortest, constraints.longest)),
+                expected,
+                "{pattern}"
+            );
         }
     }
 
@@ -224,7 +227,8 @@ mod tests {
 
         #[track_caller]
         fn check(pattern: &str, expected: (bool, bool, bool)) {
-            let found = names(pattern).map(|names| (names.capitals, names.dash, names.underscore));
+            let found = constraints(pattern)
+                .map(|constraints| (constraints.uppercase, constraints.dash, constraints.underscore));
             assert_eq!(found, Some(expected), "{pattern}");
         }
     }
@@ -237,7 +241,7 @@ mod tests {
         check("[a-z0-9]{1,63}$", Some((false, false, false)));
         check("^([a-z]){1}([a-z0-9_]){2,254}", Some((false, false, true)));
         check("^[A-Z_]+$", Some((true, false, true)));
-        // One character, or more than a class: may be a part of the text.
+        // These may be meant to match a substring.
         check("\\S", None);
         check("[a-z]?", None);
         check("^custom-[a-z]+", None);
@@ -248,14 +252,15 @@ mod tests {
 
         #[track_caller]
         fn check(pattern: &str, expected: Option<(bool, bool, bool)>) {
-            let found = alphabet(pattern).map(|names| (names.capitals, names.dash, names.underscore));
+            let found =
+                alphabet(pattern).map(|constraints| (constraints.uppercase, constraints.dash, constraints.underscore));
             assert_eq!(found, expected, "{pattern}");
         }
     }
 
     #[test]
-    fn deep_nesting_is_not_understood() {
+    fn deep_nesting_is_unsupported() {
         let pattern = format!("^{}a{}$", "(".repeat(5_000), ")".repeat(5_000));
-        assert_eq!(names(&pattern), None);
+        assert_eq!(constraints(&pattern), None);
     }
 }

@@ -1,40 +1,40 @@
-//! Where in a schema something stands: the walk from a schema to its nodes and their JSON pointers.
+//! Computes the JSON pointers of schema nodes.
 
 use cfn::schema::{AdditionalProperties, NodeMap};
 use cfn::{Node, ResourceSchema, escape_token};
 
-/// The JSON pointer of the first node, top-level properties first, that declares both members; `None` when none does.
+/// Returns the pointer to `second` in the first node that declares both properties.
 pub(crate) fn declaring(schema: &ResourceSchema, first: &str, second: &str) -> Option<String> {
     let declares = |members: &NodeMap| members.contains(first) && members.contains(second);
     if declares(&schema.properties) {
         return Some(format!("#/properties/{}", escape_token(second)));
     }
-    let mut open = members("#/properties", &schema.properties);
-    open.extend(members("#/definitions", &schema.definitions));
-    open.reverse();
-    while let Some((node, at)) = open.pop() {
+    let mut stack = members("#/properties", &schema.properties);
+    stack.extend(members("#/definitions", &schema.definitions));
+    stack.reverse();
+    while let Some((node, at)) = stack.pop() {
         if declares(&node.properties) {
             return Some(format!("{at}/properties/{}", escape_token(second)));
         }
-        open.extend(inside(node, &at).into_iter().rev());
+        stack.extend(children(node, &at).into_iter().rev());
     }
     None
 }
 
-/// The members of a map of nodes that stands at a pointer, with their own pointers.
+/// Returns the entries of the map at pointer `at`, with their pointers.
 pub(crate) fn members<'a>(at: &str, nodes: &'a NodeMap) -> Vec<(&'a Node, String)> {
     nodes.iter().map(|(name, node)| (node, format!("{at}/{}", escape_token(name)))).collect()
 }
 
-/// The nodes directly inside the one at a pointer, with their own pointers.
-pub(crate) fn inside<'a>(node: &'a Node, at: &str) -> Vec<(&'a Node, String)> {
+/// Returns the children of the node at pointer `at`, with their pointers.
+pub(crate) fn children<'a>(node: &'a Node, at: &str) -> Vec<(&'a Node, String)> {
     let mut found = members(&format!("{at}/properties"), &node.properties);
     found.extend(members(&format!("{at}/patternProperties"), &node.pattern_properties));
     if let AdditionalProperties::Schema(value) = &node.additional_properties {
         found.push((value, format!("{at}/additionalProperties")));
     }
     match node.items.as_slice() {
-        // A lone schema under `items` has no index of its own.
+        // A single `items` schema has no index.
         [items] => found.push((items, format!("{at}/items"))),
         tuple => found.extend(tuple.iter().enumerate().map(|(index, item)| (item, format!("{at}/items/{index}")))),
     }
@@ -51,7 +51,7 @@ mod tests {
     use serde_json::{Value, json};
 
     #[test]
-    fn places_are_pointers() {
+    fn finds_pointer_of_declaration() {
         let both = || json!({"A": {}, "B/C": {}});
         let check = |rest: Value, expected: Option<&str>| {
             let mut document = json!({"typeName": "AWS::Zoo::Cage"});

@@ -1,9 +1,9 @@
-//! The resource as the provider needs it: the runtime metadata model.
+//! Builds the provider's runtime metadata for a resource.
 //!
-//! Other than the published metadata, it has exact CloudFormation names at every level, its own copy of every nested
-//! type, and paths that are understood with the schema at hand; `Id` is `awsId` wherever it is a top-level property.
+//! Unlike the Go provider's metadata, it has exact CloudFormation names at every level, a private copy of each nested
+//! type, and paths resolved against the schema.
 
-use crate::lower::resource::{TagsProperty, TopLevel};
+use crate::lower::model::{TagsProperty, TopLevel};
 use crate::package::tags::is_unordered;
 use crate::package::tokens::Names;
 use cfn::path::top_level_sdk_name;
@@ -12,13 +12,13 @@ use cfn::{PropertyPath, ResourceSchema};
 use metadata::model;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What assembly found out about a resource.
+/// Intermediate results of lowering.
 pub(crate) struct Parts<'p, 'a> {
     pub properties: &'p [TopLevel<'a>],
     pub types: Vec<model::ObjectType>,
     pub required_inputs: &'p [String],
     pub unordered: &'p [PropertyPath],
-    /// Unordered arrays of which the schema does not say so.
+    /// Arrays that match `sets.yaml`.
     pub sets: &'p [PropertyPath],
     pub equality: BTreeMap<String, model::EqualityHint>,
     pub tags: Option<&'p TagsProperty>,
@@ -27,7 +27,6 @@ pub(crate) struct Parts<'p, 'a> {
     pub getter_ids: Option<Vec<String>>,
 }
 
-/// Puts the model together.
 pub(crate) fn resource(schema: &ResourceSchema, names: &Names, parts: Parts<'_, '_>) -> model::Resource {
     let mut properties: Vec<_> = parts
         .properties
@@ -79,7 +78,7 @@ pub(crate) fn resource(schema: &ResourceSchema, names: &Names, parts: Parts<'_, 
     }
 }
 
-/// SDK paths, sorted and each once.
+/// Returns sorted, unique SDK paths.
 fn sorted<'p>(paths: impl IntoIterator<Item = &'p PropertyPath>, more: Option<String>) -> Vec<String> {
     let paths: BTreeSet<String> = paths.into_iter().map(PropertyPath::to_sdk_path).chain(more).collect();
     paths.into_iter().collect()

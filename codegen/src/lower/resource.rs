@@ -1,37 +1,38 @@
-//! One resource: everything that follows from one schema, before it joins the package.
+//! Assembles a resource from one schema.
 
+use crate::compat::names::{Claim, Claims, Resolver};
+use crate::docs;
+use crate::docs::example::values::{TooLarge, ValueGenerator};
+use crate::docs::example::{Example, groups, validate};
 use crate::lower::autoname::{self, Candidate};
 use crate::lower::create_only;
-use crate::docs;
-use crate::source::error::LowerError;
-use crate::docs::example::values::{Maker, TooLarge};
-use crate::docs::example::{Example, groups, validate};
 use crate::lower::getter;
-use crate::compat::names::{Claim, Claims, Resolver};
-use crate::package::{FunctionSpec, PropertySpec, ResourceSpec, Token, TypeDefinition, TypeSpec};
-use crate::lower::pointers::declaring;
 use crate::lower::go_metadata::{self, RuntimeResource};
-use crate::source::semantics::name_limits::NameLimit;
-use crate::source::semantics::{Effects, Semantics, Unused};
+use crate::lower::list_inputs;
+use crate::lower::model::{Listed, Paths, Registered, TagsProperty, TopLevel, find};
+use crate::lower::pointers::declaring;
+use crate::lower::provider_metadata;
+use crate::lower::trace::{Recorder, ResourceTrace, listed_paths};
+use crate::lower::types::TypeBuilder;
+use crate::lower::unordered;
+use crate::package::rules::Rule;
 use crate::package::tags;
 use crate::package::text;
 use crate::package::tokens::Names;
-use crate::package::rules::Rule;
-use crate::lower::trace::{Recorder, ResourceTrace, listed_paths};
-use crate::lower::types::{Registered, TypeBuilder};
-use crate::lower::list_inputs;
-use crate::lower::unordered;
-use crate::lower::provider_metadata;
+use crate::package::{FunctionSpec, PropertySpec, ResourceSpec, Token, TypeDefinition, TypeSpec};
+use crate::source::error::LowerError;
+use crate::source::semantics::name_limits::NameLimit;
+use crate::source::semantics::{Effects, Semantics, Unused};
+use cfn::ResourceSchema;
 use cfn::naming::{has_acronym, lower_acronyms, to_cfn, to_sdk};
 use cfn::path::top_level_sdk_name;
-use cfn::{Node, PropertyPath, ResourceSchema};
 use metadata::model;
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-/// What one schema became.
+/// A lowered resource.
 pub(crate) struct Resource {
     pub names: Names,
-    /// The section about import, for the description.
+    /// The import section of the description.
     pub import: Option<String>,
     /// Values for the required inputs, for an example.
     pub example: Result<Example, TooLarge>,
@@ -41,86 +42,27 @@ pub(crate) struct Resource {
     pub model: model::Resource,
     pub runtime: RuntimeResource,
     pub findings: Findings,
-    /// How it came about, when that was asked for.
     pub trace: Option<ResourceTrace>,
-    /// Whose the types are.
+    /// Ownership of the nested types.
     pub claims: BTreeMap<String, Claims>,
-    /// Object types that got another name than they wanted since that one is another resource's.
+    /// Object types renamed because another resource owns their preferred name.
     pub substitutes: Vec<Token>,
 }
 
-/// What a maintainer may want to look at.
+/// Findings for the report.
 #[derive(Default)]
 pub(crate) struct Findings {
     /// Create-only paths that could not be marked.
     pub unmarked: Vec<String>,
-    /// Types that had to take another name, with the token they wanted.
+    /// Preferred and actual tokens of renamed types.
     pub renamed_types: Vec<(String, String)>,
-    /// Faults of the schema that do not keep the resource from being generated, a sentence each.
+    /// Non-fatal schema problems.
     pub warnings: Vec<String>,
-    /// What of the semantics took effect.
+    /// The semantics entries that applied.
     pub effects: Effects,
 }
 
-/// A top-level property on its way.
-pub(crate) struct TopLevel<'a> {
-    pub cfn_name: &'a str,
-    pub node: &'a Node,
-    /// SDK name; `awsId` for `Id`.
-    pub sdk_name: String,
-    pub spec: PropertySpec,
-    pub view: model::Type,
-    pub default: Option<String>,
-    pub input: bool,
-    pub required_input: bool,
-}
-
-/// The path lists of a schema in their published form.
-pub(crate) struct Paths {
-    pub create_only: BTreeSet<String>,
-    pub read_only: BTreeSet<String>,
-    pub write_only: BTreeSet<String>,
-}
-
-impl Paths {
-    fn new(schema: &ResourceSchema) -> Paths {
-        let published = |paths: &[PropertyPath]| paths.iter().map(PropertyPath::published_sdk_path).collect();
-        Paths {
-            create_only: published(&schema.create_only),
-            read_only: published(&schema.read_only),
-            write_only: published(&schema.write_only),
-        }
-    }
-}
-
-/// The top-level properties that the lists of a schema name, by the text of their pointers.
-pub(crate) struct Listed<'s> {
-    required: HashSet<&'s str>,
-    pub read_only: HashSet<&'s str>,
-    pub write_only: HashSet<&'s str>,
-    pub create_only: HashSet<&'s str>,
-}
-
-impl<'s> Listed<'s> {
-    pub(crate) fn new(schema: &'s ResourceSchema) -> Listed<'s> {
-        let names = |paths: &'s [PropertyPath]| paths.iter().map(PropertyPath::stripped).collect();
-        Listed {
-            required: schema.required.iter().map(String::as_str).collect(),
-            read_only: names(&schema.read_only),
-            write_only: names(&schema.write_only),
-            create_only: names(&schema.create_only),
-        }
-    }
-}
-
-/// The property of that CloudFormation name, by which they are in order.
-pub(crate) fn find<'p, 'a>(properties: &'p [TopLevel<'a>], cfn_name: &str) -> Option<&'p TopLevel<'a>> {
-    let index = properties.binary_search_by(|property| property.cfn_name.cmp(cfn_name)).ok()?;
-    properties.get(index)
-}
-
-/// Derives the resource that `schema` describes under the given names; `published` are the types of the resources before
-/// it, and `resolver` knows whose names are. Traces it when given the schema's file.
+/// Lowers `schema`. `published` holds the types of earlier resources. Records a trace if `traced_file` is set.
 pub(crate) fn assemble(
     schema: &ResourceSchema,
     names: Names,
@@ -137,11 +79,10 @@ pub(crate) fn assemble(
 
     let mut found = unordered::find(schema, semantics)?;
     let name = auto_name(schema, &properties, semantics, &mut found.effects);
-    let list_schema =
-        list_inputs::ListHandlerSchema::of(schema, |description| crate::package::text::clean(description).into_owned());
+    let list_schema = list_inputs::ListHandlerSchema::of(schema, |description| text::clean(description).into_owned());
     let mut spec = ResourceSpec {
         description: text::shared(schema.description.as_deref()),
-        list_inputs: schema.handlers.list.as_ref().map(|_| list_inputs::package_form(list_schema.as_ref())),
+        list_inputs: schema.handlers.list.as_ref().map(|_| list_inputs::lower(list_schema.as_ref())),
         typed: true,
         ..ResourceSpec::default()
     };
@@ -240,8 +181,7 @@ fn own_claims(names: &Names, claims: BTreeMap<Token, BTreeSet<Token>>) -> BTreeM
         .collect()
 }
 
-/// Values for the required inputs, and for those of which the schema demands some. Types may yet be overwritten by later
-/// resources, so the values are checked at the end.
+/// Generates example inputs. They are type-checked at the end, because later resources may overwrite shared types.
 fn example(
     schema: &ResourceSchema,
     spec: &ResourceSpec,
@@ -250,23 +190,22 @@ fn example(
     published: &BTreeMap<Token, TypeDefinition>,
 ) -> Result<Example, TooLarge> {
     let lookup = |token: &Token| types.get(token).map(|own| &own.definition).or_else(|| published.get(token));
-    let maker = Maker::new(Some(schema), &lookup);
+    let generator = ValueGenerator::new(Some(schema), &lookup);
     let required = properties.iter().filter(|property| spec.required_inputs.binary_search(&property.sdk_name).is_ok());
     let is_input = |name: &str| find(properties, name).is_some_and(|property| property.input);
     let wanted = groups::members(schema, &schema.rules, required.map(|property| property.cfn_name), is_input);
     let wanted = properties.iter().filter(|property| wanted.contains(property.cfn_name));
     let wanted = wanted.map(|property| (property.sdk_name.as_str(), &property.spec.ty, Some(property.node)));
-    let inputs = maker.inputs(wanted)?;
-    let breaches = validate::breaches(schema, &inputs);
-    Ok(Example { inputs, breaches })
+    let inputs = generator.inputs(wanted)?;
+    let violations = validate::violations(schema, &inputs);
+    Ok(Example { inputs, violations })
 }
 
-/// What is wrong with a schema although a resource can be made of it: without its identifier the provider can create
-/// such a resource but not find it again. A name that is another type's is said here as well.
+/// Warns about a renamed resource, and about a missing identifier, without which a created resource cannot be read.
 fn warnings(schema: &ResourceSchema, names: &Names) -> Vec<String> {
     let published = Names::new(&schema.type_name);
     let other_name = (published.token != names.token)
-        .then(|| format!("the name {} is, or was, another type's than {}'s", published.token, schema.type_name));
+        .then(|| format!("the name {} is reserved for a type other than {}", published.token, schema.type_name));
     let mut warnings: Vec<String> = other_name.into_iter().collect();
     if schema.primary_identifier.is_empty() {
         warnings.push("there is no primaryIdentifier".to_owned());
@@ -276,14 +215,7 @@ fn warnings(schema: &ResourceSchema, names: &Names) -> Vec<String> {
     warnings
 }
 
-/// The tags property of a resource.
-pub(crate) struct TagsProperty {
-    /// CloudFormation name as the schema gives it, which may be a path or name nothing.
-    pub cfn_name: String,
-    pub style: model::TagsStyle,
-}
-
-/// The top-level properties in order of CloudFormation name, and the tags property among them.
+/// Lowers the top-level properties, sorted by CloudFormation name, and identifies the tags property.
 fn top_level<'a>(
     schema: &'a ResourceSchema,
     names: &Names,
@@ -313,7 +245,7 @@ fn top_level<'a>(
         let mut spec = PropertySpec::new(typed.spec);
         spec.description = Some(builder.marks.text(schema, node, node));
         if names.resource.eq_ignore_ascii_case(cfn_name) {
-            // C# members may not be called like their class.
+            // A C# member cannot have the name of its class.
             spec.extras_mut().csharp_name = Some(format!("{cfn_name}Value"));
         }
         let create_only = paths.create_only.contains(&to_sdk(cfn_name));
@@ -349,14 +281,14 @@ fn auto_name(
     let candidates: Vec<_> = properties
         .iter()
         .filter(|property| property.input && property.spec.ty == TypeSpec::String)
-        // `awsId` is not what its CloudFormation name says; it never takes a generated name.
+        // `awsId` is never auto-named.
         .filter(|property| property.sdk_name == to_sdk(property.cfn_name))
         .map(|property| Candidate { cfn_name: property.cfn_name, node: property.node })
         .collect();
     let found = autoname::find(&Names::new(&schema.type_name).resource, &candidates)?;
     let limits = &semantics.name_limits;
-    let is_it = |limit: &NameLimit| limit.cfn_type == schema.type_name.as_str() && limit.property == found.cfn_name;
-    let position = limits.entries.iter().position(|entry| is_it(&entry.value));
+    let is_match = |limit: &NameLimit| limit.cfn_type == schema.type_name.as_str() && limit.property == found.cfn_name;
+    let position = limits.entries.iter().position(|entry| is_match(&entry.value));
     let entry = position.and_then(|position| limits.entries.get(position));
     let limit = entry.map(|entry| &entry.value);
     let rules = autoname::rules(schema, found, limit);
@@ -364,11 +296,11 @@ fn auto_name(
     let unused = entry.into_iter().flat_map(|entry| {
         rules.faults.iter().map(|what| Unused { place: entry.place(&limits.file), what: what.clone() })
     });
-    effects.idle.extend(unused);
+    effects.redundant.extend(unused);
     Some(rules)
 }
 
-/// SDK names from which the CloudFormation name does not follow, as the published runtime metadata lists them.
+/// Returns the `irreversibleNames` of the Go provider's metadata.
 fn irreversible(properties: &[TopLevel<'_>]) -> BTreeMap<String, String> {
     properties
         .iter()

@@ -1,24 +1,22 @@
-//! How names and types came about: what the lowering notes down on its way when it is asked to.
+//! Optional trace of lowering decisions, which [`crate::explain`] presents.
 //!
-//! A [`ResourceTrace`] has a [`Step`] per schema node that was looked at, in the order of looking, with the rules that
-//! decided there. The rules are in [`rules`], the places of nodes in the document in `places`, the hooks that the
-//! lowering calls in `recorder`. Reading a trace for people is the part of [`crate::explain`].
+//! A [`ResourceTrace`] has one [`Step`] per visited schema node.
 
 mod node_index;
 mod recorder;
 
-pub(crate) use node_index::Places;
+pub(crate) use node_index::NodeIndex;
 pub(crate) use recorder::Recorder;
 
-use crate::lower::create_only::{self, Place};
+use crate::lower::create_only::{self, Target};
 use crate::lower::getter::NoGetter;
+use crate::lower::model::Registered;
+use crate::package::rules::Rule;
 use crate::package::{Properties, Token, TypeSpec};
-use crate::lower::types::Registered;
 use cfn::{PropertyPath, ResourceSchema};
-use rules::Rule;
 use std::collections::BTreeMap;
 
-/// What one resource type's schema became, and why.
+/// The trace of one resource.
 #[derive(Debug, Clone)]
 pub struct ResourceTrace {
     /// CloudFormation type name.
@@ -33,67 +31,66 @@ pub struct ResourceTrace {
     pub names: Vec<Rule>,
     /// `required` of the schema's root.
     pub required: Vec<String>,
-    /// SDK name of the property that gets a generated name, which programs need not give.
+    /// SDK name of the auto-named property.
     pub generated_name: Option<String>,
-    /// Why there is no getter.
+    /// The reason that there is no getter.
     pub no_getter: Option<NoGetter>,
-    /// All schema nodes in the order in which they were looked at.
+    /// The steps in visiting order.
     pub steps: Vec<Step>,
-    /// Tokens of nested types in the order of their registration, with the step that did it; a later one overwrites.
+    /// Nested types and their steps, in registration order. Later entries overwrite earlier ones.
     pub registered: Vec<(Token, usize)>,
-    /// What the schema's path lists say.
+    /// The entries of the schema's path lists.
     pub paths: Vec<ListedPath>,
 }
 
 impl ResourceTrace {
-    /// The step that gave a nested type its final form.
+    /// Returns the last step that registered a nested type.
     pub fn step_of_type(&self, token: &str) -> Option<usize> {
         self.registered.iter().rev().find(|(other, _)| &**other == token).map(|(_, step)| *step)
     }
 
-    /// The step of a property: of the resource where `owner` is `None`, else of the type that the step `owner` registered.
+    /// Returns the step of a property of the type registered by step `owner`, or of the resource if `None`.
     pub fn step_of_member(&self, owner: Option<usize>, sdk_name: &str) -> Option<usize> {
-        let is_it = |step: &Step| {
+        let is_match = |step: &Step| {
             step.parent == owner && step.member.as_ref().is_some_and(|member| member.sdk_name == sdk_name)
         };
-        self.steps.iter().position(is_it)
+        self.steps.iter().position(is_match)
     }
 }
 
-/// A schema node that was looked at.
+/// A visited schema node.
 #[derive(Debug, Clone)]
 pub struct Step {
-    /// The step around it.
+    /// The enclosing step.
     pub parent: Option<usize>,
-    /// JSON pointer of the node in the corrected document. Of a node that was put together from several, that of the
-    /// node around them.
+    /// JSON pointer into the patched document. For a merged node, that of its parent.
     pub pointer: String,
     /// JSON pointer of the definition that the node refers to.
     pub target: Option<String>,
-    /// The name under construction, on which names of types inside build.
+    /// The name prefix for nested types.
     pub name: String,
     /// The property that the node describes, when it describes one.
     pub member: Option<Member>,
-    /// The rules that decided, in order.
+    /// The rules applied, in order.
     pub rules: Vec<Rule>,
     /// The type.
     pub result: TypeSpec,
-    /// The nested type that came about here.
+    /// The nested type registered by this step.
     pub registered: Option<Token>,
-    /// Of an enum that came about here: its values, with the rules that named its members.
+    /// For an enum, its values and the rules that named them.
     pub values: Vec<(String, Rule)>,
 }
 
 /// A property's two names.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Member {
-    /// CloudFormation's.
+    /// CloudFormation name.
     pub cfn_name: String,
-    /// In SDKs.
+    /// SDK name.
     pub sdk_name: String,
     /// The rule that gave it that name.
     pub rule: Rule,
-    /// JSON pointer of the entry that makes it required in the object around it.
+    /// JSON pointer of its `required` entry.
     pub required_at: Option<String>,
 }
 
@@ -158,13 +155,13 @@ pub struct ListedPath {
     pub pointer: String,
     /// The entry's text.
     pub text: String,
-    /// The property it leads to in the package: the type's token (`None` = the resource) and the SDK name.
+    /// The target property: its type's token (`None` for the resource) and its SDK name.
     pub place: Option<(Option<Token>, String)>,
-    /// Whether the mark `replaceOnChanges` was set there.
+    /// Whether `replaceOnChanges` was set on the target.
     pub marked: bool,
 }
 
-/// Where the entries of all path lists lead, by the walk that sets the marks.
+/// Resolves the entries of all path lists.
 pub(crate) fn listed_paths(
     schema: &ResourceSchema,
     outputs: &Properties,
@@ -175,13 +172,13 @@ pub(crate) fn listed_paths(
         for (index, path) in list.of(schema).iter().enumerate() {
             let published = create_only::find(&path.published_sdk_path(), outputs, types);
             let marked = list == PathList::CreateOnly && published.is_some();
-            // What a sloppy pointer means is known to the runtime alone; programs see the same property.
+            // Fall back to the runtime's lenient interpretation of malformed pointers.
             let place = published.or_else(|| create_only::find(&path.to_sdk_path(), outputs, types));
             listed.push(ListedPath {
                 list,
                 pointer: format!("#/{}/{index}", list.keyword()),
                 text: path.pointer().to_owned(),
-                place: place.map(|Place { token, property }| (token, property)),
+                place: place.map(|Target { token, property }| (token, property)),
                 marked,
             });
         }

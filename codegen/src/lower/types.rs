@@ -1,38 +1,36 @@
-//! From a property's schema to its type: the heart of the generator.
+//! Lowers schema nodes to types.
 //!
-//! Every schema node becomes two things at once: the published [`TypeSpec`], whose tokens several resources of a module
-//! may share and overwrite, and the resource's own view of the same type for the runtime metadata, which nothing
-//! overwrites. Object types and enums are registered on the way: see `objects` and `enums`.
+//! Each node yields a [`TypeSpec`] for the package schema and a runtime type for the metadata. Resources in a module
+//! may share and overwrite package types, but each has a private copy of its runtime types.
 
 mod enums;
 mod objects;
 mod unions;
 
-pub(crate) use enums::value_text;
-
-use crate::lower::combine::{merge_object_union, with_members_of_alternatives};
-use crate::docs::marks::Marks;
-use crate::source::error::LowerError;
 use crate::compat::names::Resolver;
-use crate::package::{Token, TypeDefinition, TypeSpec};
+use crate::docs::marks::Marks;
+use crate::lower::combine::{merge_object_union, with_members_of_alternatives};
+use crate::lower::model::Registered;
 use crate::lower::pointers::declaring;
-use crate::package::tokens::{self, Names};
+use crate::lower::trace::{NodeIndex, Recorder};
 use crate::package::rules::Rule;
-use crate::lower::trace::{Places, Recorder};
+use crate::package::tokens::{self, Names};
+use crate::package::{Token, TypeDefinition, TypeSpec};
+use crate::source::error::LowerError;
 use cfn::schema::JsonType;
 use cfn::{Node, ResourceSchema, escape_token};
 use metadata::model;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-/// Deeper nesting than any published schema has, and well within the smallest stack.
+/// Exceeds the nesting of any published schema and fits the smallest stack.
 const MAX_DEPTH: usize = 200;
 
-/// More nodes than the largest published schema expands to, few enough to give up on within a second.
+/// Exceeds the size of any published schema and is reached within a second.
 const MAX_NODES: usize = 1_000_000;
 
-/// The name of a referenced definition where the general rule would take a name twice.
+/// Name overrides for definitions that would collide.
 ///
-/// Columns: CloudFormation type (empty = any), name under construction (empty = any), definition, type name, reason.
+/// Columns: CloudFormation type (empty = any), name prefix (empty = any), definition, type name, reason.
 const DEFINITION_NAMES: &[(&str, &str, &str, &str, &str)] = &[
     (
         "",
@@ -50,12 +48,12 @@ const DEFINITION_NAMES: &[(&str, &str, &str, &str, &str)] = &[
     ),
 ];
 
-/// A type in both forms.
+/// A lowered type.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Typed {
-    /// As published.
+    /// The package schema type.
     pub spec: TypeSpec,
-    /// In the resource's own view.
+    /// The runtime type.
     pub view: model::Type,
 }
 
@@ -87,51 +85,39 @@ impl Typed {
     }
 }
 
-/// A type that this resource registered.
-#[derive(Debug, Clone)]
-pub(crate) struct Registered {
-    /// What it is.
-    pub definition: TypeDefinition,
-    /// Whether it comes from an inline object, not from a definition.
-    pub inline: bool,
-}
-
 /// Derives the types of one resource.
 pub(crate) struct TypeBuilder<'a> {
     schema: &'a ResourceSchema,
     names: &'a Names,
-    /// Whose a name is.
     resolver: &'a Resolver<'a>,
-    /// What is said beside descriptions.
+    /// Annotations for descriptions.
     pub(crate) marks: Marks,
     /// Types of the resources before this one.
     published: &'a BTreeMap<Token, TypeDefinition>,
-    /// Types of this resource so far; they join `published` once the resource as a whole succeeds.
+    /// This resource's types, added to the package only if lowering succeeds.
     pub(crate) registered: BTreeMap<Token, Registered>,
     /// Object types by the definition that they come from.
     by_definition: HashMap<&'a str, (Token, u32)>,
-    /// Object types from definitions by token: the first definition that has the token decides.
+    /// Object types by token. The first definition with a token wins.
     by_token: HashMap<Token, u32>,
-    /// The resource's own view of its object types.
+    /// The runtime object types.
     pub(crate) view: Vec<model::ObjectType>,
-    /// Places in `view` by token, in ascending order.
+    /// Sorted indices into `view`.
     view_by_token: HashMap<String, Vec<u32>>,
-    /// Types that had to take another name, with the token they wanted.
+    /// Preferred and actual tokens of renamed types.
     pub(crate) renamed: Vec<(String, String)>,
-    /// Every token that a type of this resource got, with the tokens that it wanted.
+    /// Preferred tokens by actual token.
     pub(crate) claims: BTreeMap<Token, BTreeSet<Token>>,
-    /// What objects got whose wanted token is another resource's, by that one.
+    /// Substitutes for preferred tokens that another resource owns.
     pub(crate) substitutes: BTreeMap<Token, Token>,
-    /// Definitions being looked through at this moment, up to the nearest object type.
-    looking_through: Vec<&'a str>,
+    /// Definitions being inlined since the nearest enclosing object, for cycle detection.
+    inlining: Vec<&'a str>,
     depth: usize,
     nodes: usize,
-    /// How the types come about, when that is asked for.
     pub(crate) trace: Option<Recorder<'a>>,
 }
 
 impl<'a> TypeBuilder<'a> {
-    /// A builder for the resource that `schema` describes, with the types of earlier resources at hand.
     pub(crate) fn new(
         schema: &'a ResourceSchema,
         names: &'a Names,
@@ -152,14 +138,14 @@ impl<'a> TypeBuilder<'a> {
             renamed: Vec::new(),
             claims: BTreeMap::new(),
             substitutes: BTreeMap::new(),
-            looking_through: Vec::new(),
+            inlining: Vec::new(),
             depth: 0,
             nodes: 0,
             trace: None,
         }
     }
 
-    /// The type of a node. `parent` is the name that types found inside will build on.
+    /// Lowers a node. `parent` is the name prefix for nested types.
     pub(crate) fn type_of(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         self.nodes += 1;
         if self.nodes > MAX_NODES {
@@ -197,7 +183,7 @@ impl<'a> TypeBuilder<'a> {
             self.note(Rule::Map);
             return Ok(Typed::map(self.type_of(&format!("{parent}Value"), value)?));
         }
-        // What may be an object as well as an array, and does not say what is in the array, may be anything.
+        // An object-or-array without `items` is untyped.
         let is_open = types.contains(JsonType::Object) && node.items.is_empty();
         if types.contains(JsonType::Array) && !is_open {
             self.note(if node.items.is_empty() { Rule::OpenList } else { Rule::List });
@@ -232,7 +218,7 @@ impl<'a> TypeBuilder<'a> {
             match merge_object_union(definition) {
                 Some(mut merged) => {
                     self.note(Rule::MergedAlternatives);
-                    // Alternatives that are references have no members of their own to merge, but what they refer to has.
+                    // Add the properties of alternatives that are references.
                     let whole = with_members_of_alternatives(definition, schema);
                     for (name, node) in whole.properties.iter() {
                         if merged.properties.contains(name) {
@@ -244,7 +230,7 @@ impl<'a> TypeBuilder<'a> {
                 }
                 None => {
                     self.note(naming);
-                    return self.look_through(name, |builder| builder.type_of(&type_name, definition));
+                    return self.inline_definition(name, |builder| builder.type_of(&type_name, definition));
                 }
             }
         } else {
@@ -253,7 +239,7 @@ impl<'a> TypeBuilder<'a> {
         let node = merged.as_ref().unwrap_or(definition);
         if let Some(value) = node.map_value() {
             self.note(Rule::MapDefinition);
-            let value = self.look_through(name, |builder| builder.type_of(&format!("{parent}Value"), value))?;
+            let value = self.inline_definition(name, |builder| builder.type_of(&format!("{parent}Value"), value))?;
             return Ok(Typed::map(if nests_too_deep(&value.spec) {
                 self.note(Rule::DeepMap);
                 Typed::new(TypeSpec::Any, without_names(value.view))
@@ -272,7 +258,7 @@ impl<'a> TypeBuilder<'a> {
             self.definition_object(name, &type_name, node)
         } else {
             self.note(Rule::LookedThrough);
-            let typed = self.look_through(name, |builder| builder.type_of(&type_name, node))?;
+            let typed = self.inline_definition(name, |builder| builder.type_of(&type_name, node))?;
             if typed.spec.token().is_some() {
                 self.note(naming);
             }
@@ -280,23 +266,22 @@ impl<'a> TypeBuilder<'a> {
         }
     }
 
-    /// Derives a type from a definition that has no name of its own, unless that is what is being done already.
-    fn look_through(
+    /// Inlines a definition, failing on a cycle.
+    fn inline_definition(
         &mut self,
         definition: &'a str,
         derive: impl FnOnce(&mut Self) -> Result<Typed, LowerError>,
     ) -> Result<Typed, LowerError> {
-        if self.looking_through.contains(&definition) {
+        if self.inlining.contains(&definition) {
             return Err(LowerError::Circular { definition: definition.to_owned() });
         }
-        self.looking_through.push(definition);
+        self.inlining.push(definition);
         let typed = derive(self);
-        self.looking_through.pop();
+        self.inlining.pop();
         typed
     }
 
-    /// The name of the type of a referenced definition: prefixed by the resource, unless it is already or a definition
-    /// of the prefixed name exists beside it. With the rule that gave it.
+    /// Names a definition's type. The resource name is prepended unless it is already there or would cause a collision.
     fn definition_type_name(&self, parent: &str, definition: &str) -> (String, Rule) {
         let type_name = self.schema.type_name.as_str();
         let exception = DEFINITION_NAMES.iter().find(|(in_type, under, name, ..)| {
@@ -319,24 +304,22 @@ impl<'a> TypeBuilder<'a> {
         (cfn::naming::lower_acronyms(name).into_owned(), rule)
     }
 
-    /// Where a node stands, for messages: its JSON pointer, or that of the definition being looked at for a node that was
-    /// put together from several.
+    /// Returns a node's JSON pointer for error messages, or the current definition's for a merged node.
     fn pointer(&self, node: &Node) -> String {
-        let places = Places::new(self.schema);
-        places.find(node, &[], None).map_or_else(|| self.definition_pointer(), str::to_owned)
+        let nodes = NodeIndex::new(self.schema);
+        nodes.find(node, &[], None).map_or_else(|| self.definition_pointer(), str::to_owned)
     }
 
     fn definition_pointer(&self) -> String {
-        match self.looking_through.last() {
+        match self.inlining.last() {
             Some(definition) => format!("#/definitions/{}", escape_token(definition)),
             None => "#".to_owned(),
         }
     }
 
-    /// Makes sure that a type can be called so. What keeps it from that comes from a definition's name: those of
-    /// properties are looked at when they are met.
+    /// Validates a type name. Property names are checked earlier, so an error points at the definition.
     fn check_name(&self, name: &str, definition: Option<&str>) -> Result<(), LowerError> {
-        if tokens::is_possible(name) {
+        if tokens::is_identifier(name) {
             return Ok(());
         }
         let pointer = match definition {
@@ -346,9 +329,8 @@ impl<'a> TypeBuilder<'a> {
         Err(LowerError::Name { pointer, name: name.to_owned() })
     }
 
-    /// Makes sure that a property can be called so.
     pub(crate) fn check_property(&self, cfn_name: &str) -> Result<(), LowerError> {
-        if tokens::is_possible(cfn_name) {
+        if tokens::is_identifier(cfn_name) {
             return Ok(());
         }
         let pointer = declaring(self.schema, cfn_name, cfn_name).unwrap_or_else(|| "#".to_owned());
@@ -359,8 +341,7 @@ impl<'a> TypeBuilder<'a> {
         Token::from(self.names.type_token(name))
     }
 
-    /// Notes the token that a type got, and the one that it wanted; where they differ, the lock decided that or the given
-    /// rule did.
+    /// Records a type's preferred and actual tokens. A difference is attributed to the lock, or else to `rule`.
     fn claim(&mut self, wanted: &Token, token: &Token, rule: Rule) {
         if token != wanted {
             let name = wanted.rsplit(':').next().unwrap_or_default();
@@ -371,7 +352,7 @@ impl<'a> TypeBuilder<'a> {
         self.claims.entry(token.clone()).or_default().insert(wanted.clone());
     }
 
-    /// What this resource, or one before it, registered under a token.
+    /// Finds a type registered by this or an earlier resource.
     pub(crate) fn lookup(&self, token: &str) -> Option<&TypeDefinition> {
         let own = self.registered.get(token).map(|registered| &registered.definition);
         own.or_else(|| self.published.get(token))
@@ -384,8 +365,7 @@ fn nests_too_deep(value: &TypeSpec) -> bool {
     matches!(value, TypeSpec::Array(_) | TypeSpec::Map(_)) && !is_primitive_collection(value, 2)
 }
 
-/// The view of a value whose published type is any: its collections and scalars are known, but members of objects have
-/// the names that programs wrote, since no SDK translates them.
+/// Erases object types under a package type of `any`, because SDKs do not translate their property names.
 fn without_names(view: model::Type) -> model::Type {
     match view {
         model::Type::Array(element) => model::Type::Array(Box::new(without_names(*element))),

@@ -1,9 +1,8 @@
-//! Arrays whose order carries no meaning, at any depth: those with `insertionOrder: false`, and those that are known to be
-//! sets; and on the same walk, where values that differ mean the same.
+//! Finds unordered arrays and equality hints at any depth.
 
 use crate::lower::combine::{overlay, without_union};
+use crate::lower::model::Listed;
 use crate::source::error::LowerError;
-use crate::lower::resource::Listed;
 use crate::source::semantics::equality::Hint;
 use crate::source::semantics::{Effects, Semantics, equality};
 use cfn::schema::{AdditionalProperties, JsonType};
@@ -12,33 +11,29 @@ use metadata::model::EqualityHint;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// More places than the largest published schema has.
-const MAX_PLACES: usize = 2_000_000;
+/// Exceeds the size of any published schema.
+const MAX_VISITS: usize = 2_000_000;
 
-/// Deeper nesting than any published schema has, and well within the smallest stack.
+/// Exceeds the nesting of any published schema and fits the smallest stack.
 const MAX_DEPTH: usize = 100;
 
-/// What a walk over the properties finds. Maps are not looked into.
+/// The result of the traversal, which does not descend into maps.
 #[derive(Debug, Default)]
 pub(crate) struct Found {
-    /// Arrays that the schema calls unordered, in no particular order.
+    /// Arrays with `insertionOrder: false`.
     pub unordered: Vec<PropertyPath>,
-    /// Arrays that are sets although the schema does not say so.
+    /// Arrays that match `sets.yaml`.
     pub sets: Vec<PropertyPath>,
-    /// Inputs whose values mean the same although they differ, by SDK path.
+    /// Equality hints by SDK path.
     pub equality: BTreeMap<String, EqualityHint>,
-    /// Which entries of the semantics took effect.
+    /// The semantics entries that applied.
     pub effects: Effects,
 }
 
-/// Walks over all properties.
-///
-/// # Errors
-///
-/// [`LowerError::TooLarge`] and [`LowerError::TooDeep`] when the schema expands beyond reason.
+/// Traverses all properties. Fails if the schema exceeds the size or depth limit.
 pub(crate) fn find(schema: &ResourceSchema, semantics: &Semantics) -> Result<Found, LowerError> {
     let mut walk =
-        Walk { schema, semantics, found: Found::default(), is_input: true, path: String::new(), places: 0, depth: 0 };
+        Walk { schema, semantics, found: Found::default(), is_input: true, path: String::new(), visits: 0, depth: 0 };
     let listed = Listed::new(schema);
     for (name, node) in schema.properties.iter() {
         walk.path.push_str(name);
@@ -53,30 +48,30 @@ struct Walk<'a> {
     schema: &'a ResourceSchema,
     semantics: &'a Semantics,
     found: Found,
-    /// Whether programs may set the top-level property that the walk is in.
+    /// Whether the current top-level property is an input.
     is_input: bool,
     path: String,
-    places: usize,
+    visits: usize,
     depth: usize,
 }
 
-/// One of the schemas that may describe the value at a place.
+/// One alternative schema for the current path.
 struct Branch<'n, 'a> {
     node: Cow<'n, Node>,
-    /// Definitions followed on the way here; none is followed twice.
+    /// Definitions already followed, for cycle detection.
     followed: Vec<&'a str>,
 }
 
 impl<'a> Walk<'a> {
-    /// The JSON pointer of the top-level property that the walk is in.
+    /// Returns the JSON pointer of the current top-level property.
     fn property(&self) -> String {
         format!("#/properties/{}", escape_token(self.path.split('/').next().unwrap_or_default()))
     }
 
     fn visit(&mut self, branches: Vec<Branch<'_, 'a>>) -> Result<(), LowerError> {
-        self.places += 1;
-        if self.places > MAX_PLACES {
-            return Err(LowerError::TooLarge { pointer: self.property(), limit: MAX_PLACES });
+        self.visits += 1;
+        if self.visits > MAX_VISITS {
+            return Err(LowerError::TooLarge { pointer: self.property(), limit: MAX_VISITS });
         }
         let mut expanded = Vec::with_capacity(branches.len());
         for branch in branches {
@@ -111,20 +106,20 @@ impl<'a> Walk<'a> {
         if elements.is_empty() { Ok(()) } else { self.descend("*", elements) }
     }
 
-    /// Whether a rule takes the list here, which the schema does not call unordered, for a set.
+    /// Records the current list as a set if a rule matches it.
     fn look_up_set(&mut self, branches: &[Branch<'_, 'a>]) {
         if branches.is_empty() || branches.iter().any(|branch| branch.node.items.is_empty()) {
             return;
         }
-        let is_list_of_texts = |branch: &Branch<'_, 'a>| {
+        let is_string_list = |branch: &Branch<'_, 'a>| {
             let node = &branch.node;
-            let is_text = |item: &Node| {
+            let is_string = |item: &Node| {
                 let item = self.schema.resolve(item).unwrap_or(item);
                 item.types.contains(JsonType::String)
             };
-            node.items.iter().all(is_text)
+            node.items.iter().all(is_string)
         };
-        let of_strings = branches.iter().all(is_list_of_texts);
+        let of_strings = branches.iter().all(is_string_list);
         let Some(rule) = self.semantics.sets.rule(self.schema.type_name.as_str(), &self.path, of_strings) else {
             return;
         };
@@ -139,7 +134,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Whether a hint says how the values here are compared; else whether the schema lists them in any letter case.
+    /// Records the current path's equality hint, from a rule or from a case-insensitive enum.
     fn look_up_equality(&mut self, branches: &[Branch<'_, 'a>]) {
         let rules = &self.semantics.equality.entries;
         let Some((rule, position, hint)) = equality::rule(rules, self.schema.type_name.as_str(), &self.path) else {
@@ -170,8 +165,8 @@ impl<'a> Walk<'a> {
         visited
     }
 
-    /// Follows the reference and splits the unions of a node. A definition that is followed already, and one that does
-    /// not exist, leave the node as it is; `allOf` and double unions cannot be told apart and are dropped.
+    /// Resolves references and splits unions. Cyclic and dangling references are ignored. Nodes with `allOf`, or with
+    /// both `anyOf` and `oneOf`, are ambiguous and dropped.
     fn expand<'n>(
         &mut self,
         node: Cow<'n, Node>,
@@ -181,9 +176,9 @@ impl<'a> Walk<'a> {
     where
         'a: 'n,
     {
-        self.places += 1;
-        if self.places > MAX_PLACES {
-            return Err(LowerError::TooLarge { pointer: self.property(), limit: MAX_PLACES });
+        self.visits += 1;
+        if self.visits > MAX_VISITS {
+            return Err(LowerError::TooLarge { pointer: self.property(), limit: MAX_VISITS });
         }
         let schema = self.schema;
         if let Some(reference) = &node.reference {
@@ -196,7 +191,7 @@ impl<'a> Walk<'a> {
                 }
                 Some((name, definition)) if !followed.contains(&name) => {
                     followed.push(name);
-                    let next = if says_nothing(&node) {
+                    let next = if is_bare_reference(&node) {
                         Cow::Borrowed(definition)
                     } else {
                         let siblings = Node { reference: None, ..node.into_owned() };
@@ -219,16 +214,16 @@ impl<'a> Walk<'a> {
         }
         let base = without_union(&node);
         for alternative in node.any_of.iter().chain(&node.one_of) {
-            // Each has all members of the union.
-            self.places += base.properties.len();
+            // Each alternative copies the union's properties.
+            self.visits += base.properties.len();
             self.expand(Cow::Owned(overlay(&base, alternative)), followed.clone(), out)?;
         }
         Ok(())
     }
 }
 
-/// Whether a reference has no siblings that matter here, so that the definition itself can stand for it.
-fn says_nothing(node: &Node) -> bool {
+/// Whether a reference has no relevant sibling keywords.
+fn is_bare_reference(node: &Node) -> bool {
     node.types.is_empty()
         && node.properties.is_empty()
         && node.items.is_empty()

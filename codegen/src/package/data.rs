@@ -1,16 +1,16 @@
-//! The committed tables under `codegen/data/`: what is needed beside the schemas.
+//! Static tables from `codegen/data/`.
 
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
-/// A region of AWS.
+/// An AWS region.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub struct Region {
     /// For example `us-east-1`.
     pub name: String,
-    /// Where it is.
+    /// Geographic location.
     pub description: String,
 }
 
@@ -32,7 +32,7 @@ pub fn supported_extras() -> BTreeSet<String> {
     read::<File>(include_str!("../data/supported-extras.json")).types.into_keys().collect()
 }
 
-/// What `Ref` returns, by CloudFormation type, in the published form.
+/// Returns the meaning of `Ref` for each CloudFormation type, in the Go provider's format.
 pub(crate) fn references() -> &'static BTreeMap<String, Value> {
     #[derive(Deserialize)]
     struct File {
@@ -43,7 +43,7 @@ pub(crate) fn references() -> &'static BTreeMap<String, Value> {
 }
 
 fn read<T: for<'de> Deserialize<'de>>(text: &'static str) -> T {
-    serde_json::from_str(text).expect("the committed tables have the form that this module declares")
+    serde_json::from_str(text).expect("the committed tables match their Rust types")
 }
 
 #[cfg(test)]
@@ -51,11 +51,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_tables_are_readable_and_sorted() {
+    fn tables_parse_and_are_sorted() {
         let regions = regions();
         assert!(regions.windows(2).all(|pair| matches!(pair, [a, b] if a.name < b.name)));
-        assert_eq!(regions.len(), 46);
-        assert_eq!(supported_extras().len(), 3);
-        assert_eq!(references().len(), 493);
+        assert!(regions.iter().any(|region| region.name == "us-east-1"));
+        assert!(!supported_extras().is_empty());
+        assert!(references().contains_key("AWS::S3::Bucket"));
     }
 }

@@ -1,5 +1,4 @@
-//! What the package has beside the resources made from schemas: its header, configuration, the provider, and the
-//! hand-written types, functions and resources.
+//! The hand-written parts of the package: header, configuration, provider, types, functions and resources.
 
 mod config;
 mod functions;
@@ -14,7 +13,7 @@ use crate::package::data::Region;
 use crate::package::{Package, Properties, PropertySpec, Text, TypeSpec};
 use std::collections::BTreeMap;
 
-/// The package before the first schema.
+/// Returns the package without any generated resources.
 pub(crate) fn package(regions: &[Region]) -> Package {
     Package {
         config: config::variables(),

@@ -1,4 +1,4 @@
-//! Types of values and properties, with the serialization that keeps their keys sorted.
+//! Type and property specifications, serialized with sorted keys.
 
 use super::{Text, Token};
 use serde::Serialize;
@@ -21,8 +21,8 @@ pub enum TypeSpec {
     String,
     /// A reference to an entry of [`Package::types`](super::Package::types).
     Ref(Token),
-    /// The region. It refers to a type that does not exist, which SDK generators read as a plain string; published SDKs
-    /// have that string, so pointing at the existing enum would change them.
+    /// A dangling reference that SDK generators treat as a string. Pointing it at the region enum would change the
+    /// SDKs.
     Region,
     /// A list.
     Array(Box<TypeSpec>),
@@ -51,7 +51,7 @@ impl TypeSpec {
         }
     }
 
-    /// `type`
+    /// Returns the value of the `type` keyword.
     fn kind(&self) -> Option<&'static str> {
         match self {
             TypeSpec::Any | TypeSpec::Ref(_) | TypeSpec::Union(_) => None,
@@ -64,9 +64,8 @@ impl TypeSpec {
         }
     }
 
-    /// Writes the members of the type in ascending order of key, with `before` between `additionalProperties` and
-    /// `items`, `between` between `items` and `oneOf`, and `after` between `oneOf` and `type`.
-    fn members<M: SerializeMap>(
+    /// Writes the type's fields in key order. The callbacks run before `items`, `oneOf` and `type`, respectively.
+    fn serialize_fields<M: SerializeMap>(
         &self,
         map: &mut M,
         before: impl FnOnce(&mut M) -> Result<(), M::Error>,
@@ -101,7 +100,7 @@ impl TypeSpec {
 impl Serialize for TypeSpec {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(None)?;
-        self.members(&mut map, |_| Ok(()), |_| Ok(()), |_| Ok(()))?;
+        self.serialize_fields(&mut map, |_| Ok(()), |_| Ok(()), |_| Ok(()))?;
         map.end()
     }
 }
@@ -111,9 +110,9 @@ impl Serialize for TypeSpec {
 pub struct PropertySpec {
     /// Type of the value.
     pub ty: TypeSpec,
-    /// What the property means.
+    /// Documentation.
     pub description: Option<Text>,
-    /// What few properties have. Kept apart, since there are 150,000 properties.
+    /// Rarely used attributes, boxed to save memory.
     pub extras: Option<Box<Extras>>,
     /// Whether a change needs a replacement.
     pub replace_on_changes: bool,
@@ -127,30 +126,30 @@ pub struct PropertySpec {
 pub enum DefaultValue {
     /// A boolean.
     Boolean(bool),
-    /// A whole number.
+    /// An integer.
     Integer(i64),
 }
 
-/// What few properties have.
+/// Rarely used property attributes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Extras {
     /// The value that SDKs assume when none is given.
     pub default: Option<DefaultValue>,
     /// Environment variables that SDKs read when none is given, in order of preference.
     pub environment: &'static [&'static str],
-    /// Name of the C# property, where the usual one would be that of its class.
+    /// C# name override, for a property named like its class.
     pub csharp_name: Option<String>,
     /// False where Python must not translate the case of keys.
     pub python_map_case: Option<bool>,
 }
 
 impl PropertySpec {
-    /// A property of that type with nothing else to say about it.
+    /// Creates a property with no attributes.
     pub fn new(ty: TypeSpec) -> PropertySpec {
         PropertySpec { ty, description: None, extras: None, replace_on_changes: false, secret: false }
     }
 
-    /// Room for what few properties have.
+    /// Returns the extras, allocating them if needed.
     pub fn extras_mut(&mut self) -> &mut Extras {
         self.extras.get_or_insert_default()
     }
@@ -159,25 +158,25 @@ impl PropertySpec {
 impl Serialize for PropertySpec {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(None)?;
-        self.ty.members(
+        self.ty.serialize_fields(
             &mut map,
-            |map| self.value_members(map),
-            |map| self.extras.as_ref().map_or(Ok(()), |extras| extras.language_members(map)),
-            |map| self.flag_members(map),
+            |map| self.value_fields(map),
+            |map| self.extras.as_ref().map_or(Ok(()), |extras| extras.language_fields(map)),
+            |map| self.flag_fields(map),
         )?;
         map.end()
     }
 }
 
 impl PropertySpec {
-    fn value_members<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
+    fn value_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
         if let Some(extras) = &self.extras {
-            extras.value_members(map)?;
+            extras.value_fields(map)?;
         }
         self.description.as_ref().map_or(Ok(()), |description| map.serialize_entry("description", &**description))
     }
 
-    fn flag_members<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
+    fn flag_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
         if self.replace_on_changes {
             map.serialize_entry("replaceOnChanges", &true)?;
         }
@@ -186,7 +185,7 @@ impl PropertySpec {
 }
 
 impl Extras {
-    fn value_members<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
+    fn value_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
         if let Some(default) = &self.default {
             map.serialize_entry("default", default)?;
         }
@@ -196,7 +195,7 @@ impl Extras {
         map.serialize_entry("defaultInfo", &BTreeMap::from([("environment", self.environment)]))
     }
 
-    fn language_members<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
+    fn language_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
         let csharp = self.csharp_name.as_ref().map(|name| ("csharp", json!({"name": name})));
         let python = self.python_map_case.map(|map_case| ("python", json!({"mapCase": map_case})));
         let languages: BTreeMap<_, _> = csharp.into_iter().chain(python).collect();

@@ -1,4 +1,4 @@
-//! Which property holds the tags, and in what shape.
+//! Identifies the tags property and its shape.
 
 use crate::package::{ObjectType, Token, TypeDefinition, TypeSpec};
 use cfn::ResourceSchema;
@@ -7,10 +7,10 @@ use metadata::model::TagsStyle;
 
 /// The shared type of a tag.
 pub(crate) const TAG: &str = "aws-native:index:Tag";
-/// The shared type of a tag that only creation accepts.
+/// The shared type of a create-only tag.
 pub(crate) const CREATE_ONLY_TAG: &str = "aws-native:index:CreateOnlyTag";
 
-/// The CloudFormation name of the tags property: what `tagging` names, whether or not it exists, else `Tags`.
+/// Returns the property that `tagging` names, even if it does not exist, or else `Tags`.
 pub(crate) fn property(schema: &ResourceSchema) -> Option<&str> {
     let named = schema.tagging.as_ref().and_then(|tagging| tagging.tag_property.as_deref());
     match named {
@@ -19,7 +19,7 @@ pub(crate) fn property(schema: &ResourceSchema) -> Option<&str> {
     }
 }
 
-/// The shape of a finished tags property.
+/// Classifies a lowered tags property.
 pub(crate) fn style<'t>(
     spec: &TypeSpec,
     create_only: bool,
@@ -65,7 +65,7 @@ fn is_pair(object: &ObjectType) -> bool {
     object.properties.len() == 2 && has_pair(object)
 }
 
-/// The type of a tags property with the shared tag types in place of the resource's own.
+/// Replaces a resource's own tag type with the shared one.
 pub(crate) fn shared_type(style: TagsStyle, spec: TypeSpec) -> TypeSpec {
     let shared = |token: &str| TypeSpec::array(TypeSpec::Ref(Token::from(token)));
     match style {
@@ -80,7 +80,7 @@ pub(crate) fn shared_type(style: TagsStyle, spec: TypeSpec) -> TypeSpec {
     }
 }
 
-/// Whether the order of the tags carries no meaning, whatever the schema says about the array.
+/// Whether tag order is irrelevant, regardless of `insertionOrder`.
 pub(crate) fn is_unordered(style: TagsStyle) -> bool {
     match style {
         TagsStyle::KeyValueArray

@@ -1,6 +1,7 @@
-//! Texts of schemas on their way into the package schema.
+//! Sanitizes schema strings for the package schema.
 
 use crate::package::Text;
+use serde_json::Value;
 use std::borrow::Cow;
 
 /// Straightens curly quotes and turns Unicode line separators into line feeds; some SDK generators break on them.
@@ -16,14 +17,13 @@ pub(crate) fn clean(text: &str) -> Cow<'_, str> {
     Cow::Owned(replaced.collect())
 }
 
-/// A clean text to share; `None` for no text or an empty one.
+/// Cleans a description. Returns `None` if it is absent or empty.
 pub(crate) fn shared(text: Option<&str>) -> Option<Text> {
     let text = text.filter(|text| !text.is_empty())?;
     Some(Text::from(&*clean(text)))
 }
 
-/// A text for one line of a comment or of a description, in which every character can be seen: what breaks a line, turns
-/// the direction of writing or shows nothing is written as an escape.
+/// Escapes line breaks, bidirectional controls and invisible characters.
 pub(crate) fn visible(text: &str) -> Cow<'_, str> {
     if !text.contains(is_invisible) {
         return Cow::Borrowed(text);
@@ -43,15 +43,23 @@ fn is_invisible(character: char) -> bool {
         || matches!(character, '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }
 
-/// The description of a property whose shape the schema does not tell, with a pointer to where it is told.
+/// Appends a documentation link to the description of an untyped property.
 pub(crate) fn with_any_note(description: Option<&str>, cfn_type: &str) -> Text {
     let note = format!(
-        "The schema leaves the shape of this value open; see `{cfn_type}` in the \
+        "The schema does not specify the shape of this value; see `{cfn_type}` in the \
          [CloudFormation User Guide](https://docs.aws.amazon.com/cloudformation/)."
     );
     match description {
         Some(description) => Text::from(format!("{description}\n\n{note}")),
         None => Text::from(note),
+    }
+}
+
+/// Returns a string's contents, or any other value as JSON.
+pub(crate) fn value_text(value: &Value) -> String {
+    match value {
+        Value::String(text) => text.clone(),
+        other => other.to_string(),
     }
 }
 
@@ -67,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_seen_is_escaped() {
+    fn invisible_characters_are_escaped() {
         for (text, expected) in [
             ("plain, größer", "plain, größer"),
             ("a\rb\nc\td\0", "a\\rb\\nc\\td\\u{0}"),

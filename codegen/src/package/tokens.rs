@@ -1,4 +1,4 @@
-//! Tokens: what modules, resources, getters and nested types are called.
+//! Derives the tokens of resources, getters and nested types.
 
 use crate::package::rules::Rule;
 use cfn::TypeName;
@@ -7,7 +7,7 @@ use cfn::naming::lower_acronyms;
 /// The package, and the first part of every token.
 pub const PACKAGE: &str = "aws-native";
 
-/// Modules whose service name would collide with something of Pulumi's.
+/// Services whose module name Pulumi reserves. Columns: service, module, reason.
 const MODULES: &[(&str, &str, &str)] =
     &[("Config", "Configuration", "the module `config` is reserved for provider configuration")];
 
@@ -15,10 +15,10 @@ const MODULES: &[(&str, &str, &str)] =
 const KEEPS_OUTPUT_SUFFIX: &[(&str, &str)] =
     &[("AWS::MediaConnect::FlowOutput", "published under this name before the suffix rule existed")];
 
-/// The names that everything of one resource type is derived from.
+/// The names of one resource type.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Names {
-    /// The module with its capitals, as C# namespaces have it: `DocDb`.
+    /// The module as a C# namespace: `DocDb`.
     pub display_module: String,
     /// The module in tokens: `docdb`.
     pub module: String,
@@ -47,15 +47,14 @@ impl Names {
         }
     }
 
-    /// The rules that give a resource of that type its token.
+    /// Returns the rules that determine the type's token.
     pub(crate) fn rules(type_name: &TypeName) -> Vec<Rule> {
         let module = renamed_module(type_name.service()).map(|_| Rule::ModuleName);
         let (_, resource) = resource_name(type_name);
         [Rule::Token].into_iter().chain(module).chain(resource).collect()
     }
 
-    /// The same with another name for the resource.
-    pub(crate) fn called(&self, resource: &str) -> Names {
+    pub(crate) fn with_resource(&self, resource: &str) -> Names {
         let module = &self.module;
         Names {
             token: format!("{PACKAGE}:{module}:{resource}"),
@@ -72,9 +71,8 @@ impl Names {
     }
 }
 
-/// Whether a property or a type may be called so in a program of some language. The language of resource types allows
-/// letters and digits alone; `_` can stand in names of every language of SDKs too.
-pub(crate) fn is_possible(name: &str) -> bool {
+/// Whether `name` is a valid identifier in every SDK language.
+pub(crate) fn is_identifier(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_alphabetic())
         && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
 }
@@ -83,8 +81,8 @@ fn renamed_module(service: &str) -> Option<&'static str> {
     MODULES.iter().find(|(name, ..)| *name == service).map(|(_, module, _)| *module)
 }
 
-/// The third part with acronyms lowered. A name ending in `Output` would collide with the output wrappers of some SDKs.
-/// With the rule where it is not the general one.
+/// Returns the resource name and the special rule applied, if any. Names ending in `Output` would collide with the
+/// output wrappers of some SDKs.
 fn resource_name(type_name: &TypeName) -> (String, Option<Rule>) {
     let name = type_name.resource();
     if KEEPS_OUTPUT_SUFFIX.iter().any(|(kept, _)| *kept == type_name.as_str()) {
@@ -135,9 +133,9 @@ mod tests {
     }
 
     #[test]
-    fn names_of_programs() {
+    fn validates_identifiers() {
         for name in ["Name", "name", "S3Bucket", "N", "Shift_"] {
-            assert!(is_possible(name), "{name:?}");
+            assert!(is_identifier(name), "{name:?}");
         }
         for name in [
             "",
@@ -168,12 +166,12 @@ mod tests {
             "a{b}",
             "…",
         ] {
-            assert!(!is_possible(name), "{name:?}");
+            assert!(!is_identifier(name), "{name:?}");
         }
     }
 
     #[test]
-    fn modules_keep_their_capitals_for_display() {
+    fn display_module_preserves_case() {
         for (service, display) in [
             ("DocDB", "DocDb"),
             ("WAFv2", "WaFv2"),

@@ -1,23 +1,23 @@
-//! Which resource type is offered in which region.
+//! Availability of resource types by region.
 //!
-//! What is not in the data is unknown, never "no": a region that opens after the data was made, and a type that no
-//! region lists. The runtime form of this table is `metadata::regions`.
+//! A region or type that is missing from the data is unknown rather than unavailable. `metadata::regions` is the
+//! runtime representation.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::package::data::Region;
 
-/// Which type is offered in which region.
+/// The resource types available in each region.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Availability {
-    /// In ascending order.
+    /// Sorted.
     regions: Vec<String>,
-    /// For every type that a region lists: for every region, whether it lists the type.
+    /// One boolean per entry of `regions`.
     by_type: BTreeMap<String, Vec<bool>>,
 }
 
 impl Availability {
-    /// From region to the names of the types that it offers.
+    /// Builds the table from each region's type names.
     #[must_use]
     pub fn from_regions(regions: BTreeMap<String, BTreeSet<String>>) -> Self {
         let count = regions.len();
@@ -34,13 +34,13 @@ impl Availability {
         availability
     }
 
-    /// The regions that something is known about, in ascending order.
+    /// Returns the known regions, sorted.
     #[must_use]
     pub fn regions(&self) -> &[String] {
         &self.regions
     }
 
-    /// For every one of [`Self::regions`], whether it offers the type; `None` when no region lists it.
+    /// Returns one boolean per entry of [`Self::regions`], or `None` if no region lists the type.
     #[must_use]
     pub fn offered(&self, cfn_type: &str) -> Option<&[bool]> {
         self.by_type.get(cfn_type).map(Vec::as_slice)
@@ -53,8 +53,7 @@ impl Availability {
         self.offered(cfn_type)?.get(index).copied()
     }
 
-    /// The regions of the type on one line, the shorter way round: `everywhere`, `everywhere but …` or `only in …`;
-    /// `None` when nothing is known.
+    /// Summarizes a type's regions as `everywhere`, `everywhere but …` or `only in …`, whichever is shortest.
     #[must_use]
     pub fn describe(&self, cfn_type: &str) -> Option<String> {
         let offered = self.offered(cfn_type)?;
@@ -70,8 +69,7 @@ impl Availability {
         })
     }
 
-    /// The regions of `table` and those that only this data knows, in order of name; the latter are described by their
-    /// names.
+    /// Adds the regions missing from `table`, with placeholder descriptions, and sorts it by name.
     #[must_use]
     pub fn complete(&self, mut table: Vec<Region>) -> Vec<Region> {
         for name in self.undescribed(&table) {
@@ -89,7 +87,7 @@ impl Availability {
     }
 }
 
-/// Whether a name has the form of a region's: words and a number, joined by dashes (`us-gov-west-1`).
+/// Whether `name` looks like a region name, such as `us-gov-west-1`.
 #[must_use]
 pub fn is_region_name(name: &str) -> bool {
     let Some((words, number)) = name.rsplit_once('-') else { return false };
@@ -112,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_is_not_no() {
+    fn missing_data_is_unknown() {
         let availability = availability(&[("b-c-1", &["X", "Y"]), ("a-b-1", &["X"])]);
         assert_eq!(availability.regions(), ["a-b-1", "b-c-1"]);
         let check = |cfn_type: &str, region: &str, expected: Option<bool>| {
@@ -126,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn the_shorter_way_round() {
+    fn description_uses_shorter_list() {
         let some = availability(&[("a", &["X", "Y", "Z"]), ("b", &["X", "Y"]), ("c", &["X", "Y"]), ("d", &["X"])]);
         let check = |cfn_type: &str, expected: Option<&str>| {
             assert_eq!(some.describe(cfn_type).as_deref(), expected, "{cfn_type}");
@@ -139,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn regions_without_a_description_join_the_table() {
+    fn undescribed_regions_are_added() {
         let table = || vec![Region { name: "b-c-1".to_owned(), description: "B (C)".to_owned() }];
         let some = availability(&[("b-c-1", &[]), ("a-b-1", &[])]);
         assert_eq!(some.undescribed(&table()), ["a-b-1"]);
@@ -150,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_regions() {
+    fn recognizes_region_names() {
         for name in ["us-east-1", "us-gov-west-1", "eusc-de-east-1", "ap-southeast-12"] {
             assert!(is_region_name(name), "{name}");
         }

@@ -1,23 +1,22 @@
-//! Why a resource type could not be generated.
+//! Errors from lowering a schema.
 
-/// What to do about a schema that goes beyond a limit.
-const REMEDY: &str = "flatten or cut it at the schema's source or by an overlay";
+/// Hint for a schema that exceeds a limit.
+const REMEDY: &str = "simplify it upstream or with an overlay";
 
-/// A schema that can be read but not turned into a resource. The type's name stands beside it in [`crate::Skip`].
+/// A well-formed schema that cannot be lowered to a resource. [`crate::Skip`] adds the type name.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LowerError {
-    /// A definition refers to itself with no object type in between. Some such definitions describe values, lists of
-    /// lists for example, but nothing in a package schema can contain itself other than an object type.
+    /// A definition is recursive without an intervening object. In a package schema, only object types can be
+    /// recursive.
     #[error(
-        "#/definitions/{definition} refers to itself without an object in between, through lists, maps or alternatives at \
-         most; a package schema has no such type; put an object in between, or let it be any value (`{{}}`), at the schema's \
-         source or by an overlay"
+        "#/definitions/{definition} refers to itself without an object in between, which a package schema cannot \
+         express; wrap it in an object, or allow any value (`{{}}`), upstream or with an overlay"
     )]
     Circular {
         /// The definition's name.
         definition: String,
     },
-    /// References and inline schemas go too deep.
+    /// References and inline schemas nest too deeply.
     #[error("{pointer}: types nest deeper than {limit} levels; {REMEDY}")]
     TooDeep {
         /// JSON pointer to the property or definition that was followed last.
@@ -26,31 +25,31 @@ pub enum LowerError {
         limit: usize,
     },
     /// The schema expands to an unreasonable number of types.
-    #[error("{pointer}: up to here the schema expands to more than {limit} nodes; {REMEDY}")]
+    #[error("{pointer}: the schema expands to more than {limit} nodes; {REMEDY}")]
     TooLarge {
-        /// JSON pointer to the top-level property that was one too many.
+        /// JSON pointer to the property at which the limit was exceeded.
         pointer: String,
         /// The limit.
         limit: usize,
     },
-    /// A property or a type has a name that no program can write.
+    /// A property or type name is not a valid identifier.
     #[error(
-        "{pointer}: {name:?} can be no name in the languages of SDKs, which is an ASCII letter, then letters, digits and \
-         `_`; rename it at the schema's source or by an overlay"
+        "{pointer}: {name:?} is not a valid SDK identifier (an ASCII letter, then letters, digits and `_`); rename it \
+         upstream or with an overlay"
     )]
     Name {
         /// JSON pointer to the property or definition.
         pointer: String,
-        /// The name of the property, or of the type that follows from the definition.
+        /// The invalid name.
         name: String,
     },
-    /// Two properties would have one SDK name.
+    /// Two properties map to the same SDK name.
     #[error(
-        "{pointer}: {first} and {second} of {place} both become {sdk_name}; remove or rename one of them at the schema's \
-         source or by an overlay"
+        "{pointer}: {first} and {second} of {place} both become {sdk_name}; remove or rename one of them upstream or \
+         with an overlay"
     )]
     NameCollision {
-        /// JSON pointer to the second property; `#` where it comes from several places.
+        /// JSON pointer to the second property, or `#` if it was merged from several nodes.
         pointer: String,
         /// The resource or nested type.
         place: String,

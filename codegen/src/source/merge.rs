@@ -1,34 +1,33 @@
-//! Schemas of several regions as one set: the union of their types, and where they do not agree.
+//! Merges the schemas of several regions and records their differences.
 //!
-//! Regions get new types and new properties at different times. Of a type that several have, the schema of the first
-//! one named is used.
+//! Regions receive types and properties at different times. The first source that has a type provides its schema.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-/// Which source has which type, in the order in which the sources were named.
+/// Tracks the types of each source.
 #[derive(Debug, Clone, Default)]
 pub struct Merge {
     sources: Vec<String>,
     types: BTreeMap<String, Occurrence>,
 }
 
-/// Where a type occurs, as positions in the list of sources.
+/// The sources of a type, by index.
 #[derive(Debug, Clone)]
 struct Occurrence {
-    /// What tells its schema from others, as the first source has it.
+    /// Fingerprint of the first source's schema.
     contents: String,
     sources: BTreeSet<usize>,
     differing: BTreeSet<usize>,
 }
 
-/// What a maintainer wants to know about a merge: `report/regions.json`.
+/// The contents of `report/regions.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 pub struct MergeReport {
-    /// The sources, in the order in which they win.
+    /// The sources in order of precedence.
     pub sources: Vec<String>,
-    /// How many types there are in all.
+    /// Total number of types.
     pub types: usize,
     /// Types whose schemas differ.
     pub differing: Vec<Differing>,
@@ -44,7 +43,7 @@ pub struct Differing {
     pub type_name: String,
     /// The source whose schema is used.
     pub used: String,
-    /// Those that have another schema.
+    /// The sources with a different schema.
     pub otherwise: Vec<String>,
 }
 
@@ -60,20 +59,19 @@ pub struct Partial {
 }
 
 impl Merge {
-    /// A merge of sources with these names.
+    /// Starts a merge of the named sources.
     #[must_use]
     pub fn new(sources: Vec<String>) -> Self {
         Self { sources, types: BTreeMap::new() }
     }
 
-    /// Whether there is anything to compare.
+    /// Whether there is more than one source.
     #[must_use]
     pub fn is_of_several(&self) -> bool {
         self.sources.len() > 1
     }
 
-    /// Notes that the source at this position has a type, with contents that equal schemas share. Sources come in
-    /// order. True when this source's schema is the one to use.
+    /// Records a type and its schema's fingerprint. Sources must be added in order. Returns whether this schema wins.
     pub fn add(&mut self, source: usize, type_name: &str, contents: impl Into<String>) -> bool {
         let contents = contents.into();
         let occurrence = self.types.entry(type_name.to_owned()).or_insert_with(|| Occurrence {
@@ -89,7 +87,7 @@ impl Merge {
         is_used
     }
 
-    /// The names of the types that each source has, by position of the source.
+    /// Returns each source's type names.
     #[must_use]
     pub fn types_by_source(&self) -> Vec<BTreeSet<String>> {
         let mut types = vec![BTreeSet::new(); self.sources.len()];
@@ -103,7 +101,7 @@ impl Merge {
         types
     }
 
-    /// Where the sources do not agree.
+    /// Reports the differences between the sources.
     #[must_use]
     pub fn report(&self) -> MergeReport {
         let name = |source: &usize| self.sources.get(*source).cloned().unwrap_or_default();
@@ -130,11 +128,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_source_wins_and_disagreement_is_reported() {
+    fn first_source_wins_and_differences_are_reported() {
         let mut merge = Merge::new(["b", "a", "c"].map(str::to_owned).to_vec());
         assert!(merge.add(0, "Same", "1"));
         assert!(merge.add(0, "Differs", "1"));
-        // A second file for one type in the same source is the generator's to report.
+        // The generator reports duplicates within a source.
         assert!(merge.add(0, "Differs", "2"));
         assert!(!merge.add(1, "Same", "1"));
         assert!(!merge.add(1, "Differs", "2"));
@@ -160,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn one_source_agrees_with_itself() {
+    fn single_source_has_no_differences() {
         let mut merge = Merge::new(vec!["a".to_owned()]);
         merge.add(0, "T", "1");
         let report = merge.report();

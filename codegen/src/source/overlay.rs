@@ -1,12 +1,7 @@
-//! Corrections of schemas: one YAML file per type under `cf-schemas/overlays/`, each with its reason and a link.
+//! Schema overlays: JSON Patch (RFC 6902) fixes from `cf-schemas/overlays/`, applied before a schema is parsed.
 //!
-//! A correction is a list of JSON Patch operations (RFC 6902) on the schema document, applied before anything reads it.
-//! It must have an effect: a type that is gone, a place that is gone and an operation that changes nothing are errors, so
-//! that a correction disappears together with what it corrects.
-//!
-//! Reading the files is the command's part; this module gets their texts. What the files may say is published for
-//! editors as `docs/schemas/overlay.schema.json`. What schemas cannot say at all stands under `cf-schemas/semantics/`,
-//! see [`crate::source::semantics`].
+//! An overlay that no longer applies or has no effect is reported, so that it is removed once upstream is fixed.
+//! Behavior that a schema cannot express belongs in [`crate::source::semantics`].
 
 use std::collections::BTreeMap;
 
@@ -17,18 +12,18 @@ use serde_json::Value;
 
 use crate::source::yaml::{self, Located, Place, YamlError};
 
-/// A correction of one resource type's schema.
+/// A patch for one resource type's schema.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Overlay {
     /// CloudFormation type name, for example `AWS::S3::Bucket`.
     #[serde(rename = "type")]
     type_name: Located<String>,
-    /// What is wrong with the schema, and what is right.
+    /// The schema defect that this overlay fixes.
     reason: Located<String>,
-    /// Where that can be looked up.
+    /// Link to supporting documentation.
     link: Located<String>,
-    /// What to change, in this order.
+    /// Operations, applied in order.
     patch: Located<Vec<Located<Operation>>>,
 }
 
@@ -36,49 +31,49 @@ pub struct Overlay {
 #[derive(Debug, Clone, Deserialize, Serialize, JsonSchema)]
 #[serde(tag = "op", rename_all = "lowercase", deny_unknown_fields)]
 enum Operation {
-    /// Adds a value, or replaces the one that is there.
+    /// Adds or overwrites a value.
     Add {
-        /// Where.
+        /// Target location.
         path: String,
-        /// What.
+        /// New value.
         value: Value,
     },
-    /// Removes what is there.
+    /// Removes a value.
     Remove {
-        /// Where.
+        /// Target location.
         path: String,
     },
-    /// Replaces what is there.
+    /// Replaces an existing value.
     Replace {
-        /// Where.
+        /// Target location.
         path: String,
-        /// By what.
+        /// New value.
         value: Value,
     },
     /// Moves a value.
     Move {
-        /// From where.
+        /// Source location.
         from: String,
-        /// Where to.
+        /// Target location.
         path: String,
     },
     /// Copies a value.
     Copy {
-        /// From where.
+        /// Source location.
         from: String,
-        /// Where to.
+        /// Target location.
         path: String,
     },
-    /// Makes sure that a value is there.
+    /// Asserts a value.
     Test {
-        /// Where.
+        /// Target location.
         path: String,
-        /// Which.
+        /// Expected value.
         value: Value,
     },
 }
 
-/// A correction and where it stands.
+/// A parsed overlay with source locations.
 #[derive(Debug)]
 struct Loaded {
     type_name: Place,
@@ -87,59 +82,57 @@ struct Loaded {
     patch: Vec<(Place, PatchOperation)>,
 }
 
-/// All corrections, by type.
+/// All overlays, by type.
 #[derive(Debug, Default)]
 pub struct Overlays {
     by_type: BTreeMap<String, Loaded>,
 }
 
-/// One operation of a correction.
+/// One operation of an overlay.
 #[derive(Debug, Clone, Copy)]
 pub struct Correction<'o> {
-    /// Where it stands.
+    /// Source location.
     pub place: &'o Place,
-    /// What it does.
+    /// The operation.
     pub operation: &'o PatchOperation,
-    /// Why the type is corrected.
+    /// The overlay's reason.
     pub reason: &'o str,
-    /// Where that can be looked up.
+    /// Link to supporting documentation.
     pub link: &'o str,
 }
 
-/// What is wrong with a correction.
+/// An invalid or obsolete overlay.
 #[derive(Debug, thiserror::Error)]
 pub enum OverlayError {
-    /// The file is not what an overlay must be.
+    /// The file is malformed.
     #[error("{0}; an overlay needs `type`, `reason`, `link` and `patch`, a list of JSON Patch operations")]
     Unreadable(#[source] YamlError),
-    /// A path is no JSON pointer.
+    /// A path is not a JSON pointer.
     #[error("{place}: {message}; the path of an operation is a JSON pointer, for example /properties/Name/type")]
     Pointer {
         /// The operation.
         place: Place,
-        /// What the reader found.
+        /// The parser's message.
         message: String,
     },
-    /// A part that people need is empty.
-    #[error(
-        "{place}: `{member}` of the correction of {type_name} is empty; say what is wrong, why, and where to look it up"
-    )]
+    /// A required field is empty.
+    #[error("{place}: `{member}` of the overlay for {type_name} is empty; provide a reason, a link and a patch")]
     Unexplained {
-        /// The empty part.
+        /// The empty field.
         place: Place,
-        /// The type to correct.
+        /// The patched type.
         type_name: String,
         /// `reason`, `link` or `patch`.
         member: &'static str,
     },
-    /// Two files correct one type.
-    #[error("{place}: {other} corrects {type_name} already; put both corrections into one file")]
+    /// Two files patch the same type.
+    #[error("{place}: {other} already patches {type_name}; merge the two files")]
     Repeated {
         /// The later one.
         place: Place,
         /// The file that came first.
         other: String,
-        /// The type to correct.
+        /// The patched type.
         type_name: String,
     },
     /// No schema has the type.
@@ -147,41 +140,38 @@ pub enum OverlayError {
     UnknownType {
         /// The name of the type.
         place: Place,
-        /// The type to correct.
+        /// The patched type.
         type_name: String,
     },
-    /// An operation cannot be carried out.
-    #[error("{place}: {type_name} at {pointer}: {source}; correct the overlay")]
+    /// An operation failed.
+    #[error("{place}: {type_name} at {pointer}: {source}; fix the overlay")]
     Refused {
         /// The operation.
         place: Place,
-        /// The type to correct.
+        /// The patched type.
         type_name: String,
         /// The operation's path.
         pointer: String,
-        /// What JSON Patch says.
+        /// The JSON Patch error.
         #[source]
         source: json_patch::PatchErrorKind,
     },
-    /// An operation makes the document that of another type, or of none.
-    #[error(
-        "{place}: {type_name} at {pointer}: after this operation the document is no schema of {type_name} any more; an \
-         overlay may change neither typeName nor what the document is"
-    )]
+    /// An operation changes or removes `typeName`.
+    #[error("{place}: {type_name} at {pointer}: an overlay must not change or remove typeName")]
     OtherType {
         /// The operation.
         place: Place,
-        /// The type to correct.
+        /// The patched type.
         type_name: String,
         /// The operation's path.
         pointer: String,
     },
     /// An operation changes nothing.
-    #[error("{place}: {type_name} at {pointer}: the schema has this value already; remove the operation")]
+    #[error("{place}: {type_name} at {pointer}: the schema already has this value; remove the operation")]
     NoEffect {
         /// The operation.
         place: Place,
-        /// The type to correct.
+        /// The patched type.
         type_name: String,
         /// The operation's path.
         pointer: String,
@@ -189,12 +179,11 @@ pub enum OverlayError {
 }
 
 impl Overlays {
-    /// Reads corrections, given as file name and text.
+    /// Parses overlays from file names and contents.
     ///
     /// # Errors
     ///
-    /// [`OverlayError::Unreadable`], [`OverlayError::Pointer`], [`OverlayError::Unexplained`] and
-    /// [`OverlayError::Repeated`].
+    /// Fails on a malformed or duplicate overlay.
     pub fn parse<'a>(files: impl IntoIterator<Item = (&'a str, &'a str)>) -> Result<Self, OverlayError> {
         let mut by_type: BTreeMap<String, Loaded> = BTreeMap::new();
         for (file, text) in files {
@@ -212,7 +201,7 @@ impl Overlays {
             if let Some(loaded) = by_type.get(&type_name) {
                 return Err(OverlayError::Repeated { place, other: loaded.type_name.file.clone(), type_name });
             }
-            let operation = |operation: &Located<Operation>| operation.value.prepare(operation.place(file));
+            let operation = |operation: &Located<Operation>| operation.value.to_patch(operation.place(file));
             let patch = overlay.patch.value.iter().map(operation).collect::<Result<_, _>>()?;
             let (reason, link) = (overlay.reason.value, overlay.link.value);
             by_type.insert(type_name, Loaded { type_name: place, reason, link, patch });
@@ -220,37 +209,36 @@ impl Overlays {
         Ok(Self { by_type })
     }
 
-    /// Corrects `schema`, the schema document of `type_name`. Documents of other types stay as they are.
+    /// Applies the overlay of `type_name`, if any.
     ///
     /// # Errors
     ///
-    /// [`OverlayError::Refused`], [`OverlayError::OtherType`] and [`OverlayError::NoEffect`]; the document is then as it
-    /// was.
+    /// Fails if an operation does not apply, changes the type or has no effect. `schema` is then unchanged.
     pub fn apply(&self, type_name: &str, schema: &mut Value) -> Result<(), OverlayError> {
         let Some(loaded) = self.by_type.get(type_name) else { return Ok(()) };
-        let mut corrected = schema.clone();
+        let mut patched = schema.clone();
         for (place, operation) in &loaded.patch {
             let (place, type_name) = (place.clone(), type_name.to_owned());
             let pointer = match operation.path().as_str() {
                 "" => "the whole document".to_owned(),
                 pointer => pointer.to_owned(),
             };
-            let before = corrected.clone();
-            if let Err(error) = json_patch::patch(&mut corrected, std::slice::from_ref(operation)) {
+            let before = patched.clone();
+            if let Err(error) = json_patch::patch(&mut patched, std::slice::from_ref(operation)) {
                 return Err(OverlayError::Refused { place, type_name, pointer, source: error.kind });
             }
-            if corrected.get("typeName").and_then(Value::as_str) != Some(&type_name) {
+            if patched.get("typeName").and_then(Value::as_str) != Some(&type_name) {
                 return Err(OverlayError::OtherType { place, type_name, pointer });
             }
-            if corrected == before && !matches!(operation, PatchOperation::Test(_)) {
+            if patched == before && !matches!(operation, PatchOperation::Test(_)) {
                 return Err(OverlayError::NoEffect { place, type_name, pointer });
             }
         }
-        *schema = corrected;
+        *schema = patched;
         Ok(())
     }
 
-    /// The operations on the schema of `type_name`, with why they are there.
+    /// Returns the operations for `type_name`.
     pub fn operations(&self, type_name: &str) -> impl Iterator<Item = Correction<'_>> {
         self.by_type.get(type_name).into_iter().flat_map(|loaded| {
             let (reason, link) = (loaded.reason.as_str(), loaded.link.as_str());
@@ -258,7 +246,7 @@ impl Overlays {
         })
     }
 
-    /// The corrections without those of the types that these errors are about, which were not carried out.
+    /// Drops the overlays that failed with `errors`.
     pub fn without_failed(mut self, errors: &[OverlayError]) -> Self {
         for error in errors {
             if let OverlayError::Refused { type_name, .. }
@@ -271,7 +259,7 @@ impl Overlays {
         self
     }
 
-    /// Makes sure that every corrected type is `known`.
+    /// Checks that every patched type is `known`.
     ///
     /// # Errors
     ///
@@ -287,8 +275,7 @@ impl Overlays {
 }
 
 impl Operation {
-    /// The operation as it is carried out.
-    fn prepare(&self, place: Place) -> Result<(Place, PatchOperation), OverlayError> {
+    fn to_patch(&self, place: Place) -> Result<(Place, PatchOperation), OverlayError> {
         let prepared = serde_json::to_value(self).and_then(serde_json::from_value);
         match prepared {
             Ok(operation) => Ok((place, operation)),
@@ -299,7 +286,7 @@ impl Operation {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
     use serde_json::json;
@@ -316,7 +303,7 @@ patch:
 ";
 
     #[test]
-    fn a_correction_is_applied_to_its_type_alone() {
+    fn overlay_applies_only_to_its_type() {
         let overlays = Overlays::parse([("c.yaml", GOOD)]).unwrap();
         let mut schema = json!({"typeName": "A::B::C", "a": 1});
         overlays.apply("A::B::D", &mut schema).unwrap();
@@ -327,7 +314,7 @@ patch:
     }
 
     #[test]
-    fn corrections_without_effect_are_errors() {
+    fn ineffective_overlay_is_an_error() {
         let check = |patch: &str, message: &str| {
             let text = format!("type: A::B::C\nreason: r\nlink: l\npatch: [{patch}]\n");
             let result = Overlays::parse([("c.yaml", text.as_str())])
@@ -336,13 +323,10 @@ patch:
         };
         check(
             "{op: replace, path: /a, value: 1}",
-            "c.yaml:4:9: A::B::C at /a: the schema has this value already; remove the operation",
+            "c.yaml:4:9: A::B::C at /a: the schema already has this value; remove the operation",
         );
-        check("{op: remove, path: /b}", "c.yaml:4:9: A::B::C at /b: path is invalid; correct the overlay");
-        check(
-            "{op: remove, path: ''}",
-            "c.yaml:4:9: A::B::C at the whole document: path is invalid; correct the overlay",
-        );
+        check("{op: remove, path: /b}", "c.yaml:4:9: A::B::C at /b: path is invalid; fix the overlay");
+        check("{op: remove, path: ''}", "c.yaml:4:9: A::B::C at the whole document: path is invalid; fix the overlay");
         for (operation, pointer) in [
             ("{op: replace, path: /typeName, value: A::B::D}", "/typeName"),
             ("{op: remove, path: /typeName}", "/typeName"),
@@ -351,21 +335,15 @@ patch:
         ] {
             check(
                 operation,
-                &format!(
-                    "c.yaml:4:9: A::B::C at {pointer}: after this operation the document is no schema of A::B::C any more; an \
-                     overlay may change neither typeName nor what the document is"
-                ),
+                &format!("c.yaml:4:9: A::B::C at {pointer}: an overlay must not change or remove typeName"),
             );
         }
-        check("{op: test, path: /a, value: 2}", "c.yaml:4:9: A::B::C at /a: value did not match; correct the overlay");
-        check(
-            "",
-            "c.yaml:4:8: `patch` of the correction of A::B::C is empty; say what is wrong, why, and where to look it up",
-        );
+        check("{op: test, path: /a, value: 2}", "c.yaml:4:9: A::B::C at /a: value did not match; fix the overlay");
+        check("", "c.yaml:4:8: `patch` of the overlay for A::B::C is empty; provide a reason, a link and a patch");
     }
 
     #[test]
-    fn an_absent_type_is_an_error() {
+    fn unknown_type_is_an_error() {
         let overlays = Overlays::parse([("c.yaml", GOOD)]).unwrap();
         assert_eq!(
             overlays.check_types(|_| false).unwrap_err().to_string(),
@@ -377,7 +355,7 @@ patch:
     fn two_files_for_one_type_are_an_error() {
         assert_eq!(
             Overlays::parse([("c.yaml", GOOD), ("d.yaml", GOOD)]).unwrap_err().to_string(),
-            "d.yaml:1:7: c.yaml corrects A::B::C already; put both corrections into one file"
+            "d.yaml:1:7: c.yaml already patches A::B::C; merge the two files"
         );
     }
 

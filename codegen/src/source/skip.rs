@@ -1,29 +1,29 @@
-//! Schemas that become no resource, and why.
+//! Skipped schemas.
 
 use crate::source::error::LowerError;
 use cfn::SchemaError;
 
-/// A schema that became no resource.
+/// A schema that produced no resource.
 #[derive(Debug)]
 pub struct Skip {
-    /// The type it describes, when that could be read.
+    /// The type name, if it could be read.
     pub type_name: Option<String>,
     /// The file it came from.
     pub file: String,
-    /// Why it was left out.
+    /// The reason.
     pub reason: SkipReason,
 }
 
-/// Why a schema was left out.
+/// The reason for skipping a schema.
 #[derive(Debug, thiserror::Error)]
 pub enum SkipReason {
-    /// Cloud Control cannot make, read and remove such resources.
+    /// Cloud Control cannot create, read and delete the type.
     #[error("not provisionable: no {missing} handler")]
     NotProvisionable {
         /// The missing handlers, joined with commas.
         missing: String,
     },
-    /// The list of types to generate does not name it.
+    /// The type is not in the list of supported types.
     #[error("not in the list of supported types")]
     NotListed,
     /// Another file describes the same type.
@@ -32,41 +32,40 @@ pub enum SkipReason {
         /// The file that was used.
         first: String,
     },
-    /// Another resource has the name that this one would get, or one that differs in capitals alone.
+    /// Another resource has the same name, ignoring case.
     #[error("{first} has the name {name} already")]
     NameTaken {
         /// The token.
         name: String,
-        /// What has it: a type, or a token of the package itself.
+        /// The type or built-in token that has the name.
         first: String,
     },
-    /// The file cannot be had.
+    /// The file cannot be read.
     #[error("{reason}")]
     Unavailable {
-        /// Why, and what to do.
+        /// The cause and a hint.
         reason: String,
     },
-    /// The schema cannot be read.
-    #[error("{0}{step}", step = step(.0))]
+    /// The schema cannot be parsed.
+    #[error("{0}{hint}", hint = hint(.0))]
     Unreadable(#[from] SchemaError),
-    /// The schema can be read but not turned into a resource.
+    /// The schema cannot be lowered.
     #[error(transparent)]
     Unsupported(#[from] LowerError),
 }
 
-/// What to do about a schema that cannot be read, beyond what the error itself says.
-fn step(error: &SchemaError) -> &'static str {
+fn hint(error: &SchemaError) -> &'static str {
     match error {
-        SchemaError::Keyword { .. } => "; correct it at the schema's source or by an overlay",
-        SchemaError::NotJson { .. } => "; get the file again or correct it, as JSON in UTF-8, or remove it",
-        SchemaError::TooDeep { .. } => "; correct it at the schema's source, or remove the file",
+        SchemaError::Keyword { .. } => "; fix it upstream or with an overlay",
+        SchemaError::NotJson { .. } => "; replace the file with valid UTF-8 JSON, or remove it",
+        SchemaError::TooDeep { .. } => "; fix it upstream, or remove the file",
         SchemaError::NotAnObject { .. } => "; put the schema of one resource type into the file, or remove it",
-        SchemaError::TypeName { .. } => "; correct it at the schema's source, or remove the file",
+        SchemaError::TypeName { .. } => "; fix it upstream, or remove the file",
     }
 }
 
 impl SkipReason {
-    /// The type that the reason itself names.
+    /// Returns the type name that the error carries.
     pub(crate) fn type_name(&self) -> Option<&str> {
         match self {
             SkipReason::Unreadable(error) => error.type_name(),
@@ -79,7 +78,7 @@ impl SkipReason {
         }
     }
 
-    /// Whether something is wrong with the schema; types that AWS does not offer through Cloud Control are no defect.
+    /// Whether the schema is defective, as opposed to unsupported by Cloud Control.
     pub fn is_defect(&self) -> bool {
         match self {
             SkipReason::NotProvisionable { .. } | SkipReason::NotListed => false,
@@ -90,4 +89,9 @@ impl SkipReason {
             | SkipReason::Unsupported(_) => true,
         }
     }
+}
+
+/// Returns a skipped schema's type name, or else its file name.
+pub fn name(skip: &Skip) -> &str {
+    skip.type_name.as_deref().unwrap_or(&skip.file)
 }

@@ -1,30 +1,29 @@
-//! Which types become resources.
+//! Selects the types that become resources.
 
 use crate::source::skip::SkipReason;
 use cfn::ResourceSchema;
 use std::collections::BTreeSet;
 
-/// Which types are generated.
+/// The types to generate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Supported {
-    /// Those that Cloud Control can make, read and remove by what their handlers say.
+    /// Types with create, read and delete handlers.
     Handlers {
         /// Types that are generated although they lack handlers.
         extras: BTreeSet<String>,
     },
-    /// These, whatever their handlers say.
+    /// Exactly these types, regardless of their handlers.
     Listed(BTreeSet<String>),
 }
 
 impl Supported {
-    /// Reads a list: one type name per line; what follows a `#` is a remark.
+    /// Parses one type name per line. `#` starts a comment.
     pub fn parse(text: &str) -> Supported {
         let names = text.lines().filter_map(|line| line.split('#').next()).map(str::trim);
         Supported::Listed(names.filter(|name| !name.is_empty()).map(str::to_owned).collect())
     }
 
-    /// Why the type of a schema is not generated; `None` when it is.
-    pub(crate) fn refuse(&self, schema: &ResourceSchema) -> Option<SkipReason> {
+    pub(crate) fn skip_reason(&self, schema: &ResourceSchema) -> Option<SkipReason> {
         let name = schema.type_name.as_str();
         match self {
             Supported::Handlers { extras } if schema.handlers.is_provisionable() || extras.contains(name) => None,
@@ -64,7 +63,8 @@ mod tests {
             ("AWS::Zoo::Extra", json!({}), "", "not in the list of supported types"),
         ] {
             let schema = ResourceSchema::from_value(json!({"typeName": name, "handlers": handlers})).unwrap();
-            let text = |supported: &Supported| supported.refuse(&schema).map_or(String::new(), |why| why.to_string());
+            let text =
+                |supported: &Supported| supported.skip_reason(&schema).map_or(String::new(), |why| why.to_string());
             assert_eq!((text(&by_handlers).as_str(), text(&listed).as_str()), (one, other), "{name} {handlers}");
         }
     }

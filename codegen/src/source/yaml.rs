@@ -1,4 +1,4 @@
-//! YAML files that people write: reading them, and saying where in them something is wrong.
+//! Parses YAML with source locations.
 
 use std::fmt;
 
@@ -7,14 +7,14 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 use serde_saphyr::{Spanned, UserMessageFormatter};
 
-/// A place in a file, printed as `file:line:column`.
+/// A source location, printed as `file:line:column`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
     /// Name of the file.
     pub file: String,
-    /// Counted from 1.
+    /// One-based line.
     pub line: u64,
-    /// In characters, counted from 1.
+    /// One-based column, in characters.
     pub column: u64,
 }
 
@@ -24,29 +24,27 @@ impl fmt::Display for Place {
     }
 }
 
-/// A file is not YAML, or not of the form that it must have.
+/// Invalid YAML, or YAML of the wrong shape.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{place}: {message}")]
 pub struct YamlError {
-    /// Where.
+    /// The location.
     pub place: Place,
-    /// What the reader found.
+    /// The parser's message.
     pub message: String,
 }
 
-/// A value and where it stands.
+/// A value with its source location.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Located<T> {
     /// The value.
     pub value: T,
-    /// Counted from 1.
     line: u64,
-    /// In characters, counted from 1.
     column: u64,
 }
 
 impl<T> Located<T> {
-    /// Where the value stands in `file`.
+    /// Returns the value's location in `file`.
     pub fn place(&self, file: &str) -> Place {
         Place { file: file.to_owned(), line: self.line, column: self.column }
     }
@@ -60,7 +58,6 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Located<T> {
     }
 }
 
-/// The schema of the value: where it stands is not written down.
 impl<T: JsonSchema> JsonSchema for Located<T> {
     fn inline_schema() -> bool {
         T::inline_schema()
@@ -79,16 +76,16 @@ impl<T: JsonSchema> JsonSchema for Located<T> {
     }
 }
 
-/// Reads a text. `true` and `false` are the only booleans, and no key may stand twice.
+/// Parses YAML strictly: only `true` and `false` are booleans, and duplicate keys are errors.
 ///
 /// # Errors
 ///
-/// [`YamlError`] at the first place that does not fit.
+/// [`YamlError`] locates the first problem.
 pub fn read<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, YamlError> {
     let options = serde_saphyr::options! { with_snippet: false, strict_booleans: true };
     serde_saphyr::from_str_with_options(text, options).map_err(|error| {
         let (line, column) = error.location().map_or((1, 1), |location| (location.line(), location.column()));
-        // The plain text of an error has advice for who programs with the reader.
+        // The default message contains advice for users of the library.
         let message = error.render_with_formatter(&UserMessageFormatter);
         let message = message.strip_suffix(&format!(" at line {line}, column {column}")).unwrap_or(&message);
         YamlError { place: Place { file: file.to_owned(), line, column }, message: message.to_owned() }
@@ -97,7 +94,7 @@ pub fn read<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, YamlError>
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
@@ -110,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn values_know_where_they_stand() {
+    fn values_have_locations() {
         let cage: Cage = read("zoo.yaml", "# A cage.\nname: no\nanimals:\n  - {legs: 4}\n  - null\n").unwrap();
         assert_eq!(
             (cage.name.value.as_str(), cage.name.place("zoo.yaml").to_string().as_str()),
@@ -122,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn faults_are_said_with_their_places() {
+    fn errors_have_locations() {
         let check = |text: &str, expected: &str| {
             assert_eq!(read::<Cage>("zoo.yaml", text).unwrap_err().to_string(), expected);
         };

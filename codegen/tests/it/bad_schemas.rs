@@ -18,17 +18,19 @@ fn unreadable_schemas_are_named_with_their_reason() {
         (
             "{".to_owned(),
             None,
-            "the schema is not valid JSON: EOF while parsing an object at line 1 column 1; get the file again or correct it, as JSON in UTF-8, or remove it",
+            "the schema is no JSON: EOF while parsing an object at line 1 column 1; replace the file with valid UTF-8 \
+             JSON, or remove it",
         ),
         (
             "{}".to_owned(),
             None,
-            "the schema has no typeName of the form Organization::Service::Resource, each part of 2 to 64 letters and digits (found nothing); correct it at the schema's source, or remove the file",
+            "the schema has no typeName of the form Organization::Service::Resource, each part of 2 to 64 letters and \
+             digits (found nothing); fix it upstream, or remove the file",
         ),
         (
             format!(r#"{{"typeName": "AWS::Zoo::Bad", {handlers}, "properties": {{"A": {{"type": "text"}}}}}}"#),
             Some("AWS::Zoo::Bad"),
-            r#"AWS::Zoo::Bad at #/properties/A/type: unknown type "text"; correct it at the schema's source or by an overlay"#,
+            r#"AWS::Zoo::Bad at #/properties/A/type: unknown type "text"; fix it upstream or with an overlay"#,
         ),
         (
             r#"{"typeName": "AWS::Zoo::Bad", "handlers": {"create": {}}}"#.to_owned(),
@@ -91,15 +93,14 @@ fn schemas_beyond_reason_are_given_up() {
     let tree: serde_json::Map<String, Value> =
         (0..60).map(|index| (format!("D{index}"), json!({"oneOf": [to(index + 1), to(index + 1)]}))).collect();
     let text = reason(json!({"A": to(0)}), tree.into());
-    let message =
-        ": up to here the schema expands to more than 1000000 nodes; flatten or cut it at the schema's source or by";
+    let message = ": the schema expands to more than 1000000 nodes; flatten or cut it at the schema's source or by";
     assert!(text.starts_with("#/definitions/D") && text.contains(message), "{text}");
 }
 
 #[test]
 fn names_that_collide_are_both_named() {
     let text = reason(json!({"VPCId": {"type": "string"}, "VpcId": {"type": "string"}}), json!({}));
-    let step = "both become vpcId; remove or rename one of them at the schema's source or by an overlay";
+    let step = "both become vpcId; remove or rename one of them upstream or with an overlay";
     assert_eq!(text, format!("#/properties/VpcId: VPCId and VpcId of Cage {step}"));
     let nested = json!({"properties": {"VPCId": {"type": "string"}, "VpcId": {"type": "string"}}});
     let text = reason(json!({"A": nested}), json!({}));
@@ -176,13 +177,14 @@ fn what_looks_wrong_is_a_warning() {
     check(
         "$schema",
         json!("http://json-schema.org/draft-07/schema#"),
-        "#/$schema: \"http://json-schema.org/draft-07/schema#\" is not the resource provider meta-schema; check that the file is a resource type schema",
+        "#/$schema: \"http://json-schema.org/draft-07/schema#\" is not the language of resource types; the schema is \
+         read as one all the same; make sure that the file is a resource type schema",
     );
     check(
         "properties",
         json!({"A": {"$ref": "#/definitions/Gone"}}),
-        "#/properties/A/$ref: #/definitions/Gone is undefined, so any value is accepted; add the definition, or correct the \
-         reference, at the schema's source or by an overlay",
+        "#/properties/A/$ref: #/definitions/Gone leads nowhere, so any value is accepted; add the definition, or \
+         correct the reference, upstream or with an overlay",
     );
     check(
         "properties",

@@ -115,9 +115,9 @@ fn a_damaged_base_ends_every_run_and_stays_as_it_is() {
     let cut = inventory.trim_end();
     check("no end of line", Some(cut), Some(&names), &["cf-schemas/inventory/some.tsv:", "the last line is cut off"]);
     let twice = format!("{inventory}resource\tThing\tAWS::Some::Thing\tgetThing\tname\n");
-    check("twice", Some(&twice), Some(&names), &["cf-schemas/inventory/some.tsv:", "the name is there twice"]);
+    check("twice", Some(&twice), Some(&names), &["cf-schemas/inventory/some.tsv:", "duplicate name"]);
     check("no lock", Some(&inventory), None, &["cf-schemas/names.lock: is not there, although names were published"]);
-    check("an empty lock", Some(&inventory), Some(""), &["cf-schemas/names.lock:0: the file is cut off here"]);
+    check("an empty lock", Some(&inventory), Some(""), &["cf-schemas/names.lock:0: the file is truncated"]);
     check("a cut lock", Some(&inventory), Some(&names[..names.len() / 2]), &["error: cf-schemas/names.lock:"]);
     let without: String = names.split_inclusive('\n').filter(|line| !line.contains("size")).collect();
     check("no line in the lock", Some(&inventory), Some(&without), &["lines of the module some are missing: "]);

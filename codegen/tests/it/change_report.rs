@@ -41,8 +41,9 @@ fn changes(edit: impl Fn(&mut Value)) -> Vec<(Kind, String, Option<String>, Opti
     let before = inventory(zoo());
     edit(&mut cage);
     let changes = Changes::between(Base::Inventory, &before, &inventory([cage, keeper]));
-    let fact =
-        |change: &codegen::compat::changes::Change| (change.kind, change.place(), change.before.clone(), change.after.clone());
+    let fact = |change: &codegen::compat::changes::Change| {
+        (change.kind, change.place(), change.before.clone(), change.after.clone())
+    };
     changes.changes.iter().map(fact).collect()
 }
 

@@ -135,12 +135,13 @@ fn mistakes_are_explained() {
     check(&["generate", "--source", "absent"], "error: absent: cannot read: No such file or directory (os error 2)");
     check(
         &["generate", "--source", "cf-schemas/overlays/thing.yaml"],
-        "error: cf-schemas/overlays/thing.yaml: not a readable zip archive (invalid Zip archive: Could not find EOCD); get it again if it was cut short, or name a folder",
+        "error: cf-schemas/overlays/thing.yaml: not a readable zip archive (invalid Zip archive: Could not find \
+         EOCD); get it again if it was cut short, or name a folder",
     );
     check(
         &["fetch"],
-        "error: cf-schemas/lock.json: not a lock file; restore it from version control: missing field `registry` at line 1 \
-         column 2",
+        "error: cf-schemas/lock.json: not a lock file; restore it from version control: missing field `registry` at \
+         line 1 column 2",
     );
     check(&["fetch", "--root", "schemas"], "error: schemas: no checkout: it has no cf-schemas/lock.json");
 }
@@ -179,7 +180,7 @@ fn bad_names_are_left_out_by_name() {
     assert!(success, "{error}");
     for expected in [
         "left out d.json: the schema has no typeName of the form Organization::Service::Resource, each part of 2 to 64 \
-         letters and digits (found \"AWS::../../x::Yy\"); correct it at the schema's source, or remove the file\n",
+         letters and digits (found \"AWS::../../x::Yy\"); fix it upstream, or remove the file\n",
         "(found \"AWS::Ünï::Thing\"); correct it ",
         "left out AWS::Some::Thing (f.json): #/typeName: a.json describes the same type; remove one of the two files\n",
     ] {
@@ -229,7 +230,7 @@ fn other_sources_go_by_the_name_lock_and_leave_it() {
             "module\tsome\t1\nnonsense\n",
             "2: a block starts with module, function, resource, object or enum and its columns",
         ),
-        ("", "0: the file is cut off here: it has no last line `end`"),
+        ("", "0: the file is truncated: it has no last line `end`"),
     ] {
         fs::write(&lock, text).unwrap();
         let (success, _, error) = run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);

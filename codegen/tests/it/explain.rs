@@ -2,11 +2,11 @@
 
 use crate::common;
 
+use codegen::compat::names::NameLock;
 use codegen::explain::{Explanation, explain};
 use codegen::fetch::source::schema_files;
-use codegen::compat::names::NameLock;
-use codegen::source::overlay::Overlays;
 use codegen::package::{PropertySpec, TypeDefinition};
+use codegen::source::overlay::Overlays;
 use codegen::{Input, Output, Source, generate};
 use common::{cage, short};
 use serde_json::{Value, json};

@@ -5,9 +5,9 @@ use crate::common;
 
 use codegen::Output;
 use codegen::compat::changes::{Base, Changes};
-use codegen::emit::{self, OutputFile};
 use codegen::compat::inventory::Inventory;
 use codegen::compat::names::NameLock;
+use codegen::emit::{self, OutputFile};
 use common::run;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

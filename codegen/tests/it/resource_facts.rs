@@ -168,8 +168,7 @@ fn idle_limits_of_names_are_noticed() {
     let stating = || json!({"Name": {"type": "string", "minLength": 1, "maxLength": 64}});
     let referring = || json!({"Name": {"$ref": "#/definitions/Long"}});
     let already = |parts: &[&str]| {
-        let parts: Vec<_> =
-            parts.iter().map(|part| format!("{part} of AWS::Zoo::Cage is what the schema says already")).collect();
+        let parts: Vec<_> = parts.iter().map(|part| format!("{part} of AWS::Zoo::Cage repeats the schema")).collect();
         parts.join("; ")
     };
     assert_eq!(unused("min: 1, max: 64", silent()), "");
@@ -218,9 +217,8 @@ exceptions:
     let unused: Vec<String> = output.unused.iter().map(ToString::to_string).collect();
     assert_eq!(
         unused,
-        [
-            "sets.yaml:3:26: no schema has a list of texts GroupIds that it does not call unordered; correct the entry or remove it"
-        ]
+        ["sets.yaml:3:26: no schema has a list of texts GroupIds that it does not call unordered; fix or remove \
+             the entry"]
     );
 }
 
@@ -251,7 +249,8 @@ fn hints_of_equality_fit_types_and_inputs() {
     let unused: Vec<String> = output.unused.iter().map(ToString::to_string).collect();
     assert_eq!(
         unused,
-        ["equality.yaml:2:37: no schema has an input Absent to which the hint fits; correct the entry or remove it"]
+        ["equality.yaml:2:37: no schema has an input Absent of a type that the hint applies to; fix or remove the \
+             entry"]
     );
 }
 
@@ -267,8 +266,8 @@ fn entries_that_say_what_the_schema_says_are_found() {
     assert_eq!(
         unused,
         [
-            "names.yaml:1:3: max of AWS::Zoo::Cage is what the schema says already; correct the entry or remove it",
-            "names.yaml:2:3: no schema generates names for Name of AWS::Zoo::Gate; correct the entry or remove it",
+            "names.yaml:1:3: max of AWS::Zoo::Cage repeats the schema; fix or remove the entry",
+            "names.yaml:2:3: no schema generates names for Name of AWS::Zoo::Gate; fix or remove the entry",
         ]
     );
 }

@@ -17,8 +17,8 @@
 //! capital. Columns of a member: value; name. Tokens of the file's own module stand without package and module.
 
 use super::{Inventory, Members, PropertyFacts, ResourceFacts, TypeFacts, module_of};
-use crate::package::tokens::PACKAGE;
 use crate::compat::tsv::{escape, unescape};
+use crate::package::tokens::PACKAGE;
 use cfn::naming::to_cfn;
 use litemap::LiteMap;
 use std::borrow::Cow;
@@ -191,7 +191,7 @@ enum Block {
 }
 
 fn once(was_there: bool) -> Result<(), &'static str> {
-    if was_there { Err("the name is there twice") } else { Ok(()) }
+    if was_there { Err("duplicate name") } else { Ok(()) }
 }
 
 fn fields(line: &str) -> Result<Vec<Cow<'_, str>>, &'static str> {
@@ -321,7 +321,7 @@ pub(crate) fn map_tokens(ty: &str, replace: impl Fn(&str) -> String) -> String {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
@@ -410,10 +410,10 @@ mod tests {
             ("resource\tA\t-\t-\t-\n\tname\tstring\treplaces", 2, "a property of a resource has no such flag"),
             ("enum\tA\n\tname", 2, "a member of an enum has a value and a name"),
             ("enum\tA\\x", 1, "an unknown escape"),
-            ("enum\tA\nobject\tA\n", 2, "the name is there twice"),
-            ("function\ta\nfunction\ta\n", 2, "the name is there twice"),
-            ("object\tA\n\ta\tany\n\ta\tany\n", 3, "the name is there twice"),
-            ("enum\tA\n\ta\tA\n\ta\tB\n", 3, "the name is there twice"),
+            ("enum\tA\nobject\tA\n", 2, "duplicate name"),
+            ("function\ta\nfunction\ta\n", 2, "duplicate name"),
+            ("object\tA\n\ta\tany\n\ta\tany\n", 3, "duplicate name"),
+            ("enum\tA\n\ta\tA\n\ta\tB\n", 3, "duplicate name"),
             ("object\tA\n\ta\tany\trequ", 2, "a member of an object has no such flag"),
             ("object\tA\n\ta\tany", 2, "the last line is cut off"),
         ] {

@@ -1,38 +1,37 @@
-//! Whose a type is.
+//! Ownership of nested types.
 
-/// A resource that a type belongs to.
+/// A resource's ownership of a type.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Claim {
     /// The resource's name in the same module.
     pub resource: String,
-    /// The name that the resource would have given the type, where that was another's.
+    /// The name that the naming rules produced, if it was taken.
     pub wanted: Option<String>,
 }
 
-/// The resources that a type belongs to, in order, each once. A sorted list, since nearly all types belong to one
-/// resource and there are tens of thousands.
+/// The owners of a type. A sorted vector, because nearly all types have exactly one.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Claims(Vec<Claim>);
 
 impl Claims {
-    /// Lets a claim join, unless it is there.
+    /// Adds a claim unless it is already present.
     pub fn insert(&mut self, claim: Claim) {
         if let Err(at) = self.0.binary_search(&claim) {
             self.0.insert(at, claim);
         }
     }
 
-    /// The first of them.
+    /// Returns the first claim.
     pub fn first(&self) -> Option<&Claim> {
         self.0.first()
     }
 
-    /// All of them.
+    /// Iterates over the claims in order.
     pub fn iter(&self) -> std::slice::Iter<'_, Claim> {
         self.0.iter()
     }
 
-    /// Whether there is none, as for types that are written by hand.
+    /// Whether the type has no owner, as for hand-written types.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -75,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn claims_are_in_order_and_each_is_there_once() {
+    fn claims_are_sorted_and_unique() {
         let claim = |resource: &str| Claim { resource: resource.to_owned(), wanted: None };
         let claims: Claims = ["b", "a", "b"].map(claim).into_iter().collect();
         let all: Vec<&str> = claims.iter().map(|claim| claim.resource.as_str()).collect();

@@ -1,27 +1,27 @@
-//! Whether the lock and the inventory of the same run say the same names.
+//! Checks that the name lock and the inventory are consistent.
 
 use super::NameLock;
 use crate::compat::inventory::{Inventory, TypeFacts, module_of};
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// Published names that only one of the two has; one of the files has been damaged.
+/// Names found in only one of the lock and the inventory, which indicates a damaged file.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Disagreement {
-    /// Names of the lock that the inventory lacks, as the change report calls the places, in order.
+    /// Locked names missing from the inventory.
     pub only_locked: Vec<String>,
-    /// Modules of which the inventory has nothing, while the lock has published names of them.
+    /// Locked modules missing from the inventory.
     pub modules_not_listed: BTreeSet<String>,
-    /// Names of the inventory that the lock lacks or calls gone, in order.
+    /// Inventory names that the lock lacks or marks as removed.
     pub only_listed: Vec<String>,
 }
 
 impl NameLock {
-    /// Compares the names that the lock calls published with those of the inventory that was written with it.
+    /// Compares the lock's current names with the inventory's.
     ///
     /// # Errors
     ///
-    /// [`Disagreement`] has the names that one of the two lacks.
+    /// [`Disagreement`] lists the names that either one lacks.
     pub fn agrees_with(&self, inventory: &Inventory) -> Result<(), Disagreement> {
         let locked = self.inventory();
         let (only_locked, only_listed) = (missing(&locked, inventory), missing(inventory, &locked));
@@ -34,12 +34,11 @@ impl NameLock {
     }
 }
 
-/// All tokens.
 fn tokens(of: &Inventory) -> impl Iterator<Item = &str> {
     of.functions.iter().chain(of.resources.keys()).chain(of.types.keys()).map(String::as_str)
 }
 
-/// The names that `other` lacks. What a token is that is missing altogether, is not listed.
+/// Returns the names missing from `other`. The members of a missing token are not listed.
 fn missing(of: &Inventory, other: &Inventory) -> Vec<String> {
     let mut missing: Vec<String> = of.functions.difference(&other.functions).cloned().collect();
     let member = |token: &str, name: &str| format!("{token}.{name}");
@@ -68,9 +67,9 @@ fn missing(of: &Inventory, other: &Inventory) -> Vec<String> {
     missing
 }
 
-/// Shows the first few.
-pub(super) fn some(names: &[String], most: usize) -> String {
-    let (shown, rest) = names.split_at(names.len().min(most));
+/// Joins the first `limit` names and counts the rest.
+pub(super) fn abbreviate(names: &[String], limit: usize) -> String {
+    let (shown, rest) = names.split_at(names.len().min(limit));
     let rest = if rest.is_empty() { String::new() } else { format!(" and {} more", rest.len()) };
     format!("{}{rest}", shown.join(", "))
 }
@@ -80,12 +79,12 @@ impl fmt::Display for Disagreement {
         let mut parts = Vec::new();
         if !self.modules_not_listed.is_empty() {
             let modules: Vec<String> = self.modules_not_listed.iter().map(|module| format!("{module}.tsv")).collect();
-            parts.push(format!("the inventory has no {}, while names.lock has its names", some(&modules, 3)));
+            parts.push(format!("the inventory has no {}, while names.lock has its names", abbreviate(&modules, 3)));
         } else if !self.only_locked.is_empty() {
-            parts.push(format!("the inventory lacks names that names.lock has: {}", some(&self.only_locked, 3)));
+            parts.push(format!("the inventory lacks names that names.lock has: {}", abbreviate(&self.only_locked, 3)));
         }
         if !self.only_listed.is_empty() {
-            parts.push(format!("names.lock lacks names that the inventory has: {}", some(&self.only_listed, 3)));
+            parts.push(format!("names.lock lacks names that the inventory has: {}", abbreviate(&self.only_listed, 3)));
         }
         to.write_str(&parts.join("; "))
     }
@@ -95,7 +94,7 @@ impl std::error::Error for Disagreement {}
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
@@ -104,7 +103,7 @@ mod tests {
         module\tsqs\t1\ngone\tresource\tQueue\tAWS::SQS::Queue\t-\nend\t3\n";
 
     #[test]
-    fn damage_of_one_is_seen_in_the_other() {
+    fn detects_damage_to_either_file() {
         let lock = NameLock::parse(LOCK).unwrap();
         let whole = lock.inventory();
         assert_eq!(lock.agrees_with(&whole), Ok(()));
@@ -142,15 +141,16 @@ mod tests {
                     all.functions.insert(format!("aws-native:zoo:{name}"));
                 }
             },
-            "names.lock lacks names that the inventory has: aws-native:zoo:a, aws-native:zoo:b, aws-native:zoo:c and 1 more",
+            "names.lock lacks names that the inventory has: aws-native:zoo:a, aws-native:zoo:b, aws-native:zoo:c and \
+             1 more",
         );
         let as_enum = |all: &mut Inventory| {
             all.types.insert("aws-native:index:Tag".to_owned(), TypeFacts::Enum(Default::default()));
         };
         check(
             &as_enum,
-            "the inventory lacks names that names.lock has: aws-native:index:Tag; names.lock lacks names that the inventory \
-             has: aws-native:index:Tag",
+            "the inventory lacks names that names.lock has: aws-native:index:Tag; names.lock lacks names that the \
+             inventory has: aws-native:index:Tag",
         );
     }
 }

@@ -1,4 +1,4 @@
-//! The name lock as text: one block of lines per token, those of one resource together.
+//! The file format of the name lock: tab-separated, with one block per token, grouped by resource.
 //!
 //! ```text
 //! module    s3  11
@@ -16,11 +16,12 @@
 //! end  1
 //! ```
 //!
-//! (with tabs). A module's number says how many lines are below it, the last line how many modules there are: what has gone
-//! stands nowhere else, so a text that lost some is refused. It may have more, as it has after a merge of two branches
-//! that both added names; the next run puts the numbers right. Columns of a property: SDK name; CloudFormation name, where it is not the SDK name with a capital. Columns
-//! of a member: value; name. A type belongs to the resource above it, or else to the resources that its line names, with
-//! the name that each of them wanted where that was another's. What stands above the first resource is written by hand.
+//! - `module` carries its line count and `end` the module count, to detect truncation: removed names are recorded
+//!   nowhere else. Counts that are too low, as after a merge, are accepted and fixed on the next write.
+//! - A property has its SDK name, then its CloudFormation name unless that is the capitalized SDK name.
+//! - An enum member has its value, then its name.
+//! - A type belongs to the preceding resource, or to those on its line. `RESOURCE=NAME` records a preferred name that
+//!   was taken. Types before the first resource are hand-written.
 
 use super::{Claim, Claims, LockedMembers, LockedModule, LockedResource, LockedType, Member, NameLock, TypeKind};
 use crate::compat::tsv::{escape, unescape};
@@ -32,43 +33,42 @@ use std::fmt::Write as _;
 
 const HEADER: &str = "# Published names and whose they are, kept by `make generate`; see docs/dev/names.md.\n";
 
-/// Stands for an absent CloudFormation type or getter.
+/// Placeholder for an absent CloudFormation type or getter.
 const NONE: &str = "-";
 
-/// Marks what is no longer published.
+/// Marks a removed name.
 const GONE: &str = "gone";
 
-/// A text that is no name lock.
+/// A malformed name lock.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}: {reason}; restore the file from version control, or mend the line")]
+#[error("line {line}: {reason}; restore the file from version control, or fix the line")]
 pub struct NameLockError {
-    /// The line, counted from one.
+    /// One-based line number.
     pub line: usize,
-    /// What is wrong with it.
+    /// The problem.
     pub reason: Cow<'static, str>,
 }
 
 impl NameLock {
-    /// The lock as text.
+    /// Serializes the lock.
     pub fn render(&self) -> String {
         let mut text = HEADER.to_owned();
-        let mut below = String::new();
+        let mut body = String::new();
         for (name, module) in &self.modules {
-            below.clear();
-            render_module(&mut below, module);
-            line(&mut text, false, &["module", name, &below.lines().count().to_string()]);
-            text.push_str(&below);
+            body.clear();
+            render_module(&mut body, module);
+            line(&mut text, false, &["module", name, &body.lines().count().to_string()]);
+            text.push_str(&body);
         }
         line(&mut text, false, &["end", &self.modules.len().to_string()]);
         text
     }
 
-    /// Reads what [`NameLock::render`] wrote.
+    /// Parses the output of [`NameLock::render`].
     ///
     /// # Errors
     ///
-    /// [`NameLockError`] names the first line that has another form, or a name or a CloudFormation type that is there twice,
-    /// as it is after a merge of two branches; or the place where lines are missing.
+    /// [`NameLockError`] locates the first malformed line, duplicate name or truncation.
     pub fn parse(text: &str) -> Result<NameLock, NameLockError> {
         let mut reader = Reader::default();
         let mut last = 0;
@@ -83,7 +83,7 @@ impl NameLock {
         match reader.is_complete && text.ends_with('\n') {
             true => Ok(reader.lock),
             false => {
-                Err(NameLockError { line: last, reason: "the file is cut off here: it has no last line `end`".into() })
+                Err(NameLockError { line: last, reason: "the file is truncated: it has no last line `end`".into() })
             }
         }
     }
@@ -96,8 +96,8 @@ fn render_module(text: &mut String, module: &LockedModule) {
     let mut by_resource: BTreeMap<Option<&str>, Vec<(&str, &LockedType)>> = BTreeMap::new();
     for (name, locked) in &module.types {
         let first = locked.claims.first().map(|claim| claim.resource.as_str());
-        let above = first.filter(|resource| module.resources.contains_key(*resource));
-        by_resource.entry(above).or_default().push((name, locked));
+        let parent = first.filter(|resource| module.resources.contains_key(*resource));
+        by_resource.entry(parent).or_default().push((name, locked));
     }
     render_types(text, None, by_resource.remove(&None).unwrap_or_default());
     for (name, resource) in &module.resources {
@@ -109,7 +109,7 @@ fn render_module(text: &mut String, module: &LockedModule) {
     }
 }
 
-fn render_types(text: &mut String, above: Option<&str>, types: Vec<(&str, &LockedType)>) {
+fn render_types(text: &mut String, parent: Option<&str>, types: Vec<(&str, &LockedType)>) {
     for (name, locked) in types {
         let kind = match locked.kind {
             TypeKind::Object => "object",
@@ -117,7 +117,7 @@ fn render_types(text: &mut String, above: Option<&str>, types: Vec<(&str, &Locke
         };
         let mut fields = vec![kind, name];
         let claims: Vec<String> = locked.claims.iter().map(claim_text).collect();
-        if locked.claims != claims_of(above) {
+        if locked.claims != claims_of(parent) {
             fields.extend(claims.iter().map(String::as_str));
         }
         line(text, locked.gone, &fields);
@@ -168,12 +168,12 @@ fn claim(text: &str) -> Claim {
     }
 }
 
-/// Whose a type is by its place below a resource.
+/// Returns the implicit claims of a type listed under `resource`.
 fn claims_of(resource: Option<&str>) -> Claims {
     resource.map(|resource| Claim { resource: resource.to_owned(), wanted: None }).into_iter().collect()
 }
 
-/// What indented lines belong to.
+/// The block that indented lines belong to.
 #[derive(Debug, Default)]
 enum Block {
     #[default]
@@ -185,62 +185,60 @@ enum Block {
 #[derive(Debug, Default)]
 struct Reader {
     lock: NameLock,
-    module: Option<Above>,
-    /// The resource above.
+    module: Option<CurrentModule>,
+    /// The most recent resource.
     resource: Option<String>,
     block: Block,
     /// Whether the last line has been read.
     is_complete: bool,
 }
 
-/// The module above.
+/// The module being parsed.
 #[derive(Debug)]
-struct Above {
+struct CurrentModule {
     name: String,
     line: usize,
-    /// How many lines should be below it, and how many there are.
-    stated: usize,
+    /// Declared number of lines.
+    declared: usize,
     found: usize,
-    /// CloudFormation types and getters that have a name here.
+    /// CloudFormation types and getters seen so far.
     owners: HashSet<String>,
 }
 
-/// What is wrong, with the line where that is another one than the line that was read.
-type Fault = (Option<usize>, Cow<'static, str>);
+/// An error message, with a line number if it is not about the current line.
+type LineError = (Option<usize>, Cow<'static, str>);
 
-const TWICE: &str = "the name is there twice";
-const ODD: &str = "a name has letters, digits and _ only";
-const NUMBER: &str = "a number of lines or modules is missing";
+const DUPLICATE: &str = "duplicate name";
+const INVALID_NAME: &str = "a name may contain only letters, digits and _";
+const MISSING_COUNT: &str = "expected a line or module count";
 
-fn here(reason: &'static str) -> Fault {
+fn here(reason: &'static str) -> LineError {
     (None, Cow::Borrowed(reason))
 }
 
-/// Whether a text can be a part of a token.
 fn is_name(text: &str) -> bool {
     !text.is_empty() && text.chars().all(|character| character.is_ascii_alphanumeric() || character == '_')
 }
 
-/// Whether a text can be the name of a property.
 fn is_property(text: &str) -> bool {
     !text.is_empty() && !text.contains(|character: char| character.is_whitespace() || character.is_control())
 }
 
 impl Reader {
-    fn line(&mut self, number: usize, line: &str) -> Result<(), Fault> {
+    fn line(&mut self, number: usize, line: &str) -> Result<(), LineError> {
         if self.is_complete {
-            return Err(here("nothing stands after the line `end`"));
+            return Err(here("unexpected content after the line `end`"));
         }
         let own = line.strip_prefix('\t');
         let fields: Vec<Cow<'_, str>> = own
             .unwrap_or(line)
             .split('\t')
-            .map(|field| unescape(field).ok_or_else(|| here("an unknown escape")))
+            .map(|field| unescape(field).ok_or_else(|| here("unknown escape sequence")))
             .collect::<Result<_, _>>()?;
         let fields: Vec<&str> = fields.iter().map(AsRef::as_ref).collect();
         match (own, fields.as_slice()) {
-            (None, ["end", stated]) => self.end(stated),
-            (None, ["module", name, stated]) => self.begin(number, name, stated),
+            (None, ["end", declared]) => self.end(declared),
+            (None, ["module", name, declared]) => self.begin(number, name, declared),
             (own, fields) => {
                 if let Some(module) = &mut self.module {
                     module.found += 1;
@@ -255,38 +253,38 @@ impl Reader {
         }
     }
 
-    fn begin(&mut self, line: usize, name: &str, stated: &str) -> Result<(), Fault> {
+    fn begin(&mut self, line: usize, name: &str, declared: &str) -> Result<(), LineError> {
         self.finish()?;
-        let stated = stated.parse().map_err(|_| here(NUMBER))?;
+        let declared = declared.parse().map_err(|_| here(MISSING_COUNT))?;
         if !is_name(name) {
-            return Err(here(ODD));
+            return Err(here(INVALID_NAME));
         }
         if self.lock.modules.insert(name.to_owned(), LockedModule::default()).is_some() {
-            return Err(here(TWICE));
+            return Err(here(DUPLICATE));
         }
-        self.module = Some(Above { name: name.to_owned(), line, stated, found: 0, owners: HashSet::new() });
+        self.module = Some(CurrentModule { name: name.to_owned(), line, declared, found: 0, owners: HashSet::new() });
         self.resource = None;
         self.block = Block::None;
         Ok(())
     }
 
-    /// Ends the module above.
-    fn finish(&self) -> Result<(), Fault> {
+    /// Checks the line count of the current module.
+    fn finish(&self) -> Result<(), LineError> {
         match &self.module {
-            Some(Above { name, line, stated, found, .. }) if found < stated => {
-                let reason = format!("lines of the module {name} are missing: {found} of {stated} are there");
+            Some(CurrentModule { name, line, declared, found, .. }) if found < declared => {
+                let reason = format!("lines of the module {name} are missing: {found} of {declared} found");
                 Err((Some(*line), reason.into()))
             }
             _ => Ok(()),
         }
     }
 
-    fn end(&mut self, stated: &str) -> Result<(), Fault> {
+    fn end(&mut self, declared: &str) -> Result<(), LineError> {
         self.finish()?;
-        let stated: usize = stated.parse().map_err(|_| here(NUMBER))?;
+        let declared: usize = declared.parse().map_err(|_| here(MISSING_COUNT))?;
         let found = self.lock.modules.len();
-        if found < stated {
-            return Err((None, format!("modules are missing: {found} of {stated} are there").into()));
+        if found < declared {
+            return Err((None, format!("modules are missing: {found} of {declared} found").into()));
         }
         self.is_complete = true;
         Ok(())
@@ -294,10 +292,10 @@ impl Reader {
 
     fn module(&mut self) -> Result<&mut LockedModule, &'static str> {
         let module = self.module.as_ref().and_then(|module| self.lock.modules.get_mut(&module.name));
-        module.ok_or("a module line stands above everything else")
+        module.ok_or("expected a module line")
     }
 
-    /// Notes a CloudFormation type or a getter of the module; it has one resource.
+    /// Records a CloudFormation type or getter, which must be unique in the module.
     fn own(&mut self, what: Option<&str>) -> Result<(), &'static str> {
         let (Some(what), Some(module)) = (what, &mut self.module) else { return Ok(()) };
         match module.owners.insert(what.to_owned()) {
@@ -307,8 +305,8 @@ impl Reader {
     }
 
     fn block(&mut self, fields: &[&str], gone: bool) -> Result<(), &'static str> {
-        let name_of = |text: &str| if is_name(text) { Ok(text.to_owned()) } else { Err(ODD) };
-        let was_there = match fields {
+        let name_of = |text: &str| if is_name(text) { Ok(text.to_owned()) } else { Err(INVALID_NAME) };
+        let is_duplicate = match fields {
             ["function", name] => {
                 self.block = Block::None;
                 self.module()?.functions.insert(name_of(name)?, gone).is_some()
@@ -317,7 +315,7 @@ impl Reader {
                 let given = |text: &str| (text != NONE).then(|| text.to_owned());
                 let (cfn_type, getter) = (given(cfn_type), given(getter));
                 if cfn_type.as_deref().is_some_and(|cfn_type| TypeName::parse(cfn_type).is_none()) {
-                    return Err("a CloudFormation type has the form Organization::Service::Resource");
+                    return Err("a CloudFormation type must have the form Organization::Service::Resource");
                 }
                 getter.as_deref().map(name_of).transpose()?;
                 self.own(cfn_type.as_deref())?;
@@ -332,23 +330,23 @@ impl Reader {
                     [] => claims_of(self.resource.as_deref()),
                     claims => claims.iter().map(|text| claim(text)).collect(),
                 };
-                let is_odd =
+                let is_invalid =
                     |claim: &Claim| !is_name(&claim.resource) || claim.wanted.as_deref().is_some_and(|of| !is_name(of));
-                if claims.iter().any(is_odd) {
-                    return Err(ODD);
+                if claims.iter().any(is_invalid) {
+                    return Err(INVALID_NAME);
                 }
                 let kind = if *kind == "object" { TypeKind::Object } else { TypeKind::Enum };
                 let locked = LockedType { kind, claims, members: LockedMembers::new(), gone };
                 self.block = Block::Type((*name).to_owned());
                 self.module()?.types.insert(name_of(name)?, locked).is_some()
             }
-            _ => return Err("a block starts with module, function, resource, object or enum and its columns"),
+            _ => return Err("a block must start with module, function, resource, object or enum and its columns"),
         };
-        if was_there { Err(TWICE) } else { Ok(()) }
+        if is_duplicate { Err(DUPLICATE) } else { Ok(()) }
     }
 
     fn member(&mut self, fields: &[&str]) -> Result<(), &'static str> {
-        let orphan = "an indented line stands below a resource, an object or an enum";
+        let orphan = "an indented line must follow a resource, an object or an enum";
         let block = std::mem::replace(&mut self.block, Block::None);
         let module = self.module()?;
         let (members, is_enum) = match &block {
@@ -367,20 +365,21 @@ impl Reader {
             (_, true) => return Err("a member of an enum has a value and a name, and may be gone"),
             (_, false) => return Err("a property has a name, may have a CloudFormation name, and then may be gone"),
         };
-        // A value of an enum may be any text, and the one without a name is called by the SDKs.
-        let is_good = if is_enum { text.is_empty() || is_name(&text) } else { is_property(name) && is_property(&text) };
-        if !is_good {
-            return Err("the name is empty, or has characters that no name has");
+        // An enum value may be any string, and SDK generators name a member whose name is empty.
+        let is_valid =
+            if is_enum { text.is_empty() || is_name(&text) } else { is_property(name) && is_property(&text) };
+        if !is_valid {
+            return Err("the name is empty, or contains invalid characters");
         }
-        let was_there = members.insert((*name).to_owned(), Member { text, gone }).is_some();
+        let is_duplicate = members.insert((*name).to_owned(), Member { text, gone }).is_some();
         self.block = block;
-        if was_there { Err(TWICE) } else { Ok(()) }
+        if is_duplicate { Err(DUPLICATE) } else { Ok(()) }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
@@ -405,7 +404,7 @@ mod tests {
         end\t2\n";
 
     #[test]
-    fn a_lock_comes_back() {
+    fn lock_round_trips() {
         let lock = NameLock::parse(TEXT).unwrap();
         assert_eq!(lock.render(), format!("{HEADER}{TEXT}"));
         let bucket = &lock.modules["s3"].resources["Bucket"];
@@ -420,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_is_found_wherever_it_is() {
+    fn any_truncation_is_detected() {
         assert!((0..TEXT.len()).all(|length| NameLock::parse(&TEXT[..length]).is_err()));
         let lines: Vec<&str> = TEXT.split_inclusive('\n').collect();
         for without in 0..lines.len() {
@@ -428,44 +427,44 @@ mod tests {
                 lines.iter().enumerate().filter(|(at, _)| *at != without).map(|(_, line)| *line).collect();
             assert!(NameLock::parse(&rest).is_err(), "without {:?}", lines[without]);
         }
-        // Two branches that added a name each: the numbers are those of one of them.
+        // After merging two branches that each added a name, the counts are too low.
         let merged = TEXT.replace("\tkey\n", "\tkey\n\tother\n").replace("end\t", "module\tsqs\t0\nend\t");
         assert!(NameLock::parse(&merged).unwrap().render().contains("module\tindex\t5\n"));
     }
 
     #[test]
-    fn other_texts_are_refused_by_line() {
+    fn malformed_lock_reports_line() {
         for (text, line, reason) in [
-            ("object\tA", 1, "a module line stands above"),
-            ("# fine\n\nmodule\ts3\t0\n\tname", 4, "an indented line stands below"),
-            ("module\ts3\t0\n<<<<<<< ours", 2, "a block starts with"),
+            ("object\tA", 1, "expected a module line"),
+            ("# fine\n\nmodule\ts3\t0\n\tname", 4, "an indented line must follow"),
+            ("module\ts3\t0\n<<<<<<< ours", 2, "a block must start with"),
             ("module\ts3\t0\nobject\tA\n\ta\tB\tC", 3, "a property has a name"),
             ("module\ts3\t0\nenum\tA\n\ta", 3, "a member of an enum has"),
-            ("module\ts3\t0\nenum\tA\n\ta\tA\n\ta\tB", 4, TWICE),
-            ("module\ts3\t0\nenum\tA\nobject\tA", 3, TWICE),
-            ("module\ts3\t0\nmodule\ts3\t0", 2, TWICE),
-            ("module\ts3\t0\nenum\tA\\x", 2, "an unknown escape"),
-            ("", 0, "the file is cut off here"),
-            ("module\ts3\t0\nenum\tA\n", 2, "the file is cut off here"),
-            ("module\ts3\t0\nend\t1", 2, "the file is cut off here"),
-            ("module\ts3\t3\nenum\tA\n\ta\tA\nend\t1\n", 1, "lines of the module s3 are missing: 2 of 3 are there"),
-            ("module\ts3\t1\n\nmodule\tsqs\t0\n", 1, "lines of the module s3 are missing: 0 of 1 are there"),
-            ("module\ts3\t0\nend\t2\n", 2, "modules are missing: 1 of 2 are there"),
-            ("end\t0\nmodule\ts3\t0\n", 2, "nothing stands after"),
-            ("module\ts3\t-\n", 1, NUMBER),
-            ("end\t\n", 1, NUMBER),
-            ("module\ts 3\t0\n", 1, ODD),
-            ("module\ts3\t0\nresource\tBu cket*/\tAWS::S3::Bucket\t-", 2, ODD),
-            ("module\ts3\t0\nresource\t\\e\tAWS::S3::Bucket\t-", 2, ODD),
-            ("module\ts3\t0\nresource\tA\tAWS::S3::Bucket\tget A", 2, ODD),
-            ("module\ts3\t0\nresource\tA\tAWS:S3\t-", 2, "a CloudFormation type has the form"),
+            ("module\ts3\t0\nenum\tA\n\ta\tA\n\ta\tB", 4, DUPLICATE),
+            ("module\ts3\t0\nenum\tA\nobject\tA", 3, DUPLICATE),
+            ("module\ts3\t0\nmodule\ts3\t0", 2, DUPLICATE),
+            ("module\ts3\t0\nenum\tA\\x", 2, "unknown escape sequence"),
+            ("", 0, "the file is truncated"),
+            ("module\ts3\t0\nenum\tA\n", 2, "the file is truncated"),
+            ("module\ts3\t0\nend\t1", 2, "the file is truncated"),
+            ("module\ts3\t3\nenum\tA\n\ta\tA\nend\t1\n", 1, "lines of the module s3 are missing: 2 of 3 found"),
+            ("module\ts3\t1\n\nmodule\tsqs\t0\n", 1, "lines of the module s3 are missing: 0 of 1 found"),
+            ("module\ts3\t0\nend\t2\n", 2, "modules are missing: 1 of 2 found"),
+            ("end\t0\nmodule\ts3\t0\n", 2, "unexpected content after"),
+            ("module\ts3\t-\n", 1, MISSING_COUNT),
+            ("end\t\n", 1, MISSING_COUNT),
+            ("module\ts 3\t0\n", 1, INVALID_NAME),
+            ("module\ts3\t0\nresource\tBu cket*/\tAWS::S3::Bucket\t-", 2, INVALID_NAME),
+            ("module\ts3\t0\nresource\t\\e\tAWS::S3::Bucket\t-", 2, INVALID_NAME),
+            ("module\ts3\t0\nresource\tA\tAWS::S3::Bucket\tget A", 2, INVALID_NAME),
+            ("module\ts3\t0\nresource\tA\tAWS:S3\t-", 2, "a CloudFormation type must have the form"),
             (
                 "module\ts3\t0\nresource\tA\tAWS::S3::Aa\t-\ngone\tresource\tB\tAWS::S3::Aa\t-",
                 3,
                 "another resource of the",
             ),
             ("module\ts3\t0\nresource\tA\t-\tgetA\nresource\tB\t-\tgetA", 3, "another resource of the"),
-            ("module\ts3\t0\nobject\tA\tBucket=", 2, ODD),
+            ("module\ts3\t0\nobject\tA\tBucket=", 2, INVALID_NAME),
             ("module\ts3\t0\nobject\tA\n\t\\e", 3, "the name is empty"),
             ("module\ts3\t0\nobject\tA\n\ta b", 3, "the name is empty"),
             ("module\ts3\t0\nenum\tA\n\tany text\ta-b", 3, "the name is empty"),

@@ -1,24 +1,24 @@
-//! Which name a resource type gets for what it wants to call something.
+//! Resolves preferred names against the name lock.
 
 use super::{LockedModule, Member, NameLock, TypeKind};
-use crate::emit::names::rust_names;
 use crate::package::Token;
+use crate::package::rust_names::rust_names;
 use crate::package::tokens::{Names, PACKAGE};
 use cfn::TypeName;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-/// Whose a name is.
+/// The status of a preferred name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Standing<'l> {
-    /// The asking resource's, under this name.
+pub(crate) enum NameStatus<'l> {
+    /// The resource already has the type, under this name.
     Own(&'l str),
-    /// Nobody's: the published rule decides.
+    /// Not locked, so the naming rules apply.
     Free,
-    /// Another resource's, or that of another kind of type.
+    /// Locked by another resource or another kind of type.
     Taken,
 }
 
-/// Answers from a lock, or from none, in which case every name is free.
+/// An index over the lock. Without a lock, every name is free.
 #[derive(Debug)]
 pub(crate) struct Resolver<'l> {
     lock: Option<&'l NameLock>,
@@ -28,12 +28,11 @@ pub(crate) struct Resolver<'l> {
     claimed: HashMap<(&'l str, &'l str, &'l str), Vec<&'l str>>,
     /// Generated Rust names of the locked resources.
     rust_names: BTreeSet<(String, String)>,
-    /// Object types of this run that have another name than they wanted since that one was taken.
+    /// Object types renamed in this run to avoid a collision.
     substitutes: HashSet<Token>,
 }
 
 impl<'l> Resolver<'l> {
-    /// A resolver for one run.
     pub(crate) fn new(lock: Option<&'l NameLock>) -> Resolver<'l> {
         let mut resolver = Resolver {
             lock,
@@ -64,27 +63,26 @@ impl<'l> Resolver<'l> {
         self.lock?.modules.get(name)
     }
 
-    /// The names of a resource type: the locked ones, or else the first that neither the lock nor, as `is_taken` tells,
-    /// this run has. Without a lock that is not looked at: then the published names stand.
+    /// Returns a resource's locked names, or else the first that are neither locked nor taken. Without a lock, returns
+    /// the default names.
     pub(crate) fn names(&self, type_name: &TypeName, is_taken: impl Fn(&Names) -> bool) -> Names {
         let published = Names::new(type_name);
         if self.lock.is_none() {
             return published;
         }
         if let Some(name) = self.resources.get(&(published.module.as_str(), type_name.as_str())) {
-            return published.called(name);
+            return published.with_resource(name);
         }
         let mut names = published.clone();
         let mut number = 2;
         while self.is_reserved(&names) || is_taken(&names) {
-            names = published.called(&format!("{}{number}", published.resource));
+            names = published.with_resource(&format!("{}{number}", published.resource));
             number += 1;
         }
         names
     }
 
-    /// Whether a newcomer would take a name of another resource. In the Go SDK a resource and a type of one name are one
-    /// struct, and the type would lose it.
+    /// Whether a new resource would collide with a locked name. In the Go SDK, resources and types share a namespace.
     fn is_reserved(&self, names: &Names) -> bool {
         let getter = names.getter.rsplit(':').next().unwrap_or_default();
         let in_module = self.module(&names.module).is_some_and(|module| {
@@ -97,21 +95,21 @@ impl<'l> Resolver<'l> {
         in_module || rust_names(&names.token).is_some_and(|names| self.rust_names.contains(&names))
     }
 
-    /// Whether the lock has a type of that name, also one that has gone.
+    /// Whether the lock has a type of this name, including removed ones.
     pub(crate) fn is_locked(&self, module: &str, name: &str) -> bool {
         self.module(module).is_some_and(|module| module.types.contains_key(name))
     }
 
-    /// Whose the name is that a resource wants for an object.
-    pub(crate) fn object(&self, names: &Names, wanted: &str) -> Standing<'l> {
+    /// Looks up the preferred name of an object type.
+    pub(crate) fn object(&self, names: &Names, wanted: &str) -> NameStatus<'l> {
         match self.own(names, wanted, TypeKind::Object).first() {
-            Some(own) => Standing::Own(own),
-            None if self.is_locked(&names.module, wanted) => Standing::Taken,
-            None => Standing::Free,
+            Some(own) => NameStatus::Own(own),
+            None if self.is_locked(&names.module, wanted) => NameStatus::Taken,
+            None => NameStatus::Free,
         }
     }
 
-    /// The enums that a resource has under the name that it wants for one, in order of name.
+    /// Returns the resource's locked enums with this preferred name, sorted.
     pub(crate) fn enums(&self, names: &Names, wanted: &str) -> Vec<&'l str> {
         self.own(names, wanted, TypeKind::Enum)
     }
@@ -129,12 +127,12 @@ impl<'l> Resolver<'l> {
         locked.into_iter().flat_map(|locked| &locked.members).map(|(name, member)| (name.as_str(), member))
     }
 
-    /// Notes the object types of a resource that got another name than they wanted.
+    /// Records object types that were renamed to avoid a collision.
     pub(crate) fn add_substitutes(&mut self, tokens: impl IntoIterator<Item = Token>) {
         self.substitutes.extend(tokens);
     }
 
-    /// Whether an object type of an earlier resource of this run got this name in place of another.
+    /// Whether an earlier resource in this run received `token` as a substitute.
     pub(crate) fn is_substitute(&self, token: &Token) -> bool {
         self.substitutes.contains(token)
     }

@@ -1,4 +1,4 @@
-//! The lock after a run, and forgetting.
+//! Updates the name lock after a run and removes names from it.
 
 use super::{Claims, LockedMembers, LockedModule, LockedResource, LockedType, Member, NameLock, TypeKind, parts};
 use crate::compat::inventory::{Inventory, Members, PropertyFacts, ResourceFacts, TypeFacts};
@@ -6,18 +6,17 @@ use crate::package::tokens::PACKAGE;
 use litemap::LiteMap;
 use std::collections::BTreeMap;
 
-/// What was taken out of a lock.
+/// The result of [`NameLock::forget`].
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Forgotten {
-    /// How many names.
+    /// Number of names dropped from the lock.
     pub names: usize,
-    /// Those among them that had gone, as the change report calls the places: nothing else remembers them.
+    /// The dropped names that were already unpublished, and are therefore recorded nowhere else.
     pub gone: Vec<String>,
 }
 
 impl NameLock {
-    /// The lock after a run whose facts are `inventory` and whose types are whose `claims` say: new names join, and what
-    /// the run lacks is marked as gone. Nothing leaves the lock.
+    /// Adds the names in `inventory` and marks all others as removed. No name leaves the lock.
     pub fn after(mut self, claims: &BTreeMap<String, Claims>, inventory: &Inventory) -> NameLock {
         for module in self.modules.values_mut() {
             module.functions.values_mut().for_each(|gone| *gone = true);
@@ -40,7 +39,7 @@ impl NameLock {
             };
             let new = || LockedType { kind, claims: Claims::default(), members: LockedMembers::new(), gone: false };
             let locked = self.module(module).types.entry(name.to_owned()).or_insert_with(new);
-            // No schema's type comes to be of the other kind under its old name; a type of the package itself might.
+            // Only a hand-written type can change its kind.
             locked.kind = kind;
             locked.gone = false;
             locked.claims.extend(claims.get(token).into_iter().flatten().cloned());
@@ -53,23 +52,22 @@ impl NameLock {
         self.modules.entry(name.to_owned()).or_default()
     }
 
-    /// Takes out what a pattern matches, in which `*` stands for any text: tokens with all that is in them, properties
-    /// and values of enums as `TOKEN.NAME`. Returns what that was.
+    /// Drops the tokens and `TOKEN.NAME` members that match `pattern`, in which `*` is a wildcard.
     pub fn forget(&mut self, pattern: &str) -> Forgotten {
         let mut forgotten = Forgotten::default();
-        let mut stays = Stays { pattern, forgotten: &mut forgotten };
+        let mut retain = Filter { pattern, forgotten: &mut forgotten };
         for (module_name, module) in &mut self.modules {
             let token = |name: &str| format!("{PACKAGE}:{module_name}:{name}");
-            module.functions.retain(|name, gone| stays.alone(&token(name), *gone));
+            module.functions.retain(|name, gone| retain.name(&token(name), *gone));
             module
                 .resources
-                .retain(|name, resource| stays.with_members(&token(name), resource.gone, &mut resource.properties));
-            module.types.retain(|name, locked| stays.with_members(&token(name), locked.gone, &mut locked.members));
+                .retain(|name, resource| retain.with_members(&token(name), resource.gone, &mut resource.properties));
+            module.types.retain(|name, locked| retain.with_members(&token(name), locked.gone, &mut locked.members));
         }
         forgotten
     }
 
-    /// The names that are published here and that a run with these facts lacks, as the change report calls the places.
+    /// Returns the published names that are missing from `inventory`.
     pub fn gone_from(&self, inventory: &Inventory) -> Vec<String> {
         let mut gone = Vec::new();
         for (module_name, module) in &self.modules {
@@ -101,7 +99,7 @@ impl NameLock {
         gone
     }
 
-    /// What is published, as far as names say it, to compare a run with.
+    /// Returns the published names as an inventory without types or flags.
     pub fn inventory(&self) -> Inventory {
         let mut inventory = Inventory::default();
         for (module_name, module) in &self.modules {
@@ -158,39 +156,38 @@ fn update_members(locked: &mut LockedMembers, published: LiteMap<String, String>
     locked.extend(published.into_iter().map(|(name, text)| (name, Member { text, gone: false })));
 }
 
-/// The places of the published members that are not there any more.
-fn absent(token: &str, members: &LockedMembers, is_there: impl Fn(&str) -> bool) -> Vec<String> {
-    live(members).filter(|(name, _)| !is_there(name)).map(|(name, _)| format!("{token}.{name}")).collect()
+/// Returns the paths of published members that no longer exist.
+fn absent(token: &str, members: &LockedMembers, exists: impl Fn(&str) -> bool) -> Vec<String> {
+    live(members).filter(|(name, _)| !exists(name)).map(|(name, _)| format!("{token}.{name}")).collect()
 }
 
-/// What a pattern leaves of a lock.
-struct Stays<'p> {
+/// Filters a lock by a pattern and records the dropped names.
+struct Filter<'p> {
     pattern: &'p str,
     forgotten: &'p mut Forgotten,
 }
 
-impl Stays<'_> {
-    /// Whether a name stays.
-    fn alone(&mut self, name: &str, gone: bool) -> bool {
-        let stays = !matches(self.pattern, name);
-        if !stays {
+impl Filter<'_> {
+    fn name(&mut self, name: &str, gone: bool) -> bool {
+        let retain = !matches(self.pattern, name);
+        if !retain {
             self.forget(name, gone);
         }
-        stays
+        retain
     }
 
-    /// Whether a token stays; one that goes takes its members along.
+    /// Whether to retain a token. Dropping it also drops its members.
     fn with_members(&mut self, token: &str, gone: bool, members: &mut LockedMembers) -> bool {
-        let stays = self.alone(token, gone);
+        let retain = self.name(token, gone);
         members.retain(|name, member| {
             let name = format!("{token}.{name}");
-            if stays {
-                return self.alone(&name, member.gone);
+            if retain {
+                return self.name(&name, member.gone);
             }
             self.forget(&name, member.gone);
             false
         });
-        stays
+        retain
     }
 
     fn forget(&mut self, name: &str, gone: bool) {
@@ -199,7 +196,7 @@ impl Stays<'_> {
     }
 }
 
-/// Whether a pattern, in which `*` stands for any text, matches a whole text.
+/// Whether `pattern`, in which `*` is a wildcard, matches all of `text`.
 fn matches(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('*');
     let first = parts.next().unwrap_or_default();
@@ -217,7 +214,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn patterns() {
+    fn matches_wildcards() {
         for (pattern, text, expected) in [
             ("a", "a", true),
             ("a", "ab", false),

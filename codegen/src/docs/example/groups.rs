@@ -171,7 +171,7 @@ fn product<'n>(sets: Vec<Names<'n>>, options: &[Names<'n>]) -> Vec<Names<'n>> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use serde_json::{Value, json};
 

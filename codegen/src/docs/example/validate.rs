@@ -19,7 +19,7 @@ const MAX_STEPS: usize = 200_000;
 
 /// A rule that a value breaks.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Breach {
+pub(crate) struct Violation {
     /// SDK names from the resource down.
     pub(crate) place: String,
     /// The keyword of the rule.
@@ -28,9 +28,9 @@ pub(crate) struct Breach {
 
 /// Every rule that the inputs of a resource break. Required properties are the package's business, since some get a
 /// generated name. `None` when that takes beyond reason to find out.
-pub(crate) fn breaches(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<Breach>> {
+pub(crate) fn violations(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<Violation>> {
     let steps = Cell::new(0);
-    let mut check = Check { schema, breaches: Vec::new(), steps: &steps };
+    let mut check = Check { schema, violations: Vec::new(), steps: &steps };
     let Some(inputs) = inputs.as_object() else { return Some(Vec::new()) };
     for (cfn_name, node) in schema.properties.iter() {
         let name = top_level_sdk_name(cfn_name);
@@ -39,12 +39,12 @@ pub(crate) fn breaches(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<Br
         }
     }
     check.members(&schema.rules, inputs, "", 0);
-    (steps.get() < MAX_STEPS).then_some(check.breaches)
+    (steps.get() < MAX_STEPS).then_some(check.violations)
 }
 
 struct Check<'s> {
     schema: &'s ResourceSchema,
-    breaches: Vec<Breach>,
+    violations: Vec<Violation>,
     /// How many nodes were looked at.
     steps: &'s Cell<usize>,
 }
@@ -52,14 +52,14 @@ struct Check<'s> {
 impl Check<'_> {
     fn expect(&mut self, holds: bool, place: &str, rule: &'static str) {
         if !holds {
-            self.breaches.push(Breach { place: place.to_owned(), rule });
+            self.violations.push(Violation { place: place.to_owned(), rule });
         }
     }
 
     fn holds(&self, node: &Node, value: &Value, depth: usize) -> bool {
-        let mut check = Check { schema: self.schema, breaches: Vec::new(), steps: self.steps };
+        let mut check = Check { schema: self.schema, violations: Vec::new(), steps: self.steps };
         check.node(node, value, "", depth + 1);
-        check.breaches.is_empty()
+        check.violations.is_empty()
     }
 
     fn node(&mut self, node: &Node, value: &Value, place: &str, depth: usize) {
@@ -191,7 +191,7 @@ fn is(value: &Value, ty: JsonType) -> bool {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test may stop at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use serde_json::json;
 
@@ -206,7 +206,7 @@ mod tests {
             "definitions": {"Lock": {"properties": {"Key": {"type": "string"}}, "anyOf": [lock(), lock(), lock()]}},
         }))
         .unwrap();
-        assert_eq!(breaches(&schema, &json!({"lock": {"key": "k"}})), None);
+        assert_eq!(violations(&schema, &json!({"lock": {"key": "k"}})), None);
     }
 
     #[test]
@@ -237,8 +237,8 @@ mod tests {
             (json!({}), vec![("", "requiredXor")]),
             (json!({"size": 1, "bars": ["A"]}), vec![("", "requiredXor")]),
         ] {
-            let found = breaches(&schema, &inputs).unwrap();
-            let found: Vec<_> = found.iter().map(|breach| (breach.place.as_str(), breach.rule)).collect();
+            let found = violations(&schema, &inputs).unwrap();
+            let found: Vec<_> = found.iter().map(|violation| (violation.place.as_str(), violation.rule)).collect();
             assert_eq!(found, expected, "{inputs}");
         }
     }

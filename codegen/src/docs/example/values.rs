@@ -23,13 +23,13 @@ const MAX_BYTES: usize = 64 << 10;
 /// The values of an example would be larger than any reader wants them, or than fits into memory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "the required inputs take more than {MAX_BYTES} bytes: lists or objects in them nest too deeply; lower `minItems` or \
-     `required` at the schema's source or by an overlay"
+    "the required inputs take more than {MAX_BYTES} bytes: lists or objects in them nest too deeply; lower `minItems` \
+     or `required` upstream or with an overlay"
 )]
 pub(crate) struct TooLarge;
 
 /// Makes values that fit both the published type and what the schema says about it.
-pub(crate) struct Maker<'m> {
+pub(crate) struct ValueGenerator<'m> {
     /// The schema, where it is at hand.
     pub(crate) schema: Option<&'m ResourceSchema>,
     /// The published types.
@@ -45,19 +45,19 @@ pub(crate) struct Maker<'m> {
 /// [`TooLarge`].
 pub(super) fn from_types(package: &Package, token: &str) -> Result<Value, TooLarge> {
     let lookup = |token: &Token| package.types.get(token);
-    let maker = Maker::new(None, &lookup);
+    let generator = ValueGenerator::new(None, &lookup);
     let Some(resource) = package.resources.get(token) else { return Ok(Value::Null) };
     let required = resource.required_inputs.iter();
-    maker.inputs(required.filter_map(|name| Some((name.as_str(), &resource.inputs.get(name)?.ty, None))))
+    generator.inputs(required.filter_map(|name| Some((name.as_str(), &resource.inputs.get(name)?.ty, None))))
 }
 
-impl<'m> Maker<'m> {
+impl<'m> ValueGenerator<'m> {
     /// A maker for one example.
     pub(crate) fn new(
         schema: Option<&'m ResourceSchema>,
         lookup: &'m dyn Fn(&Token) -> Option<&'m TypeDefinition>,
-    ) -> Maker<'m> {
-        Maker { schema, lookup, spent: Cell::new(0) }
+    ) -> ValueGenerator<'m> {
+        ValueGenerator { schema, lookup, spent: Cell::new(0) }
     }
 
     /// Values of the given inputs, each with its SDK name, its type, and its schema where that is at hand.

@@ -1,21 +1,20 @@
-//! The hooks that the lowering calls. Each does nothing unless a trace is asked for.
+//! Tracing hooks for the type builder. They do nothing unless tracing is enabled.
 
-use super::node_index::Places;
-use crate::package::rules::Rule;
+use super::node_index::NodeIndex;
 use super::{Member, Step};
-use crate::package::{Token, TypeSpec};
 use crate::lower::types::{TypeBuilder, Typed};
+use crate::package::rules::Rule;
+use crate::package::{Token, TypeSpec};
 use cfn::{Node, ResourceSchema, escape_token};
 
-/// A trace in the making.
+/// A trace under construction.
 #[derive(Debug)]
 pub(crate) struct Recorder<'a> {
-    places: Places<'a>,
-    /// What has been noted.
+    nodes: NodeIndex<'a>,
     pub(crate) steps: Vec<Step>,
     /// Nested types in the order of registration, with their steps.
     pub(crate) registered: Vec<(Token, usize)>,
-    open: Vec<usize>,
+    stack: Vec<usize>,
     /// The property that the next step describes.
     member: Option<Member>,
     /// The step that ended last.
@@ -23,30 +22,29 @@ pub(crate) struct Recorder<'a> {
 }
 
 impl<'a> Recorder<'a> {
-    /// A recorder for the resource type that `schema` describes.
     pub(crate) fn new(schema: &'a ResourceSchema) -> Recorder<'a> {
-        let places = Places::new(schema);
-        Recorder { places, steps: Vec::new(), registered: Vec::new(), open: Vec::new(), member: None, last: None }
+        let nodes = NodeIndex::new(schema);
+        Recorder { nodes, steps: Vec::new(), registered: Vec::new(), stack: Vec::new(), member: None, last: None }
     }
 
     fn enter(&mut self, parent_name: &str, node: &Node) {
         let mut member = self.member.take();
-        let parent = self.open.last().copied();
-        let around = parent.and_then(|parent| self.steps.get(parent));
-        let near: Vec<&str> = around
+        let parent = self.stack.last().copied();
+        let enclosing = parent.and_then(|parent| self.steps.get(parent));
+        let near: Vec<&str> = enclosing
             .into_iter()
             .flat_map(|step| step.target.as_deref().into_iter().chain([step.pointer.as_str()]))
             .collect();
         let name = member.as_ref().map(|member| member.cfn_name.as_str());
-        let found = self.places.find(node, &near, name);
+        let found = self.nodes.find(node, &near, name);
         let pointer = found.or(near.first().copied()).unwrap_or("#").to_owned();
         if let Some(member) = &mut member {
             let own = pointer.rsplit_once("/properties/").map(|(object, _)| object);
             let objects: Vec<&str> = own.into_iter().chain(near.iter().copied()).collect();
-            member.required_at = self.places.required_entry(&objects, &member.cfn_name);
+            member.required_at = self.nodes.required_entry(&objects, &member.cfn_name);
         }
         let target = node.definition().map(|definition| format!("#/definitions/{}", escape_token(definition)));
-        self.open.push(self.steps.len());
+        self.stack.push(self.steps.len());
         self.steps.push(Step {
             parent,
             pointer,
@@ -61,13 +59,13 @@ impl<'a> Recorder<'a> {
     }
 
     fn current(&mut self) -> Option<(usize, &mut Step)> {
-        let index = *self.open.last()?;
+        let index = *self.stack.last()?;
         self.steps.get_mut(index).map(|step| (index, step))
     }
 }
 
 impl TypeBuilder<'_> {
-    /// Says which property the next node describes, and by which rule it has its name.
+    /// Records the property that the next node describes and the rule that named it.
     pub(crate) fn trace_member(&mut self, cfn_name: &str, sdk_name: &str, rule: Rule) {
         if let Some(trace) = &mut self.trace {
             let (cfn_name, sdk_name) = (cfn_name.to_owned(), sdk_name.to_owned());
@@ -82,23 +80,23 @@ impl TypeBuilder<'_> {
         }
     }
 
-    /// Ends the step that was begun last. A node without a type ends the whole resource, and the trace with it.
+    /// Ends the current step. An error discards the whole resource, including its trace.
     pub(crate) fn trace_leave<E>(&mut self, typed: &Result<Typed, E>) {
         let (Some(trace), Ok(typed)) = (&mut self.trace, typed) else { return };
         if let Some((_, step)) = trace.current() {
             step.result = typed.spec.clone();
         }
-        trace.last = trace.open.pop();
+        trace.last = trace.stack.pop();
     }
 
-    /// Notes which rule decides about the node at hand.
+    /// Records a rule applied to the current node.
     pub(crate) fn note(&mut self, rule: Rule) {
         if let Some((_, step)) = self.trace.as_mut().and_then(Recorder::current) {
             step.rules.push(rule);
         }
     }
 
-    /// Notes that the node at hand became a type of its own.
+    /// Records that the current node became a named type.
     pub(crate) fn trace_registered(&mut self, token: &Token) {
         let Some(trace) = &mut self.trace else { return };
         let Some((index, step)) = trace.current() else { return };
@@ -106,14 +104,14 @@ impl TypeBuilder<'_> {
         trace.registered.push((token.clone(), index));
     }
 
-    /// Notes by which rules the values of the enum at hand have their names.
+    /// Records the rules that named the current enum's members.
     pub(crate) fn trace_values<'v>(&mut self, values: impl IntoIterator<Item = (&'v str, Rule)>) {
         if let Some((_, step)) = self.trace.as_mut().and_then(Recorder::current) {
             step.values = values.into_iter().map(|(value, rule)| (value.to_owned(), rule)).collect();
         }
     }
 
-    /// Notes what a rule made of the type of the property that was derived last.
+    /// Records that a rule replaced the type of the last property.
     pub(crate) fn trace_replaced(&mut self, rule: Rule, spec: &TypeSpec) {
         let Some(trace) = &mut self.trace else { return };
         let Some(step) = trace.last.and_then(|last| trace.steps.get_mut(last)) else { return };

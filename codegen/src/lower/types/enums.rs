@@ -1,20 +1,19 @@
-//! Enum types: names of the types, and what several places with one name publish. Names of members are in [`members`].
+//! Names and registers enum types. [`members`] names their members.
 
 mod members;
 
-use self::members::{Locked, members, rules_beside_lock};
+use self::members::{Locked, members, rules_with_lock};
 use super::{Registered, TypeBuilder, Typed};
-use crate::source::error::LowerError;
-use crate::package::{EnumType, EnumValue, Text, Token, TypeDefinition, TypeSpec};
-use crate::package::text;
 use crate::package::rules::Rule;
+use crate::package::text;
+use crate::package::{EnumType, EnumValue, Text, Token, TypeDefinition, TypeSpec};
+use crate::source::error::LowerError;
 use cfn::Node;
 use cfn::naming::lower_acronyms;
 use metadata::model;
-use serde_json::Value;
 use std::collections::HashSet;
 
-/// Type names that were taken when the type came into being. Columns: module, type name, published name, reason.
+/// Name overrides that avoid collisions. Columns: module, type name, published name, reason.
 const TYPE_NAMES: &[(&str, &str, &str, &str)] = &[
     ("networkfirewall", "RuleGroupType", "RuleGroupTypeEnum", "RuleGroupType was the class of another property"),
     (
@@ -25,7 +24,7 @@ const TYPE_NAMES: &[(&str, &str, &str, &str)] = &[
     ),
 ];
 
-/// The same, decided by CloudFormation type and the name under construction.
+/// More overrides. Columns: CloudFormation type, name prefix, published name, reason.
 const TYPE_NAMES_BY_TYPE: &[(&str, &str, &str, &str)] = &[
     (
         "AWS::QBusiness::Index",
@@ -41,18 +40,18 @@ const TYPE_NAMES_BY_TYPE: &[(&str, &str, &str, &str)] = &[
     ),
 ];
 
-/// Values that a service knows and its schema does not. Columns: token, value, reason.
+/// Values that a schema omits. Columns: token, value, reason.
 const MISSING_VALUES: &[(&str, &str, &str)] = &[(
     "aws-native:efs:FileSystemProtectionReplicationOverwriteProtection",
     "REPLICATING",
     "the service returns it, and published SDKs have it",
 )];
 
-/// Enums that two resources share with different lists, of which the longer one is published. Columns: token, reason.
+/// Shared enums for which the longer of two value lists is published. Columns: token, reason.
 const LONGER_LIST: &[(&str, &str)] =
     &[("aws-native:mediaconnect:FlowSourceProtocol", "the list of FlowSource is behind that of Flow")];
 
-/// Enums of published SDKs that lack the values whose name an earlier value has. Columns: module, type name.
+/// Enums whose published version drops values with a duplicate member name. Columns: module, type name.
 const FIRST_ONLY: &[(&str, &str)] = &[
     ("ec2", "Ec2FleetSpotOptionsRequestAllocationStrategy"),
     ("ec2", "SpotFleetRequestConfigDataExcessCapacityTerminationPolicy"),
@@ -63,21 +62,21 @@ const FIRST_ONLY: &[(&str, &str)] = &[
 ];
 
 impl TypeBuilder<'_> {
-    /// The enum type of a node with string values.
+    /// Lowers a string enum.
     pub(super) fn enumeration(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let (name, rule) = self.enum_name(parent);
         self.check_name(&name, None)?;
         self.note(rule);
         let token = self.token(&name);
-        let mut texts: Vec<String> = node.enumeration.iter().map(value_text).collect();
+        let mut strings: Vec<String> = node.enumeration.iter().map(text::value_text).collect();
         for (_, value, _) in MISSING_VALUES.iter().filter(|(of, ..)| *of == &*token) {
-            if !texts.iter().any(|text| text == value) {
-                texts.push((*value).to_owned());
+            if !strings.iter().any(|text| text == value) {
+                strings.push((*value).to_owned());
             }
         }
         let description = text::shared(node.description.as_deref());
-        let token = self.register_enum(&name, token, &texts, description);
-        Ok(Typed::new(TypeSpec::Ref(token), model::Type::Enum(texts)))
+        let token = self.register_enum(&name, token, &strings, description);
+        Ok(Typed::new(TypeSpec::Ref(token), model::Type::Enum(strings)))
     }
 
     /// The name of an enum type, with the rule that gave it.
@@ -91,39 +90,40 @@ impl TypeBuilder<'_> {
         let (name, rule) = if parent.starts_with(resource) {
             (lower_acronyms(parent).into_owned(), Rule::EnumHasPrefix)
         } else {
-            // The joined name keeps its capitals: LocationS3 and S3StorageClass make LocationS3S3StorageClass.
+            // Acronyms are not lowered again: LocationS3 and S3StorageClass become LocationS3S3StorageClass.
             (format!("{resource}{parent}"), Rule::EnumPrefixed)
         };
         let by_module = TYPE_NAMES.iter().find(|(module, of, ..)| *module == self.names.module && *of == name);
         by_module.map_or((name, rule), |(_, _, name, _)| ((*name).to_owned(), Rule::EnumOfModule))
     }
 
-    /// Registers under the locked token, or else under `wanted`, which is the token of `name`, or the next free one where
-    /// another enum has that with other members or it is another resource's.
-    fn register_enum(&mut self, name: &str, wanted: Token, texts: &[String], description: Option<Text>) -> Token {
+    /// Registers an enum under its locked token, else under `wanted`, else under the next free token.
+    fn register_enum(&mut self, name: &str, wanted: Token, strings: &[String], description: Option<Text>) -> Token {
         let first_only = publishes_first_only(&wanted);
         let own = self.resolver.enums(self.names, name);
         let (rules, (token, definition)) = match own.as_slice() {
             [] => {
-                let members = members(texts, first_only, &Locked::default());
+                let members = members(strings, first_only, &Locked::default());
                 let definition = EnumType { description, values: members.values };
                 (members.rules, self.unlocked_enum(name, &wanted, definition))
             }
             [first, others @ ..] => {
                 let own = match others {
                     [] => first,
-                    _ => self.most_alike(&own, &members(texts, first_only, &Locked::default()).values).unwrap_or(first),
+                    _ => self
+                        .closest_match(&own, &members(strings, first_only, &Locked::default()).values)
+                        .unwrap_or(first),
                 };
                 let token = if *own == name { wanted.clone() } else { self.token(own) };
                 let locked = self.resolver.members(&self.names.module, own).collect();
-                let members = members(texts, first_only, &locked);
+                let members = members(strings, first_only, &locked);
                 let rules = match &self.trace {
-                    Some(_) => rules_beside_lock(texts, first_only, &members),
+                    Some(_) => rules_with_lock(strings, first_only, &members),
                     None => Vec::new(),
                 };
                 let definition = EnumType { description, values: members.values };
                 let definition = match self.lookup(&token) {
-                    Some(TypeDefinition::Enum(taken)) => together(&token, taken, definition),
+                    Some(TypeDefinition::Enum(taken)) => merge_shared(&token, taken, definition),
                     Some(TypeDefinition::Object(_)) | None => definition,
                 };
                 (rules, (token, definition))
@@ -137,7 +137,7 @@ impl TypeBuilder<'_> {
         token
     }
 
-    /// The published rule for an enum that the lock does not know, which leaves what the lock has alone.
+    /// Finds a token for an enum that is not in the lock, avoiding locked names.
     fn unlocked_enum(&self, name: &str, wanted: &Token, mut definition: EnumType) -> (Token, EnumType) {
         let (mut candidate, mut token) = (name.to_owned(), wanted.clone());
         let mut number = 1;
@@ -163,16 +163,15 @@ impl TypeBuilder<'_> {
         (token, definition)
     }
 
-    /// Of several enums that the resource has under one wanted name, the one with the same members, or else with most of
-    /// them; the first by name of those that are equally alike.
-    fn most_alike<'l>(&self, own: &'l [&'l str], values: &[EnumValue]) -> Option<&'l &'l str> {
+    /// Picks the locked enum that shares the most members with `values`. Ties go to the first name.
+    fn closest_match<'l>(&self, own: &'l [&'l str], values: &[EnumValue]) -> Option<&'l &'l str> {
         let names: HashSet<&str> = values.iter().map(|value| value.name.as_str()).collect();
-        let likeness = |own: &str| {
+        let similarity = |own: &str| {
             let live = self.resolver.members(&self.names.module, own).filter(|(_, member)| !member.gone);
             let live: HashSet<&str> = live.map(|(_, member)| member.text.as_str()).collect();
             (live == names, live.intersection(&names).count())
         };
-        own.iter().rev().max_by_key(|own| likeness(own))
+        own.iter().rev().max_by_key(|own| similarity(own))
     }
 }
 
@@ -184,32 +183,23 @@ fn longer(taken: &EnumType, definition: EnumType) -> EnumType {
     if taken.values.len() > definition.values.len() { taken.clone() } else { definition }
 }
 
-/// What is published where several resources have one locked enum. None of them ever moves, so where their lists differ
-/// it has the values of all.
-fn together(token: &str, taken: &EnumType, definition: EnumType) -> EnumType {
+/// Merges the values of a locked enum that several resources share, because none of them may be renamed.
+fn merge_shared(token: &str, taken: &EnumType, definition: EnumType) -> EnumType {
     if same_members(&taken.values, &definition.values) {
         return definition;
     }
     if publishes_longer_list(token) {
         return longer(taken, definition);
     }
-    let of_both = definition.values.iter().map(|value| value.name.as_str()).collect::<HashSet<_>>();
+    let new_names = definition.values.iter().map(|value| value.name.as_str()).collect::<HashSet<_>>();
     let mut values: Vec<EnumValue> = Vec::with_capacity(taken.values.len());
-    values.extend(taken.values.iter().filter(|value| !of_both.contains(value.name.as_str())).cloned());
+    values.extend(taken.values.iter().filter(|value| !new_names.contains(value.name.as_str())).cloned());
     values.extend(definition.values);
     EnumType { description: definition.description, values }
 }
 
 fn publishes_first_only(token: &str) -> bool {
     FIRST_ONLY.iter().any(|(module, name)| token.strip_prefix("aws-native:") == Some(&format!("{module}:{name}")))
-}
-
-/// A value of an enum as text; one that is none as JSON writes it.
-pub(crate) fn value_text(value: &Value) -> String {
-    match value {
-        Value::String(text) => text.clone(),
-        other => other.to_string(),
-    }
 }
 
 fn same_members(a: &[EnumValue], b: &[EnumValue]) -> bool {

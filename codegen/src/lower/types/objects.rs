@@ -1,26 +1,25 @@
-//! Object types: from definitions, once per resource, and from inline objects, at every visit.
+//! Lowers object types: definitions once per resource, and inline objects on every visit.
 
 use super::{Registered, TypeBuilder, Typed};
+use crate::compat::names::NameStatus;
 use crate::lower::combine::{declaration, with_members_of_alternatives};
-use crate::source::error::LowerError;
-use crate::compat::names::Standing;
-use crate::package::{ObjectType, PropertySpec, Token, TypeDefinition, TypeSpec};
 use crate::lower::pointers::declaring;
-use crate::package::text;
 use crate::package::rules::Rule;
+use crate::package::text;
+use crate::package::{ObjectType, PropertySpec, Token, TypeDefinition, TypeSpec};
+use crate::source::error::LowerError;
 use cfn::Node;
 use cfn::naming::{has_acronym, lower_acronyms, to_cfn, to_sdk};
 use metadata::model;
 use serde_json::Value;
 use std::collections::{BTreeMap, HashSet};
 
-/// C# class members may not be called like their class; this one's generator could not tell by itself.
+/// Properties named like their C# class, which the SDK generator does not detect.
 const CSHARP_NAMES: &[(&str, &str, &str)] =
     &[("ClusterLogging", "ClusterLoggingValue", "the class around it is called ClusterLogging in EKS")];
 
 impl<'a> TypeBuilder<'a> {
-    /// The object type of a definition. It is marked as known before its properties are looked at, so that it may
-    /// contain itself.
+    /// Lowers an object definition. It is registered before its properties so that it can be recursive.
     pub(super) fn definition_object(
         &mut self,
         definition: &'a str,
@@ -33,7 +32,7 @@ impl<'a> TypeBuilder<'a> {
         }
         self.check_name(name, Some(definition))?;
         let token = self.object_token(name);
-        // Another definition may have got the token first; the published type is that one's.
+        // The first definition with this token wins.
         if let Some(index) = self.by_token.get(&token).copied() {
             self.note(Rule::KnownDefinition);
             return Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)));
@@ -41,12 +40,12 @@ impl<'a> TypeBuilder<'a> {
         let index = self.reserve(&token);
         self.by_definition.insert(definition, (token.clone(), index));
         self.by_token.insert(token.clone(), index);
-        // Inside an object, every definition may be looked through again.
-        let outside = std::mem::take(&mut self.looking_through);
-        // The node may be a copy, and marks are known by place.
+        // An object breaks inlining cycles.
+        let outside = std::mem::take(&mut self.inlining);
+        // The node may be a copy, and annotations are keyed by address.
         let origin = self.schema.definitions.get(definition).unwrap_or(node);
         let object = self.object(name, node, origin);
-        self.looking_through = outside;
+        self.inlining = outside;
         let (object, members) = object?;
         self.registered.insert(token.clone(), Registered { definition: TypeDefinition::Object(object), inline: false });
         self.trace_registered(&token);
@@ -54,8 +53,7 @@ impl<'a> TypeBuilder<'a> {
         Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)))
     }
 
-    /// The object type of a node that has its properties in place. Its name has no resource prefix, and every visit
-    /// registers it anew, over whatever had the name.
+    /// Lowers an inline object. Its name has no resource prefix, and it overwrites any type of that name.
     pub(super) fn inline_object(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let name = format!("{parent}Properties");
         self.check_name(&name, None)?;
@@ -70,23 +68,21 @@ impl<'a> TypeBuilder<'a> {
         Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)))
     }
 
-    /// The token of an object type: the locked one, or else the published one, or, where that is another resource's, the
-    /// next free one.
+    /// Returns the locked token, else the preferred one, else the next free one.
     fn object_token(&mut self, name: &str) -> Token {
         let wanted = self.token(name);
         let token = match self.resolver.object(self.names, name) {
-            Standing::Own(own) if own == name => wanted.clone(),
-            Standing::Own(own) => self.token(own),
-            Standing::Free if !self.is_substitute(&wanted) => self.beside_enums(name, &wanted),
-            Standing::Free | Standing::Taken => self.substitute(name, &wanted),
+            NameStatus::Own(own) if own == name => wanted.clone(),
+            NameStatus::Own(own) => self.token(own),
+            NameStatus::Free if !self.is_substitute(&wanted) => self.avoid_enums(name, &wanted),
+            NameStatus::Free | NameStatus::Taken => self.substitute(name, &wanted),
         };
         self.claim(&wanted, &token, Rule::ObjectNameTaken);
         token
     }
 
-    /// Where an enum has the token, references to the enum would turn into references to an object, so the object takes a
-    /// longer one.
-    fn beside_enums(&self, name: &str, wanted: &Token) -> Token {
+    /// Appends `Object` until the name no longer collides with an enum or a locked name.
+    fn avoid_enums(&self, name: &str, wanted: &Token) -> Token {
         let (mut name, mut token) = (name.to_owned(), wanted.clone());
         while matches!(self.lookup(&token), Some(TypeDefinition::Enum(_)))
             || self.resolver.is_locked(&self.names.module, &name)
@@ -97,12 +93,12 @@ impl<'a> TypeBuilder<'a> {
         token
     }
 
-    /// Whether the token was given to an object in this run that wanted another one.
+    /// Whether the token was assigned as a substitute in this run.
     fn is_substitute(&self, token: &Token) -> bool {
         self.resolver.is_substitute(token) || self.substitutes.values().any(|substitute| substitute == token)
     }
 
-    /// The first free token in place of one that is another resource's, the same at every visit.
+    /// Returns a stable substitute for a token that another resource owns.
     fn substitute(&mut self, name: &str, wanted: &Token) -> Token {
         if let Some(token) = self.substitutes.get(wanted) {
             return token.clone();
@@ -123,7 +119,7 @@ impl<'a> TypeBuilder<'a> {
         token
     }
 
-    /// The object type of `node`, which may be made of `origin`, where the schema has it.
+    /// Lowers the properties of `node`. `origin` is the schema node that it was derived from.
     fn object(
         &mut self,
         name: &str,
@@ -193,7 +189,7 @@ impl<'a> TypeBuilder<'a> {
         }
     }
 
-    /// A place in the resource's own view, to be filled once the members are known.
+    /// Reserves a slot for a runtime object type.
     fn reserve(&mut self, token: &str) -> u32 {
         let index = u32::try_from(self.view.len()).unwrap_or(u32::MAX);
         self.view.push(model::ObjectType { token: token.to_owned(), properties: Vec::new() });
@@ -207,8 +203,7 @@ impl<'a> TypeBuilder<'a> {
         }
     }
 
-    /// Gives a place back that turned out to hold what another one holds already, which every further visit of an
-    /// inline object does.
+    /// Releases the last slot if it duplicates an earlier one, as happens when an inline object is revisited.
     fn reuse(&mut self, index: u32) -> u32 {
         if index as usize + 1 != self.view.len() {
             return index;

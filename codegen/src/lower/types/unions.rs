@@ -1,19 +1,19 @@
-//! Unions.
+//! Lowers unions.
 
 use super::{TypeBuilder, Typed};
 use crate::lower::combine::flatten;
-use crate::source::error::LowerError;
 use crate::package::TypeSpec;
 use crate::package::rules::Rule;
+use crate::source::error::LowerError;
 use cfn::Node;
 use metadata::model;
 use std::collections::HashSet;
 
 impl TypeBuilder<'_> {
-    /// The type of a node with `anyOf` or `oneOf`.
+    /// Lowers `anyOf` or `oneOf`.
     ///
-    /// Each alternative is named by its number. Where only one of them has a type of its own, that one is derived again
-    /// under the plain name; the numbered type stays registered, since published SDKs have it.
+    /// Alternatives are named by index. If only one is a named type, it is lowered again without the index. The
+    /// numbered type stays registered because published SDKs have it.
     pub(super) fn union(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let branches = flatten(node);
         let mut arms: Vec<Typed> = Vec::with_capacity(branches.len());
@@ -29,8 +29,8 @@ impl TypeBuilder<'_> {
             token.is_some_and(|token| token.ends_with("Properties") || token.ends_with(&format!("{parent}{number}")))
         });
         if let (Some((number, _)), None) = (own.next(), own.next()) {
-            // The number counts distinct types but picks from all branches. With an equal branch in front it would
-            // pick the wrong one; published types depend on nothing else.
+            // The index counts distinct types but selects from all branches, so it is off after a duplicate branch.
+            // Published types depend on this behavior.
             if let Some(branch) = branches.get(number) {
                 self.note(Rule::RenamedAlternative);
                 let renamed = self.type_of(parent, branch)?;

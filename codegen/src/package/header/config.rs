@@ -1,9 +1,8 @@
-//! Configuration variables and the provider, made from one table.
+//! Derives the configuration variables and the provider resource from one table.
 
 use super::{described, reference};
 use crate::package::{Config, DefaultValue, PropertySpec, ResourceSpec, Text, TypeSpec};
 
-/// A setting of the provider.
 struct Setting {
     name: &'static str,
     /// The type as a configuration variable.
@@ -21,8 +20,8 @@ enum Kind {
     Plain,
     /// Secret, and never an output.
     Secret,
-    /// A switch that is on unless it is turned off.
-    On,
+    /// A boolean that defaults to true.
+    DefaultTrue,
 }
 
 fn setting(name: &'static str, ty: TypeSpec, description: &'static str) -> Setting {
@@ -37,8 +36,8 @@ fn secret(name: &'static str, description: &'static str) -> Setting {
     Setting { kind: Kind::Secret, ..setting(name, TypeSpec::String, description) }
 }
 
-fn on(name: &'static str, description: &'static str) -> Setting {
-    Setting { kind: Kind::On, ..setting(name, TypeSpec::Boolean, description) }
+fn default_true(name: &'static str, description: &'static str) -> Setting {
+    Setting { kind: Kind::DefaultTrue, ..setting(name, TypeSpec::Boolean, description) }
 }
 
 fn from_environment(
@@ -55,7 +54,7 @@ fn settings() -> Vec<Setting> {
     let endpoints = Setting {
         // A list on the provider and an object in the configuration; both are published.
         provider: TypeSpec::array(reference("aws-native:index:ProviderEndpoint")),
-        ..object("endpoints", "aws-native:config:Endpoints", "", "Endpoints to use in place of the usual ones.")
+        ..object("endpoints", "aws-native:config:Endpoints", "", "Custom service endpoints.")
     };
     vec![
         secret("accessKey", "The access key for API calls. It can also come from the shared credentials file."),
@@ -91,13 +90,13 @@ fn settings() -> Vec<Setting> {
             "autoNaming",
             "aws-native:config:AutoNaming",
             "aws-native:index:ProviderAutoNaming",
-            "How names of resources are generated.",
+            "Auto-naming settings.",
         ),
         object(
             "defaultTags",
             "aws-native:config:DefaultTags",
             "aws-native:index:ProviderDefaultTags",
-            "Tags for all resources that can have tags.",
+            "Default tags for all taggable resources.",
         ),
         endpoints,
         setting(
@@ -109,14 +108,14 @@ fn settings() -> Vec<Setting> {
             "ignoreTags",
             "aws-native:config:IgnoreTags",
             "aws-native:index:ProviderIgnoreTags",
-            "Tags to leave alone on all resources.",
+            "Tags to ignore on all resources.",
         ),
         setting(
             "insecure",
             TypeSpec::Boolean,
             "Whether to accept TLS certificates that cannot be verified. Default: false.",
         ),
-        setting("maxRetries", TypeSpec::Integer, "How often an API call is tried. Default: 25."),
+        setting("maxRetries", TypeSpec::Integer, "The maximum number of attempts per API call. Default: 25."),
         setting(
             "maxRetryRateTokens",
             TypeSpec::Integer,
@@ -132,7 +131,7 @@ fn settings() -> Vec<Setting> {
             "region",
             TypeSpec::Region,
             &["AWS_REGION", "AWS_DEFAULT_REGION"],
-            "The region to work in, for example `us-east-1`.",
+            "The AWS region, for example `us-east-1`.",
         ),
         setting(
             "roleArn",
@@ -151,11 +150,14 @@ fn settings() -> Vec<Setting> {
             &["AWS_SHARED_CREDENTIALS_FILE"],
             "The shared credentials file. Default: `~/.aws/credentials`.",
         ),
-        on("skipCredentialsValidation", "Whether to skip checking the credentials with STS."),
-        on("skipGetEc2Platforms", "Whether to skip asking for the supported EC2 platforms."),
-        on("skipMetadataApiCheck", "Whether to skip the instance metadata service as a source of credentials."),
-        on("skipRegionValidation", "Whether to skip checking that the region exists."),
-        setting("skipRequestingAccountId", TypeSpec::Boolean, "Whether to skip asking for the account ID."),
+        default_true("skipCredentialsValidation", "Whether to skip checking the credentials with STS."),
+        default_true("skipGetEc2Platforms", "Whether to skip requesting the supported EC2 platforms."),
+        default_true(
+            "skipMetadataApiCheck",
+            "Whether to skip the instance metadata service as a source of credentials.",
+        ),
+        default_true("skipRegionValidation", "Whether to skip checking that the region exists."),
+        setting("skipRequestingAccountId", TypeSpec::Boolean, "Whether to skip requesting the account ID."),
         setting(
             "strictValidation",
             TypeSpec::Boolean,
@@ -170,7 +172,6 @@ fn settings() -> Vec<Setting> {
     ]
 }
 
-/// The configuration variables.
 pub(super) fn variables() -> Config {
     let variables = settings().into_iter().map(|setting| {
         let mut spec = described(setting.config, setting.description);
@@ -180,7 +181,6 @@ pub(super) fn variables() -> Config {
     Config { defaults: vec!["region".to_owned()], variables: variables.collect() }
 }
 
-/// The provider.
 pub(super) fn provider() -> ResourceSpec {
     let mut provider = ResourceSpec {
         description: Some(Text::from("The provider for AWS resources that are managed through Cloud Control.")),
@@ -206,6 +206,6 @@ fn apply(kind: Kind, spec: &mut PropertySpec) {
     match kind {
         Kind::Plain => {}
         Kind::Secret => spec.secret = true,
-        Kind::On => spec.extras_mut().default = Some(DefaultValue::Boolean(true)),
+        Kind::DefaultTrue => spec.extras_mut().default = Some(DefaultValue::Boolean(true)),
     }
 }

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 type Members<'t> = &'t [(&'t str, TypeSpec, &'t str)];
 
-/// All of them by token.
 pub(super) fn all() -> BTreeMap<String, FunctionSpec> {
     let strings = || TypeSpec::array(TypeSpec::String);
     let name = || ("name", TypeSpec::String, "");

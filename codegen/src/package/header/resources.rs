@@ -5,26 +5,25 @@ use crate::package::{ResourceSpec, Text, TypeSpec};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The token of the hand-written resource that stands in a service's module.
+/// The only hand-written resource in a service module.
 pub(crate) const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
 
 const EXTENSION_RESOURCE: &str = "aws-native:index:ExtensionResource";
 
-/// Both of them by token.
 pub(super) fn all() -> BTreeMap<String, ResourceSpec> {
     [(EXTENSION_RESOURCE.to_owned(), extension_resource()), (CUSTOM_RESOURCE.to_owned(), custom_resource_emulator())]
         .into_iter()
         .collect()
 }
 
-/// Inputs for an example of each, which no schema describes.
+/// Returns example inputs for each resource.
 pub(crate) fn examples() -> [(&'static str, Value); 2] {
     [
         (EXTENSION_RESOURCE, json!({"type": "Example::Service::Thing", "properties": {"Name": "example"}})),
         (
             CUSTOM_RESOURCE,
             json!({
-                "bucketKeyPrefix": "answers/",
+                "bucketKeyPrefix": "responses/",
                 "bucketName": "example-bucket",
                 "customResourceProperties": {"Name": "example"},
                 "resourceType": "Custom::Thing",
@@ -42,14 +41,14 @@ fn extension_resource() -> ResourceSpec {
     let open = || TypeSpec::map(TypeSpec::Any);
     let strings = || TypeSpec::array(TypeSpec::String);
     let mut inputs = properties(&[
-        ("autoNaming", reference("aws-native:index:AutoNaming"), "How a name is generated; by default none is."),
-        ("createOnly", strings(), "Names of the properties that cannot be changed after creation."),
         (
-            "properties",
-            open(),
-            "The resource's properties, with the capitals that Cloud Control expects; they are sent as they are.",
+            "autoNaming",
+            reference("aws-native:index:AutoNaming"),
+            "Auto-naming settings. By default, no name is generated.",
         ),
-        ("tagsProperty", TypeSpec::String, "The property that takes the tags. Default: `Tags`."),
+        ("createOnly", strings(), "Names of the properties that cannot be changed after creation."),
+        ("properties", open(), "The resource's properties, under their CloudFormation names. They are sent unchanged."),
+        ("tagsProperty", TypeSpec::String, "The property that holds the tags. Default: `Tags`."),
         ("tagsStyle", TypeSpec::String, "The shape of the tags: `stringMap`, `keyValueArray` or `none`."),
         ("type", TypeSpec::String, "The CloudFormation type name."),
         ("writeOnly", strings(), "Names of the properties that cannot be read back."),
@@ -63,7 +62,7 @@ fn extension_resource() -> ResourceSpec {
         )),
         inputs,
         required_inputs: names(&["type", "properties"]),
-        properties: properties(&[("outputs", open(), "What the type returns.")]),
+        properties: properties(&[("outputs", open(), "The properties that Cloud Control returns.")]),
         required: names(&["outputs"]),
         ..ResourceSpec::default()
     }
@@ -75,15 +74,15 @@ fn custom_resource_emulator() -> ResourceSpec {
     ResourceSpec {
         description: Some(Text::from(
             "Runs a CloudFormation custom resource that is backed by a Lambda function, without a stack. The function \
-             gets the events that CloudFormation would send and answers through an object in an S3 bucket.",
+             receives the events that CloudFormation would send and responds through an object in an S3 bucket.",
         )),
         inputs: properties(&[
-            ("bucketKeyPrefix", string(), "Prefix of the keys of the function's answers."),
-            ("bucketName", string(), "The bucket for the function's answers."),
-            ("customResourceProperties", open(), "The properties that the function gets."),
-            ("resourceType", string(), "The type name that the function gets, for example `Custom::Thing`."),
+            ("bucketKeyPrefix", string(), "The key prefix for the function's responses."),
+            ("bucketName", string(), "The bucket for the function's responses."),
+            ("customResourceProperties", open(), "The properties passed to the function."),
+            ("resourceType", string(), "The type name passed to the function, for example `Custom::Thing`."),
             ("serviceToken", string(), "The ARN of the function."),
-            ("stackId", string(), "The stack ID that the function gets. Default: the name of the Pulumi stack."),
+            ("stackId", string(), "The stack ID passed to the function. Default: the name of the Pulumi stack."),
         ]),
         required_inputs: names(&[
             "bucketName",
@@ -93,13 +92,13 @@ fn custom_resource_emulator() -> ResourceSpec {
             "resourceType",
         ]),
         properties: properties(&[
-            ("bucket", string(), "The bucket for the function's answers."),
-            ("data", open(), "What the function returned."),
-            ("noEcho", TypeSpec::Boolean, "Whether the function asked to hide what it returned."),
+            ("bucket", string(), "The bucket for the function's responses."),
+            ("data", open(), "The data that the function returned."),
+            ("noEcho", TypeSpec::Boolean, "Whether the function marked its data as sensitive."),
             ("physicalResourceId", string(), "The identifier that the function returned."),
-            ("resourceType", string(), "The type name that the function gets."),
+            ("resourceType", string(), "The type name passed to the function."),
             ("serviceToken", string(), "The ARN of the function."),
-            ("stackId", string(), "The stack ID that the function gets."),
+            ("stackId", string(), "The stack ID passed to the function."),
         ]),
         required: names(&["physicalResourceId", "data", "stackId", "serviceToken", "bucket", "resourceType", "noEcho"]),
         ..ResourceSpec::default()

@@ -2,15 +2,14 @@
 
 use super::properties;
 use crate::package::data::Region;
+use crate::package::tags::{CREATE_ONLY_TAG, TAG};
 use crate::package::{
     DefaultValue, EnumType, EnumValue, ObjectType, Properties, Text, Token, TypeDefinition, TypeSpec,
 };
-use crate::package::tags::{CREATE_ONLY_TAG, TAG};
 
-/// All of them by token.
 pub(super) fn all(regions: &[Region]) -> Vec<(Token, TypeDefinition)> {
     let mut types = settings();
-    types.push(object("aws-native:index:AutoNaming", "How a name is generated.", auto_naming_rule()));
+    types.push(object("aws-native:index:AutoNaming", "Auto-naming settings.", auto_naming_rule()));
     types.push(tag(TAG, "A tag.", false));
     types.push(tag(CREATE_ONLY_TAG, "A tag that cannot be changed after creation.", true));
     types.push((Token::from("aws-native:index:Region"), TypeDefinition::Enum(region_enum(regions))));
@@ -33,25 +32,25 @@ fn tag(token: &str, description: &str, create_only: bool) -> (Token, TypeDefinit
 
 fn auto_naming_rule() -> Properties {
     properties(&[
-        ("maxLength", TypeSpec::Integer, "The longest allowed name."),
-        ("minLength", TypeSpec::Integer, "The shortest allowed name."),
+        ("maxLength", TypeSpec::Integer, "The maximum name length."),
+        ("minLength", TypeSpec::Integer, "The minimum name length."),
         ("propertyName", TypeSpec::String, "The property that gets the name."),
     ])
 }
 
-/// The types of settings: each once as a configuration variable and once as an input of the provider.
+/// Returns the types of the settings, each under a configuration token and a provider token.
 fn settings() -> Vec<(Token, TypeDefinition)> {
     let strings = || TypeSpec::array(TypeSpec::String);
     let mut auto_naming = properties(&[
         ("autoTrim", TypeSpec::Boolean, "Whether names that are too long are shortened."),
-        ("randomSuffixMinLength", TypeSpec::Integer, "The shortest allowed random suffix."),
+        ("randomSuffixMinLength", TypeSpec::Integer, "The minimum length of the random suffix."),
     ]);
     if let Some(length) = auto_naming.get_mut("randomSuffixMinLength") {
         length.extras_mut().default = Some(DefaultValue::Integer(1));
     }
     let role = |specific: &[(&str, TypeSpec, &str)]| {
         let session = [
-            ("durationSeconds", TypeSpec::Integer, "How long a session lasts, in seconds."),
+            ("durationSeconds", TypeSpec::Integer, "The session duration in seconds."),
             ("policy", TypeSpec::String, "A policy in JSON that restricts the session further."),
             ("policyArns", strings(), "ARNs of managed policies that restrict the session further."),
             ("roleArn", TypeSpec::String, "The ARN of the role."),
@@ -64,7 +63,7 @@ fn settings() -> Vec<(Token, TypeDefinition)> {
             ["aws-native:config:AssumeRole", "aws-native:index:ProviderAssumeRole"],
             "A role to assume for temporary credentials.",
             role(&[
-                ("externalId", TypeSpec::String, "The external ID that the role asks for."),
+                ("externalId", TypeSpec::String, "The external ID that the role requires."),
                 ("sourceIdentity", TypeSpec::String, "The source identity that CloudTrail records for the session."),
                 ("tags", TypeSpec::map(TypeSpec::String), "Tags of the session."),
                 ("transitiveTagKeys", strings(), "Keys of the tags that further sessions inherit."),
@@ -80,12 +79,12 @@ fn settings() -> Vec<(Token, TypeDefinition)> {
         ),
         (
             ["aws-native:config:DefaultTags", "aws-native:index:ProviderDefaultTags"],
-            "Tags for all resources that can have tags.",
+            "Default tags for all taggable resources.",
             properties(&[("tags", TypeSpec::map(TypeSpec::String), "The tags.")]),
         ),
         (
             ["aws-native:config:Endpoints", "aws-native:index:ProviderEndpoint"],
-            "Endpoints to use in place of the usual ones.",
+            "Custom service endpoints.",
             properties(&[
                 ("cloudcontrol", TypeSpec::String, "The endpoint of Cloud Control."),
                 ("cloudformation", TypeSpec::String, "The endpoint of CloudFormation."),
@@ -100,21 +99,17 @@ fn settings() -> Vec<(Token, TypeDefinition)> {
         ),
         (
             ["aws-native:config:IgnoreTags", "aws-native:index:ProviderIgnoreTags"],
-            "Tags to leave alone.",
+            "Tags to ignore.",
             properties(&[
-                ("keyPrefixes", strings(), "Prefixes of the keys to leave alone."),
-                ("keys", strings(), "Keys to leave alone."),
+                ("keyPrefixes", strings(), "Prefixes of the keys to ignore."),
+                ("keys", strings(), "Keys to ignore."),
             ]),
         ),
-        (
-            ["aws-native:config:AutoNaming", "aws-native:index:ProviderAutoNaming"],
-            "How names of resources are generated.",
-            auto_naming,
-        ),
+        (["aws-native:config:AutoNaming", "aws-native:index:ProviderAutoNaming"], "Auto-naming settings.", auto_naming),
     ];
     let mut types = Vec::with_capacity(2 * pairs.len());
     for (tokens, description, mut members) in pairs {
-        // Meant for the provider's types alone, but published on both.
+        // The Go provider sets this on both variants.
         members.iter_mut().for_each(|(_, property)| property.extras_mut().python_map_case = Some(false));
         types.extend(tokens.map(|token| object(token, description, members.clone())));
     }
@@ -131,7 +126,7 @@ fn region_enum(regions: &[Region]) -> EnumType {
         })
         .collect();
     values.sort_by(|a, b| a.name.cmp(&b.name));
-    EnumType { description: Some(Text::from("A region of AWS.")), values }
+    EnumType { description: Some(Text::from("An AWS region.")), values }
 }
 
 fn capitalized(word: &str) -> String {
@@ -147,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn regions_are_named_by_their_sections() {
+    fn region_members_are_pascal_case() {
         let region = |name: &str| Region { name: name.to_owned(), description: String::new() };
         let regions = region_enum(&[region("us-gov-west-1"), region("eusc-de-east-1")]);
         let names: Vec<_> = regions.values.iter().map(|value| value.name.as_str()).collect();

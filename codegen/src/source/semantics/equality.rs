@@ -1,4 +1,4 @@
-//! `equality.yaml`: where two values that differ mean the same to the service.
+//! `equality.yaml`: properties whose values a service normalizes.
 
 use cfn::Node;
 use cfn::schema::JsonType;
@@ -8,21 +8,21 @@ use serde::Deserialize;
 
 use crate::source::yaml::Located;
 
-/// Inputs that are compared in a special way.
+/// A custom comparison for some inputs.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EqualityRule {
-    /// How.
+    /// The comparison.
     pub hint: Hint,
-    /// CloudFormation names of properties, exactly: whatever is called so at any depth, where the hint fits its type.
+    /// Exact CloudFormation property names. They match at any depth if the hint applies to their type.
     #[serde(default)]
     pub names: Vec<Located<String>>,
-    /// Single properties.
+    /// Individual properties.
     #[serde(default)]
     pub paths: Vec<Located<TypePath>>,
-    /// What the service does.
+    /// The service behavior that justifies the rule.
     pub reason: String,
-    /// Where that can be looked up.
+    /// Link to supporting documentation.
     pub link: String,
 }
 
@@ -33,32 +33,31 @@ pub struct TypePath {
     /// CloudFormation type name.
     #[serde(rename = "type")]
     pub cfn_type: String,
-    /// CloudFormation names down to the property, joined by `/`, with `*` for the elements of a list.
+    /// CloudFormation property path, separated by `/`, with `*` for list elements.
     pub path: String,
 }
 
-/// Why two different values may mean the same.
+/// A kind of equivalence between values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Hint {
-    /// The service takes a name or id and returns the ARN that ends in it, or the other way round.
+    /// A name or ID equals the ARN that ends in it.
     ArnOrId,
-    /// Capitals do not count.
+    /// Case is ignored.
     CaseInsensitive,
-    /// The text is a JSON document: its layout and the order of its members do not count.
+    /// A JSON string, whose whitespace and key order are ignored.
     JsonDocument,
-    /// An IAM policy document: order within it does not count, and one value is a list of that value.
+    /// An IAM policy document: order is ignored, and a value equals a list of that value.
     PolicyDocument,
-    /// A dot at the end of a domain name does not count.
+    /// The trailing dot of a domain name is ignored.
     TrailingDot,
-    /// The service returns a number as text or the other way round.
+    /// A number equals its string representation.
     NumberAsText,
-    /// The service completes a version: `8.0` stands for `8.0.35`.
+    /// The service completes a version: `8.0` matches `8.0.35`.
     VersionPrefix,
 }
 
 impl Hint {
-    /// As the metadata has it.
     pub(crate) fn model(self) -> EqualityHint {
         match self {
             Self::ArnOrId => EqualityHint::ArnOrId,
@@ -71,7 +70,7 @@ impl Hint {
         }
     }
 
-    /// Whether it can be about values of this schema.
+    /// Whether the hint applies to values of this schema.
     pub(crate) fn fits(self, node: &Node) -> bool {
         let has = |ty| node.types.contains(ty);
         match self {
@@ -84,12 +83,11 @@ impl Hint {
     }
 }
 
-/// The hint for a property of a type: rule, position of the name or path within it, and the hint. Single properties come
-/// before names.
+/// Returns a property's rule index, index within the rule, and hint. Paths take precedence over names.
 pub(crate) fn rule(rules: &[Located<EqualityRule>], cfn_type: &str, path: &str) -> Option<(usize, usize, Hint)> {
-    let is_it = |one: &Located<TypePath>| one.value.cfn_type == cfn_type && one.value.path == path;
+    let is_match = |one: &Located<TypePath>| one.value.cfn_type == cfn_type && one.value.path == path;
     let single = rules.iter().enumerate().find_map(|(index, rule)| {
-        let position = rule.value.paths.iter().position(is_it)?;
+        let position = rule.value.paths.iter().position(is_match)?;
         Some((index, rule.value.names.len() + position, rule.value.hint))
     });
     let name = path.rsplit('/').find(|segment| *segment != "*").unwrap_or_default();

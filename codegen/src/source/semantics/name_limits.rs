@@ -1,10 +1,10 @@
-//! `name-limits.yaml`: real limits of names where the schema is silent or wrong.
+//! `name-limits.yaml`: name constraints that schemas omit or get wrong.
 
 use metadata::model::{self, AutoName};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-/// The limits of one type's names. What is left out is as the schema says.
+/// Name constraints of one type. Omitted fields default to the schema's.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NameLimit {
@@ -13,56 +13,56 @@ pub struct NameLimit {
     pub cfn_type: String,
     /// CloudFormation name of the property that gets a generated name.
     pub property: String,
-    /// Shortest allowed name, in characters.
+    /// Minimum length in characters.
     pub min: Option<u32>,
-    /// Longest allowed name, in characters.
+    /// Maximum length in characters.
     pub max: Option<u32>,
-    /// `lower` where the service refuses capitals.
+    /// `lower` if the service rejects uppercase letters.
     pub letters: Option<Letters>,
-    /// What joins the parts of a generated name: where a dash is refused, or where it is taken against the schema's pattern.
+    /// Overrides the separator derived from the schema's pattern.
     pub separator: Option<Separator>,
-    /// An ending that another property demands.
+    /// A suffix that another property requires.
     pub suffix: Option<Suffix>,
-    /// What of this the published metadata has too; it never gains anything.
+    /// The constraints that the Go provider's metadata also has. Do not add to this list.
     #[serde(default)]
     pub published: Vec<Published>,
-    /// Which lengths the pinned schemas state by now. They stay for older schemas, of which the published metadata must come
-    /// out as well (`docs/dev/parity.md`).
+    /// Lengths that the pinned schemas now declare. They are retained for parity on older schemas
+    /// (`docs/dev/parity.md`).
     #[serde(default)]
     pub stated: Vec<Length>,
-    /// The page of the service's documentation that states the limit.
+    /// Link to the documentation of the limit.
     pub link: String,
-    /// What else a reader should know.
+    /// A free-form note.
     pub note: Option<String>,
 }
 
-/// Which letters a service allows.
+/// The letter case that a service allows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Letters {
-    /// No capitals.
+    /// Lowercase only.
     Lower,
 }
 
-/// What joins the parts of a name.
+/// The separator in a generated name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Separator {
-    /// `-`, which the schema's pattern leaves out and the service takes.
+    /// `-`, if the service accepts it although the pattern does not.
     Dash,
     /// `_`.
     Underscore,
-    /// Nothing.
+    /// No separator.
     Nothing,
 }
 
-/// An ending that names must have when another property is true. It counts towards the longest name.
+/// A suffix required when another property is true. It counts toward the maximum length.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Suffix {
     /// SDK name of the other property.
     pub when: String,
-    /// The ending.
+    /// The suffix.
     pub text: String,
 }
 
@@ -96,18 +96,17 @@ impl Length {
 }
 
 impl NameLimit {
-    /// Says of `idle`, the parts that change nothing, and of `stated` what is wrong with each.
-    pub(crate) fn faults(&self, idle: &[&'static str]) -> Vec<String> {
+    /// Reports mismatches between the `redundant` fields and those declared in `stated`.
+    pub(crate) fn faults(&self, redundant: &[&'static str]) -> Vec<String> {
         let stated: Vec<_> = self.stated.iter().map(|length| length.part()).collect();
-        let idle_parts = idle.iter().filter(|part| !stated.contains(part));
-        let idle_parts = idle_parts.map(|part| format!("{part} of {} is what the schema says already", self.cfn_type));
-        let unstated = stated.iter().filter(|part| !idle.contains(part));
+        let redundant_parts = redundant.iter().filter(|part| !stated.contains(part));
+        let redundant_parts = redundant_parts.map(|part| format!("{part} of {} repeats the schema", self.cfn_type));
+        let unstated = stated.iter().filter(|part| !redundant.contains(part));
         let unstated = unstated.map(|part| format!("the schema of {} does not state {part}", self.cfn_type));
-        idle_parts.chain(unstated).collect()
+        redundant_parts.chain(unstated).collect()
     }
 
-    /// Adds to `name` what the published metadata has of this entry; lengths of the schema win. Returns the parts that
-    /// change it.
+    /// Applies the published constraints to `name`, unless the schema sets them. Returns the fields that changed it.
     pub(crate) fn publish(&self, name: &mut AutoName) -> Vec<&'static str> {
         let mut effective = Vec::new();
         if self.published.contains(&Published::Lengths) {
@@ -125,17 +124,17 @@ impl NameLimit {
         effective
     }
 
-    /// Makes `name`, which has what the schema says, what this entry says; returns the parts that change nothing.
+    /// Applies all constraints to `name`. Returns the fields that had no effect.
     pub(crate) fn complete(&self, name: &mut AutoName) -> Vec<&'static str> {
-        let mut idle = Vec::new();
+        let mut redundant = Vec::new();
         if let Some(min) = self.min {
-            set(&mut name.min_length, min, "min", &mut idle);
+            set(&mut name.min_length, min, "min", &mut redundant);
         }
         if let Some(max) = self.max {
-            set(&mut name.max_length, max, "max", &mut idle);
+            set(&mut name.max_length, max, "max", &mut redundant);
         }
         if let Some(Letters::Lower) = self.letters {
-            set(&mut name.form.lower_case, true, "letters", &mut idle);
+            set(&mut name.form.lower_case, true, "letters", &mut redundant);
         }
         if let Some(separator) = self.separator {
             let separator = match separator {
@@ -143,20 +142,20 @@ impl NameLimit {
                 Separator::Underscore => model::Separator::Underscore,
                 Separator::Nothing => model::Separator::Nothing,
             };
-            set(&mut name.form.separator, separator, "separator", &mut idle);
+            set(&mut name.form.separator, separator, "separator", &mut redundant);
         }
         if let Some(suffix) = &self.suffix {
             name.suffix_rule = Some(suffix.rule());
         }
-        idle
+        redundant
     }
 }
 
-fn set<T: PartialEq>(place: &mut T, value: T, part: &'static str, idle: &mut Vec<&'static str>) {
-    if *place == value {
-        idle.push(part);
+fn set<T: PartialEq>(target: &mut T, value: T, part: &'static str, redundant: &mut Vec<&'static str>) {
+    if *target == value {
+        redundant.push(part);
     }
-    *place = value;
+    *target = value;
 }
 
 impl Suffix {

@@ -1,17 +1,17 @@
-//! `sets.yaml`: lists of identities, whose order and duplicates carry no meaning although the schema does not say so.
+//! `sets.yaml`: lists that services treat as sets although the schema does not declare it.
 
 use schemars::JsonSchema;
 use serde::Deserialize;
 
 use crate::source::yaml::Located;
 
-/// Which lists are sets.
+/// Rules that identify sets.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SetRules {
     /// Rules by the property's name.
     pub rules: Vec<Located<SetRule>>,
-    /// Lists that a rule would take for sets.
+    /// Ordered lists that a rule would otherwise match.
     #[serde(default)]
     pub exceptions: Vec<Located<SetException>>,
 }
@@ -22,29 +22,29 @@ pub struct SetRules {
 pub struct SetRule {
     /// `Name` for lists of strings in every type; `AWS::Service::Type/Name` for any list in one type.
     pub names: Vec<Located<String>>,
-    /// Why order means nothing.
+    /// The reason that order is irrelevant.
     pub reason: String,
-    /// Where that can be looked up.
+    /// Link to supporting documentation.
     pub link: String,
 }
 
-/// A list that is none although it is called like one.
+/// An ordered list whose name matches a rule.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SetException {
     /// CloudFormation type name.
     #[serde(rename = "type")]
     pub cfn_type: String,
-    /// CloudFormation names down to the list, joined by `/`, with `*` for the elements of a list.
+    /// CloudFormation property path, separated by `/`, with `*` for list elements.
     pub path: String,
-    /// What its order means.
+    /// The reason that order matters.
     pub reason: String,
-    /// Where that can be looked up.
+    /// Link to supporting documentation.
     pub link: String,
 }
 
 impl SetRules {
-    /// The rule, and the name within it, that takes a list at `path` for a set.
+    /// Returns the indices of the rule and name that match the list at `path`.
     pub(crate) fn rule(&self, cfn_type: &str, path: &str, of_strings: bool) -> Option<(usize, usize)> {
         let name = path.rsplit('/').find(|segment| *segment != "*")?;
         let applies = |known: &str| match known.strip_suffix(name) {
@@ -58,10 +58,10 @@ impl SetRules {
         })
     }
 
-    /// The exception for that list.
+    /// Returns the index of the exception for the list at `path`.
     pub(crate) fn exception(&self, cfn_type: &str, path: &str) -> Option<usize> {
-        let is_it =
+        let is_match =
             |exception: &Located<SetException>| exception.value.cfn_type == cfn_type && exception.value.path == path;
-        self.exceptions.iter().position(is_it)
+        self.exceptions.iter().position(is_match)
     }
 }

@@ -1,5 +1,5 @@
 //! A small checkout and the commands in it, for the tests that run them as people do.
-#![allow(clippy::unwrap_used, dead_code, reason = "a test may stop at the first surprise; no test uses everything")]
+#![allow(clippy::unwrap_used, dead_code, reason = "tests may panic; no test uses everything")]
 
 use std::fs;
 use std::io::Write;

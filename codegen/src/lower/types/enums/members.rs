@@ -1,4 +1,4 @@
-//! Names of the members of an enum.
+//! Names enum members.
 
 use crate::compat::names::Member;
 use crate::package::EnumValue;
@@ -12,18 +12,18 @@ pub(super) type Locked<'l> = BTreeMap<&'l str, &'l Member>;
 /// The members of an enum.
 pub(super) struct Members<'t> {
     pub(super) values: Vec<EnumValue>,
-    /// By which rule each value has its name.
+    /// The rule that named each value.
     pub(super) rules: Vec<(&'t str, Rule)>,
 }
 
-/// Named values in order, each value once. A locked value keeps its name. Of other values with one name the first has it,
-/// and the rest take the next free number; where published SDKs have the enum without those, they stay left out.
+/// Names the distinct values in order. Locked values keep their names. Later values with a duplicate name are numbered,
+/// or dropped if `publishes_first_only` is set.
 pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, locked: &Locked<'_>) -> Members<'t> {
     let mut known = HashSet::new();
     let values: Vec<&str> = values.iter().map(String::as_str).filter(|value| known.insert(*value)).collect();
     let mut taken: HashSet<String> = HashSet::new();
     let mut names: Vec<Option<(String, Rule)>> = vec![None; values.len()];
-    // What is published comes before what returns.
+    // Current members take precedence over restored ones.
     for gone in [false, true] {
         for (name, value) in names.iter_mut().zip(&values) {
             let own = locked.get(value).filter(|member| member.gone == gone).map(|member| &member.text);
@@ -51,13 +51,13 @@ pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, lock
     members
 }
 
-/// By which rule each value has its locked name: the one that gives it without the lock as well, or else the lock.
-pub(super) fn rules_beside_lock<'t>(
-    texts: &'t [String],
+/// Attributes each name to the rule that would produce it without the lock, or else to the lock.
+pub(super) fn rules_with_lock<'t>(
+    strings: &'t [String],
     publishes_first_only: bool,
     locked: &Members<'t>,
 ) -> Vec<(&'t str, Rule)> {
-    let free = members(texts, publishes_first_only, &Locked::default());
+    let free = members(strings, publishes_first_only, &Locked::default());
     let names = free.values.iter().map(|value| value.name.as_str());
     let free: BTreeMap<&str, (&str, Rule)> =
         free.rules.iter().zip(names).map(|((value, rule), name)| (*value, (name, *rule))).collect();
@@ -69,20 +69,20 @@ pub(super) fn rules_beside_lock<'t>(
     named.map(rule).collect()
 }
 
-/// Whether no other value may take the name of a locked one: it has gone, or the name does not follow from the value.
-/// The plain name of a value that is absent from a list goes to another spelling of it, as published.
+/// Whether a locked name is unavailable to other values: it was removed, or is not derived from its value. Otherwise
+/// another spelling of the value may take it, as in the Go provider.
 fn is_reserved(value: &str, member: &Member) -> bool {
     member.gone || member.text != member_name(value).0
 }
 
-/// The name of one value that no other value competes for, with the rule that gives it.
+/// Returns a value's default name and the rule that produced it.
 fn member_name(value: &str) -> (String, Rule) {
     let name = enum_member(value);
     match name.as_str() {
         "" if value.is_empty() => ("Empty".to_owned(), Rule::MemberEmpty),
-        // SDK generators know a name for it, and published SDKs have that one.
+        // SDK generators name this member themselves.
         "" if value == "*" => (name, Rule::MemberStar),
-        // No character of the value can stand in a name; its code points can.
+        // The value has no identifier characters.
         "" => {
             let code_points = value.chars().map(|character| format!("U{:04X}", u32::from(character))).collect();
             (code_points, Rule::MemberCodePoints)
@@ -93,7 +93,7 @@ fn member_name(value: &str) -> (String, Rule) {
     }
 }
 
-/// The name with the next free number behind it; `next` has the number that comes next by name, all before it are taken.
+/// Appends the next free number. `next` caches the first candidate for each name.
 fn numbered(name: String, next: &mut HashMap<String, usize>, taken: &mut HashSet<String>) -> String {
     let number = next.entry(name.clone()).or_insert(2);
     loop {
@@ -121,7 +121,7 @@ mod tests {
                     ("OmniVore3", "omniVore"),
                 ][..],
             ),
-            // A number never takes the name of a value that has it by itself.
+            // Numbering skips the default names of other values.
             (&["a", "A", "a2"], &[("A", "a"), ("A3", "A"), ("A2", "a2")]),
             (&["a", "a"], &[("A", "a")]),
             (&["--", "ö"], &[("U002DU002D", "--"), ("U00F6", "ö")]),
@@ -144,22 +144,22 @@ mod tests {
     #[test]
     fn locked_values_keep_their_names() {
         for (values, locked, expected) in [
-            // The name that a number gave stays when the value comes first now.
+            // A numbered name survives reordering.
             (&["A", "a"][..], &[("a", "A", false), ("A", "A2", false)][..], &[("A2", "A"), ("A", "a")][..]),
-            // A newcomer before them takes a number of its own.
+            // A new value gets a new number.
             (
                 &["á", "-a", "A", "a"],
                 &[("a", "A", false), ("A", "A2", false)],
                 &[("U00E1", "á"), ("A3", "-a"), ("A2", "A"), ("A", "a")],
             ),
-            // What has gone keeps its name, also while it is away, and gets it back.
+            // A removed value's name stays reserved and is restored with it.
             (&["A"], &[("a", "A", true)], &[("A2", "A")]),
             (&["a", "A"], &[("a", "A", true)], &[("A", "a"), ("A2", "A")]),
             (&["b"], &[("a", "A", false), ("A", "A2", false)], &[("B", "b")]),
             (&["a2"], &[("a", "A", false), ("A", "A2", false)], &[("A22", "a2")]),
-            // Another spelling of an absent value has the name, as published.
+            // Another spelling of an absent value takes its name.
             (&["A"], &[("a", "A", false)], &[("A", "A")]),
-            // Both spellings had it one after the other.
+            // Both spellings have had the name.
             (&["a", "A"], &[("a", "A", true), ("A", "A", false)], &[("A2", "a"), ("A", "A")]),
         ] {
             let locked: Vec<(&str, Member)> = locked
@@ -178,8 +178,8 @@ mod tests {
 
     #[track_caller]
     fn check_locked(values: &[&str], publishes_first_only: bool, locked: &Locked<'_>, expected: &[(&str, &str)]) {
-        let texts: Vec<String> = values.iter().map(|value| (*value).to_owned()).collect();
-        let members = members(&texts, publishes_first_only, locked);
+        let strings: Vec<String> = values.iter().map(|value| (*value).to_owned()).collect();
+        let members = members(&strings, publishes_first_only, locked);
         let found: Vec<_> = members.values.iter().map(|member| (member.name.as_str(), member.value.as_str())).collect();
         assert_eq!(found, expected, "{values:?}");
     }
