@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../../docs/schemas/overlay.schema.json
 type: AWS::CloudFormation::Stack
 reason: >-
-  The pinned source allows six types for a stack parameter, since its own users may write numbers in a template.
-  Stack parameters are text, and published SDKs have a map of strings. It also knows a nested stack in a template alone,
-  where the template's address is required; through Cloud Control a stack has a name, a template or its address, and what
-  the published SDKs read and set beside them.
+  cfn-lint allows six types for a stack parameter, because templates may use numbers; published SDKs have a map of strings.
+  It also models only nested stacks, which require a template URL. Through Cloud Control, a stack has a name, a template
+  body or URL, and the other properties of the published SDKs.
 link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-stack.html
 patch:
   - op: replace

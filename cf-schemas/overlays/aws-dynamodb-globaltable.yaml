@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schemas/overlay.schema.json
 type: AWS::DynamoDB::GlobalTable
 reason: >-
-  The pinned source made the definition KeySchema a list with positional rules, so that its element type lost
+  cfn-lint made the definition KeySchema a list with positional rules, so that its element type lost
   its name. Published SDKs have a list of the object type KeySchema in three places.
 link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-properties-dynamodb-globaltable-keyschema.html
 patch:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/schemas/overlay.schema.json
 type: AWS::DynamoDB::Table
 reason: >-
-  The pinned source made the definition KeySchema a list with positional rules and properties beside them, so
-  that a reader takes the list for an object and its elements' names are not converted. Published SDKs have a
+  cfn-lint made the definition KeySchema a list with positional rules and properties beside them, so
+  that the list is lowered as an object and its elements' names are not converted. Published SDKs have a
   list of the object type KeySchema, or free-form JSON at the top.
 link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-properties-dynamodb-table-keyschema.html
 patch:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schemas/overlay.schema.json
 type: AWS::Lambda::Function
 reason: >-
-  The pinned source allows six types for an environment variable, since its own users may write numbers in a
+  cfn-lint allows six types for an environment variable, since its own users may write numbers in a
   template. Lambda keeps text, and published SDKs have a map of strings.
 link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-properties-lambda-function-environment.html
 patch:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schemas/equality.schema.json
 #
-# Inputs of which two different values mean the same to the service. `names` counts for every input that is called so, at
-# any depth, where the hint fits its type; `paths` names single ones and comes first. What finds nothing fails generation.
+# Inputs whose values the service normalizes. `names` matches every input of that name, at
+# any depth, if the hint applies to its type; `paths` matches single inputs and takes precedence. Unused entries are reported.
 # Normalizations that a schema states itself (propertyTransform) do not belong here.
 
 - hint: arn-or-id
@@ -47,18 +47,18 @@
   link: https://docs.aws.amazon.com/redshift/latest/APIReference/API_CreateCluster.html
 - hint: policy-document
   names: [PolicyDocument, AssumeRolePolicyDocument, KeyPolicy, RepositoryPolicyText, ResourcePolicy]
-  reason: Order of statements, actions, resources and condition values means nothing, and one value is a list of it.
+  reason: Order of statements, actions, resources and condition values is irrelevant, and a value equals a list of that value.
   link: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_grammar.html
 - hint: json-document
   paths:
     - { type: 'AWS::CloudWatch::Dashboard', path: DashboardBody }
     - { type: 'AWS::SSM::Document', path: Content }
     - { type: 'AWS::StepFunctions::StateMachine', path: DefinitionString }
-  reason: The text is a JSON document, which the service may print in another layout.
+  reason: The string is a JSON document, which the service may reformat.
   link: https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/CloudWatch-Dashboard-Body-Structure.html
 - hint: json-document
   names: [EventPattern]
-  reason: An event pattern is a JSON document, which the service may print in another layout.
+  reason: An event pattern is a JSON document, which the service may reformat.
   link: https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-event-patterns.html
 - hint: trailing-dot
   names: [DomainName, HostedZoneName]
@@ -75,5 +75,5 @@
   paths:
     - { type: 'AWS::RDS::DBInstance', path: AllocatedStorage }
     - { type: 'AWS::RDS::DBInstance', path: Port }
-  reason: The schema has text where the service has a whole number.
+  reason: The schema declares a string, but the service uses an integer.
   link: https://docs.aws.amazon.com/AmazonRDS/latest/APIReference/API_CreateDBInstance.html

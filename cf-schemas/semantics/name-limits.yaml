@@ -1,13 +1,10 @@
 # yaml-language-server: $schema=../../docs/schemas/name-limits.schema.json
 #
-# Limits of generated names where a schema is silent or wrong: lengths in characters, `letters: lower` where capitals are
-# refused, `separator` where a dash is refused (`dash` where the schema's pattern leaves it out and the service takes it),
-# `suffix` where another input demands an ending. One line per type.
-# A name that the service takes stays as published. So nothing stands here of services that store names in lower case but
-# take capitals (RDS, ElastiCache, Neptune, Glue, Keyspaces): equality.yaml has these.
-# What schemas say themselves (maxLength, also behind a $ref; a pattern from ^ to $; the letters of a pattern that is one
-# class of characters) does not belong here: a part that changes nothing fails generation. `published` names what the
-# published metadata has too, and never grows; `stated` names lengths that the pinned schemas state and older ones do not.
+# Constraints on generated names that a schema omits or gets wrong, one line per type. The JSON Schema describes the fields.
+# Names that a service accepts must stay as the Go provider generates them. Services that accept uppercase but store
+# lowercase (RDS, ElastiCache, Neptune, Glue, Keyspaces) therefore belong in equality.yaml.
+# Do not repeat what the schema declares (lengths, also through a $ref or an anchored pattern, and the alphabet of a
+# single-class pattern): fields without effect are reported.
 
 - { type: AWS::AmazonMQ::Configuration, property: Name, min: 1, max: 150, link: 'https://docs.aws.amazon.com/amazon-mq/latest/api-reference/configurations.html' }
 - { type: AWS::ApiGateway::Model, property: Name, separator: nothing, link: 'https://docs.aws.amazon.com/apigateway/latest/api/API_CreateModel.html' }

@@ -1,31 +1,31 @@
 # yaml-language-server: $schema=../../docs/schemas/sets.schema.json
 #
-# Lists whose order means nothing, although the schema does not say insertionOrder: false.
+# Lists whose order is irrelevant, although the schema lacks insertionOrder: false.
 # `Name` applies to every list of strings with that name, at any depth. `AWS::Service::Type/Name` applies to the lists with
-# that name in one type, whatever their elements. A name that finds nothing fails generation, as does an unneeded exception.
-# Lists in which order decides stay out: layers of a Lambda function, termination policies, statuses, search domains.
+# that name in one type, whatever their elements. Unused names and exceptions are reported.
+# Do not add lists whose order matters: layers of a Lambda function, termination policies, statuses, search domains.
 
 rules:
   - names: [SecurityGroupIds, SecurityGroups, VpcSecurityGroupIds, SecurityGroupIdList, VPCSecurityGroups, DBSecurityGroups, CacheSecurityGroupNames]
-    reason: All groups of a network interface apply together; services return them in an order of their own.
+    reason: All groups of a network interface apply together; services return them in any order.
     link: https://docs.aws.amazon.com/vpc/latest/userguide/vpc-security-groups.html
   - names: [SubnetIds, Subnets]
-    reason: The service places things in any of the subnets; it returns them in an order of its own.
+    reason: The service places resources in any of the subnets; it returns them in any order.
     link: https://docs.aws.amazon.com/vpc/latest/userguide/configure-subnets.html
   - names: [ManagedPolicyArns]
     reason: All attached policies are evaluated together.
     link: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_evaluation-logic.html
   - names: [AvailabilityZones]
-    reason: The service spreads things over all of the zones; it returns them in an order of its own.
+    reason: The service spreads resources over all of the zones; it returns them in any order.
     link: https://docs.aws.amazon.com/autoscaling/ec2/userguide/auto-scaling-benefits.html
   - names: [LoadBalancerNames]
     reason: A group registers with all of them.
     link: https://docs.aws.amazon.com/autoscaling/ec2/userguide/attach-load-balancer-asg.html
   - names: [EventCategories, SourceIds]
-    reason: A subscription is about any of them.
+    reason: A subscription matches any of them.
     link: https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_Events.html
   - names: [EnableCloudwatchLogsExports]
-    reason: Each kind of log is exported for itself.
+    reason: Each kind of log is exported independently.
     link: https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_LogAccess.Procedural.UploadtoCloudWatch.html
   - names: [AllowedMethods, CachedMethods, AllowedHeaders, AllowedOrigins, ExposedHeaders, AllowHeaders, AllowMethods, AllowOrigins, ExposeHeaders]
     reason: A request is matched against all of the methods, headers or origins.

@@ -7,8 +7,8 @@ pub mod names;
 pub mod regions;
 pub mod report;
 pub mod services;
-mod share;
 pub mod typed;
+mod work_queue;
 
 use std::io::{self, BufWriter, Write};
 

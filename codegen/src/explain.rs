@@ -1,14 +1,6 @@
-//! Why something is called what it is called and has the type that it has: one name at a time, for people and as JSON.
+//! Explains how a name or type was derived.
 //!
-//! Everything is taken from what the lowering noted down ([`crate::lower::trace`]) and from the package that it made; no rule
-//! is applied again here.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | `subject` | what a name or a pointer means |
-//! | `marks` | why something is required, replaces, cannot be read … |
-//! | `corrections` | which overlays changed the places that decided |
-//! | `text` | an explanation as people read it |
+//! Explanations come from [`crate::lower::trace`] and the finished package; no rule is evaluated again.
 
 mod corrections;
 mod marks;
@@ -27,61 +19,61 @@ use crate::source::overlay::Overlays;
 use serde::Serialize;
 use subject::Subject;
 
-/// Why something is as it is.
+/// The derivation of one item.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Explanation {
-    /// What is explained: a token, `TOKEN.property`, `ENUM.Member`, or a type and a pointer.
+    /// A token, `TOKEN.property`, `ENUM.Member`, or a type and a pointer.
     pub subject: String,
     /// `resource`, `getter`, `property`, `object type`, `enum type`, `enum member` or `schema node`.
     pub kind: &'static str,
     /// Its CloudFormation name: a type, a property, a value.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cfn_name: Option<String>,
-    /// The resource type whose schema decided.
+    /// The resource type whose schema defines it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cfn_type: Option<String>,
     /// The file of that schema.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
-    /// Where in it.
+    /// JSON pointer into that schema.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pointer: Option<String>,
     /// The rules that gave the name.
     pub name: Vec<Described>,
-    /// The type as the package has it.
+    /// The package type.
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     pub ty: Option<String>,
-    /// How the type came about, from the outside inwards.
+    /// The derivation of the type, outermost first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<ExplainedStep>,
-    /// What programs may and must do with it.
+    /// Flags such as required and create-only.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub marks: Vec<Mark>,
-    /// What is in it: properties with their types, members with their values.
+    /// Its properties or enum members.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub members: Vec<String>,
-    /// Other resource types that have the type too; the last one in order of name decides what is in it.
+    /// Other resource types that share the type. The last in name order determines its contents.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub shared_with: Vec<String>,
-    /// What else a reader should know, a sentence each.
+    /// Additional notes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub remarks: Vec<String>,
-    /// The corrections that changed the places above.
+    /// The overlay operations that affect it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub corrections: Vec<ExplainedCorrection>,
 }
 
-/// A schema node on the way to a type.
+/// One step in the derivation of a type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ExplainedStep {
-    /// How far inside, from 0.
+    /// Zero-based nesting depth.
     pub depth: usize,
-    /// The node's place.
+    /// JSON pointer of the node.
     pub pointer: String,
-    /// What decided.
+    /// The rules applied.
     pub rules: Vec<Described>,
-    /// The type that came of it.
+    /// The resulting type.
     #[serde(rename = "type")]
     pub ty: String,
 }
@@ -91,23 +83,22 @@ pub struct ExplainedStep {
 pub struct ExplainedCorrection {
     /// The overlay's file, line and column.
     pub place: String,
-    /// What it does, and where in the schema.
+    /// The operation and its path.
     pub operation: String,
-    /// Why.
+    /// The overlay's reason.
     pub reason: String,
-    /// Where that can be looked up.
+    /// Link to supporting documentation.
     pub link: String,
 }
 
-/// Explains what `query` names: a token, a CloudFormation type, either with a property behind a dot (`Type.a.b`) or a
-/// JSON pointer (`Type/properties/A`), or a member of an enum. Capitals do not count. `#/types/` in front of a token means
-/// the nested type where a resource has the token too.
+/// Explains a token or CloudFormation type, optionally followed by `.a.b` or `/properties/A`, ignoring case. The prefix
+/// `#/types/` selects a nested type that has the same token as a resource.
 ///
-/// `output` is that of a run with [`crate::Input::trace`]; `overlays` are the corrections that its schemas have.
+/// `output` must come from a run with [`crate::Input::trace`].
 ///
 /// # Errors
 ///
-/// [`ExplainError`], when there is nothing of that name.
+/// [`ExplainError`] if `query` matches nothing.
 pub fn explain(output: &Output, overlays: &Overlays, query: &str) -> Result<Explanation, ExplainError> {
     let subject = subject::find(output, query)?;
     let mut explanation = match &subject {
@@ -157,17 +148,16 @@ impl Explanation {
     }
 }
 
-/// A type in short, tokens whole.
 fn type_text(spec: &TypeSpec) -> String {
     type_notation(spec).replace('#', "")
 }
 
-/// A step and what is inside it, but not the properties of types of their own.
+/// Returns a step and its descendants, except the properties of named types.
 fn steps(trace: &ResourceTrace, root: usize) -> Vec<ExplainedStep> {
     let mut depths: Vec<(usize, usize)> = vec![(root, 0)];
     for (index, step) in trace.steps.iter().enumerate().skip(root + 1) {
-        let around = depths.iter().find(|(known, _)| Some(*known) == step.parent);
-        if let (Some((_, depth)), None) = (around.copied(), &step.member) {
+        let enclosing = depths.iter().find(|(known, _)| Some(*known) == step.parent);
+        if let (Some((_, depth)), None) = (enclosing.copied(), &step.member) {
             depths.push((index, depth + 1));
         }
     }
@@ -190,9 +180,7 @@ fn resource(output: &Output, trace: &ResourceTrace) -> Explanation {
         None => Some(format!("getter: {}", trace.getter)),
         Some(reason) => Some(format!("no getter: {reason}")),
     });
-    explanation.remarks.extend(
-        trace.generated_name.as_ref().map(|name| format!("{name} gets a generated name where programs give none")),
-    );
+    explanation.remarks.extend(trace.generated_name.as_ref().map(|name| format!("{name} is auto-named if omitted")));
     if output.package.types.contains_key(trace.token.as_str()) {
         explanation.remarks.push(format!("a nested type has the same token: #/types/{}", trace.token));
     }
@@ -254,14 +242,15 @@ fn others(output: &Output, trace: &ResourceTrace, token: &str) -> Vec<String> {
     subject::of_module(output, token).filter(has).map(|other| other.cfn_type.clone()).collect()
 }
 
-/// The naming rules of a type: those of the step that made it, and of the references that lead there.
+/// Returns the naming rules of the step that registered a type and of the reference to it.
 fn names_of_type(trace: &ResourceTrace, step: &Step) -> Vec<Rule> {
-    let around = step.parent.and_then(|parent| trace.steps.get(parent)).filter(|around| around.result == step.result);
-    let rules = around.into_iter().chain([step]).flat_map(|step| step.rules.iter().copied());
+    let enclosing =
+        step.parent.and_then(|parent| trace.steps.get(parent)).filter(|enclosing| enclosing.result == step.result);
+    let rules = enclosing.into_iter().chain([step]).flat_map(|step| step.rules.iter().copied());
     rules.filter(|rule| rule.is_about_names()).collect()
 }
 
-/// A nested type, with the rules and the place of the step that decided about it.
+/// Explains a nested type.
 fn nested(output: &Output, token: &str, kind: &'static str) -> Explanation {
     let Some(trace) = subject::decided_by(output, token) else {
         return Explanation::new(token, kind, &[Rule::HandWritten]);
@@ -317,7 +306,7 @@ fn member(output: &Output, token: &str, definition: &EnumType, index: usize) -> 
     }
 }
 
-/// Which rule gave a value its name: that of the resource type that decided about the enum, or else of one that shares it.
+/// Returns the rule that named an enum value, searching all resources that share the enum.
 fn rule_of_value(output: &Output, token: &str, value: &str) -> Option<Rule> {
     let steps = subject::of_module(output, token).rev().filter_map(|trace| trace.steps.get(trace.step_of_type(token)?));
     steps.flat_map(|step| &step.values).find(|(of, _)| of == value).map(|(_, rule)| *rule)
@@ -335,7 +324,6 @@ fn node(trace: &ResourceTrace, index: usize) -> Explanation {
     explanation
 }
 
-/// The definition of a token in the package.
 fn definition<'o>(output: &'o Output, token: &str) -> Option<&'o TypeDefinition> {
     output.package.types.get(token)
 }

@@ -1,7 +1,4 @@
-//! `pulumi-gen-aws-native`: from CloudFormation resource type schemas to everything that is generated.
-//!
-//! The commands are the edge: they read files, write files and speak to people. What they do with schemas is in the
-//! library.
+//! The `pulumi-gen-aws-native` binary. The commands do the I/O; the library does the conversion.
 
 mod commands;
 
@@ -9,7 +6,7 @@ use std::process::ExitCode;
 
 use clap::Parser;
 
-/// A run makes and drops millions of small values: a quarter less time than with the system's allocator.
+/// A run makes millions of small allocations; mimalloc saves a quarter of the time.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -17,7 +14,7 @@ fn main() -> ExitCode {
     let cli = commands::Cli::parse();
     match cli.run() {
         Ok(commands::Outcome::Done) => ExitCode::SUCCESS,
-        Ok(commands::Outcome::Refused) => ExitCode::from(2),
+        Ok(commands::Outcome::Rejected) => ExitCode::from(2),
         Err(error) => {
             commands::report_error(&error);
             ExitCode::FAILURE

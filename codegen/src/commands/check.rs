@@ -1,4 +1,4 @@
-//! `check`: whether what `generate` would write is what is there.
+//! The `check` command: verifies that the generated files are current.
 
 use std::path::Path;
 
@@ -11,12 +11,12 @@ use super::timing::Stages;
 use super::workspace::Workspace;
 use super::{InputArgs, changes, names, ownership, pipeline, published};
 
-/// Fails with the paths that differ. Waits for a run that is writing, and believes no stamp.
+/// Fails with the stale paths. Waits for a concurrent run and ignores the stamp.
 pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: Option<&Path>) -> Result<()> {
     let generated = workspace.generated();
     let folder = out.unwrap_or(&generated);
-    let mend = mend(input, out);
-    // A folder without anything of the generator's is nobody's business, so nothing is made in it.
+    let fix_command = fix_command(input, out);
+    // Do not create a lock file in a folder that the generator has never written to.
     let lock = || folder.join("report").is_dir().then(|| ownership::lock(folder, console)).transpose();
     if input.is_default() && out.is_none() {
         let _lock = lock()?;
@@ -35,7 +35,7 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     let _lock = lock()?;
     if let Some(journal) = Journal::find(folder)? {
         bail!(
-            "{}: an interrupted run left {} to be replaced or removed; run `{mend}` to finish it",
+            "{}: an interrupted run left {} to be replaced or removed; run `{fix_command}` to finish it",
             folder.display(),
             counted(journal.len(), "file")
         );
@@ -48,14 +48,14 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     stale.extend(stale_committed.paths().iter().map(|path| workspace.root().join(path).display().to_string()));
     match stale.as_slice() {
         [] => console.summary(&format!("{} files are up to date", files.len() + committed_count)),
-        [path] => bail!("1 file is out of date; run `{mend}`:\n  {path}"),
-        paths => bail!("{} files are out of date; run `{mend}`:\n  {}", paths.len(), paths.join("\n  ")),
+        [path] => bail!("1 file is out of date; run `{fix_command}`:\n  {path}"),
+        paths => bail!("{} files are out of date; run `{fix_command}`:\n  {}", paths.len(), paths.join("\n  ")),
     }
     Ok(())
 }
 
 /// The command that brings everything up to date.
-fn mend(input: &InputArgs, out: Option<&Path>) -> String {
+fn fix_command(input: &InputArgs, out: Option<&Path>) -> String {
     if input.is_default() && out.is_none() {
         return "make generate".to_owned();
     }

@@ -1,24 +1,23 @@
-//! What people see: progress on a terminal, one line in a pipe, errors with their reasons.
-#![allow(clippy::print_stdout, clippy::print_stderr, reason = "this is the command's voice")]
+//! Terminal output: progress, summaries and errors.
+#![allow(clippy::print_stdout, clippy::print_stderr, reason = "this module owns terminal output")]
 
 use std::io::{self, ErrorKind, IsTerminal};
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-/// Standard error for progress and remarks; standard output for results.
+/// Writes progress and messages to standard error, and results to standard output.
 #[derive(Debug)]
 pub struct Console {
     terminal: bool,
 }
 
 impl Console {
-    /// Looks whether a person watches.
     pub fn new() -> Self {
         Self { terminal: io::stderr().is_terminal() }
     }
 
-    /// A bar that counts to `total`, or nothing where nobody watches.
+    /// Shows a progress bar on a terminal.
     pub fn bar(&self, what: &'static str, total: usize) -> ProgressBar {
         let bar = match self.terminal {
             true => ProgressBar::new(total as u64),
@@ -30,7 +29,7 @@ impl Console {
         bar
     }
 
-    /// A sign of life while something short goes on; where nobody watches, nothing.
+    /// Shows a spinner on a terminal, and nothing in a pipe.
     pub fn busy(&self, what: &'static str) -> ProgressBar {
         match self.terminal {
             true => self.spinner(what.to_owned()),
@@ -38,7 +37,7 @@ impl Console {
         }
     }
 
-    /// A sign of life while something of unknown length goes on; where nobody watches, a line.
+    /// Shows a spinner on a terminal, and one line in a pipe.
     pub fn spinner(&self, what: String) -> ProgressBar {
         if !self.terminal {
             eprintln!("{what}");
@@ -49,44 +48,39 @@ impl Console {
         spinner
     }
 
-    /// One line about what was done.
     pub fn summary(&self, line: &str) {
         eprintln!("{line}");
     }
 
-    /// A result, to standard output.
     pub fn result(&self, text: &str) -> io::Result<()> {
         use io::Write;
         let mut out = io::stdout().lock();
         match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
-            // The reader has seen enough, as with `| head`.
+            // The reader exited early, as with `| head`.
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
             result => result,
         }
     }
 }
 
-/// Prints an error with its reasons, and with what to do where the system refused something.
+/// Prints an error with its causes, and a hint for common I/O errors.
 pub fn report_error(error: &anyhow::Error) {
-    eprintln!("error: {}{}", with_reasons(error), advice(error));
+    eprintln!("error: {}{}", error_chain(error), hint(error));
 }
 
-/// What to do about an error of the system; nothing where the messages are enough.
-fn advice(error: &anyhow::Error) -> &'static str {
+fn hint(error: &anyhow::Error) -> &'static str {
     let kind = error.chain().find_map(|reason| reason.downcast_ref::<io::Error>()).map(io::Error::kind);
     match kind {
         Some(ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem) => {
-            "; give the user who runs this the right to it, or name another place"
+            "; check the permissions, or choose another location"
         }
-        Some(ErrorKind::NotADirectory) => {
-            "; a file stands where a folder is needed; name another place, or move the file"
-        }
-        Some(ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => "; make room and run it again",
+        Some(ErrorKind::NotADirectory) => "; expected a folder, found a file; move it, or choose another location",
+        Some(ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => "; free disk space and retry",
         _ => "",
     }
 }
 
-/// So many of something: `1 schema`, `2 schemas`.
+/// Formats a count with its noun: `1 schema`, `2 schemas`.
 pub fn counted(count: usize, what: &str) -> String {
     match count {
         1 => format!("1 {what}"),
@@ -94,8 +88,8 @@ pub fn counted(count: usize, what: &str) -> String {
     }
 }
 
-/// An error with its reasons, on one line. Messages that already quote their reason are not repeated.
-pub fn with_reasons(error: &anyhow::Error) -> String {
+/// Formats an error and its causes on one line, omitting causes that the message already includes.
+pub fn error_chain(error: &anyhow::Error) -> String {
     let mut text = error.to_string();
     for reason in error.chain().skip(1) {
         let reason = reason.to_string();
@@ -112,22 +106,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn refusals_of_the_system_have_a_next_step() {
+    fn io_errors_have_hints() {
         for (kind, expected) in [
-            (ErrorKind::PermissionDenied, "; give the user"),
-            (ErrorKind::ReadOnlyFilesystem, "; give the user"),
-            (ErrorKind::NotADirectory, "; a file stands"),
-            (ErrorKind::StorageFull, "; make room"),
+            (ErrorKind::PermissionDenied, "; check the permissions"),
+            (ErrorKind::ReadOnlyFilesystem, "; check the permissions"),
+            (ErrorKind::NotADirectory, "; expected a folder"),
+            (ErrorKind::StorageFull, "; free disk space"),
             (ErrorKind::NotFound, ""),
         ] {
             let error = anyhow::Error::from(io::Error::from(kind)).context("x: cannot write");
-            assert_eq!(advice(&error).get(..expected.len()), Some(expected), "{kind}");
-            assert_eq!(advice(&error).is_empty(), expected.is_empty(), "{kind}");
+            assert_eq!(hint(&error).get(..expected.len()), Some(expected), "{kind}");
+            assert_eq!(hint(&error).is_empty(), expected.is_empty(), "{kind}");
         }
     }
 
     #[test]
-    fn counts_agree_with_their_nouns() {
+    fn nouns_are_pluralized() {
         assert_eq!([0, 1, 2].map(|count| counted(count, "file")), ["0 files", "1 file", "2 files"]);
     }
 }

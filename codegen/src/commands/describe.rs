@@ -1,10 +1,9 @@
-//! A resource type as a person reads it.
+//! Formats a resource type for `show`.
 
 use std::fmt::Write as _;
 
 use metadata::model::{Handler, Property, Resource, Separator, Type};
 
-/// Several lines of text: names, the regions that offer the type (already worded, when known), identifier, naming, tags, paths, handlers, properties, nested types.
 pub fn describe(resource: &Resource, regions: Option<&str>) -> String {
     let mut text = format!("{}\n{}\n\n", resource.cfn_type, resource.token);
     let mut line = |what: &str, value: String| {
@@ -25,7 +24,7 @@ pub fn describe(resource: &Resource, regions: Option<&str>) -> String {
                 (min, max) => value.push_str(&format!(", {min} to {max} bytes")),
             }
             if name.form.lower_case {
-                value.push_str(", without capitals");
+                value.push_str(", lowercase");
             }
             match name.form.separator {
                 Separator::Dash => {}
@@ -62,7 +61,7 @@ pub fn describe(resource: &Resource, regions: Option<&str>) -> String {
         line("normalized", format!("{path} = {expression}"));
     }
     for (path, hint) in &resource.equality {
-        line("same meaning", format!("{path}: {hint:?}"));
+        line("equality", format!("{path}: {hint:?}"));
     }
     let handlers = &resource.handlers;
     for (what, handler) in [
@@ -72,7 +71,7 @@ pub fn describe(resource: &Resource, regions: Option<&str>) -> String {
         ("delete", &handlers.delete),
         ("list", &handlers.list),
     ] {
-        line(what, handler.as_ref().map_or_else(|| "not offered".to_owned(), describe_handler));
+        line(what, handler.as_ref().map_or_else(|| "unsupported".to_owned(), describe_handler));
     }
 
     text.push_str("\nproperties\n");
@@ -88,7 +87,7 @@ fn describe_handler(handler: &Handler) -> String {
     let timeout = handler.timeout_minutes.map(|minutes| format!("up to {minutes} min"));
     let permissions = (!handler.permissions.is_empty()).then(|| format!("needs {}", handler.permissions.join(", ")));
     let parts: Vec<String> = timeout.into_iter().chain(permissions).collect();
-    if parts.is_empty() { "offered".to_owned() } else { parts.join("; ") }
+    if parts.is_empty() { "supported".to_owned() } else { parts.join("; ") }
 }
 
 fn describe_properties(text: &mut String, resource: &Resource, properties: &[Property]) {
@@ -115,7 +114,7 @@ fn describe_properties(text: &mut String, resource: &Resource, properties: &[Pro
     }
 }
 
-/// A type on one line. Enums show their first values.
+/// Formats a type on one line, abbreviating long enums.
 fn type_text(resource: &Resource, ty: &Type, depth: usize) -> String {
     if depth > 20 {
         return "…".to_owned();
@@ -148,7 +147,7 @@ mod tests {
     use metadata::model::{AutoName, Handlers, ObjectType, SuffixRule, Tags, TagsStyle};
 
     #[test]
-    fn a_queue() {
+    fn describes_a_queue() {
         let property = |name: &str, cfn_name: &str, ty| Property {
             name: name.to_owned(),
             cfn_name: cfn_name.to_owned(),
@@ -198,10 +197,10 @@ identifier            queueUrl
 generated name        queueName, up to 80 bytes, with .fifo when fifoQueue is true
 tags                  tags (KeyValueArray)
 create                up to 5 min; needs sqs:CreateQueue
-read                  not offered
-update                not offered
-delete                not offered
-list                  not offered
+read                  unsupported
+update                unsupported
+delete                unsupported
+list                  unsupported
 
 properties
   arn    Arn: string (output)

@@ -1,4 +1,4 @@
-//! The documentation source, when it can be had.
+//! Loads the optional documentation package.
 
 use anyhow::Result;
 use codegen::Docs;
@@ -6,19 +6,16 @@ use codegen::fetch::npm::{self, NpmPackage};
 
 use super::InputArgs;
 use super::console::Console;
-use super::pipeline::Ready;
+use super::pipeline::Download;
 use super::workspace::Workspace;
 
-/// What descriptions are made of beside the schemas.
 #[derive(Debug)]
 pub struct Documentation {
-    /// The texts, empty where there are none.
     pub docs: Docs,
-    /// What they are, or why there are none.
+    /// The name of the source, or the reason that there is none.
     pub source: String,
-    /// Since when they are there.
-    pub ready: Ready,
-    /// What people should know: that the texts could not be had.
+    pub ready: Download,
+    /// A warning that the download failed.
     pub remark: Option<String>,
 }
 
@@ -27,16 +24,15 @@ impl Documentation {
         Self {
             docs: Docs::default(),
             source: format!("the schemas alone: {reason}"),
-            ready: Ready::Before,
+            ready: Download::Cached,
             remark: None,
         }
     }
 }
 
-/// Reads the pinned documentation, which is downloaded unless it is there.
+/// Reads the pinned documentation, downloading it if needed.
 ///
-/// Without npm or a network a run goes on with the texts of the schemas and says so; a package that is not the pinned
-/// one is an error.
+/// Without npm or a network, falls back to the schemas' descriptions. An integrity mismatch is an error.
 pub fn load(workspace: &Workspace, console: &Console, input: &InputArgs) -> Result<Documentation> {
     if input.without_docs {
         return Ok(Documentation::none("--without-docs"));
@@ -44,10 +40,10 @@ pub fn load(workspace: &Workspace, console: &Console, input: &InputArgs) -> Resu
     let Some(package) = NpmPackage::read(&workspace.lock())? else {
         return Ok(Documentation::none("cf-schemas/lock.json names no documentation"));
     };
-    let mut ready = Ready::Before;
+    let mut ready = Download::Cached;
     let mut spinner = None;
     let file = npm::ensure(&package, &workspace.download(), || {
-        ready = Ready::Now;
+        ready = Download::Fetched;
         spinner = Some(console.spinner(format!("fetching {} with npm", package.specifier())));
     });
     if let Some(spinner) = spinner {
@@ -58,7 +54,7 @@ pub fn load(workspace: &Workspace, console: &Console, input: &InputArgs) -> Resu
             let docs = Docs::from_gzip(&package.file, &bytes)?;
             Ok(Documentation {
                 docs,
-                source: format!("{}, else the schemas, else what names say", package.specifier()),
+                source: format!("{}, then the schemas, then property names", package.specifier()),
                 ready,
                 remark: None,
             })

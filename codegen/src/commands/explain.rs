@@ -1,4 +1,4 @@
-//! `explain`: why something is called and typed as it is, for people or as JSON.
+//! The `explain` command.
 
 use anyhow::{Context, Result, bail};
 use codegen::explain::{self, ExplainError};
@@ -7,19 +7,20 @@ use super::console::Console;
 use super::workspace::Workspace;
 use super::{InputArgs, pipeline, suggest};
 
-/// Prints why what `name` means has its name and type.
 pub fn explain(workspace: &Workspace, console: &Console, input: &InputArgs, name: &str, json: bool) -> Result<()> {
     if name.trim().is_empty() {
-        bail!("the name is empty; give a token or a CloudFormation type, for example AWS::S3::Bucket");
+        bail!("the name is empty; specify a token or a CloudFormation type, for example AWS::S3::Bucket");
     }
     let run = pipeline::run(workspace, console, input, pipeline::Keep { traces: true, ..pipeline::Keep::default() })?;
     let error = match explain::explain(&run.output, &run.overlays, name) {
         Ok(explanation) => {
             let text = match json {
-                true => serde_json::to_string_pretty(&explanation).context("the explanation is no JSON")? + "\n",
+                true => {
+                    serde_json::to_string_pretty(&explanation).context("failed to serialize the explanation")? + "\n"
+                }
                 false => explanation.to_string(),
             };
-            return console.result(&text).context("standard output cannot be written");
+            return console.result(&text).context("failed to write to standard output");
         }
         Err(error) => error,
     };

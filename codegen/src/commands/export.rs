@@ -1,4 +1,4 @@
-//! `export`: plain JSON for other tools, and digests of it.
+//! The `export` command.
 
 use std::path::Path;
 
@@ -9,7 +9,6 @@ use super::console::Console;
 use super::workspace::Workspace;
 use super::{Export, InputArgs, pipeline, swap};
 
-/// Prints the package schema, the runtime metadata or digests, or writes them to a file.
 pub fn export(
     workspace: &Workspace,
     console: &Console,
@@ -18,13 +17,15 @@ pub fn export(
     file: Option<&Path>,
 ) -> Result<()> {
     let run = pipeline::run(workspace, console, input, pipeline::Keep { runtime: true, ..pipeline::Keep::default() })?;
-    let package = || serde_json::to_value(&run.output.package).context("the package schema is no JSON");
-    let metadata = || codegen::metadata_json(&run.output).context("the metadata is no JSON");
+    let package = || serde_json::to_value(&run.output.package).context("failed to serialize the package schema");
+    let metadata = || codegen::metadata_json(&run.output).context("failed to serialize the metadata");
     let mut text = match what {
-        Export::Schema => serde_json::to_string(&run.output.package).context("the package schema is no JSON")?,
-        Export::Metadata => String::from_utf8(metadata()?).context("the metadata is no text")?,
+        Export::Schema => {
+            serde_json::to_string(&run.output.package).context("failed to serialize the package schema")?
+        }
+        Export::Metadata => String::from_utf8(metadata()?).context("the metadata is not UTF-8")?,
         Export::Digests => {
-            let metadata = serde_json::from_slice(&metadata()?).context("the metadata is no JSON")?;
+            let metadata = serde_json::from_slice(&metadata()?).context("failed to serialize the metadata")?;
             digest::table::table(&package()?, &metadata)
         }
         Export::TokenDigests => digest::tokens::write(&digest::tokens::digests(&package()?)),
@@ -34,6 +35,6 @@ pub fn export(
     }
     match file {
         Some(file) => swap::write_file(file, text.as_bytes()),
-        None => console.result(&text).context("standard output cannot be written"),
+        None => console.result(&text).context("failed to write to standard output"),
     }
 }

@@ -7,12 +7,12 @@ use anyhow::{Result, bail};
 use codegen::compat::names::NameLock;
 use codegen::emit::{OutputFile, report};
 
-use super::choice::Choice;
 use super::console::{Console, counted};
 use super::output::{self, Committed, Differences};
-use super::pipeline::{Ready, Run};
-use super::stamp::{self, Files, Paths, Said, Stamp};
-use super::swap::{self, JOURNAL, Journal, Places};
+use super::pipeline::{Download, Run};
+use super::selection::Selection;
+use super::stamp::{self, Files, Paths, Stamp, Summary};
+use super::swap::{self, Destination, JOURNAL, Journal};
 use super::timing::Stages;
 use super::workspace::{NAMES, Workspace};
 use super::{InputArgs, changes, documentation, inputs, names, ownership, pipeline, published};
@@ -25,7 +25,7 @@ const COMMITTED: &str = "checkout:";
 pub struct Options<'a> {
     /// Whether defects are an error.
     pub strict: bool,
-    /// Whether everything that was left out is named, rather than defects alone.
+    /// Whether everything that was skipped is named, rather than defects alone.
     pub verbose: bool,
     /// Whether to generate although nothing has changed.
     pub force: bool,
@@ -48,13 +48,13 @@ impl Options<'_> {
 
 /// Downloads the chosen schemas, unless they are there; with the pinned ones the documentation too.
 pub fn fetch(workspace: &Workspace, console: &Console, input: &InputArgs) -> Result<()> {
-    let choice = Choice::of(input, workspace)?;
-    if !choice.is_pinned() {
-        let regions = choice.regions_of_aws();
+    let selection = Selection::of(input, workspace)?;
+    if !selection.is_pinned() {
+        let regions = selection.aws_regions();
         if regions.is_empty() {
-            bail!("only the pinned schemas and those of --source aws are fetched; what was named is here already");
+            bail!("nothing to fetch: the specified sources are local");
         }
-        pipeline::refresh(workspace, console, &choice)?;
+        pipeline::refresh(workspace, console, &selection)?;
         console.summary(&format!("{}: the archives of {}", workspace.aws_download().display(), regions.join(", ")));
         return Ok(());
     }
@@ -75,36 +75,36 @@ pub fn fetch(workspace: &Workspace, console: &Console, input: &InputArgs) -> Res
 pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, options: Options<'_>) -> Result<()> {
     let stages = Stages::start();
     let generated = workspace.generated();
-    let places = Places { folder: options.out.unwrap_or(&generated), checkout: workspace.root() };
-    ownership::refuse_place(places.folder, places.checkout)?;
-    let choice = Choice::of(input, workspace)?;
+    let places = Destination { folder: options.out.unwrap_or(&generated), checkout: workspace.root() };
+    ownership::validate_output_folder(places.folder, places.checkout)?;
+    let selection = Selection::of(input, workspace)?;
     let writes_committed = input.is_default() && options.out.is_none();
-    let is_published = choice.is_pinned() && input.supported.is_none();
+    let is_published = selection.is_pinned() && input.supported.is_none();
     if !options.forget.is_empty() && !writes_committed {
         bail!(
-            "--forget-names changes cf-schemas/names.lock, which only a run on the pinned schemas writes; leave out \
-             the options about schemas and --out"
+            "--forget-names changes cf-schemas/names.lock, which only a run on the pinned schemas writes; omit the \
+             source options and --out"
         );
     }
     let asked = format!("{input:?}, writes committed files: {writes_committed}, typed modules: {}", options.types);
     finish_interrupted(places, console)?;
-    pipeline::refresh(workspace, console, &choice)?;
-    let mut inputs = look_at_inputs(workspace, input, places)?;
+    pipeline::refresh(workspace, console, &selection)?;
+    let mut inputs = fingerprint_inputs(workspace, input, places)?;
     if options.may_skip()
         && let Some(inputs) = &inputs
-        && let Some(said) = unchanged(places, console, &asked, inputs)?
-        && !(options.strict && said.defects > 0)
+        && let Some(summary_lines) = unchanged(places, console, &asked, inputs)?
+        && !(options.strict && summary_lines.defects > 0)
     {
-        say(console, &said, "nothing changed", &stages);
+        print_summary(console, &summary_lines, "nothing changed", &stages);
         return Ok(());
     }
 
     let ready =
-        stages.stage("verify the pinned schemas", || pipeline::make_ready(workspace, console, &choice), |_| 0)?;
+        stages.stage("verify the pinned schemas", || pipeline::ensure_pinned(workspace, console, &selection), |_| 0)?;
     let load = || documentation::load(workspace, console, input);
     let documentation = stages.stage("read the documentation", load, |_| 0)?;
-    if ready == Ready::Now || documentation.ready == Ready::Now {
-        inputs = look_at_inputs(workspace, input, places)?;
+    if ready == Download::Fetched || documentation.ready == Download::Fetched {
+        inputs = fingerprint_inputs(workspace, input, places)?;
     }
     if let Some(remark) = documentation.remark.as_ref().filter(|_| options.strict) {
         bail!("{remark}; --strict forbids that, nothing was written. Make it available, or use --without-docs");
@@ -117,13 +117,13 @@ pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, opt
         None => Vec::new(),
     };
     let mut run = pipeline::run_timed(workspace, console, input, documentation, names, &stages)?;
-    let said = said(&run, places.folder, options.verbose);
-    let to_remember = self::said(&run, places.folder, false);
-    if options.strict && said.defects > 0 {
-        said.remarks.iter().for_each(|line| console.summary(line));
+    let summary_lines = summary_lines(&run, places.folder, options.verbose);
+    let to_remember = self::summary_lines(&run, places.folder, false);
+    if options.strict && summary_lines.defects > 0 {
+        summary_lines.remarks.iter().for_each(|line| console.summary(line));
         bail!(
-            "{} left out although Cloud Control manages them, and --strict forbids that; nothing was written",
-            counted(said.defects, "type")
+            "{} skipped as defective, and --strict forbids that; nothing was written",
+            counted(summary_lines.defects, "type")
         );
     }
     let inventory = stages.stage("inventory and change report", || run.inventory(), |_| 0);
@@ -135,8 +135,7 @@ pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, opt
     });
     if options.strict && is_published && !changes.breaking.is_empty() {
         bail!(
-            "{}, and --strict forbids that; nothing was written. `pulumi-gen-aws-native report` says why \
-             they matter:\n  {}",
+            "{}, and --strict forbids that; nothing was written. `pulumi-gen-aws-native report` explains them:\n  {}",
             counted(changes.breaking.len(), "breaking change"),
             changes.breaking.join("\n  ")
         );
@@ -152,10 +151,10 @@ pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, opt
     if let Some(mut inputs) = inputs {
         let outputs = outputs(&files, &committed);
         // Some committed files are read as well: what such a file says now leads to the same outputs.
-        for (name, seen) in &outputs {
+        for (name, fingerprint) in &outputs {
             let path = name.strip_prefix(COMMITTED).map(|path| places.checkout.join(path));
             if let Some(input) = path.and_then(|path| inputs.get_mut(path.to_str()?)) {
-                *input = seen.clone();
+                *input = fingerprint.clone();
             }
         }
         Stamp::new(asked, inputs, outputs, to_remember).write(places.folder)?;
@@ -165,15 +164,11 @@ pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, opt
         0 => "nothing changed".to_owned(),
         count => format!("{} changed", counted(count, "file")),
     };
-    say(console, &said, &changed, &stages);
+    print_summary(console, &summary_lines, &changed, &stages);
     forgotten.iter().for_each(|line| console.summary(line));
     if !changes.breaking.is_empty() {
         let report = places.folder.join("report/changes.md");
-        console.summary(&format!(
-            "{}; named in {}",
-            counted(changes.breaking.len(), "breaking change"),
-            report.display()
-        ));
+        console.summary(&format!("{}; see {}", counted(changes.breaking.len(), "breaking change"), report.display()));
     }
     if options.timings {
         console.result(&stages.table())?;
@@ -182,7 +177,7 @@ pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, opt
 }
 
 /// Finishes what an interrupted run has begun, before anything is read that it was to replace.
-fn finish_interrupted(places: Places<'_>, console: &Console) -> Result<()> {
+fn finish_interrupted(places: Destination<'_>, console: &Console) -> Result<()> {
     if Journal::find(places.folder)?.is_some() {
         let _lock = ownership::lock(places.folder, console)?;
         recover(places, console)?;
@@ -190,9 +185,9 @@ fn finish_interrupted(places: Places<'_>, console: &Console) -> Result<()> {
     Ok(())
 }
 
-fn recover(places: Places<'_>, console: &Console) -> Result<()> {
+fn recover(places: Destination<'_>, console: &Console) -> Result<()> {
     if swap::recover(places)? {
-        console.summary(&format!("{}: finished what an interrupted run had begun", places.folder.display()));
+        console.summary(&format!("{}: completed an interrupted run", places.folder.display()));
     }
     Ok(())
 }
@@ -217,13 +212,13 @@ fn load_names(
 }
 
 /// The inputs as they are; those that look as in the last run are not read.
-fn look_at_inputs(workspace: &Workspace, input: &InputArgs, places: Places<'_>) -> Result<Option<Files>> {
+fn fingerprint_inputs(workspace: &Workspace, input: &InputArgs, places: Destination<'_>) -> Result<Option<Files>> {
     let known = Stamp::read(places.folder).map(|stamp| stamp.inputs).unwrap_or_default();
-    Ok(inputs::list(workspace, input)?.map(|paths| stamp::look(&paths, &known)))
+    Ok(inputs::list(workspace, input)?.map(|paths| stamp::scan(&paths, &known)))
 }
 
 /// What the last run said, when this one would read and write the same.
-fn unchanged(places: Places<'_>, console: &Console, asked: &str, inputs: &Files) -> Result<Option<Said>> {
+fn unchanged(places: Destination<'_>, console: &Console, asked: &str, inputs: &Files) -> Result<Option<Summary>> {
     let folder = places.folder;
     let last = || Stamp::read(folder).filter(|stamp| stamp.options == asked && stamp::is_same(&stamp.inputs, inputs));
     if last().is_none() {
@@ -237,20 +232,20 @@ fn unchanged(places: Places<'_>, console: &Console, asked: &str, inputs: &Files)
         None => folder.join(name),
     };
     let paths: Paths = last.outputs.keys().map(|name| (name.clone(), path(name))).collect();
-    let outputs = stamp::look(&paths, &last.outputs);
+    let outputs = stamp::scan(&paths, &last.outputs);
     let is_alone = output::files_in_output_folders(folder)?.iter().all(|path| outputs.contains_key(path));
     if !is_alone || !stamp::is_same(&outputs, &last.outputs) {
         return Ok(None);
     }
     // What had to be read this time need not be read the next time.
-    Stamp::new(last.options, inputs.clone(), outputs, last.said.clone()).write(folder)?;
-    Ok(Some(last.said))
+    Stamp::new(last.options, inputs.clone(), outputs, last.summary_lines.clone()).write(folder)?;
+    Ok(Some(last.summary_lines))
 }
 
 /// What a run wrote, for its stamp.
 fn outputs(files: &[OutputFile], committed: &[OutputFile]) -> Files {
-    let files = files.iter().map(|file| (file.path.clone(), stamp::made(&file.bytes)));
-    let committed = committed.iter().map(|file| (format!("{COMMITTED}{}", file.path), stamp::made(&file.bytes)));
+    let files = files.iter().map(|file| (file.path.clone(), stamp::of_contents(&file.bytes)));
+    let committed = committed.iter().map(|file| (format!("{COMMITTED}{}", file.path), stamp::of_contents(&file.bytes)));
     files.chain(committed).collect()
 }
 
@@ -258,17 +253,17 @@ fn outputs(files: &[OutputFile], committed: &[OutputFile]) -> Files {
 fn write(
     files: &[OutputFile],
     committed: &[OutputFile],
-    places: Places<'_>,
+    places: Destination<'_>,
     console: &Console,
     is_as_read: &dyn Fn() -> Result<bool>,
 ) -> Result<(usize, File)> {
     let folder = places.folder;
     // Looked at before anything is made in a folder that may be somebody else's, and again once it cannot change.
-    Differences::find(files, folder)?.refuse_foreign(folder)?;
+    Differences::find(files, folder)?.reject_foreign(folder)?;
     let lock = ownership::lock(folder, console)?;
     recover(places, console)?;
     if !is_as_read()? {
-        bail!("{NAMES} has changed while this run went on, so nothing was written; run it again");
+        bail!("{NAMES} was modified concurrently, so nothing was written; run it again");
     }
     let differences = Differences::find(files, folder)?;
     let committed = Committed::find(committed, places.checkout)?;
@@ -277,10 +272,10 @@ fn write(
 }
 
 /// What a run says, but for what changed.
-fn said(run: &Run, folder: &Path, verbose: bool) -> Said {
+fn summary_lines(run: &Run, folder: &Path, verbose: bool) -> Summary {
     let report = &run.output.report;
     let skips = run.output.skips.iter().filter(|skip| verbose || skip.reason.is_defect());
-    let left_out = skips.map(|skip| format!("left out {}: {}", report::name_and_file(skip), skip.reason));
+    let left_out = skips.map(|skip| format!("skipped {}: {}", report::name_and_file(skip), skip.reason));
     let mut remarks: Vec<String> = run.remarks.iter().cloned().chain(left_out).collect();
     if verbose {
         let warnings = report.warnings.iter();
@@ -290,9 +285,9 @@ fn said(run: &Run, folder: &Path, verbose: bool) -> Said {
     }
     let counts = &report.counts;
     let left_out = match run.output.skips.len() {
-        0 => "no schema left out".to_owned(),
+        0 => "no schema skipped".to_owned(),
         count => format!(
-            "{} left out ({} not managed by Cloud Control, {} defective; named in {})",
+            "{} skipped ({} not managed by Cloud Control, {} defective; see {})",
             counted(count, "schema"),
             counts.not_provisionable,
             counts.defective,
@@ -309,16 +304,16 @@ fn said(run: &Run, folder: &Path, verbose: bool) -> Said {
     let mut hints = Vec::new();
     if !report.warnings.is_empty() {
         hints.push(format!(
-            "{} generated from schemas with a fault; named in {}",
+            "{} generated with schema warnings; see {}",
             counted(report.warnings.len(), "resource"),
             folder.join("report/warnings.json").display(),
         ));
     }
-    Said { defects: counts.defective, remarks, summary, hints }
+    Summary { defects: counts.defective, remarks, summary, hints }
 }
 
-fn say(console: &Console, said: &Said, changed: &str, stages: &Stages) {
-    said.remarks.iter().for_each(|line| console.summary(line));
-    console.summary(&format!("{}; {changed}; {:.1} s", said.summary, stages.seconds()));
-    said.hints.iter().for_each(|line| console.summary(line));
+fn print_summary(console: &Console, summary_lines: &Summary, changed: &str, stages: &Stages) {
+    summary_lines.remarks.iter().for_each(|line| console.summary(line));
+    console.summary(&format!("{}; {changed}; {:.1} s", summary_lines.summary, stages.seconds()));
+    summary_lines.hints.iter().for_each(|line| console.summary(line));
 }

@@ -1,4 +1,4 @@
-//! `json-schemas`: what editors check our own files with.
+//! The `json-schemas` command.
 
 use anyhow::Result;
 
@@ -6,7 +6,6 @@ use super::console::Console;
 use super::swap;
 use super::workspace::Workspace;
 
-/// Writes all of them into `docs/schemas/`.
 pub fn write(workspace: &Workspace, console: &Console) -> Result<()> {
     let folder = workspace.json_schemas();
     let schemas = codegen::json_schemas::all();

@@ -1,7 +1,7 @@
-//! What differs between the outputs of a run and the files that are there.
+//! Compares a run's outputs with the files on disk.
 //!
-//! Files whose contents stay keep their time of change, so that cargo builds nothing anew. How the others are replaced is
-//! in [`super::swap`].
+//! Unchanged files keep their modification time, so that Cargo does not rebuild them. [`super::swap`] replaces the
+//! rest.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,29 +11,28 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use codegen::emit::{LIST, OutputFile};
 
+use super::files::list_folder;
 use super::ownership::{Ownership, STATE};
-use super::swap::{self, Journal, Places};
+use super::swap::{self, Destination, Journal};
 
-/// Folders of the `generated` crate that have nothing but output.
+/// Folders of the `generated` crate that contain only output.
 pub const OUTPUT_FOLDERS: [&str; 3] = ["src/services", "src/types", "report"];
 
-/// Folders under version control that have nothing but files of [`Committed`].
+/// Version-controlled folders that contain only [`Committed`] files.
 const COMMITTED_FOLDERS: [&str; 1] = [super::workspace::INVENTORY];
 
-/// What differs between the outputs and a folder.
+/// The differences between the outputs and a folder. Paths are relative to the folder.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Differences {
-    /// Positions of outputs that are not there or have other contents.
+    /// Indices of missing or changed outputs.
     pub stale: Vec<usize>,
-    /// Files in output folders that are no output, relative to the folder.
+    /// Files in output folders that are no longer outputs.
     pub orphans: Vec<String>,
-    /// What stands in the way, relative to the folder: an output's path or an output folder has something that the
-    /// generator did not write.
+    /// Conflicting files that the generator did not write.
     pub foreign: Vec<String>,
 }
 
 impl Differences {
-    /// Compares `files` with what lies in `folder`.
     pub fn find(files: &[OutputFile], folder: &Path) -> Result<Self> {
         let ownership = Ownership::find(folder);
         let (mut stale, mut foreign) = (Vec::new(), Vec::new());
@@ -64,8 +63,8 @@ impl Differences {
         Ok(Self { stale, orphans, foreign })
     }
 
-    /// Fails when making `folder` hold the outputs would destroy something that the generator did not write.
-    pub fn refuse_foreign(&self, folder: &Path) -> Result<()> {
+    /// Fails if writing the outputs would destroy a file that the generator did not write.
+    pub fn reject_foreign(&self, folder: &Path) -> Result<()> {
         let Some(first) = self.foreign.first() else { return Ok(()) };
         let others = match self.foreign.len() - 1 {
             0 => String::new(),
@@ -86,11 +85,11 @@ impl Differences {
         paths
     }
 
-    /// Makes the output folder hold `files`, and the checkout the `committed` ones. The caller holds the folder's lock.
-    pub fn apply(&self, files: &[OutputFile], committed: &Committed<'_>, places: Places<'_>) -> Result<()> {
-        self.refuse_foreign(places.folder)?;
+    /// Writes `files` to the output folder and `committed` to the checkout. The caller must hold the folder's lock.
+    pub fn apply(&self, files: &[OutputFile], committed: &Committed<'_>, dest: Destination<'_>) -> Result<()> {
+        self.reject_foreign(dest.folder)?;
         let mut stale: Vec<&OutputFile> = self.stale.iter().filter_map(|position| files.get(*position)).collect();
-        // The list goes first, so that what is replaced after it is known to be the generator's own.
+        // Write the file list first, so that the files after it are known to be generated.
         stale.sort_by_key(|file| file.path != LIST);
         let journal = Journal {
             replace: stale.iter().map(|file| file.path.clone()).collect(),
@@ -101,22 +100,21 @@ impl Differences {
         if journal.is_empty() {
             return Ok(());
         }
-        swap::stage(places, stale, committed.stale.iter().copied())?;
-        swap::commit(places, &journal)
+        swap::stage(dest, stale, committed.stale.iter().copied())?;
+        swap::commit(dest, &journal)
     }
 }
 
-/// What differs between the files under version control and a checkout. Paths are relative to the checkout.
+/// Pending changes to version-controlled files. Paths are relative to the checkout.
 #[derive(Debug, Default)]
 pub struct Committed<'f> {
-    /// Files that are not there or have other contents.
+    /// Missing or changed files.
     pub stale: Vec<&'f OutputFile>,
-    /// Files in folders of such files that are none of them.
+    /// Files that are no longer outputs.
     pub orphans: Vec<String>,
 }
 
 impl<'f> Committed<'f> {
-    /// Compares `files` with what lies in `checkout`. Without files there is nothing to say about the checkout.
     pub fn find(files: &'f [OutputFile], checkout: &Path) -> Result<Self> {
         let is_stale = |file: &&OutputFile| fs::read(checkout.join(&file.path)).ok().as_deref() != Some(&file.bytes);
         let stale = files.iter().filter(is_stale).collect();
@@ -124,7 +122,7 @@ impl<'f> Committed<'f> {
         let mut orphans = Vec::new();
         for folder in COMMITTED_FOLDERS.into_iter().filter(|_| !files.is_empty()) {
             let paths = names_in(&checkout.join(folder))?.into_iter().map(|name| format!("{folder}/{name}"));
-            // Files of other kinds are other people's.
+            // Preserve files with other extensions.
             orphans.extend(paths.filter(|path| path.ends_with(".tsv") && !expected.contains(path.as_str())));
         }
         Ok(Self { stale, orphans })
@@ -139,7 +137,7 @@ impl<'f> Committed<'f> {
     }
 }
 
-/// Paths of what lies directly in the output folders, relative to `folder`, but for what only the runs themselves need.
+/// Lists the output folders' entries relative to `folder`, except for the generator's bookkeeping files.
 pub fn files_in_output_folders(folder: &Path) -> Result<Vec<String>> {
     let mut paths = Vec::new();
     for output_folder in OUTPUT_FOLDERS {
@@ -150,19 +148,8 @@ pub fn files_in_output_folders(folder: &Path) -> Result<Vec<String>> {
     Ok(paths)
 }
 
-/// Names in a folder that may not be there.
 fn names_in(folder: &Path) -> Result<Vec<String>> {
-    let list = match fs::read_dir(folder) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-        list => list.with_context(|| format!("{}: cannot list", folder.display()))?,
-    };
-    let mut names = Vec::new();
-    for entry in list {
-        let entry = entry.with_context(|| format!("{}: cannot list", folder.display()))?;
-        names.push(entry.file_name().to_string_lossy().into_owned());
-    }
-    names.sort();
-    Ok(names)
+    Ok(list_folder(folder)?.iter().filter_map(|path| Some(path.file_name()?.to_string_lossy().into_owned())).collect())
 }
 
 #[cfg(test)]
@@ -171,15 +158,15 @@ mod tests {
 
     use codegen::emit::MARKER;
 
-    use super::super::swap::WAITING;
+    use super::super::swap::STAGING;
     use super::*;
 
     fn apply(differences: &Differences, files: &[OutputFile], folder: &Path) -> Result<()> {
-        differences.apply(files, &Committed::default(), Places { folder, checkout: folder })
+        differences.apply(files, &Committed::default(), Destination { folder, checkout: folder })
     }
 
     #[test]
-    fn a_folder_becomes_what_is_wanted() {
+    fn apply_synchronizes_folder() {
         let folder = tempfile::tempdir().unwrap();
         let at = |path: &str| folder.path().join(path);
         fs::create_dir_all(at("src/services")).unwrap();
@@ -202,11 +189,11 @@ mod tests {
         assert_eq!(Differences::find(&files, folder.path()).unwrap(), Differences::default());
         assert_eq!(fs::read_to_string(at("src/lib.rs")).unwrap(), "mine");
         assert_eq!(time_of("src/services/same.rs"), before);
-        assert!(!at("src/services/old.rs").exists() && !at(WAITING).exists());
+        assert!(!at("src/services/old.rs").exists() && !at(STAGING).exists());
     }
 
     #[test]
-    fn what_others_wrote_stays() {
+    fn foreign_files_are_preserved() {
         for (path, text) in [
             ("src/services/mine.rs", "mine"),
             ("src/services/s3.rs", "mine"),
@@ -224,7 +211,7 @@ mod tests {
             let named = folder.path().join(path.replace("/deep/mine.rs", "/deep"));
             assert!(error.starts_with(&format!("{}: not written by the generator; ", named.display())), "{error}");
             assert_eq!(fs::read_to_string(&mine).unwrap(), text);
-            assert!(!folder.path().join(WAITING).exists());
+            assert!(!folder.path().join(STAGING).exists());
         }
     }
 }

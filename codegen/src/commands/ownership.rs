@@ -1,8 +1,7 @@
-//! Which files in an output folder are the generator's own, and one run at a time in a folder.
+//! Protects foreign files in an output folder and serializes concurrent runs.
 //!
-//! `--out` may name any folder, so nothing that somebody else may have written is replaced or removed. A file is the
-//! generator's own when its first line says so, or when a run listed it in [`LIST`]. In a folder whose index is
-//! generated, files at the paths of outputs are its own too.
+//! `--out` may be any folder, so only the generator's own files are replaced or removed: those with the marker line,
+//! those in [`LIST`], and, if the folder's index is generated, those at output paths.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File, TryLockError};
@@ -13,40 +12,37 @@ use anyhow::{Context, Result, bail};
 use codegen::emit::{LIST, MARKER};
 
 use super::console::Console;
-use super::stamp::{STAMP, STAMP_WAITING};
-use super::swap::{JOURNAL, WAITING};
+use super::stamp::{STAMP, STAMP_TEMP};
+use super::swap::{JOURNAL, STAGING};
 
-/// What is locked. In a folder of outputs, so that version control does not see it.
+/// The lock file, in a folder that version control ignores.
 pub const LOCK: &str = "report/.lock";
-/// What runs need for themselves in an output folder; no run takes it for output or for somebody else's.
-pub const STATE: [&str; 5] = [LOCK, WAITING, JOURNAL, STAMP, STAMP_WAITING];
-/// The file that tells a folder of the generator's.
+/// Bookkeeping files, which are neither outputs nor foreign.
+pub const STATE: [&str; 5] = [LOCK, STAGING, JOURNAL, STAMP, STAMP_TEMP];
+/// The file that identifies a generated folder.
 const INDEX: &str = "src/index.rs";
 
-/// The folders that outputs lie in.
+/// The folders that contain outputs.
 const FOLDERS: [&str; 4] = ["src", "src/services", "src/types", "report"];
 
-/// Refuses an output folder in which outputs would lie among the sources of the checkout, or lead out of it.
-///
-/// In a checkout, that is its root, `cf-schemas` and every crate but `generated`; in any folder, a symbolic link in the
-/// place of one of [`FOLDERS`] that leads elsewhere.
-pub fn refuse_place(folder: &Path, root: &Path) -> Result<()> {
+/// Rejects the checkout's root, `cf-schemas`, crates other than `generated`, and symbolic links out of the folder.
+pub fn validate_output_folder(folder: &Path, root: &Path) -> Result<()> {
     let (real, checkout) = (real(folder), real(root));
-    let advice = "choose a folder of its own with --out, or leave that out for `generated`";
+    let hint = "choose a dedicated folder with --out, or omit it to use `generated`";
     if let Ok(within) = real.strip_prefix(&checkout) {
         let is_crate = |folder: &Path| folder != checkout && folder.join("Cargo.toml").is_file();
         let of_crate =
             real.ancestors().take_while(|folder| folder.starts_with(&checkout)).find(|folder| is_crate(folder));
         let what = match of_crate {
             _ if within.as_os_str().is_empty() => Some("is the checkout itself"),
-            _ if within.starts_with("cf-schemas") => Some("is where the inputs lie"),
+            _ if within.starts_with("cf-schemas") => Some("contains the generator's inputs"),
             Some(folder) if folder != checkout.join("generated") || folder != real => {
-                Some("lies in a crate of the checkout")
+                Some("is inside a crate of the checkout")
             }
             _ => None,
         };
         if let Some(what) = what {
-            bail!("{}: {what}; {advice}", folder.display());
+            bail!("{}: {what}; {hint}", folder.display());
         }
     }
     for name in FOLDERS {
@@ -54,7 +50,7 @@ pub fn refuse_place(folder: &Path, root: &Path) -> Result<()> {
         let is_link = fs::symlink_metadata(&path).is_ok_and(|found| found.file_type().is_symlink());
         if is_link && !fs::canonicalize(&path).is_ok_and(|target| target.starts_with(&real)) {
             bail!(
-                "{}: is a symbolic link that leads out of {}; remove it, or {advice}",
+                "{}: is a symbolic link that leads out of {}; remove it, or {hint}",
                 path.display(),
                 folder.display()
             );
@@ -63,9 +59,9 @@ pub fn refuse_place(folder: &Path, root: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The path without links, as far as it exists.
+/// Canonicalizes the longest existing prefix of a path.
 fn real(path: &Path) -> PathBuf {
-    // The checkout's path is empty where it is the current folder.
+    // The checkout's path is empty if it is the current folder.
     let path = if path.as_os_str().is_empty() { Path::new(".") } else { path };
     let path = std::path::absolute(path).unwrap_or_else(|_| path.to_owned());
     let existing = path.ancestors().find_map(|ancestor| Some((ancestor, fs::canonicalize(ancestor).ok()?)));
@@ -75,7 +71,7 @@ fn real(path: &Path) -> PathBuf {
     }
 }
 
-/// What is known about the files in a folder.
+/// Decides which files in a folder are generated.
 #[derive(Debug)]
 pub struct Ownership<'f> {
     folder: &'f Path,
@@ -84,34 +80,33 @@ pub struct Ownership<'f> {
 }
 
 impl<'f> Ownership<'f> {
-    /// Reads what the last run left in `folder`, if there was one.
     pub fn find(folder: &'f Path) -> Self {
         let list = fs::read(folder.join(LIST)).ok();
         let listed = list.and_then(|text| serde_json::from_slice(&text).ok()).unwrap_or_default();
         Self { folder, listed, is_generated: is_marked(&folder.join(INDEX)) }
     }
 
-    /// Whether what lies at the path of an output may be replaced.
+    /// Whether the file at an output path may be replaced.
     pub fn may_replace(&self, path: &str) -> bool {
         self.is_generated || self.may_remove(path)
     }
 
-    /// Whether a file that is no output any more may be removed.
+    /// Whether a file that is no longer an output may be removed.
     pub fn may_remove(&self, path: &str) -> bool {
         let file = self.folder.join(path);
         !file.is_dir() && (self.listed.contains(path) || is_marked(&file))
     }
 }
 
-/// Whether the first line of a file is that of a generated one, whichever command it names.
+/// Whether a file starts with a `@generated` marker.
 fn is_marked(path: &Path) -> bool {
-    let sign = MARKER.split(" by ").next().unwrap_or(MARKER);
+    let prefix = MARKER.split(" by ").next().unwrap_or(MARKER);
     let mut line = Vec::new();
     let read = File::open(path).and_then(|file| BufReader::new(io::Read::take(file, 256)).read_until(b'\n', &mut line));
-    read.is_ok() && line.starts_with(sign.as_bytes())
+    read.is_ok() && line.starts_with(prefix.as_bytes())
 }
 
-/// Waits until no other run writes into `folder`, and keeps others waiting until the result is dropped.
+/// Locks `folder` against other runs until the result is dropped.
 pub fn lock(folder: &Path, console: &Console) -> Result<File> {
     let path = folder.join(LOCK);
     let context = || format!("{}: cannot lock", path.display());
@@ -122,9 +117,9 @@ pub fn lock(folder: &Path, console: &Console) -> Result<File> {
     match file.try_lock() {
         Ok(()) => {}
         Err(TryLockError::WouldBlock) => {
-            let waiting = console.spinner(format!("waiting for another run that writes into {}", folder.display()));
+            let spinner = console.spinner(format!("waiting for another run that writes into {}", folder.display()));
             let result = file.lock();
-            waiting.finish_and_clear();
+            spinner.finish_and_clear();
             result.with_context(context)?;
         }
         Err(TryLockError::Error(error)) => return Err(error).with_context(context),
@@ -140,7 +135,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn places_among_sources_and_links_out_of_a_folder_are_refused() {
+    fn rejects_source_folders_and_escaping_links() {
         let root = tempfile::tempdir().unwrap();
         let at = |path: &str| root.path().join(path);
         for folder in ["cf-schemas/inventory", "codegen/src", "generated/src", "linked/src", "inside/src/real"] {
@@ -156,16 +151,16 @@ mod tests {
         link("inside/src/real", "inside/src/services");
         fs::create_dir(at("dangling")).unwrap();
         link("absent", "dangling/report");
-        for (folder, refused) in [
+        for (folder, rejected) in [
             ("", Some("is the checkout itself")),
             ("codegen/..", Some("is the checkout itself")),
             ("link-to-root", Some("is the checkout itself")),
-            ("cf-schemas", Some("is where the inputs lie")),
-            ("cf-schemas/inventory", Some("is where the inputs lie")),
-            ("cf-schemas/new/deep", Some("is where the inputs lie")),
-            ("codegen", Some("lies in a crate")),
-            ("codegen/src/new", Some("lies in a crate")),
-            ("generated/src", Some("lies in a crate")),
+            ("cf-schemas", Some("contains the generator's inputs")),
+            ("cf-schemas/inventory", Some("contains the generator's inputs")),
+            ("cf-schemas/new/deep", Some("contains the generator's inputs")),
+            ("codegen", Some("is inside a crate")),
+            ("codegen/src/new", Some("is inside a crate")),
+            ("generated/src", Some("is inside a crate")),
             ("linked", Some("is a symbolic link that leads out of")),
             ("dangling", Some("is a symbolic link that leads out of")),
             ("generated", None),
@@ -173,8 +168,8 @@ mod tests {
             ("inside", None),
             ("new/deep", None),
         ] {
-            let found = refuse_place(&at(folder), root.path()).map_err(|error| error.to_string());
-            let is_expected = match (&found, refused) {
+            let found = validate_output_folder(&at(folder), root.path()).map_err(|error| error.to_string());
+            let is_expected = match (&found, rejected) {
                 (Ok(()), None) => true,
                 (Err(error), Some(part)) => error.contains(part) && error.contains("--out"),
                 (Ok(()), Some(_)) | (Err(_), None) => false,

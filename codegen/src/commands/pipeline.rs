@@ -1,4 +1,4 @@
-//! From the user's choice of schemas to everything that can be written or shown.
+//! Loads the selected inputs and runs the generator in memory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -13,37 +13,34 @@ use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::sc
 use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, Supported};
 
-use super::choice::Choice;
 use super::console::Console;
 use super::documentation::{self, Documentation};
-use super::schemas::{self, Corrections, Document, Files};
+use super::schemas::{self, Document, Files, OverlayPolicy};
+use super::selection::Selection;
 use super::timing::Stages;
 use super::workspace::Workspace;
 use super::{InputArgs, inventory, manifest, names};
 
-/// Since when the schemas are there.
+/// Whether an input was cached or had to be downloaded or unpacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Ready {
-    /// They were there already.
-    Before,
-    /// They had to be fetched or unpacked.
-    Now,
+pub enum Download {
+    Cached,
+    Fetched,
 }
 
 /// A run of the generator.
 #[derive(Debug)]
 pub struct Run {
-    /// What people should know beside the report.
+    /// Messages for the user.
     pub remarks: Vec<String>,
-    /// What the generator made.
     pub output: Output,
-    /// The documents it was made of, by type name.
+    /// The patched schemas, by type name.
     documents: BTreeMap<String, Document>,
-    /// The corrections that were made.
+    /// The overlays that were applied.
     pub overlays: Overlays,
 }
 
-/// Fetches the pinned schemas unless they are there unharmed. True when they were not.
+/// Downloads or repairs the pinned schemas. Returns whether that was necessary.
 pub fn fetch(workspace: &Workspace, console: &Console) -> Result<bool> {
     let lock = Lock::read(&workspace.lock())?;
     let mut spinner = None;
@@ -64,41 +61,40 @@ pub fn fetch(workspace: &Workspace, console: &Console) -> Result<bool> {
     Ok(fetched?)
 }
 
-/// Asks AWS for what is to come from there, so that what is on the disk is current.
-pub fn refresh(workspace: &Workspace, console: &Console, choice: &Choice) -> Result<()> {
-    for region in choice.regions_of_aws() {
-        let spinner = console.spinner(format!("asking AWS for the schemas of {region}"));
+/// Updates the cached archives for `--source aws`.
+pub fn refresh(workspace: &Workspace, console: &Console, selection: &Selection) -> Result<()> {
+    for region in selection.aws_regions() {
+        let spinner = console.spinner(format!("fetching AWS's schemas for {region}"));
         let arrival = aws::ensure(&Site::Aws, region, &workspace.aws_download());
         spinner.finish_and_clear();
         if arrival? == Arrival::Current {
-            console.summary(&format!("{region}: the archive of the last time is current"));
+            console.summary(&format!("{region}: the cached archive is current"));
         }
     }
     Ok(())
 }
 
-/// Makes sure that the pinned schemas are there, when they are the chosen ones.
-pub fn make_ready(workspace: &Workspace, console: &Console, choice: &Choice) -> Result<Ready> {
-    Ok(match choice.is_pinned() && fetch(workspace, console)? {
-        true => Ready::Now,
-        false => Ready::Before,
+/// Fetches the pinned schemas if they are selected.
+pub fn ensure_pinned(workspace: &Workspace, console: &Console, selection: &Selection) -> Result<Download> {
+    Ok(match selection.is_pinned() && fetch(workspace, console)? {
+        true => Download::Fetched,
+        false => Download::Cached,
     })
 }
 
-/// What a run is to keep beyond what `generate` writes.
+/// Optional outputs of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Keep {
-    /// How names and types come about.
     pub traces: bool,
-    /// What the published metadata layout needs.
+    /// Metadata in the Go provider's format.
     pub runtime: bool,
 }
 
-/// Runs the generator on the schemas that `input` names, in memory.
+/// Fetches the selected inputs and runs the generator.
 pub fn run(workspace: &Workspace, console: &Console, input: &InputArgs, keep: Keep) -> Result<Run> {
-    let choice = Choice::of(input, workspace)?;
-    refresh(workspace, console, &choice)?;
-    make_ready(workspace, console, &choice)?;
+    let selection = Selection::of(input, workspace)?;
+    refresh(workspace, console, &selection)?;
+    ensure_pinned(workspace, console, &selection)?;
     let documentation = documentation::load(workspace, console, input)?;
     let names = names::load(workspace, input)?;
     let run = run_stages(workspace, console, input, documentation, names, &Stages::start(), keep)?;
@@ -106,53 +102,53 @@ pub fn run(workspace: &Workspace, console: &Console, input: &InputArgs, keep: Ke
     Ok(run)
 }
 
-/// Like [`run`] for schemas that are ready; says nothing, and notes how long the stages take.
+/// Like [`run`] for inputs that are already fetched. Records stage timings and prints no remarks.
 pub fn run_timed(
     workspace: &Workspace,
     console: &Console,
-    asked: &InputArgs,
+    args: &InputArgs,
     documentation: Documentation,
     names: Option<NameLock>,
     stages: &Stages,
 ) -> Result<Run> {
-    run_stages(workspace, console, asked, documentation, names, stages, Keep::default())
+    run_stages(workspace, console, args, documentation, names, stages, Keep::default())
 }
 
 fn run_stages(
     workspace: &Workspace,
     console: &Console,
-    asked: &InputArgs,
+    args: &InputArgs,
     documentation: Documentation,
     names: Option<NameLock>,
     stages: &Stages,
     keep: Keep,
 ) -> Result<Run> {
-    let choice = Choice::of(asked, workspace)?;
+    let selection = Selection::of(args, workspace)?;
     let pinned = workspace.download();
-    let (sources, corrections) = match &choice {
-        Choice::Pinned => (vec![files(pinned.display().to_string(), &pinned)?], Corrections::MustFit),
-        Choice::Named { places, .. } => {
+    let (sources, policy) = match &selection {
+        Selection::Pinned => (vec![files(pinned.display().to_string(), &pinned)?], OverlayPolicy::Strict),
+        Selection::Named { places, .. } => {
             let sources = places.iter().map(|place| files(place.to_string(), &place.path));
-            (sources.collect::<Result<_>>()?, Corrections::MayFit)
+            (sources.collect::<Result<_>>()?, OverlayPolicy::Lenient)
         }
     };
     let (overlays, semantics) = (workspace.overlays()?, workspace.semantics()?);
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
-    let load = || schemas::load(sources, &overlays, corrections, &bar);
+    let load = || schemas::load(sources, &overlays, policy, &bar);
     let schemas =
-        stages.stage("read and correct schemas", load, |schemas| schemas.as_ref().map_or(0, |schemas| schemas.bytes));
+        stages.stage("read and patch schemas", load, |schemas| schemas.as_ref().map_or(0, |schemas| schemas.bytes));
     bar.finish_and_clear();
     let schemas = schemas?;
-    let availability = match &choice {
-        Choice::Pinned => providers::availability(&pinned)?,
-        Choice::Named { places, .. } => {
+    let availability = match &selection {
+        Selection::Pinned => providers::availability(&pinned)?,
+        Selection::Named { places, .. } => {
             let regions = places.iter().map(|place| place.region.clone()).zip(schemas.merge.types_by_source());
             Availability::from_regions(regions.filter_map(|(region, types)| Some((region?, types))).collect())
         }
     };
     let merge = schemas.merge.is_of_several().then(|| schemas.merge.report());
     let mut remarks: Vec<String> =
-        schemas.passed_over.iter().map(|error| format!("not needed for this source: {error}")).collect();
+        schemas.stale_overlays.iter().map(|error| format!("not needed for this source: {error}")).collect();
     remarks.extend(merge.as_ref().map(|merge| {
         let (types, differing, partial) = (merge.types, merge.differing.len(), merge.partial.len());
         format!("{types} types in {} sources: {differing} differ, {partial} are not in all", merge.sources.len())
@@ -171,25 +167,25 @@ fn run_stages(
         runtime,
         ..Input::new(schemas.sources)
     };
-    if let Some(list) = &asked.supported {
+    if let Some(list) = &args.supported {
         input.supported = supported(list, &schemas.documents, &mut remarks)?;
     }
     let busy = console.busy("generating");
     let output = stages.stage("derive package and metadata", || codegen::generate(input), |_| 0);
     busy.finish_and_clear();
-    // Of a part of all types most entries find nothing, which says nothing about them.
-    if corrections == Corrections::MustFit && asked.supported.is_none() && !output.unused.is_empty() {
-        // An entry may find nothing since its type was left out, which is what is to be mended then.
+    // With a subset of the types, most entries are expected to be unused.
+    if policy == OverlayPolicy::Strict && args.supported.is_none() && !output.unused.is_empty() {
+        // An entry may be unused because its type was skipped.
         let skips = output.skips.iter().filter(|skip| skip.reason.is_defect());
-        let skips = skips.map(|skip| format!("left out {}: {}", report::name_and_file(skip), skip.reason));
+        let skips = skips.map(|skip| format!("skipped {}: {}", report::name_and_file(skip), skip.reason));
         let lines: Vec<String> = skips.chain(output.unused.iter().map(ToString::to_string)).collect();
         bail!("{}", lines.join("\n"));
     }
-    let overlays = overlays.without_failed(&schemas.passed_over);
+    let overlays = overlays.without_failed(&schemas.stale_overlays);
     Ok(Run { remarks, output, documents: schemas.documents, overlays })
 }
 
-/// The types that a file names. Names without a schema are told: a list outlives the types that it was made for.
+/// Reads the `--supported` list and warns about names without a schema.
 fn supported(list: &Path, documents: &BTreeMap<String, Document>, remarks: &mut Vec<String>) -> Result<Supported> {
     let text = fs::read_to_string(list).with_context(|| format!("{}: cannot read", list.display()))?;
     let supported = Supported::parse(&text);
@@ -197,7 +193,7 @@ fn supported(list: &Path, documents: &BTreeMap<String, Document>, remarks: &mut 
         let absent: Vec<&str> =
             names.iter().filter(|name| !documents.contains_key(*name)).map(String::as_str).collect();
         if names.is_empty() {
-            bail!("{}: names no type; write one CloudFormation type name a line", list.display());
+            bail!("{}: names no type; write one CloudFormation type name per line", list.display());
         }
         if !absent.is_empty() {
             remarks.push(format!("{}: no schema for {}", list.display(), absent.join(", ")));
@@ -206,15 +202,12 @@ fn supported(list: &Path, documents: &BTreeMap<String, Document>, remarks: &mut 
     Ok(supported)
 }
 
-/// The files of a source, not yet read.
 fn files(source: String, path: &Path) -> Result<Files> {
     Ok(Files { source, files: schema_files(path)? })
 }
 
 impl Run {
-    /// The files of the output folder, the given ones of the change report among them, and the typed modules if `types`.
-    ///
-    /// Consumes the run, so that what is not printed, or is printed first, leaves the memory before the rest is printed.
+    /// Renders the output files. Consumes the run to free memory early.
     pub fn into_files(
         self,
         console: &Console,
@@ -240,12 +233,7 @@ impl Run {
         Ok(files?)
     }
 
-    /// The files under version control, relative to the checkout. A new one joins here, with one line; where such files
-    /// may lie is in [`super::swap`].
-    ///
-    /// # Errors
-    ///
-    /// When one that is kept only in part cannot be read or has lost the place of that part.
+    /// Returns the version-controlled outputs. Their paths must be allowed in [`super::swap`].
     pub fn committed(
         &self,
         workspace: &Workspace,
@@ -257,7 +245,6 @@ impl Run {
         Ok(inventory::files(inventory).into_iter().chain(names).chain(manifest).collect())
     }
 
-    /// The published surface.
     pub fn inventory(&self) -> Inventory {
         Inventory::of(&self.output)
     }

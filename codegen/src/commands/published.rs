@@ -1,8 +1,6 @@
-//! Whether what the checkout says is published can be believed: `cf-schemas/inventory` and `cf-schemas/names.lock`, which
-//! every run writes together.
+//! Verifies that the inventory and the name lock are intact.
 //!
-//! What is compared with a damaged base passes as unchanged, and what is written over it is lost, so damage ends a
-//! command. It never mends itself: the files come back from version control.
+//! A damaged baseline would hide breaking changes, so damage is an error and is never repaired automatically.
 
 use anyhow::{Context, Result, bail};
 use codegen::compat::names::NameLock;
@@ -11,11 +9,10 @@ use super::swap::Journal;
 use super::workspace::{INVENTORY, NAMES, Workspace};
 use super::{inventory, names};
 
-/// What to do about damage.
 pub const RESTORE: &str = "restore both from version control (`git checkout -- cf-schemas/inventory cf-schemas/names.lock`); \
-                           docs/dev/names.md says what to do after a merge, and how to start anew";
+                           docs/dev/names.md explains merges and how to start over";
 
-/// Fails unless the inventory can be read and has the same names as the lock, or neither is there.
+/// Fails unless the inventory and the lock have the same names, or neither exists.
 pub fn verify(workspace: &Workspace) -> Result<()> {
     let folder = workspace.generated();
     if let Some(journal) = Journal::find(&folder)? {
@@ -31,5 +28,5 @@ pub fn verify(workspace: &Workspace) -> Result<()> {
 /// Fails unless the inventory can be read and has the names of this lock.
 pub fn agree(workspace: &Workspace, names: &NameLock) -> Result<()> {
     let inventory = inventory::read(&workspace.inventory())?.unwrap_or_default();
-    names.agrees_with(&inventory).with_context(|| format!("{INVENTORY} and {NAMES} are not of one run; {RESTORE}"))
+    names.agrees_with(&inventory).with_context(|| format!("{INVENTORY} and {NAMES} are inconsistent; {RESTORE}"))
 }

@@ -1,11 +1,10 @@
-//! Reading, correcting and parsing all schemas.
+//! Reads, patches and parses schema files.
 
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result};
 use cfn::schema::document;
 use cfn::{TypeName, bundle};
-use codegen::compat::digest::hexadecimal;
 use codegen::fetch::source::SchemaFile;
 use codegen::source::merge::Merge;
 use codegen::source::overlay::{OverlayError, Overlays};
@@ -14,66 +13,61 @@ use indicatif::ProgressBar;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-/// All schemas of a source.
 #[derive(Debug, Default)]
 pub struct Schemas {
-    /// What the generator reads, in order of file name.
+    /// The parsed schemas, sorted by file name.
     pub sources: Vec<Source>,
-    /// What the outputs need of every document, by type name.
+    /// The patched documents, by type name.
     pub documents: BTreeMap<String, Document>,
-    /// Corrections that did not fit, where they need not.
-    pub passed_over: Vec<OverlayError>,
-    /// Which source has which type.
+    /// Overlays that did not apply, under the lenient policy.
+    pub stale_overlays: Vec<OverlayError>,
     pub merge: Merge,
-    /// How many bytes were read.
+    /// Number of bytes read.
     pub bytes: usize,
 }
 
-/// How corrections relate to the schemas.
+/// The handling of overlays that do not apply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Corrections {
-    /// They were written for these very schemas: each must have its effect.
-    MustFit,
-    /// They were written for other schemas, in which some faults may be absent: what does not fit is passed over.
-    MayFit,
+pub enum OverlayPolicy {
+    /// Fail: the overlays were written for these schemas.
+    Strict,
+    /// Skip them: other schemas may not have the defect.
+    Lenient,
 }
 
-/// A schema document after correction.
+/// A patched schema document.
 #[derive(Debug)]
 pub struct Document {
-    /// Compact JSON text without what only people read.
+    /// Compact JSON without descriptions.
     pub text: String,
 }
 
 /// The files of one source.
 #[derive(Debug)]
 pub struct Files {
-    /// What the source is called.
     pub source: String,
-    /// Its files, not yet read.
     pub files: Vec<SchemaFile>,
 }
 
-/// Reads all files and applies the overlays. Advances `bar` by one per file. Of a type that several sources have, the
-/// first one's schema is used.
+/// Reads all files and applies the overlays. The first source that has a type wins.
 ///
-/// A file that is no schema stays in the result, for the generator to report. One thread does it all: a second one
-/// raised the peak memory of a run by half for a gain that is small beside the rest.
-pub fn load(sources: Vec<Files>, overlays: &Overlays, corrections: Corrections, bar: &ProgressBar) -> Result<Schemas> {
+/// Malformed files stay in the result for the generator to report. Loading is single-threaded: a second thread raises
+/// peak memory by half for little gain.
+pub fn load(sources: Vec<Files>, overlays: &Overlays, policy: OverlayPolicy, bar: &ProgressBar) -> Result<Schemas> {
     let merge = Merge::new(sources.iter().map(|files| files.source.clone()).collect());
     let mut schemas = Schemas { merge, ..Schemas::default() };
     let is_merge = sources.len() > 1;
     for (position, Files { source, files }) in sources.into_iter().enumerate() {
         for file in files {
-            // Several sources have files of one name.
+            // File names repeat across sources.
             let name = if is_merge { format!("{source}: {}", file.name) } else { file.name.clone() };
-            schemas.add(name, &file, position, overlays, corrections)?;
+            schemas.add(name, &file, position, overlays, policy)?;
             bar.inc(1);
         }
     }
-    match corrections {
-        Corrections::MustFit => overlays.check_types(|type_name| schemas.documents.contains_key(type_name))?,
-        Corrections::MayFit => {}
+    match policy {
+        OverlayPolicy::Strict => overlays.check_types(|type_name| schemas.documents.contains_key(type_name))?,
+        OverlayPolicy::Lenient => {}
     }
     Ok(schemas)
 }
@@ -85,12 +79,12 @@ impl Schemas {
         file: &SchemaFile,
         source: usize,
         overlays: &Overlays,
-        corrections: Corrections,
+        policy: OverlayPolicy,
     ) -> Result<()> {
         let bytes = match file.read() {
             Ok(bytes) => bytes,
             Err(error) => {
-                let reason = super::console::with_reasons(&error.into());
+                let reason = super::console::error_chain(&error.into());
                 self.sources.push(Source::unusable(name, SkipReason::Unavailable { reason }));
                 return Ok(());
             }
@@ -104,24 +98,24 @@ impl Schemas {
             }
         };
         drop(bytes);
-        // The generator reports what has no such name.
+        // The generator reports documents without a valid type name.
         let type_name = document.get("typeName").and_then(Value::as_str).and_then(TypeName::parse);
         if let Some(type_name) = type_name.map(|type_name| type_name.to_string()) {
             let text = |document: &Value| {
                 bundle::compact(document).with_context(|| format!("{name}: cannot be written as JSON"))
             };
-            // Sources are compared as they are, without what only people read.
+            // Compare sources before patching, ignoring descriptions.
             let contents = if self.merge.is_of_several() { hash(&text(&document)?) } else { String::new() };
             if !self.merge.add(source, &type_name, contents) {
                 return Ok(());
             }
-            match (overlays.apply(&type_name, &mut document), corrections) {
+            match (overlays.apply(&type_name, &mut document), policy) {
                 (Ok(()), _) => {}
-                (Err(error), Corrections::MustFit) => return Err(error.into()),
-                (Err(error), Corrections::MayFit) => self.passed_over.push(error),
+                (Err(error), OverlayPolicy::Strict) => return Err(error.into()),
+                (Err(error), OverlayPolicy::Lenient) => self.stale_overlays.push(error),
             }
             let text = text(&document)?;
-            // Of two files for one type the generator takes the first and reports the second.
+            // The generator uses the first file of a type and reports the others.
             self.documents.entry(type_name).or_insert(Document { text });
         }
         self.sources.push(Source::from_document(name, document).with_faults(repeated));
@@ -129,7 +123,6 @@ impl Schemas {
     }
 }
 
-/// The first twelve hexadecimal digits of the SHA-256.
 fn hash(text: &str) -> String {
-    hexadecimal(&Sha256::digest(text.as_bytes())[..6])
+    hex::encode(&Sha256::digest(text.as_bytes())[..6])
 }

@@ -1,47 +1,46 @@
-//! What somebody may have meant by a name that does not exist.
+//! Suggests names for "did you mean" messages.
 
-/// How many names are suggested.
-const SUGGESTIONS: usize = 5;
-/// How alike two names must be, from 0 to 1, when neither contains the other.
-const LIKENESS: f64 = 0.8;
-/// The same for single words, which are short.
-const LIKENESS_OF_WORDS: f64 = 0.6;
+const MAX_SUGGESTIONS: usize = 5;
+/// Minimum similarity, from 0 to 1, of names where neither contains the other.
+const MIN_SIMILARITY: f64 = 0.8;
+/// A lower threshold for single words, which are short.
+const MIN_WORD_SIMILARITY: f64 = 0.6;
 
-/// The names of the same kind (CloudFormation's, or tokens) that are most like `wanted`, the best first: by the letters
-/// of the whole name, or because the last part of one contains that of the other.
+/// Returns the closest names in the same notation (CloudFormation or token), best first.
 pub fn similar<'a>(wanted: &str, names: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     let lower = wanted.to_lowercase();
     let is_token = wanted.contains(':') && !wanted.contains("::");
     let wanted_part = last_part(&lower);
-    let rate = |name: &'a str| {
+    let score = |name: &'a str| {
         let name_lower = name.to_lowercase();
         let part = last_part(&name_lower);
         let contains = !wanted_part.is_empty() && (part.contains(wanted_part) || wanted_part.contains(part));
-        // A name without its service is compared with names without theirs.
-        let likeness = match wanted.contains(':') {
+        // Compare an unqualified name with unqualified names.
+        let similarity = match wanted.contains(':') {
             true => strsim::normalized_damerau_levenshtein(&lower, &name_lower),
             false => strsim::normalized_damerau_levenshtein(wanted_part, part),
         };
-        (contains || likeness >= LIKENESS).then_some((likeness, name))
+        (contains || similarity >= MIN_SIMILARITY).then_some((similarity, name))
     };
-    let mut rated: Vec<(f64, &str)> = names.filter(|name| is_token != name.contains("::")).filter_map(rate).collect();
-    rated.sort_by(|(one, first), (other, second)| other.total_cmp(one).then(first.cmp(second)));
-    rated.into_iter().map(|(_, name)| name).take(SUGGESTIONS).collect()
+    best(names.filter(|name| is_token != name.contains("::")).filter_map(score).collect())
 }
 
-/// The words that are most like `wanted`, the best first, by all their letters or because one contains the other.
+/// Returns the closest words, best first.
 pub fn similar_words<'a>(wanted: &str, words: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     let lower = wanted.to_lowercase();
-    let rate = |word: &'a str| {
+    let score = |word: &'a str| {
         let word_lower = word.to_lowercase();
         let contains =
             !lower.is_empty() && word_lower.len() > 2 && (word_lower.contains(&lower) || lower.contains(&word_lower));
-        let likeness = strsim::normalized_damerau_levenshtein(&lower, &word_lower);
-        (contains || likeness >= LIKENESS_OF_WORDS).then_some((likeness, word))
+        let similarity = strsim::normalized_damerau_levenshtein(&lower, &word_lower);
+        (contains || similarity >= MIN_WORD_SIMILARITY).then_some((similarity, word))
     };
-    let mut rated: Vec<(f64, &str)> = words.filter_map(rate).collect();
-    rated.sort_by(|(one, first), (other, second)| other.total_cmp(one).then(first.cmp(second)));
-    rated.into_iter().map(|(_, word)| word).take(SUGGESTIONS).collect()
+    best(words.filter_map(score).collect())
+}
+
+fn best(mut scored: Vec<(f64, &str)>) -> Vec<&str> {
+    scored.sort_by(|(one, first), (other, second)| other.total_cmp(one).then(first.cmp(second)));
+    scored.into_iter().map(|(_, name)| name).take(MAX_SUGGESTIONS).collect()
 }
 
 fn last_part(name: &str) -> &str {

@@ -1,14 +1,11 @@
-//! Replacing a set of files so that an interruption leaves either the old set or the new one.
+//! Replaces a set of files atomically.
 //!
-//! 1. New contents are written beside the old ones, into a waiting folder. Until here nothing has happened.
-//! 2. A journal of what is to be done takes its place with one rename. From here on the new set counts.
-//! 3. The [`Step`]s of the journal are carried out, and the journal is removed.
+//! 1. New contents are written to a staging folder.
+//! 2. A journal is renamed into place. This is the commit point.
+//! 3. The journal's idempotent [`Step`]s run, and the journal is removed.
 //!
-//! A run that finds a journal carries it out again before anything else; every step may be repeated. Since cargo and
-//! people read the files in between, the first step takes the list of services away and the last one brings it back: a
-//! mixture of old and new files does not compile, it asks for `make generate`.
-//!
-//! What differs, and what may be replaced at all, is decided in [`super::output`] and [`super::ownership`].
+//! A run that finds a journal replays it first. [`SEAL`] is absent during the steps, so a mix of old and new files does
+//! not compile.
 
 use std::fs;
 use std::io;
@@ -18,18 +15,19 @@ use anyhow::{Context, Result, bail};
 use codegen::emit::OutputFile;
 use serde::{Deserialize, Serialize};
 
-/// Where new contents wait. Inside an output folder, so that it is never taken for a source.
-pub const WAITING: &str = "report/.next";
-/// What is to be done with them.
+use super::files::{optional, remove_file, remove_folder};
+
+/// The staging folder, inside a folder that version control ignores.
+pub const STAGING: &str = "report/.next";
 pub const JOURNAL: &str = "report/.journal";
 /// Without this file the `generated` crate does not compile.
 const SEAL: &str = "src/services/mod.rs";
-/// Within the waiting folder: the contents of files that are under version control.
+/// Staging subfolder for version-controlled files.
 const COMMITTED: &str = ".committed";
-/// Within the waiting folder: the old [`SEAL`], when it stays as it is.
+/// Staging location of an unchanged [`SEAL`].
 const OLD_SEAL: &str = ".seal";
-/// Where files of the output folder may be replaced.
-const OUTPUT_PLACES: [&str; 7] = [
+/// Paths that a journal may modify in the output folder.
+const OUTPUT_PATHS: [&str; 7] = [
     "report/",
     "src/services/",
     "src/types/",
@@ -38,21 +36,20 @@ const OUTPUT_PLACES: [&str; 7] = [
     "schema.json.zst",
     "resource-schemas.zst",
 ];
-/// Where files under version control may be replaced, relative to the checkout.
-const COMMITTED_PLACES: [&str; 3] = ["cf-schemas/inventory/", "cf-schemas/names.lock", "generated/Cargo.toml"];
-/// The output folder of a checkout, the only one whose runs replace files under version control.
+/// Paths that a journal may modify in the checkout.
+const COMMITTED_PATHS: [&str; 3] = ["cf-schemas/inventory/", "cf-schemas/names.lock", "generated/Cargo.toml"];
+/// The only output folder whose journal may modify the checkout.
 const GENERATED: &str = "generated";
 
-/// The two places that a set of files lies in.
 #[derive(Debug, Clone, Copy)]
-pub struct Places<'p> {
-    /// The output folder; it holds the waiting files and the journal too.
+pub struct Destination<'p> {
+    /// The output folder, which also holds the staged files and the journal.
     pub folder: &'p Path,
     /// The checkout, for files under version control.
     pub checkout: &'p Path,
 }
 
-/// What makes the old set the new one. Paths have `/`.
+/// The pending file operations. Paths are separated by `/`.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Journal {
@@ -67,35 +64,32 @@ pub struct Journal {
     pub withdraw: Vec<String>,
 }
 
-/// One thing to do, which may have been done already.
+/// An idempotent file operation.
 #[derive(Debug, PartialEq, Eq)]
 enum Step<'j> {
-    /// Take [`SEAL`] away, for good or for now.
-    Unseal { keep: bool },
-    /// Remove a file of the output folder.
+    /// Remove [`SEAL`], or set it aside if `keep` is true.
+    Unseal {
+        keep: bool,
+    },
     Remove(&'j str),
-    /// Put a file of the output folder in place.
     Replace(&'j str),
     /// Put a file of the checkout in place.
     Commit(&'j str),
     /// Remove a file of the checkout.
     Withdraw(&'j str),
-    /// Bring the old [`SEAL`] back.
+    /// Restore the old [`SEAL`].
     Seal,
 }
 
 impl Journal {
-    /// Whether there is nothing to do.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// How many files are concerned.
     pub fn len(&self) -> usize {
         self.replace.len() + self.remove.len() + self.commit.len() + self.withdraw.len()
     }
 
-    /// Everything to do, in order.
     fn steps(&self) -> Vec<Step<'_>> {
         let is_seal = |path: &&String| *path == SEAL;
         let replaces_seal = self.replace.iter().any(|path| path == SEAL);
@@ -117,46 +111,39 @@ impl Journal {
         steps
     }
 
-    /// Reads the journal of an interrupted run, if there is one.
-    ///
-    /// # Errors
-    ///
-    /// When it cannot be read, or names what no run replaces.
+    /// Reads the journal of an interrupted run, if any. Fails if it is malformed or names a disallowed path.
     pub fn find(folder: &Path) -> Result<Option<Self>> {
         let path = folder.join(JOURNAL);
-        let advice = || format!("{}: not the journal of a run; remove it and run `make generate`", path.display());
-        let text = match fs::read(&path) {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-            text => text.with_context(|| format!("{}: cannot read", path.display()))?,
-        };
-        let journal: Self = serde_json::from_slice(&text).with_context(advice)?;
+        let hint = || format!("{}: not a valid journal; remove it and run `make generate`", path.display());
+        let Some(text) = optional(fs::read(&path), "read", &path)? else { return Ok(None) };
+        let journal: Self = serde_json::from_slice(&text).with_context(hint)?;
         let is_plain = |path: &String| Path::new(path).components().all(|part| matches!(part, Component::Normal(_)));
-        let is_in = |places: &[&str], path: &String| {
-            places.iter().any(|place| if place.ends_with('/') { path.starts_with(place) } else { path == place })
+        let is_in = |allowed: &[&str], path: &String| {
+            allowed.iter().any(|prefix| if prefix.ends_with('/') { path.starts_with(prefix) } else { path == prefix })
         };
         let mut outputs = journal.replace.iter().chain(&journal.remove);
         let mut committed = journal.commit.iter().chain(&journal.withdraw);
         let mut paths = outputs.clone().chain(committed.clone());
         if !paths.all(is_plain)
-            || !outputs.all(|path| is_in(&OUTPUT_PLACES, path))
-            || !committed.all(|path| is_in(&COMMITTED_PLACES, path))
+            || !outputs.all(|path| is_in(&OUTPUT_PATHS, path))
+            || !committed.all(|path| is_in(&COMMITTED_PATHS, path))
         {
-            bail!("{}", advice());
+            bail!("{}", hint());
         }
         Ok(Some(journal))
     }
 }
 
-/// Writes new contents into the waiting folder. `outputs` belong into the output folder, `committed` into the checkout.
+/// Writes the new contents to the staging folder.
 pub fn stage<'f>(
-    places: Places<'_>,
+    dest: Destination<'_>,
     outputs: impl IntoIterator<Item = &'f OutputFile>,
     committed: impl IntoIterator<Item = &'f OutputFile>,
 ) -> Result<()> {
-    let waiting = places.folder.join(WAITING);
-    remove_folder(&waiting)?;
-    let outputs = outputs.into_iter().map(|file| (waiting.join(&file.path), file));
-    let committed = committed.into_iter().map(|file| (waiting.join(COMMITTED).join(&file.path), file));
+    let staging = dest.folder.join(STAGING);
+    remove_folder(&staging)?;
+    let outputs = outputs.into_iter().map(|file| (staging.join(&file.path), file));
+    let committed = committed.into_iter().map(|file| (staging.join(COMMITTED).join(&file.path), file));
     for (path, file) in outputs.chain(committed) {
         create_parent(&path)?;
         fs::write(&path, &file.bytes).with_context(|| format!("{}: cannot write", path.display()))?;
@@ -164,24 +151,20 @@ pub fn stage<'f>(
     Ok(())
 }
 
-/// Makes the waiting files the ones that count, and puts them in place.
-pub fn commit(places: Places<'_>, journal: &Journal) -> Result<()> {
-    write_journal(places, journal)?;
-    carry_out(places, journal)
+/// Commits the staged files and moves them into place.
+pub fn commit(dest: Destination<'_>, journal: &Journal) -> Result<()> {
+    write_journal(dest, journal)?;
+    execute(dest, journal)
 }
 
-/// Finishes what an interrupted run has begun. True when there was something to finish.
-pub fn recover(places: Places<'_>) -> Result<bool> {
-    let Some(journal) = Journal::find(places.folder)? else { return Ok(false) };
+/// Replays an interrupted run's journal. Returns whether there was one.
+pub fn recover(dest: Destination<'_>) -> Result<bool> {
+    let Some(journal) = Journal::find(dest.folder)? else { return Ok(false) };
     let touches_checkout = !journal.commit.is_empty() || !journal.withdraw.is_empty();
-    if touches_checkout && !is_same_folder(places.folder, &places.checkout.join(GENERATED)) {
-        bail!(
-            "{}: an interrupted run of the checkout that this folder belongs to is to be finished there; run `make \
-             generate` in it",
-            places.folder.display()
-        );
+    if touches_checkout && !is_same_folder(dest.folder, &dest.checkout.join(GENERATED)) {
+        bail!("{}: has an interrupted run from another checkout; run `make generate` there", dest.folder.display());
     }
-    carry_out(places, &journal).map(|()| true)
+    execute(dest, &journal).map(|()| true)
 }
 
 fn is_same_folder(one: &Path, other: &Path) -> bool {
@@ -191,68 +174,68 @@ fn is_same_folder(one: &Path, other: &Path) -> bool {
     }
 }
 
-fn write_journal(places: Places<'_>, journal: &Journal) -> Result<()> {
-    let path = places.folder.join(JOURNAL);
-    let waiting = places.folder.join(WAITING).join(".journal");
-    create_parent(&waiting)?;
-    let text = serde_json::to_vec(journal).context("the journal is no JSON")?;
-    fs::write(&waiting, text)
-        .and_then(|()| fs::rename(&waiting, &path))
+fn write_journal(dest: Destination<'_>, journal: &Journal) -> Result<()> {
+    let path = dest.folder.join(JOURNAL);
+    let staging = dest.folder.join(STAGING).join(".journal");
+    create_parent(&staging)?;
+    let text = serde_json::to_vec(journal).context("failed to serialize the journal")?;
+    fs::write(&staging, text)
+        .and_then(|()| fs::rename(&staging, &path))
         .with_context(|| format!("{}: cannot write", path.display()))
 }
 
-fn carry_out(places: Places<'_>, journal: &Journal) -> Result<()> {
+fn execute(dest: Destination<'_>, journal: &Journal) -> Result<()> {
     for step in journal.steps() {
-        step.carry_out(places)?;
+        step.execute(dest)?;
     }
-    remove_file(&places.folder.join(JOURNAL))?;
-    remove_folder(&places.folder.join(WAITING))
+    remove_file(&dest.folder.join(JOURNAL))?;
+    remove_folder(&dest.folder.join(STAGING))
 }
 
 impl Step<'_> {
-    fn carry_out(&self, places: Places<'_>) -> Result<()> {
-        let waiting = places.folder.join(WAITING);
+    fn execute(&self, dest: Destination<'_>) -> Result<()> {
+        let staging = dest.folder.join(STAGING);
         match self {
-            Step::Unseal { keep: true } => move_file(&places.folder.join(SEAL), &waiting.join(OLD_SEAL)),
-            // Once the new one is in place, it stays.
-            Step::Unseal { keep: false } if !waiting.join(SEAL).exists() => Ok(()),
-            Step::Unseal { keep: false } => remove_file(&places.folder.join(SEAL)),
-            Step::Remove(path) => remove_file(&places.folder.join(path)),
-            Step::Replace(path) => move_file(&waiting.join(path), &places.folder.join(path)),
-            Step::Commit(path) => move_file(&waiting.join(COMMITTED).join(path), &places.checkout.join(path)),
-            Step::Withdraw(path) => remove_file(&places.checkout.join(path)),
-            Step::Seal => move_file(&waiting.join(OLD_SEAL), &places.folder.join(SEAL)),
+            Step::Unseal { keep: true } => move_file(&dest.folder.join(SEAL), &staging.join(OLD_SEAL)),
+            // The new seal is already in place.
+            Step::Unseal { keep: false } if !staging.join(SEAL).exists() => Ok(()),
+            Step::Unseal { keep: false } => remove_file(&dest.folder.join(SEAL)),
+            Step::Remove(path) => remove_file(&dest.folder.join(path)),
+            Step::Replace(path) => move_file(&staging.join(path), &dest.folder.join(path)),
+            Step::Commit(path) => move_file(&staging.join(COMMITTED).join(path), &dest.checkout.join(path)),
+            Step::Withdraw(path) => remove_file(&dest.checkout.join(path)),
+            Step::Seal => move_file(&staging.join(OLD_SEAL), &dest.folder.join(SEAL)),
         }
     }
 }
 
-/// Renames a file, across file systems too. One that is not there has been moved already.
+/// Moves a file, even across file systems. A missing source was already moved.
 fn move_file(from: &Path, to: &Path) -> Result<()> {
     create_parent(to)?;
     let result = match fs::rename(from, to) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         Err(error) if error.kind() == io::ErrorKind::CrossesDevices => {
-            let beside = beside(to);
-            fs::copy(from, &beside).and_then(|_| fs::rename(&beside, to)).and_then(|()| fs::remove_file(from))
+            let temp_path = temp_path(to);
+            fs::copy(from, &temp_path).and_then(|_| fs::rename(&temp_path, to)).and_then(|()| fs::remove_file(from))
         }
         result => result,
     };
     result.with_context(|| format!("{}: cannot replace", to.display()))
 }
 
-/// Writes one file by way of a temporary one, unless it has these contents already.
+/// Writes one file atomically, unless it is unchanged.
 pub fn write_file(path: &Path, contents: &[u8]) -> Result<()> {
     if fs::read(path).is_ok_and(|bytes| bytes == contents) {
         return Ok(());
     }
-    let waiting = beside(path);
-    fs::write(&waiting, contents)
-        .and_then(|()| fs::rename(&waiting, path))
+    let staging = temp_path(path);
+    fs::write(&staging, contents)
+        .and_then(|()| fs::rename(&staging, path))
         .with_context(|| format!("{}: cannot write", path.display()))
 }
 
 /// A path for a temporary file in the same folder.
-fn beside(path: &Path) -> PathBuf {
+fn temp_path(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".next");
     PathBuf::from(name)
@@ -262,20 +245,6 @@ fn create_parent(path: &Path) -> Result<()> {
     match path.parent() {
         None => Ok(()),
         Some(parent) => fs::create_dir_all(parent).with_context(|| format!("{}: cannot create", parent.display())),
-    }
-}
-
-fn remove_file(path: &Path) -> Result<()> {
-    match fs::remove_file(path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-        result => result.with_context(|| format!("{}: cannot remove", path.display())),
-    }
-}
-
-fn remove_folder(folder: &Path) -> Result<()> {
-    match fs::remove_dir_all(folder) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-        result => result.with_context(|| format!("{}: cannot remove", folder.display())),
     }
 }
 
@@ -307,7 +276,7 @@ mod tests {
         checkout
     }
 
-    /// All files by path, but for what only the mechanism needs.
+    /// Reads all files outside the staging folder.
     fn files(folder: &Path) -> BTreeMap<String, String> {
         let mut found = BTreeMap::new();
         let mut folders = vec![folder.to_owned()];
@@ -315,7 +284,7 @@ mod tests {
             for entry in fs::read_dir(current).unwrap() {
                 let path = entry.unwrap().path();
                 let name = path.strip_prefix(folder).unwrap().display().to_string();
-                if name == format!("generated/{WAITING}") {
+                if name == format!("generated/{STAGING}") {
                 } else if path.is_dir() {
                     folders.push(path);
                 } else {
@@ -359,43 +328,43 @@ mod tests {
     }
 
     #[test]
-    fn an_interruption_after_any_step_leaves_the_old_set_or_one_that_heals() {
+    fn interruption_after_any_step_is_recoverable() {
         for seal in ["same", "new"] {
             let (outputs, committed, journal, expected) = new_set(seal);
             let steps = journal.steps();
             for done in 0..=steps.len() {
                 let checkout = checkout();
                 let folder = checkout.path().join("generated");
-                let places = Places { folder: &folder, checkout: checkout.path() };
-                stage(places, &outputs, &committed).unwrap();
+                let dest = Destination { folder: &folder, checkout: checkout.path() };
+                stage(dest, &outputs, &committed).unwrap();
                 assert_eq!(files(checkout.path()), owned(OLD), "before the journal");
-                assert!(!recover(places).unwrap(), "nothing to finish before the journal");
+                assert!(!recover(dest).unwrap(), "nothing to finish before the journal");
 
-                write_journal(places, &journal).unwrap();
+                write_journal(dest, &journal).unwrap();
                 for step in &steps[..done] {
-                    step.carry_out(places).unwrap();
+                    step.execute(dest).unwrap();
                 }
                 if (1..steps.len()).contains(&done) {
                     assert!(!folder.join(SEAL).exists(), "a mixture must not compile, after {done} steps");
                 }
                 assert_eq!(Journal::find(&folder).unwrap().as_ref(), Some(&journal));
-                assert!(recover(places).unwrap());
+                assert!(recover(dest).unwrap());
                 assert_eq!(files(checkout.path()), expected, "after {done} steps");
-                assert!(!folder.join(WAITING).exists() && !recover(places).unwrap());
+                assert!(!folder.join(STAGING).exists() && !recover(dest).unwrap());
             }
         }
     }
 
     #[test]
-    fn an_interruption_while_contents_are_written_changes_nothing() {
+    fn interruption_during_staging_changes_nothing() {
         let (outputs, committed, journal, expected) = new_set("new");
         let checkout = checkout();
         let folder = checkout.path().join("generated");
-        let places = Places { folder: &folder, checkout: checkout.path() };
-        stage(places, &outputs[..1], &[]).unwrap();
+        let dest = Destination { folder: &folder, checkout: checkout.path() };
+        stage(dest, &outputs[..1], &[]).unwrap();
         assert_eq!(files(checkout.path()), owned(OLD));
-        stage(places, &outputs, &committed).unwrap();
-        commit(places, &journal).unwrap();
+        stage(dest, &outputs, &committed).unwrap();
+        commit(dest, &journal).unwrap();
         assert_eq!(files(checkout.path()), expected);
     }
 
@@ -406,7 +375,7 @@ mod tests {
     }
 
     #[test]
-    fn a_journal_is_finished_in_its_own_checkout() {
+    fn journal_is_replayed_only_in_its_checkout() {
         let (own, other) = (checkout(), checkout());
         let folder = own.path().join("generated");
         let journal = Journal { withdraw: vec!["cf-schemas/inventory/some.tsv".to_owned()], ..Journal::default() };
@@ -414,14 +383,14 @@ mod tests {
         let kept = other.path().join("cf-schemas/inventory/some.tsv");
         fs::create_dir_all(kept.parent().unwrap()).unwrap();
         fs::write(&kept, "kept").unwrap();
-        let error = recover(Places { folder: &folder, checkout: other.path() }).unwrap_err();
-        assert!(error.to_string().contains("is to be finished there"), "{error}");
+        let error = recover(Destination { folder: &folder, checkout: other.path() }).unwrap_err();
+        assert!(error.to_string().contains("from another checkout"), "{error}");
         assert!(kept.exists() && folder.join(JOURNAL).exists());
-        assert!(recover(Places { folder: &folder, checkout: own.path() }).unwrap());
+        assert!(recover(Destination { folder: &folder, checkout: own.path() }).unwrap());
     }
 
     #[test]
-    fn a_journal_of_somebody_else_is_refused() {
+    fn invalid_journal_is_rejected() {
         for text in [
             "",
             "{}",
@@ -436,8 +405,8 @@ mod tests {
             let checkout = checkout();
             let folder = checkout.path().join("generated");
             fs::write(folder.join(JOURNAL), text).unwrap();
-            let error = recover(Places { folder: &folder, checkout: checkout.path() }).unwrap_err();
-            assert!(error.to_string().contains("not the journal of a run; remove it"), "{text}: {error}");
+            let error = recover(Destination { folder: &folder, checkout: checkout.path() }).unwrap_err();
+            assert!(error.to_string().contains("not a valid journal; remove it"), "{text}: {error}");
         }
     }
 }

@@ -1,34 +1,32 @@
-//! How long the stages of a run take, how much they make, and how much memory the process has used by then.
+//! Measures the time, output size and peak memory of each stage.
 
 use std::fmt::Write as _;
 use std::fs;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-/// The stages of a run, as they end. Stages on two threads may overlap.
+/// Completed stages. Stages on different threads may overlap.
 #[derive(Debug)]
 pub struct Stages {
     start: Instant,
     ended: Mutex<Vec<Stage>>,
 }
 
-/// One stage that has ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Stage {
     name: &'static str,
     time: Duration,
     bytes: usize,
-    /// Largest resident set of the process so far, in KiB, where the system tells.
+    /// Peak resident set size in KiB, if the platform reports it.
     peak: Option<u64>,
 }
 
 impl Stages {
-    /// Starts the clock.
     pub fn start() -> Self {
         Self { start: Instant::now(), ended: Mutex::default() }
     }
 
-    /// Carries out a stage; `bytes` says of its result how much was read or made.
+    /// Runs a stage. `bytes` computes the size of its result.
     pub fn stage<T>(&self, name: &'static str, work: impl FnOnce() -> T, bytes: impl FnOnce(&T) -> usize) -> T {
         let start = Instant::now();
         let result = work();
@@ -65,7 +63,6 @@ fn table(stages: &[Stage], total: Duration) -> String {
     text
 }
 
-/// Largest resident set of this process so far, in KiB.
 fn peak_kib() -> Option<u64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
@@ -91,7 +88,7 @@ all, stages overlap                  250.0         –          20
     }
 
     #[test]
-    fn a_stage_gives_its_result() {
+    fn stage_returns_its_result() {
         let stages = Stages::start();
         assert_eq!(stages.stage("count", || 7, |seven| *seven), 7);
         assert!(stages.table().contains("\ncount "));

@@ -1,4 +1,4 @@
-//! Where things lie in a checkout.
+//! Locates and reads the files of a checkout.
 
 use std::env;
 use std::fs;
@@ -17,7 +17,6 @@ pub const NAMES: &str = "cf-schemas/names.lock";
 /// The manifest of the `generated` crate, relative to the checkout.
 pub const MANIFEST: &str = "generated/Cargo.toml";
 
-/// A checkout.
 #[derive(Debug)]
 pub struct Workspace {
     root: PathBuf,
@@ -29,17 +28,17 @@ impl Workspace {
         let is_checkout = |folder: &Path| folder.join("cf-schemas/lock.json").is_file();
         if let Some(root) = root {
             if !is_checkout(&root) {
-                bail!("{}: no checkout: it has no cf-schemas/lock.json", root.display());
+                bail!("{}: not a checkout: it has no cf-schemas/lock.json", root.display());
             }
             return Ok(Self { root });
         }
-        let here = env::current_dir().context("the current folder cannot be found out")?;
+        let here = env::current_dir().context("failed to determine the current folder")?;
         match here.ancestors().find(|folder| is_checkout(folder)) {
             // Relative where possible, so that messages are short.
             Some(root) if root == here => Ok(Self { root: PathBuf::new() }),
             Some(root) => Ok(Self { root: root.to_owned() }),
             None => {
-                bail!("{}: not in a checkout: no folder upwards has cf-schemas/lock.json; give --root", here.display())
+                bail!("{}: not in a checkout: no ancestor has cf-schemas/lock.json; specify --root", here.display())
             }
         }
     }
@@ -49,52 +48,43 @@ impl Workspace {
         &self.root
     }
 
-    /// The lock file.
     pub fn lock(&self) -> PathBuf {
         self.root.join("cf-schemas/lock.json")
     }
 
-    /// The downloaded schemas.
     pub fn download(&self) -> PathBuf {
         self.root.join("cf-schemas/download")
     }
 
-    /// AWS's archives.
     pub fn aws_download(&self) -> PathBuf {
         self.root.join("cf-schemas/download/aws")
     }
 
-    /// The folder of the inventory.
     pub fn inventory(&self) -> PathBuf {
         self.root.join(INVENTORY)
     }
 
-    /// The name lock.
     pub fn names(&self) -> PathBuf {
         self.root.join(NAMES)
     }
 
-    /// The JSON schemas of the files that people write.
     pub fn json_schemas(&self) -> PathBuf {
         self.root.join("docs/schemas")
     }
 
-    /// The `generated` crate.
     pub fn generated(&self) -> PathBuf {
         self.root.join("generated")
     }
 
-    /// The corrections.
     pub fn overlays_folder(&self) -> PathBuf {
         self.root.join("cf-schemas/overlays")
     }
 
-    /// What services do that no schema states.
     pub fn semantics_folder(&self) -> PathBuf {
         self.root.join("cf-schemas/semantics")
     }
 
-    /// Reads it; a checkout without the folder knows nothing of the kind, one that has it has all of its files.
+    /// Reads the semantics. The folder is optional, but must be complete if it exists.
     pub fn semantics(&self) -> Result<Semantics> {
         let folder = self.semantics_folder();
         if !folder.is_dir() {
@@ -110,7 +100,6 @@ impl Workspace {
         Ok(Semantics::parse([(&limits.0, &limits.1), (&sets.0, &sets.1), (&equality.0, &equality.1)])?)
     }
 
-    /// All corrections.
     pub fn overlays(&self) -> Result<Overlays> {
         let folder = self.overlays_folder();
         let list = fs::read_dir(&folder).with_context(|| format!("{}: cannot list", folder.display()))?;
@@ -119,10 +108,7 @@ impl Workspace {
             let path = entry.with_context(|| format!("{}: cannot list", folder.display()))?.path();
             let is_hidden = path.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.'));
             if !is_hidden && path.extension().is_none_or(|extension| extension != "yaml") {
-                bail!(
-                    "{}: no correction: their names end in .yaml, and folders are not looked into; move or rename it",
-                    path.display()
-                );
+                bail!("{}: not an overlay: expected a .yaml file; move or rename it", path.display());
             }
             if !is_hidden {
                 let text = fs::read_to_string(&path).with_context(|| format!("{}: cannot read", path.display()))?;

@@ -1,12 +1,4 @@
-//! What changes for users between two inventories: the change report.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | `kind` | the kinds of change: whether programs break, and why it matters |
-//! | `compare` | from two inventories to changes |
-//! | `renames` | which names only look removed and added |
-//! | `marks` | create-only, read-only and write-only paths |
-//! | `markdown` | the report as people read it |
+//! Detects and classifies the API changes between two inventories.
 
 mod compare;
 mod kind;
@@ -19,27 +11,27 @@ pub use kind::{Impact, Kind};
 use crate::compat::inventory::module_of;
 use serde::Serialize;
 
-/// What a comparison starts from, which decides what can be compared.
+/// The kind of baseline, which determines what can be compared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Base {
-    /// An inventory: everything.
+    /// An inventory, which supports every comparison.
     Inventory,
-    /// A package schema: no CloudFormation names, and no paths but the create-only ones that it marks.
+    /// A package schema, which lacks CloudFormation names and most path lists.
     PackageSchema,
-    /// A name lock: names alone.
+    /// A name lock, which has only names.
     NameLock,
 }
 
 impl Base {
-    /// What the report cannot tell with such a base.
+    /// Describes the limits of a comparison with this baseline.
     pub fn limits(self) -> Option<&'static str> {
         match self {
             Base::Inventory => None,
             Base::PackageSchema => Some(
-                "The base is a package schema. It states no CloudFormation names, no read-only or write-only paths, and \
-                 create-only paths only where it marks them, so renames of resources and properties show as removed and \
-                 added, and the other marks are not compared.",
+                "The base is a package schema. It states no CloudFormation names, no read-only or write-only paths, \
+                 and create-only paths only where it marks them, so renames of resources and properties show as \
+                 removed and added, and the other marks are not compared.",
             ),
             Base::NameLock => Some(
                 "The base is a name lock. It states names alone, so types, flags and identifiers are not compared.",
@@ -54,22 +46,22 @@ impl Base {
 pub struct Change {
     /// The module, which is the token's middle part.
     pub module: String,
-    /// What the change does to programs.
+    /// The effect on programs.
     pub impact: Impact,
-    /// What happened.
+    /// The kind of change.
     pub kind: Kind,
-    /// The resource, type or function; its new token where it was renamed, its old one where it was removed.
+    /// The resource, type or function. For a rename, the new token.
     pub token: String,
-    /// The property, the path or the enum value, where the change is about one.
+    /// The affected property, path or enum value.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
-    /// What there was, where that says more.
+    /// The old value, if relevant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before: Option<String>,
-    /// What there is, where that says more.
+    /// The new value, if relevant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
-    /// Why it matters to users.
+    /// The consequence for users.
     pub why: &'static str,
 }
 
@@ -109,9 +101,9 @@ impl Change {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Changes {
-    /// What the comparison started from.
+    /// The kind of baseline.
     pub base: Base,
-    /// What it cannot tell.
+    /// See [`Base::limits`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limits: Option<&'static str>,
     /// The changes in order of module, breaking ones first.

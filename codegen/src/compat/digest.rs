@@ -1,18 +1,16 @@
-//! Digests of what a run made, to compare two generators, two sources or two versions without keeping the outputs.
+//! Digests for comparing generators or versions without storing their output.
 //!
-//! Every fact that a program depends on becomes one line of text; sorted lines become a SHA-256. The lines are taken from
-//! the published JSON forms, so the package schema of any other generator can be compared as well.
+//! Each API fact becomes a line, and the sorted lines are hashed. The input is JSON, so any generator's output works.
 //!
-//! | kind | line | facts of |
+//! | kind | line | subject |
 //! |---|---|---|
 //! | `O`, `I` | `O resource output type req\|opt roc\|-`, `I resource input type req\|opt` | resources |
-//! | `Q` | `Q resource`, `Q resource input type req\|opt` | listing |
+//! | `Q` | `Q resource`, `Q resource input type req\|opt` | list inputs |
 //! | `A`, `B` | `A getter input type`, `B getter output type` | functions |
 //! | `T` | `T type`, `T type property type req\|opt roc\|-` | object types |
 //! | `E` | `E type index name value` | enum types |
 //!
-//! Types are written as `any`, `string`, `[T]`, `{T}`, `(A|B)` or a bare token. The lines of the runtime metadata are in
-//! [`metadata`]; the table that people read is in [`table`](mod@table).
+//! Types are written as `any`, `string`, `[T]`, `{T}`, `(A|B)` or a token. [`metadata`] has the other kinds.
 
 pub mod metadata;
 pub mod table;
@@ -36,14 +34,14 @@ pub struct Line {
 impl Line {
     fn new(kind: &'static str, subject: &str, rest: &[&str]) -> Line {
         let mut text = format!("{kind} {subject}");
-        for word in rest {
+        for field in rest {
             text.push(' ');
-            text.push_str(word);
+            text.push_str(field);
         }
         Line { text, subject: subject.to_owned(), kind }
     }
 
-    /// Whether the fact comes from a resource type schema; the package's own resources, types and functions do not.
+    /// Whether the subject is generated from a schema rather than hand-written.
     pub fn is_generated(&self) -> bool {
         let own = ["aws-native:index:", "aws-native:config:", "aws-native:cloudcontrol:"];
         !own.iter().any(|prefix| self.subject.starts_with(prefix))
@@ -51,7 +49,7 @@ impl Line {
     }
 }
 
-/// All facts of a package schema in its JSON form, sorted. A document that is no package schema has none.
+/// Returns the sorted facts of a package schema. Any other document has none.
 pub fn lines(package: &Value) -> Vec<Line> {
     let mut lines = Vec::new();
     for (token, resource) in members(package, "resources") {
@@ -89,21 +87,20 @@ fn properties(
     lines: &mut Vec<Line>,
     kind: &'static str,
     subject: &str,
-    holder: &Value,
+    parent: &Value,
     (list, required): (&str, &str),
     marked: bool,
 ) {
-    let required: BTreeSet<&str> = texts(holder, required).collect();
-    for (name, property) in members(holder, list) {
+    let required: BTreeSet<&str> = strings(parent, required).collect();
+    for (name, property) in members(parent, list) {
         let need = if required.contains(name.as_str()) { "req" } else { "opt" };
         let mark = if property.get("replaceOnChanges") == Some(&Value::Bool(true)) { "roc" } else { "-" };
         let ty = type_text(property);
-        let words: &[&str] = if marked { &[name, &ty, need, mark] } else { &[name, &ty, need] };
-        lines.push(Line::new(kind, subject, words));
+        let fields: &[&str] = if marked { &[name, &ty, need, mark] } else { &[name, &ty, need] };
+        lines.push(Line::new(kind, subject, fields));
     }
 }
 
-/// A type in short.
 fn type_text(spec: &Value) -> String {
     if let Some(reference) = spec.get("$ref").and_then(Value::as_str) {
         return match reference {
@@ -122,33 +119,29 @@ fn type_text(spec: &Value) -> String {
     }
 }
 
-/// The members of the object that `holder` has under `key`; none when there is no such object.
-fn members<'v>(holder: &'v Value, key: &str) -> impl Iterator<Item = (&'v String, &'v Value)> {
-    holder.get(key).and_then(Value::as_object).into_iter().flat_map(Map::iter)
+/// Iterates over the object under `key`, if any.
+fn members<'v>(parent: &'v Value, key: &str) -> impl Iterator<Item = (&'v String, &'v Value)> {
+    parent.get(key).and_then(Value::as_object).into_iter().flat_map(Map::iter)
 }
 
-/// The texts in the list that `holder` has under `key`.
-fn texts<'v>(holder: &'v Value, key: &str) -> impl Iterator<Item = &'v str> {
-    holder.get(key).and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str)
+/// Iterates over the strings in the array under `key`, if any.
+fn strings<'v>(parent: &'v Value, key: &str) -> impl Iterator<Item = &'v str> {
+    parent.get(key).and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str)
 }
 
-/// The SHA-256 of lines that are sorted already, each ended by a line feed, in hexadecimal digits.
+/// Returns the hexadecimal SHA-256 of sorted, newline-terminated lines.
 pub fn digest<'l>(lines: impl IntoIterator<Item = &'l str>) -> String {
     let mut hash = Sha256::new();
     for line in lines {
         hash.update(line);
         hash.update("\n");
     }
-    hex(hash)
+    hex::encode(hash.finalize())
 }
 
-fn hex(hash: Sha256) -> String {
-    hexadecimal(&hash.finalize())
-}
-
-/// Bytes as hexadecimal digits in lower case.
+/// Encodes bytes as lowercase hexadecimal.
 pub fn hexadecimal(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(bytes)
 }
 
 #[cfg(test)]
@@ -175,7 +168,7 @@ mod tests {
                 "aws-native:zoo:E": {"type": "string", "enum": [{"name": "A", "value": "a"}, {"value": "*"}]}
             }
         });
-        let texts: Vec<_> = lines(&package).into_iter().map(|line| line.text).collect();
+        let strings: Vec<_> = lines(&package).into_iter().map(|line| line.text).collect();
         let expected = [
             "A aws-native:zoo:getCage id string",
             "B aws-native:zoo:getCage t (number|aws-native:zoo:T)",
@@ -189,12 +182,12 @@ mod tests {
             "T aws-native:zoo:T",
             "T aws-native:zoo:T m {string} opt -",
         ];
-        assert_eq!(texts, expected);
+        assert_eq!(strings, expected);
         assert!(lines(&json!([1])).is_empty());
     }
 
     #[test]
-    fn the_packages_own_tokens_are_not_generated() {
+    fn hand_written_tokens_are_not_generated() {
         for (token, generated) in [
             ("aws-native:s3:Bucket", true),
             ("aws-native:index:Tag", false),

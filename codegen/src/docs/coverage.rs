@@ -1,4 +1,4 @@
-//! How many properties have a description.
+//! Measures description coverage.
 
 use std::collections::BTreeSet;
 
@@ -11,31 +11,31 @@ use crate::package::{Package, Properties, PropertySpec, Token, TypeDefinition, T
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Coverage {
-    /// Where the texts come from.
+    /// The documentation source.
     pub source: String,
     /// Inputs of resources.
     pub inputs: Counted,
-    /// Properties of the types that inputs lead to.
+    /// Properties of the types reachable from inputs.
     pub nested: Counted,
 }
 
-/// Some properties.
+/// The coverage of a group of properties.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Counted {
-    /// How many there are.
+    /// Number of properties.
     pub total: usize,
     /// Those without a description, as token and property.
     pub undescribed: Vec<String>,
 }
 
 impl Counted {
-    /// How many have a description.
+    /// Returns the number of described properties.
     pub fn described(&self) -> usize {
         self.total - self.undescribed.len()
     }
 
-    /// The part that has a description in percent; 100 of nothing.
+    /// Returns the described percentage, or 100 for an empty group.
     pub fn percent(&self) -> f64 {
         match self.total {
             0 => 100.0,
@@ -55,24 +55,24 @@ fn is_described(property: &PropertySpec) -> bool {
 }
 
 impl Coverage {
-    /// Counts the inputs of a package's resources and what they lead to.
+    /// Measures the inputs of a package's resources and their nested types.
     pub fn of(package: &Package, source: &str) -> Coverage {
         let mut coverage = Coverage { source: source.to_owned(), ..Coverage::default() };
-        let mut open: Vec<&TypeSpec> = Vec::new();
+        let mut stack: Vec<&TypeSpec> = Vec::new();
         for (token, resource) in &package.resources {
             coverage.inputs.add(token, &resource.inputs);
-            open.extend(resource.inputs.values().map(|input| &input.ty));
+            stack.extend(resource.inputs.values().map(|input| &input.ty));
         }
         let mut reached: BTreeSet<&Token> = BTreeSet::new();
-        while let Some(spec) = open.pop() {
+        while let Some(spec) = stack.pop() {
             match spec {
-                TypeSpec::Array(inner) | TypeSpec::Map(inner) => open.push(inner),
-                TypeSpec::Union(arms) => open.extend(arms),
+                TypeSpec::Array(inner) | TypeSpec::Map(inner) => stack.push(inner),
+                TypeSpec::Union(arms) => stack.extend(arms),
                 TypeSpec::Ref(token) => {
                     if let Some(TypeDefinition::Object(object)) = package.types.get(token)
                         && reached.insert(token)
                     {
-                        open.extend(object.properties.values().map(|property| &property.ty));
+                        stack.extend(object.properties.values().map(|property| &property.ty));
                     }
                 }
                 TypeSpec::Any

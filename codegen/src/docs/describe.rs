@@ -1,7 +1,7 @@
-//! Texts into a schema: every node that has a description to be had gets it, cleaned.
+//! Fills in and cleans the descriptions of a schema.
 //!
-//! The documentation source wins over the schema's own text: it is edited, linked and complete where schemas often have
-//! a catchword. What has neither takes the text of what it refers to.
+//! The documentation package takes precedence, because it is more complete than the schemas. A node described by
+//! neither inherits from the definition that it refers to.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -13,8 +13,7 @@ use heck::ToSnakeCase;
 use super::markdown::clean;
 use super::source::{Docs, TypeDocs};
 
-/// Members that mean the same wherever they stand, for schemas that say nothing about them. Columns: owner (the
-/// definition, empty = the resource itself, `*` = any), member, text.
+/// Fallbacks for common properties. Columns: definition (empty = the resource, `*` = any), property, description.
 const COMMON: &[(&str, &str, &str)] = &[
     ("", "Tags", "Tags to apply to the resource."),
     ("Tag", "Key", "The key of the tag."),
@@ -46,8 +45,8 @@ const COMMON: &[(&str, &str, &str)] = &[
     ("*", "EndTime", "The time at which it ends."),
 ];
 
-/// What a name says by its end, where nothing else is said. Columns: end, text before and after the words in front of it.
-const ENDS: &[(&str, &str, &str)] = &[
+/// Fallback templates by name suffix. Columns: suffix, and the text before and after the rest of the name.
+const SUFFIXES: &[(&str, &str, &str)] = &[
     ("Arn", "The Amazon Resource Name (ARN) of the ", "."),
     ("Id", "The ID of the ", "."),
     ("Name", "The name of the ", "."),
@@ -57,31 +56,30 @@ const ENDS: &[(&str, &str, &str)] = &[
     ("Options", "The ", " options."),
 ];
 
-/// The text that a name has by its end: `DataSetArn` is the ARN of the data set.
+/// Derives a description from a name: `DataSetArn` is the ARN of the data set.
 fn by_name(name: &str) -> Option<String> {
-    let (words, before, after) = ENDS.iter().find_map(|(end, before, after)| {
+    let (words, before, after) = SUFFIXES.iter().find_map(|(end, before, after)| {
         let words = name.strip_suffix(end).filter(|words| !words.is_empty())?;
         Some((words, before, after))
     })?;
     Some(format!("{before}{}{after}", words.to_snake_case().replace('_', " ")))
 }
 
-/// The schemas' own texts of members of definitions, by service, definition and member. What one type of a service says
-/// nothing about another one may describe.
+/// Property descriptions by service and definition, shared among a service's schemas.
 #[derive(Debug, Default)]
 pub(crate) struct Siblings {
-    texts: BTreeMap<(String, String), String>,
+    descriptions: BTreeMap<(String, String), String>,
 }
 
 impl Siblings {
-    /// Takes what a schema says about the members of its definitions; the first schema that says something decides.
+    /// Adds a schema's descriptions. The first one for a property wins.
     pub(crate) fn add(&mut self, schema: &ResourceSchema) {
         let service = service(schema);
         for (definition, node) in schema.definitions.iter() {
             for (member, node) in node.properties.iter() {
                 if let Some(text) = node.description.as_deref().filter(|text| !text.trim().is_empty()) {
                     let key = (format!("{service}.{definition}"), member.to_owned());
-                    self.texts.entry(key).or_insert_with(|| text.to_owned());
+                    self.descriptions.entry(key).or_insert_with(|| text.to_owned());
                 }
             }
         }
@@ -92,10 +90,9 @@ fn service(schema: &ResourceSchema) -> &str {
     schema.type_name.as_str().rsplit_once("::").map_or("", |(service, _)| service)
 }
 
-/// Puts descriptions into `schema`: of the resource, its properties, its definitions and their members, and of inline
-/// objects within them.
+/// Sets the descriptions of the resource, its definitions and its properties at any depth.
 pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &Siblings) {
-    let elsewhere = Elsewhere {
+    let elsewhere = ServiceDocs {
         docs: all_docs,
         siblings,
         cfn_type: schema.type_name.to_string(),
@@ -114,9 +111,9 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
         writer.property("", name, docs.and_then(|docs| docs.property(name)), node);
     }
     for (name, node) in schema.definitions.iter_mut() {
-        writer.inside(name, node);
+        writer.children(name, node);
     }
-    // What was met before its type was described takes the text now.
+    // Revisit properties that were seen before their type had a description.
     let (definitions, references) = (&writer.of_definitions, &writer.of_references);
     let described = |name: &str| definitions.get(name).or_else(|| references.get(name)).cloned();
     let members = schema.definitions.iter_mut().flat_map(|(_, node)| node.properties.iter_mut());
@@ -125,7 +122,7 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
             node.description = target(node).and_then(described).or_else(|| by_name(name));
         }
     }
-    // A definition that nobody describes is what the first property that refers to it is said to be.
+    // An undescribed definition inherits from the first property that refers to it.
     for (name, node) in schema.definitions.iter_mut() {
         if node.description.is_none() {
             node.description = writer.of_references.remove(name);
@@ -133,39 +130,39 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
     }
 }
 
-/// The text of the source, else the schema's own, cleaned; `None` when neither says something.
+/// Returns the first non-empty description, cleaned.
 fn best(source: Option<&str>, own: Option<String>) -> Option<String> {
     let source = source.map(clean).filter(|text| !text.is_empty());
     source.or_else(|| own.map(|own| clean(&own)).filter(|text| !text.is_empty()))
 }
 
-/// What other types of the service say.
-struct Elsewhere<'d> {
+/// Descriptions from the service's other types.
+struct ServiceDocs<'d> {
     docs: &'d Docs,
     siblings: &'d Siblings,
     cfn_type: String,
     service: String,
 }
 
-impl Elsewhere<'_> {
+impl ServiceDocs<'_> {
     fn text(&self, definition: &str, member: &str) -> Option<String> {
         let key = || (format!("{}.{definition}", self.service), member.to_owned());
         let found = self.docs.elsewhere(&self.cfn_type, definition, member);
-        found.or_else(|| self.siblings.texts.get(&key()).map(String::as_str)).map(clean)
+        found.or_else(|| self.siblings.descriptions.get(&key()).map(String::as_str)).map(clean)
     }
 }
 
 struct Writer<'d> {
     docs: Option<&'d TypeDocs>,
-    elsewhere: Elsewhere<'d>,
-    /// Texts of definitions.
+    elsewhere: ServiceDocs<'d>,
+    /// Descriptions by definition.
     of_definitions: BTreeMap<String, String>,
-    /// Texts of the first property that refers to a definition without a text.
+    /// For an undescribed definition, the description of the first property that refers to it.
     of_references: BTreeMap<String, String>,
 }
 
 impl Writer<'_> {
-    /// The text of a property, and those of what is inside it.
+    /// Describes a property and its children.
     fn property(&mut self, owner: &str, name: &str, source: Option<&str>, node: &mut Node) {
         let target = target(node).map(str::to_owned);
         node.description = best(source, node.description.take()).or_else(|| {
@@ -179,12 +176,12 @@ impl Writer<'_> {
         {
             self.of_references.entry(target).or_insert_with(|| text.clone());
         }
-        // What an object in place is called in the source is the name of the property that holds it.
-        self.inside(name, node);
+        // The documentation package names an inline object after its property.
+        self.children(name, node);
     }
 
-    /// The texts of the members of a node, of its elements and of its alternatives.
-    fn inside(&mut self, owner: &str, node: &mut Node) {
+    /// Describes a node's properties, elements and alternatives.
+    fn children(&mut self, owner: &str, node: &mut Node) {
         for (name, member) in node.properties.iter_mut() {
             self.property(owner, name, self.docs.and_then(|docs| docs.member(owner, name)), member);
         }
@@ -203,16 +200,16 @@ impl Writer<'_> {
         if let Some(text) = node.description.take() {
             node.description = Some(clean(&text)).filter(|text| !text.is_empty());
         }
-        self.inside(owner, node);
+        self.children(owner, node);
     }
 }
 
-/// The definition that a property is about: it refers to it, or its elements do.
+/// Returns the definition that a property or its elements refer to.
 fn target(node: &Node) -> Option<&str> {
     node.definition().or_else(|| node.items.first()?.definition())
 }
 
-/// The beginning of a text up to the end of its first sentence, without the line feeds in it.
+/// Returns the first sentence on one line.
 pub(crate) fn first_sentence(text: &str) -> Cow<'_, str> {
     let paragraph = text.split("\n\n").next().unwrap_or(text);
     let mut ends = paragraph.match_indices(". ").map(|(at, _)| at);
@@ -286,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn c82_docs_of_every_place_are_found() {
+    fn c82_descriptions_are_found_at_every_level() {
         let schema = described();
         let text = |name: &str| schema.properties.get(name).unwrap().description.as_deref();
         assert_eq!(schema.description.as_deref(), Some("A \"cage\" ."));
@@ -307,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn names_say_what_they_end_in() {
+    fn derives_description_from_suffix() {
         assert_eq!(by_name("DataSetArn").as_deref(), Some("The Amazon Resource Name (ARN) of the data set."));
         assert_eq!(by_name("LogConfig").as_deref(), Some("The log configuration."));
         assert_eq!(by_name("Name"), None);

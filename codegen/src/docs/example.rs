@@ -51,10 +51,10 @@ impl Examples {
         };
         let (patterns, rules): (Vec<_>, Vec<_>) = violations.iter().partition(|violation| violation.rule == "pattern");
         if !rules.is_empty() {
-            let messages = rules.iter().map(|violation| format!("{}: {}", violation.place, violation.rule));
+            let messages = rules.iter().map(|violation| format!("{}: {}", violation.path, violation.rule));
             self.break_rules.insert(token, messages.collect());
         } else if !patterns.is_empty() {
-            let places = patterns.iter().map(|violation| violation.place.clone());
+            let places = patterns.iter().map(|violation| violation.path.clone());
             self.break_patterns.insert(token, places.collect());
         } else {
             self.valid += 1;

@@ -1,4 +1,4 @@
-//! How to import a resource: the form of its identifier.
+//! Documents the import ID of a resource.
 
 use cfn::{PropertyPath, ResourceSchema};
 
@@ -21,7 +21,7 @@ pub(crate) fn section(schema: &ResourceSchema, token: &str) -> Option<String> {
     ))
 }
 
-/// The CloudFormation name that a part of an identifier has.
+/// Returns the CloudFormation name of an identifier part.
 fn part_name(path: &PropertyPath) -> &str {
     path.segments().iter().rev().find_map(|segment| segment.name()).unwrap_or_else(|| path.stripped())
 }
@@ -55,7 +55,7 @@ mod tests {
     }
 
     #[test]
-    fn c66_docs_show_the_form_of_the_identifier() {
+    fn c66_docs_show_identifier_format() {
         for (type_name, token, identifier, expected) in [
             (
                 "AWS::QuickSight::DataSet",

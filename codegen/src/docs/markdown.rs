@@ -1,10 +1,7 @@
-//! AWS's markup as clean Markdown.
+//! Normalizes AWS's descriptions to Markdown that is safe in SDK comments.
 //!
-//! Texts come in three dialects: Markdown with odd spacing, HTML fragments, and plain text with `+` lists and doubled
-//! backticks. [`clean`] gives one form that doc generators and comment blocks of SDKs take as it is. What stands in code
-//! keeps its letters: keys of policy documents have AWS's case. Cleaning a clean text changes nothing.
-//!
-//! HTML is in [`html`], what concerns single lines in [`lines`], what stands within a line in [`inline`].
+//! The input is irregular Markdown, HTML, or plain text with `+` lists and double backticks. Code keeps its case, and
+//! [`clean`] is idempotent.
 
 mod html;
 mod inline;
@@ -12,10 +9,10 @@ mod lines;
 
 use std::borrow::Cow;
 
-/// Markup in markup needs another round; no real text needs three.
+/// Nested markup needs another round. Real descriptions need at most two.
 const MAX_ROUNDS: usize = 8;
 
-/// The text as clean Markdown, without white space around it; empty when it says nothing.
+/// Returns the description as trimmed Markdown.
 pub fn clean(text: &str) -> String {
     let mut text = characters(text).into_owned();
     for _ in 0..MAX_ROUNDS {
@@ -28,7 +25,7 @@ pub fn clean(text: &str) -> String {
     text
 }
 
-/// Straightens quotes, turns separators and odd spaces into ordinary ones, and drops what is not to be seen.
+/// Normalizes quotes and whitespace, and drops invisible characters.
 fn characters(text: &str) -> Cow<'_, str> {
     let is_plain = |character: char| character == '\n' || (' '..='\u{7e}').contains(&character);
     if text.chars().all(is_plain) {
@@ -51,7 +48,7 @@ fn character(character: char) -> Option<char> {
     }
 }
 
-/// One round over the text: prose is worked on, fenced code only loses spaces at the ends of its lines.
+/// Runs one cleaning pass. Fenced code is only trimmed and made safe for comments.
 fn round(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
     let mut prose = String::new();
@@ -132,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn spacing_of_the_source_is_mended() {
+    fn spacing_is_normalized() {
         check("See [A](https://a.b/c) .", "See [A](https://a.b/c).");
         check("Use `A` , `B` , or `C` .", "Use `A`, `B`, or `C`.");
         check("the *Guide* . More", "the *Guide*. More");
@@ -148,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn lists_and_paragraphs_are_mended() {
+    fn lists_and_paragraphs_are_normalized() {
         check("One of:\n  +  A\n  +  B\n  \n  Then.", "One of:\n\n- A\n- B\n\nThen.");
         check("A.\n B.", "A.\n\nB.");
         check("A. \n\n\n\nB.  ", "A.\n\nB.");
@@ -180,9 +177,9 @@ mod tests {
         check("```\n{ \"A\": 1\n", "```\n{ \"A\": 1\n```");
     }
 
-    /// Each of these costs time that grows with the square of its length where something is searched for from every mark.
+    /// A naive search from every delimiter would be quadratic on these inputs.
     #[test]
-    fn long_texts_are_cleaned_in_one_go() {
+    fn long_input_takes_linear_time() {
         let code = "`a` ".repeat(200_000);
         check(&format!("{code}."), &format!("{code}.").replace(" .", "."));
         check(&"<d> ".repeat(50_000), "`<d>` ".repeat(50_000).trim_end());
@@ -194,7 +191,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn cleaning_twice_is_cleaning_once(
+        fn cleaning_is_idempotent(
             parts in prop::collection::vec(
                 prop::sample::select(vec![
                     "a", "B", " ", "  ", "\n", "\n\n", "`", "``", "```", "<p>", "</p>", "<code>", "</code>", "<li>", "<",

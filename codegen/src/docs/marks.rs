@@ -1,4 +1,4 @@
-//! What is said beside a property's description: allowed values, limits, what a change does, what is not read back.
+//! Annotates property descriptions with allowed values, limits, and replacement and write-only notes.
 
 use std::collections::HashSet;
 use std::fmt::Write as _;
@@ -10,26 +10,26 @@ use serde_json::Value;
 use crate::package::Text;
 use crate::package::text::{value_text, visible};
 
-/// What a property says that neither the documentation nor the schema describes.
+/// The placeholder for an undocumented property.
 pub const UNDESCRIBED: &str = "AWS publishes no description of this property.";
 
 /// Allowed values beyond this number are counted only.
 const MAX_VALUES: usize = 12;
 
-/// A list of allowed values is no longer than this many characters.
+/// Maximum length of the list of allowed values.
 const MAX_VALUES_LENGTH: usize = 400;
 
-/// Whether a text has them is not looked up for more values than this; published lists have a third of it.
-const MAX_SOUGHT: usize = 1000;
+/// Larger enums are not searched for in the description.
+const MAX_SEARCHED_VALUES: usize = 1000;
 
-/// Longer patterns are no help to a reader.
+/// Longer patterns are omitted.
 const MAX_PATTERN: usize = 40;
 
-/// Greater lengths are no limit that a reader meets.
+/// Larger length limits are omitted.
 const MAX_LENGTH: u64 = 512;
 
-/// The properties of a schema about which more is to be said. A node is known by its place in memory, which does not
-/// change while the schema is borrowed.
+/// The create-only and write-only properties of a schema, by node address, which is stable while the schema is
+/// borrowed.
 #[derive(Debug, Default)]
 pub(crate) struct Marks {
     create_only: HashSet<usize>,
@@ -38,18 +38,16 @@ pub(crate) struct Marks {
 }
 
 impl Marks {
-    /// The marks of a schema's properties.
     pub(crate) fn new(schema: &ResourceSchema) -> Marks {
-        let places = |paths: &[PropertyPath]| paths.iter().flat_map(|path| places(schema, path)).collect();
+        let addresses = |paths: &[PropertyPath]| paths.iter().flat_map(|path| addresses(schema, path)).collect();
         Marks {
-            create_only: places(&schema.create_only),
-            conditional: places(&schema.conditional_create_only),
-            write_only: places(&schema.write_only),
+            create_only: addresses(&schema.create_only),
+            conditional: addresses(&schema.conditional_create_only),
+            write_only: addresses(&schema.write_only),
         }
     }
 
-    /// The description of a property with everything that is to be said beside it. `declared` is where the schema has
-    /// the property; `node` may be a copy of it.
+    /// Returns the annotated description. `declared` is the schema's own node; `node` may be a copy.
     pub(crate) fn text(&self, schema: &ResourceSchema, node: &Node, declared: &Node) -> Text {
         let mut text = node.description.clone().unwrap_or_else(|| UNDESCRIBED.to_owned());
         let remarks: Vec<String> = [values(schema, node, &text), limits(schema, node, &text)]
@@ -64,46 +62,46 @@ impl Marks {
     }
 
     fn behavior(&self, node: &Node) -> impl Iterator<Item = &'static str> {
-        let place = place(node);
+        let address = address(node);
         [
             (&self.create_only, "Changes force replacement."),
             (&self.conditional, "Changes may force replacement."),
             (&self.write_only, "Write-only: cannot be read back."),
         ]
         .into_iter()
-        .filter(move |(places, _)| places.contains(&place))
+        .filter(move |(addresses, _)| addresses.contains(&address))
         .map(|(_, remark)| remark)
     }
 }
 
-fn place(node: &Node) -> usize {
+fn address(node: &Node) -> usize {
     std::ptr::from_ref(node).addr()
 }
 
-/// The property nodes that a path names, before any reference of theirs is followed.
-fn places(schema: &ResourceSchema, path: &PropertyPath) -> Vec<usize> {
+/// Returns the addresses of the property nodes at `path`, without resolving their references.
+fn addresses(schema: &ResourceSchema, path: &PropertyPath) -> Vec<usize> {
     let Some((last, parents)) = path.segments().split_last() else { return Vec::new() };
     let Some(name) = last.name() else { return Vec::new() };
     if parents.is_empty() {
-        return schema.properties.get(name).map(place).into_iter().collect();
+        return schema.properties.get(name).map(address).into_iter().collect();
     }
     let parent = parents.iter().fold(String::from("/properties"), |mut pointer, segment| {
         let _ = write!(pointer, "/{}", segment.name().unwrap_or("*"));
         pointer
     });
     let holders = schema.nodes_at(&PropertyPath::parse(&parent));
-    holders.into_iter().filter_map(|holder| holder.properties.get(name)).map(place).collect()
+    holders.into_iter().filter_map(|holder| holder.properties.get(name)).map(address).collect()
 }
 
-/// The allowed values, unless the text has them already.
+/// Lists the allowed values, unless the description already does.
 fn values(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
     let mut values = allowed(schema, node);
     if values.is_empty() {
         values = schema.resolve(node).and_then(|node| node.items.first()).map(|item| allowed(schema, item))?;
     }
     let shown: Vec<String> = values.iter().map(|value| value_text(value)).collect();
-    let is_said = || shown.iter().all(|value| has_word(text, value));
-    if shown.is_empty() || (shown.len() <= MAX_SOUGHT && is_said()) {
+    let is_mentioned = || shown.iter().all(|value| has_word(text, value));
+    if shown.is_empty() || (shown.len() <= MAX_SEARCHED_VALUES && is_mentioned()) {
         return None;
     }
     let mut list = String::new();
@@ -118,17 +116,17 @@ fn values(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
     Some(format!("Allowed values: {list}."))
 }
 
-/// Whether a text has a value as words of its own, not as a part of others.
+/// Whether `text` contains `value` as a whole word.
 fn has_word(text: &str, value: &str) -> bool {
     let is_part = |character: char| character.is_alphanumeric() || character == '_';
-    // A sign at the end of a value ends a word by itself.
+    // Punctuation at either end of the value is a word boundary.
     let (begins, ends) = (value.starts_with(is_part), value.ends_with(is_part));
     !value.is_empty()
         && text.match_indices(value).any(|(at, _)| {
             let before = text.get(..at).unwrap_or_default();
             let after = text.get(at + value.len()..).unwrap_or_default();
-            let goes_on = begins && before.ends_with(is_part) || ends && after.starts_with(is_part);
-            !goes_on
+            let continues = begins && before.ends_with(is_part) || ends && after.starts_with(is_part);
+            !continues
         })
 }
 
@@ -142,7 +140,7 @@ fn allowed<'a>(schema: &'a ResourceSchema, node: &'a Node) -> Vec<&'a Value> {
     values
 }
 
-/// A value as code; one that is empty or has backticks in quotes instead. It stays in its line.
+/// Formats a value as one line of code, or in quotes if a code span cannot hold it.
 fn code(value: &str) -> String {
     let value = visible(value);
     match value.is_empty() || value.contains('`') || value.contains("*/") {
@@ -151,19 +149,19 @@ fn code(value: &str) -> String {
     }
 }
 
-/// Length and pattern, where they are short enough to help and the text does not have them.
+/// Describes length and pattern, unless they are too large or already mentioned.
 fn limits(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
     let node = schema.resolve(node)?;
     if node.completed_types().only() != Some(JsonType::String) || !node.enumeration.is_empty() {
         return None;
     }
     let mut remarks = Vec::new();
-    let most = node.max_length().filter(|most| *most <= MAX_LENGTH && !text.to_lowercase().contains("length"));
-    if let Some(most) = most {
+    let max = node.max_length().filter(|max| *max <= MAX_LENGTH && !text.to_lowercase().contains("length"));
+    if let Some(max) = max {
         remarks.push(match node.min_length().unwrap_or(0) {
-            0 => format!("At most {most} characters."),
-            least if least == most => format!("Exactly {most} characters."),
-            least => format!("{least} to {most} characters."),
+            0 => format!("At most {max} characters."),
+            min if min == max => format!("Exactly {max} characters."),
+            min => format!("{min} to {max} characters."),
         });
     }
     let pattern = node.constraints.as_ref().and_then(|constraints| constraints.pattern.as_deref());
@@ -192,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn values_are_told_by_whole_words() {
+    fn values_match_whole_words() {
         for (text, value, expected) in [
             ("Either A or B.", "A", true),
             ("one of `private`, `public`", "private", true),

@@ -1,7 +1,6 @@
-//! The documentation source: what the package says about types, their properties and attributes.
+//! Reads the documentation database.
 //!
-//! The file is a dump of a graph database. Only three of its tables are read: resources, type definitions, and which
-//! resource uses which type definition. Everything else is skipped while reading, so that a run needs little memory.
+//! The file is a graph database dump. To save memory, only resources, type definitions and their relation are retained.
 
 use std::collections::{BTreeMap, HashMap};
 use std::io::Read;
@@ -9,24 +8,24 @@ use std::io::Read;
 use flate2::read::GzDecoder;
 use serde::Deserialize;
 
-/// Why a documentation file cannot be read.
+/// A malformed documentation database.
 #[derive(Debug, thiserror::Error)]
-#[error("{file}: not a documentation database; correct cf-schemas/lock.json, or use --without-docs")]
+#[error("{file}: not a documentation database; fix cf-schemas/lock.json, or use --without-docs")]
 pub struct DocsError {
     /// The file's name.
     pub file: String,
-    /// What the JSON reader found.
+    /// The parse error.
     #[source]
     pub source: serde_json::Error,
 }
 
-/// Texts by CloudFormation type, as the source has them.
+/// Raw descriptions by CloudFormation type.
 #[derive(Debug, Default)]
 pub struct Docs {
     types: BTreeMap<String, TypeDocs>,
 }
 
-/// The texts of one resource type.
+/// The descriptions of one resource type.
 #[derive(Debug, Default)]
 pub struct TypeDocs {
     own: ObjectDocs,
@@ -35,14 +34,13 @@ pub struct TypeDocs {
     definitions: HashMap<String, ObjectDocs>,
 }
 
-/// The texts of an object and of its properties.
 #[derive(Debug, Default)]
 struct ObjectDocs {
     text: Option<String>,
     properties: Documented,
 }
 
-/// Texts by CloudFormation name.
+/// Descriptions by CloudFormation name.
 type Documented = BTreeMap<String, Entry>;
 
 #[derive(Debug, Default, Deserialize)]
@@ -142,18 +140,18 @@ impl Docs {
         Ok(Docs { types })
     }
 
-    /// Whether there are no texts at all.
+    /// Whether there are no descriptions.
     pub fn is_empty(&self) -> bool {
         self.types.is_empty()
     }
 
-    /// What is said about a resource type.
+    /// Returns a resource type's descriptions.
     pub fn of(&self, cfn_type: &str) -> Option<&TypeDocs> {
         self.types.get(cfn_type)
     }
 
-    /// The text that another type of the service has for a member of a definition of the same name: services describe
-    /// what several of their types share in one place only. The first such type in order of name decides.
+    /// Finds a property's description in the first type of the service that has one. Services often document a shared
+    /// definition only once.
     pub fn elsewhere(&self, cfn_type: &str, definition: &str, member: &str) -> Option<&str> {
         let (service, _) = cfn_type.rsplit_once("::")?;
         let of_service = |name: &str| name.strip_prefix(service).is_some_and(|rest| rest.starts_with("::"));
@@ -163,22 +161,22 @@ impl Docs {
 }
 
 impl TypeDocs {
-    /// The text of the resource.
+    /// Returns the resource's description.
     pub fn resource(&self) -> Option<&str> {
         self.own.text.as_deref().and_then(meaningful)
     }
 
-    /// The text of a top-level property, else of the attribute of that name.
+    /// Returns the description of a top-level property or attribute.
     pub fn property(&self, name: &str) -> Option<&str> {
         text(&self.own.properties, name).or_else(|| text(&self.attributes, name))
     }
 
-    /// The text of a definition.
+    /// Returns a definition's description.
     pub fn definition(&self, definition: &str) -> Option<&str> {
         self.definitions.get(definition)?.text.as_deref().and_then(meaningful)
     }
 
-    /// The text of a definition's property.
+    /// Returns the description of a definition's property.
     pub fn member(&self, definition: &str, name: &str) -> Option<&str> {
         text(&self.definitions.get(definition)?.properties, name)
     }
@@ -188,11 +186,11 @@ fn text<'d>(entries: &'d Documented, name: &str) -> Option<&'d str> {
     entries.get(name)?.documentation.as_deref().and_then(meaningful)
 }
 
-/// A text that says something.
+/// Filters out empty and placeholder descriptions.
 fn meaningful(text: &str) -> Option<&str> {
     let text = text.trim();
-    let says_nothing = text.is_empty() || text.eq_ignore_ascii_case("property description not available.");
-    (!says_nothing).then_some(text)
+    let is_placeholder = text.is_empty() || text.eq_ignore_ascii_case("property description not available.");
+    (!is_placeholder).then_some(text)
 }
 
 #[cfg(test)]
@@ -223,13 +221,13 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_found_by_their_place() {
+    fn looks_up_descriptions() {
         let docs = Docs::from_reader("db.json", database().to_string().as_bytes()).unwrap();
         let cage = docs.of("AWS::Zoo::Cage").unwrap();
         assert_eq!(cage.resource(), Some("A cage."));
         assert_eq!(cage.property("Bars"), Some("How many bars."));
         assert_eq!(cage.property("Arn"), Some("Its ARN."));
-        assert_eq!(cage.property("Lock"), None, "white space says nothing");
+        assert_eq!(cage.property("Lock"), None, "blank descriptions are ignored");
         assert_eq!(cage.definition("Lock"), Some("A lock."));
         assert_eq!(cage.member("Lock", "Key"), Some("Its key."));
         assert_eq!(cage.definition("Stray"), None);
@@ -237,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_database_is_an_error() {
+    fn malformed_database_is_an_error() {
         for text in ["", "[]", "{}", r#"{"schema": {"resource": 1}}"#] {
             let error = Docs::from_reader("db.json", text.as_bytes()).unwrap_err();
             assert!(error.to_string().starts_with("db.json: not a documentation database"), "{error}");

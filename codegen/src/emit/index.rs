@@ -1,4 +1,4 @@
-//! The list of all records, and the tables that find one by token or by CloudFormation type.
+//! Emits the list of records and its lookup tables.
 
 use metadata::{FORMAT, index};
 use proc_macro2::{Literal, TokenStream};

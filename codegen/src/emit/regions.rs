@@ -1,4 +1,4 @@
-//! `src/regions.rs`: which record's type is offered in which region.
+//! Emits the regional availability table.
 
 use metadata::regions;
 use proc_macro2::Literal;
@@ -9,7 +9,7 @@ use super::services::rust_file;
 use super::{EmitError, OutputFile};
 use crate::source::availability::Availability;
 
-/// `src/regions.rs`, with the sets of the records in their order.
+/// Emits `src/regions.rs`, in record order.
 ///
 /// # Errors
 ///

@@ -1,7 +1,6 @@
-//! One Rust file per service, with one documented `static` per resource.
+//! Emits one file per service, with a `static` per resource.
 //!
-//! Items are `syn` trees printed with `prettyplease`. The words of a record are put into the tree directly: half a
-//! million numbers would otherwise be written as tokens only to be parsed again.
+//! Records are built directly as `syn` trees, because tokenizing and parsing half a million numbers is slow.
 
 use metadata::Encoded;
 use proc_macro2::Span;
@@ -34,7 +33,6 @@ fn emit_modules(services: &[&[Entry<'_>]]) -> OutputFile {
     rust_file("src/services/mod.rs", &file)
 }
 
-/// The file of one service, whose entries these are.
 fn emit_service(entries: &[Entry<'_>]) -> Result<OutputFile, EmitError> {
     let module = entries.first().map_or("", |entry| entry.module.as_str());
     let doc = format!(" Resource types of the service `{module}`.");
@@ -81,20 +79,18 @@ fn literal(lit: Lit) -> Expr {
     Expr::Lit(ExprLit { attrs: Vec::new(), lit })
 }
 
-/// Prints a generated file below its first line.
 pub(super) fn rust_file(path: &str, file: &syn::File) -> OutputFile {
     OutputFile::new(path, rust_text(file))
 }
 
-/// The text of a generated file, its first line included.
+/// Formats a file with the `@generated` marker.
 pub(super) fn rust_text(file: &syn::File) -> String {
     let mut text = MARKER.to_owned();
     text.push_str(&prettyplease::unparse(file));
     text
 }
 
-/// Prints one more item below `text`. The tree of a large service is many times the size of its text, so
-/// that files with many items are printed item by item.
+/// Appends one item. Printing item by item avoids holding a large service's syntax tree in memory.
 pub(super) fn add_item(text: &mut String, item: Item) {
     let file = syn::File { shebang: None, frontmatter: None, attrs: Vec::new(), items: vec![item] };
     text.push_str(&prettyplease::unparse(&file));
@@ -109,7 +105,7 @@ mod tests {
     use metadata::model::{Property, Resource, Type};
 
     #[test]
-    fn the_text_of_a_service() {
+    fn emits_service_module() {
         let queue = Resource {
             token: "aws-native:sqs:Queue".to_owned(),
             cfn_type: "AWS::SQS::Queue".to_owned(),

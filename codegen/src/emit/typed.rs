@@ -1,16 +1,7 @@
-//! One Rust file per service with a struct per resource and nested object type: the typed modules.
+//! Emits the typed modules: a struct per resource and nested type.
 //!
-//! | module | what it decides |
-//! |---|---|
-//! | [`names`] | the Rust names of modules, types, members and values |
-//! | [`cycles`] | which members are boxed, because their type contains itself |
-//! | [`marks`] | which members are create-only, read-only and write-only |
-//! | [`plan`] | from a resource's metadata to the items of its module |
-//! | [`items`] | from those to syntax trees |
-//! | [`features`] | the cargo features that the modules are behind |
-//!
-//! Every resource has a module of its own, so that inline types of one published name lose nothing; the service's module
-//! re-exports them all. How values are read and written is in the macros of the `generated` crate, `src/typed/`.
+//! Each resource has its own module, so that inline types of the same name stay distinct; the service module re-exports
+//! them. Serialization is implemented by the macros in `generated/src/typed/`.
 
 mod cycles;
 pub mod features;
@@ -25,25 +16,21 @@ use syn::{Item, parse_quote};
 
 use super::names::Entry;
 use super::services::{add_item, rust_file, rust_text};
-use super::share::Share;
+use super::work_queue::WorkQueue;
 use super::{EmitError, OutputFile};
 use crate::package::Package;
 
 /// The entries of a service.
 pub(super) type Service<'e> = &'e [Entry<'e>];
 
-/// `src/types/<service>.rs` for every service that no other thread has taken.
-///
-/// # Errors
-///
-/// [`EmitError::Token`], for a token that [`super::names::entries`] would have refused.
-pub(super) fn emit(services: &Share<Service<'_>>, package: &Package) -> Result<Vec<OutputFile>, EmitError> {
+/// Emits `src/types/<service>.rs` for the services remaining in the queue.
+pub(super) fn emit(services: &WorkQueue<Service<'_>>, package: &Package) -> Result<Vec<OutputFile>, EmitError> {
     services.map(|service| emit_service(service, package))
 }
 
-/// The services of `entries`, to be shared.
-pub(super) fn services<'e>(entries: &'e [Entry<'e>]) -> Share<Service<'e>> {
-    Share::new(entries.chunk_by(|one, other| one.module == other.module).collect())
+/// Groups `entries` by service.
+pub(super) fn services<'e>(entries: &'e [Entry<'e>]) -> WorkQueue<Service<'e>> {
+    WorkQueue::new(entries.chunk_by(|one, other| one.module == other.module).collect())
 }
 
 /// The file that declares a module per service, each behind the feature of its name.
@@ -62,7 +49,6 @@ pub(super) fn emit_modules(entries: &[Entry<'_>]) -> OutputFile {
     rust_file("src/types/mod.rs", &file)
 }
 
-/// The file of one service, whose entries these are.
 fn emit_service(entries: &[Entry<'_>], package: &Package) -> Result<OutputFile, EmitError> {
     let service = entries.first().map_or("", |entry| entry.module.as_str());
     let doc = format!(" Typed resources of the service `{service}`.");
@@ -74,7 +60,7 @@ fn emit_service(entries: &[Entry<'_>], package: &Package) -> Result<OutputFile, 
             token: entry.resource.token.clone(),
         })?;
         let (name, resource) = (format_ident!("{}", module.name), format_ident!("{}", module.resource));
-        // Of two types of one name, only an explicit re-export is unambiguous: the resource's own struct.
+        // An explicit re-export takes precedence over a nested type of the same name.
         file.items.push(parse_quote! { pub use #name::#resource; });
         if module.items.len() > 1 {
             file.items.push(parse_quote! { pub use #name::*; });

@@ -1,11 +1,10 @@
-//! Which operations of overlays changed the places that decided.
+//! Finds the overlay operations that affect an explanation.
 
 use super::{ExplainedCorrection, Explanation};
 use crate::source::overlay::{Correction, Overlays};
 use json_patch::PatchOperation;
 use serde_json::Value;
 
-/// The corrections of the schema that changed one of the explanation's places, in order.
 pub(super) fn of(explanation: &Explanation, overlays: &Overlays) -> Vec<ExplainedCorrection> {
     let Some(cfn_type) = &explanation.cfn_type else { return Vec::new() };
     let nodes: Vec<&str> =
@@ -14,26 +13,25 @@ pub(super) fn of(explanation: &Explanation, overlays: &Overlays) -> Vec<Explaine
     let cfn_name = explanation.cfn_name.as_deref();
     let whole = explanation.kind == "resource";
     let operations: Vec<Correction<'_>> = overlays.operations(cfn_type).collect();
-    let decides = |index: usize, correction: &Correction<'_>| {
+    let is_relevant = |index: usize, correction: &Correction<'_>| {
         let path = correction.operation.path().to_string();
         whole
             || nodes.iter().any(|node| touches(&path, node))
             || listed.iter().any(|entry| touches(&path, entry))
-            || cfn_name.is_some_and(|name| is_about(name, values(&operations, index)))
+            || cfn_name.is_some_and(|name| mentions(name, values(&operations, index)))
     };
-    let chosen = operations.iter().enumerate().filter(|(index, correction)| decides(*index, correction));
+    let chosen = operations.iter().enumerate().filter(|(index, correction)| is_relevant(*index, correction));
     chosen
         .map(|(_, Correction { place, operation, reason, link })| ExplainedCorrection {
             place: place.to_string(),
-            operation: format!("{} {}", verb(operation), operation.path()),
+            operation: format!("{} {}", operation_name(operation), operation.path()),
             reason: (*reason).to_owned(),
             link: (*link).to_owned(),
         })
         .collect()
 }
 
-/// Whether an operation at `path` changes the node at `pointer` itself: it replaces what is around it, or one of its
-/// keywords, but not just one of its properties.
+/// Whether an operation at `path` changes the node at `pointer`, an ancestor or a keyword, but not a child property.
 fn touches(path: &str, pointer: &str) -> bool {
     let pointer = pointer.trim_start_matches('#');
     if let Some(inside) = path.strip_prefix(pointer) {
@@ -42,7 +40,7 @@ fn touches(path: &str, pointer: &str) -> bool {
     pointer.strip_prefix(path).is_some_and(|inside| inside.starts_with('/'))
 }
 
-/// What an operation puts into a list at the schema's root, and what the test before it says was there.
+/// Returns the value that an operation writes to a root-level list, and the value that a preceding test expects.
 fn values<'o>(operations: &[Correction<'o>], index: usize) -> Vec<&'o Value> {
     let Some(operation) = operations.get(index).map(|correction| correction.operation) else { return Vec::new() };
     let path = operation.path().to_string();
@@ -63,15 +61,15 @@ fn values<'o>(operations: &[Correction<'o>], index: usize) -> Vec<&'o Value> {
 }
 
 /// Whether a value of a list, or a whole list, names the property.
-fn is_about(cfn_name: &str, values: Vec<&Value>) -> bool {
+fn mentions(cfn_name: &str, values: Vec<&Value>) -> bool {
     values.into_iter().any(|value| match value {
         Value::String(text) => cfn::path::strip(text) == cfn_name || text.ends_with(&format!("/{cfn_name}")),
-        Value::Array(entries) => is_about(cfn_name, entries.iter().collect()),
+        Value::Array(entries) => mentions(cfn_name, entries.iter().collect()),
         _ => false,
     })
 }
 
-fn verb(operation: &PatchOperation) -> &'static str {
+fn operation_name(operation: &PatchOperation) -> &'static str {
     match operation {
         PatchOperation::Add(_) => "add",
         PatchOperation::Remove(_) => "remove",
@@ -88,7 +86,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn an_operation_touches_what_it_is_at_around_and_keywords_of() {
+    fn operation_affects_node_ancestors_and_keywords() {
         for (path, pointer, expected) in [
             ("/properties/A", "#/properties/A", true),
             ("/properties/A/type", "#/properties/A", true),
@@ -115,7 +113,7 @@ mod tests {
             (json!(["A", "/properties/Name"]), true),
             (json!(1), false),
         ] {
-            assert_eq!(is_about("Name", vec![&value]), expected, "{value}");
+            assert_eq!(mentions("Name", vec![&value]), expected, "{value}");
         }
     }
 }

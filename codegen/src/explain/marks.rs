@@ -1,20 +1,20 @@
-//! Why a property is required, forces a replacement, cannot be set or cannot be read.
+//! Explains a property's flags.
 
 use crate::generate::Output;
 use crate::lower::trace::{Member, PathList, ResourceTrace, Step};
 use crate::package::{PropertySpec, TypeDefinition};
 use serde::Serialize;
 
-/// Something that holds for a property or does not.
+/// A flag of a property and the reason for its value.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Mark {
     /// `input`, `required`, `always there`, `replaceOnChanges`, or the keyword of a path list.
     pub mark: &'static str,
-    /// Whether it holds; as the package has it, where the package says so.
+    /// Whether the flag is set.
     pub holds: bool,
-    /// Why.
+    /// The reason.
     pub reason: String,
-    /// JSON pointer of what decided.
+    /// JSON pointer of the deciding schema entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pointer: Option<String>,
 }
@@ -25,7 +25,7 @@ impl Mark {
     }
 }
 
-/// The property in the package: of a nested type where there is an `owner`, else of a resource.
+/// Finds a property of the nested type `owner`, or else of the resource.
 pub(super) fn spec<'o>(
     output: &'o Output,
     owner: Option<&str>,
@@ -42,7 +42,7 @@ pub(super) fn spec<'o>(
     }
 }
 
-/// What holds for the property that `step` describes.
+/// Returns the flags of the property that `step` describes.
 pub(super) fn of(output: &Output, trace: &ResourceTrace, owner: Option<&str>, step: &Step) -> Vec<Mark> {
     let Some(member) = &step.member else { return Vec::new() };
     let name = member.sdk_name.as_str();
@@ -68,7 +68,7 @@ struct Lists<'t> {
 }
 
 impl Lists<'_> {
-    /// The entry of a list that leads to the property: its text and its place.
+    /// Returns the text and pointer of the list's entry for this property.
     fn entry(&self, list: PathList) -> Option<(&str, String)> {
         let leads_here = |place: &(Option<_>, String)| {
             let (token, name): &(Option<crate::package::Token>, String) = place;
@@ -93,7 +93,7 @@ fn top_level(output: &Output, trace: &ResourceTrace, lists: &Lists<'_>) -> Vec<M
     let (read_only, create_only) = (lists.pointer(PathList::ReadOnly), lists.pointer(PathList::CreateOnly));
     let input = match (is_input, &read_only, &create_only) {
         (true, Some(_), Some(create_only)) => {
-            ("createOnlyProperties counts more than readOnlyProperties", Some(create_only.clone()))
+            ("createOnlyProperties takes precedence over readOnlyProperties", Some(create_only.clone()))
         }
         (true, ..) => ("not in readOnlyProperties", None),
         (false, ..) => ("in readOnlyProperties and not in createOnlyProperties", read_only.clone()),
@@ -104,8 +104,8 @@ fn top_level(output: &Output, trace: &ResourceTrace, lists: &Lists<'_>) -> Vec<M
     let required = match (is_required, &at, is_input) {
         (true, ..) => "listed in required",
         (false, None, _) => "not listed in required",
-        (false, Some(_), false) => "listed in required, but no input",
-        (false, Some(_), true) => "listed in required, but a name is generated where programs give none",
+        (false, Some(_), false) => "listed in required, but not an input",
+        (false, Some(_), true) => "listed in required, but auto-named if omitted",
     };
     let is_always = spec.required.iter().any(|required| required == lists.name);
     let always = if is_always { "in required or in readOnlyProperties" } else { "neither required nor read-only" };
@@ -127,10 +127,10 @@ fn replace_on_changes(lists: &Lists<'_>, holds: bool) -> Mark {
     let entry = lists.entry(PathList::CreateOnly);
     let reason = match (holds, &entry) {
         (true, Some((text, _))) => format!("{text} is create-only"),
-        (true, None) => "the type that decides about this name has the mark".to_owned(),
+        (true, None) => "set by the resource that defines this shared type".to_owned(),
         (false, Some((text, _))) => format!(
             "{text} is create-only, but the published schema has no such mark here: the path is not found by its SDK \
-             name, or a getter returns the type; the provider replaces all the same"
+             name, or a getter returns the type; the provider still replaces the resource"
         ),
         (false, None) => "not in createOnlyProperties".to_owned(),
     };

@@ -1,4 +1,4 @@
-//! What a name or a pointer means.
+//! Resolves an `explain` query.
 
 use super::definition;
 use crate::generate::Output;
@@ -8,11 +8,11 @@ use crate::source::skip::name;
 use cfn::naming::to_cfn;
 use std::collections::BTreeSet;
 
-/// What is to be explained.
+/// The item to explain.
 pub(super) enum Subject<'o> {
     Resource(&'o ResourceTrace),
     Getter(&'o ResourceTrace),
-    /// Of a resource, or of the nested type `owner`. Without a trace it is written by hand.
+    /// A property of a resource or of the nested type `owner`. Hand-written ones have no trace.
     Property {
         trace: Option<&'o ResourceTrace>,
         owner: Option<String>,
@@ -35,47 +35,47 @@ pub(super) enum Subject<'o> {
         trace: &'o ResourceTrace,
         step: usize,
     },
-    /// A resource or function of the package itself.
+    /// A hand-written resource or function.
     HandWritten(&'o str),
 }
 
-/// There is nothing of that name.
+/// A query that matches nothing.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ExplainError {
     /// No resource, getter or nested type.
     #[error("there is no resource, function or type {name}")]
     Unknown {
-        /// What was asked for.
+        /// The requested name.
         name: String,
     },
-    /// A schema of that type exists but became no resource.
-    #[error("{name} is left out: {reason}")]
+    /// The type's schema was skipped.
+    #[error("{name} was skipped: {reason}")]
     LeftOut {
         /// The type.
         name: String,
-        /// Why.
+        /// The skip reason.
         reason: String,
     },
-    /// The thing exists, what is asked for in it does not.
+    /// The item has no such property or member.
     #[error("{of} has no {name}")]
     UnknownMember {
         /// A token.
         of: String,
-        /// What was asked for.
+        /// The requested name.
         name: String,
-        /// What there is instead.
+        /// The existing names.
         known: Vec<String>,
     },
-    /// No node that the lowering looked at stands there.
+    /// Lowering visited no node at the pointer.
     #[error("{cfn_type} ({file}): nothing in the package comes from {pointer}")]
     UnknownPointer {
         /// The type.
         cfn_type: String,
         /// Its schema.
         file: String,
-        /// What was asked for.
+        /// The requested pointer.
         pointer: String,
-        /// The pointers of what the package does come from.
+        /// The visited pointers.
         known: Vec<String>,
     },
 }
@@ -88,48 +88,46 @@ pub fn known_names(output: &Output) -> impl Iterator<Item = &str> {
     types.chain(tokens).chain(package.types.keys().map(|token| &**token))
 }
 
-/// The resource type whose schema decided about a nested type: the last one that registered it.
+/// Returns the last resource that registered a nested type, which determines its contents.
 pub(super) fn decided_by<'o>(output: &'o Output, token: &str) -> Option<&'o ResourceTrace> {
     of_module(output, token).rev().find(|trace| trace.step_of_type(token).is_some())
 }
 
-/// The traces of the resources in a token's module, which alone may have registered it.
+/// Returns the traces of the resources in a token's module.
 pub(super) fn of_module<'o>(output: &'o Output, token: &str) -> impl DoubleEndedIterator<Item = &'o ResourceTrace> {
     let end = token.rfind(':').map_or(0, |colon| colon + 1);
     let module = token.get(..end).unwrap_or_default().to_owned();
     output.traces.iter().filter(move |trace| trace.token.starts_with(&module))
 }
 
-/// How a package schema refers to its types. A few tokens name a resource and a type; they mean the resource unless
-/// written so.
+/// Selects the type when a token names both a resource and a type.
 const TYPES: &str = "#/types/";
 
-/// Finds what `query` names.
 pub(super) fn find<'o>(output: &'o Output, query: &str) -> Result<Subject<'o>, ExplainError> {
     let (query, only_types) = query.strip_prefix(TYPES).map_or((query, false), |query| (query, true));
-    // Neither tokens nor type names have one of these.
+    // These characters do not occur in tokens or type names.
     let (head, rest) = match query.find(['.', '/', '#']) {
         Some(at) => query.split_at(at),
         None => (query, ""),
     };
-    // What ends in a separator means what stands before it.
+    // Ignore a trailing separator.
     let rest = if rest.trim_start_matches(['.', '/', '#']).is_empty() { "" } else { rest };
     let start = if only_types { find_type(output, head)? } else { find_head(output, head)? };
     match rest.chars().next() {
         None => Ok(start),
-        Some('.') => inside(output, start, head, rest.trim_start_matches('.'), '.'),
+        Some('.') => resolve_path(output, start, head, rest.trim_start_matches('.'), '.'),
         Some(_) => {
             let pointer = rest.trim_start_matches('#');
             match &start {
                 Subject::Resource(trace) => at_pointer(output, trace, pointer),
-                _ => inside(output, start, head, pointer.trim_start_matches('/'), '/'),
+                _ => resolve_path(output, start, head, pointer.trim_start_matches('/'), '/'),
             }
         }
     }
 }
 
 fn find_head<'o>(output: &'o Output, head: &str) -> Result<Subject<'o>, ExplainError> {
-    // What is written exactly so comes before what differs in capitals.
+    // Prefer an exact match to a case-insensitive one.
     let exact = |one: &str| one == head;
     let similar = |one: &str| one.eq_ignore_ascii_case(head);
     if let Some(found) = find_by(output, &exact).or_else(|| find_by(output, &similar)) {
@@ -168,8 +166,8 @@ fn find_by<'o>(output: &'o Output, same: &dyn Fn(&str) -> bool) -> Option<Subjec
     own.find(|token| same(token)).map(|token| Subject::HandWritten(token))
 }
 
-/// What is at the end of a path of names in a subject.
-fn inside<'o>(
+/// Resolves a path within a subject.
+fn resolve_path<'o>(
     output: &'o Output,
     start: Subject<'o>,
     head: &str,
@@ -232,7 +230,7 @@ fn walk<'o>(
             };
             return Ok(Subject::Property { trace, owner, name });
         };
-        // Of the types in a union, the first one that has what comes next.
+        // In a union, choose the first type that has the next property.
         let tokens = objects(output, &ty);
         let has_next = |token: &&String| {
             members(output, None, Some(token)).iter().any(|(sdk, cfn, _)| [sdk, cfn].iter().any(|one| one == next))
@@ -273,16 +271,16 @@ fn members(output: &Output, resource: Option<&ResourceTrace>, owner: Option<&str
 /// Tokens of the object types in a type.
 fn objects(output: &Output, spec: &TypeSpec) -> Vec<String> {
     let mut found = Vec::new();
-    let mut open = vec![spec];
-    while let Some(spec) = open.pop() {
+    let mut stack = vec![spec];
+    while let Some(spec) = stack.pop() {
         match spec {
             TypeSpec::Ref(token) => {
                 if let Some(TypeDefinition::Object(_)) = definition(output, token) {
                     found.push(token.to_string());
                 }
             }
-            TypeSpec::Array(inner) | TypeSpec::Map(inner) => open.push(inner),
-            TypeSpec::Union(arms) => open.extend(arms.iter().rev()),
+            TypeSpec::Array(inner) | TypeSpec::Map(inner) => stack.push(inner),
+            TypeSpec::Union(arms) => stack.extend(arms.iter().rev()),
             TypeSpec::Any
             | TypeSpec::Boolean
             | TypeSpec::Integer
@@ -294,21 +292,21 @@ fn objects(output: &Output, spec: &TypeSpec) -> Vec<String> {
     found
 }
 
-/// What comes from a place in a resource's schema, or from a path as the schema's own lists spell it.
+/// Resolves a JSON pointer or a CloudFormation property path.
 fn at_pointer<'o>(output: &'o Output, trace: &'o ResourceTrace, pointer: &str) -> Result<Subject<'o>, ExplainError> {
     let full = format!("#{pointer}");
-    let is_there = |pointer: &str| pointer == full;
-    // A definition is what its references made of it.
+    let is_target = |pointer: &str| pointer == full;
+    // A definition resolves to the type that it was lowered to.
     let of_type = trace.registered.iter().rev().find(|(_, step)| {
         let target = trace.steps.get(*step).and_then(|step| step.target.as_deref());
-        target.is_some_and(is_there)
+        target.is_some_and(is_target)
     });
     if let Some((token, _)) = of_type
         && let Some((token, TypeDefinition::Object(object))) = output.package.types.get_key_value(token)
     {
         return Ok(Subject::Object { token, object });
     }
-    let by_step = trace.steps.iter().position(|step| is_there(&step.pointer));
+    let by_step = trace.steps.iter().position(|step| is_target(&step.pointer));
     if let Some((index, step)) = by_step.and_then(|index| Some((index, trace.steps.get(index)?))) {
         let owner = match step.parent {
             Some(parent) => trace.steps.get(parent).and_then(|parent| parent.registered.as_deref()).map(str::to_owned),
@@ -322,7 +320,7 @@ fn at_pointer<'o>(output: &'o Output, trace: &'o ResourceTrace, pointer: &str) -
             Some(_) | None => Subject::Node { trace, step: index },
         });
     }
-    let by_target = trace.steps.iter().position(|step| step.target.as_deref().is_some_and(is_there));
+    let by_target = trace.steps.iter().position(|step| step.target.as_deref().is_some_and(is_target));
     if let Some(step) = by_target {
         return Ok(Subject::Node { trace, step });
     }

@@ -1,4 +1,4 @@
-//! An explanation as people read it.
+//! Formats an explanation for the terminal.
 
 use super::{ExplainedStep, Explanation};
 use crate::package::rules::Described;
@@ -16,22 +16,22 @@ impl fmt::Display for Explanation {
         if let (Some(cfn_type), Some(file), Some(pointer)) = (&self.cfn_type, &self.file, &self.pointer) {
             writeln!(f, "  schema  {cfn_type}: {file} {pointer}")?;
         }
-        section(f, "why this name", &self.name, |f, rule| rule_line(f, "  ", rule))?;
-        section(f, "how the type came about", &self.steps, step_lines)?;
+        section(f, "naming rules", &self.name, |f, rule| rule_line(f, "  ", rule))?;
+        section(f, "type derivation", &self.steps, step_lines)?;
         section(f, "marks", &self.marks, |f, mark| {
             let holds = if mark.holds { "yes" } else { "no" };
             let pointer = mark.pointer.as_deref().map(|pointer| format!("  ({pointer})")).unwrap_or_default();
             writeln!(f, "  {:<32}{holds:<4} {}{pointer}", mark.mark, mark.reason)
         })?;
         section(f, "members", &self.members, |f, member| writeln!(f, "  {member}"))?;
-        section(f, "the same type in", &self.shared_with, |f, cfn_type| writeln!(f, "  {cfn_type}"))?;
+        section(f, "shared with", &self.shared_with, |f, cfn_type| writeln!(f, "  {cfn_type}"))?;
         section(f, "remarks", &self.remarks, |f, remark| writeln!(f, "  {remark}"))?;
-        section(f, "corrections of the schema", &self.corrections, |f, correction| {
+        section(f, "overlays", &self.corrections, |f, correction| {
             writeln!(f, "  {}: {}", correction.place, correction.operation)?;
             writeln!(f, "    {} ({})", correction.reason, correction.link)
         })?;
         if self.corrections.is_empty() && self.cfn_type.is_some() {
-            writeln!(f, "\nno correction of the schema changed these places")?;
+            writeln!(f, "\nno overlay applies")?;
         }
         Ok(())
     }

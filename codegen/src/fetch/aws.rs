@@ -1,8 +1,7 @@
-//! AWS's own archives of resource type schemas, one per region.
+//! Downloads AWS's per-region schema archives.
 //!
-//! An archive is asked for on every run, with the tag and the date that came with the last one, so that it is
-//! transferred only when it has changed. What was transferred is used only when it is still as it came. Proxies come
-//! from the usual environment variables, certificates from the system's store.
+//! Each run revalidates the cached archive with a conditional request. Proxies come from the usual environment
+//! variables, and certificates from the system store.
 
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -17,17 +16,17 @@ use ureq::tls::{Certificate, RootCerts, TlsConfig};
 
 use super::FetchError;
 use super::contents::hash;
+use super::download::lock_folder;
 use super::source::open_archive;
 use crate::source::availability::is_region_name;
 
-/// The region that is asked when none is named: it gets most types first.
+/// The default region, which gets most types first.
 pub const DEFAULT_REGION: &str = "us-east-1";
-/// No archive reaches a fiftieth of this.
+/// Over fifty times the size of a real archive.
 const MAX_BYTES: u64 = 256 << 20;
-/// How long to wait for a connection, and for the next bytes.
-const PATIENCE: Duration = Duration::from_secs(60);
-/// Domain of the endpoints by the beginning of the region's name, as the AWS SDKs' table of partitions has it; the first
-/// that fits.
+/// Timeout for connecting and for each read.
+const NETWORK_TIMEOUT: Duration = Duration::from_secs(60);
+/// Partition domains by region prefix. The first match wins.
 const DOMAINS: [(&str, &str); 7] = [
     ("cn-", "amazonaws.com.cn"),
     ("eusc-", "amazonaws.eu"),
@@ -38,7 +37,7 @@ const DOMAINS: [(&str, &str); 7] = [
     ("", "amazonaws.com"),
 ];
 
-/// Who serves the archives.
+/// The server of the archives.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Site {
     /// AWS.
@@ -47,18 +46,18 @@ pub enum Site {
     At(String),
 }
 
-/// How an archive came to be there.
+/// The result of updating an archive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Arrival {
-    /// It was transferred.
+    /// It was downloaded.
     Transferred,
-    /// The server says that what was transferred before is current.
+    /// The cached archive is current.
     Current,
 }
 
-/// What is known about a transferred archive, in a file beside it.
+/// Cache metadata, stored next to the archive.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-struct Note {
+struct CacheEntry {
     url: String,
     sha256: String,
     etag: Option<String>,
@@ -66,11 +65,11 @@ struct Note {
 }
 
 impl Site {
-    /// The address of a region's archive.
+    /// Returns the URL of a region's archive.
     ///
     /// # Errors
     ///
-    /// [`FetchError::Region`] when the name has not the form of a region's.
+    /// [`FetchError::Region`] for a malformed region name.
     pub fn url(&self, region: &str) -> Result<String, FetchError> {
         if !is_region_name(region) {
             return Err(FetchError::Region { region: region.to_owned() });
@@ -78,7 +77,7 @@ impl Site {
         Ok(match self {
             Self::At(address) => format!("{address}/{region}/CloudformationSchema.zip"),
             Self::Aws => {
-                let domain = DOMAINS.iter().find(|(beginning, _)| region.starts_with(beginning));
+                let domain = DOMAINS.iter().find(|(prefix, _)| region.starts_with(prefix));
                 let domain = domain.map_or("amazonaws.com", |(_, domain)| domain);
                 format!("https://schema.cloudformation.{region}.{domain}/CloudformationSchema.zip")
             }
@@ -86,43 +85,39 @@ impl Site {
     }
 }
 
-/// Where a region's archive lies within the folder of archives.
+/// Returns the cache path of a region's archive.
 #[must_use]
 pub fn archive(folder: &Path, region: &str) -> PathBuf {
     folder.join(format!("{region}.zip"))
 }
 
-/// Makes sure that `folder` holds the current archive of `region`. Runs in several processes wait for each other; an
-/// interrupted one leaves nothing that a later one would use.
+/// Updates the cached archive of `region`. Safe against concurrent and interrupted runs.
 ///
 /// # Errors
 ///
-/// [`FetchError`]; what was there before is still there then.
+/// On failure, the cache is unchanged.
 pub fn ensure(site: &Site, region: &str, folder: &Path) -> Result<Arrival, FetchError> {
     let url = site.url(region)?;
-    fs::create_dir_all(folder).map_err(FetchError::file("create", folder))?;
-    let guard_path = folder.join("lock");
-    let guard = File::create(&guard_path).map_err(FetchError::file("create", &guard_path))?;
-    guard.lock().map_err(FetchError::file("lock", &guard_path))?;
+    let _guard = lock_folder(folder)?;
 
     let path = archive(folder, region);
-    let note_path = folder.join(format!("{region}.json"));
-    let note = note(&note_path, &path, &url);
+    let entry_path = folder.join(format!("{region}.json"));
+    let cache_entry = cache_entry(&entry_path, &path, &url);
     let mut request = agent(site).get(&url);
-    if let Some(etag) = note.as_ref().and_then(|note| note.etag.as_ref()) {
+    if let Some(etag) = cache_entry.as_ref().and_then(|cache_entry| cache_entry.etag.as_ref()) {
         request = request.header("If-None-Match", etag);
-    } else if let Some(modified) = note.as_ref().and_then(|note| note.modified.as_ref()) {
+    } else if let Some(modified) = cache_entry.as_ref().and_then(|cache_entry| cache_entry.modified.as_ref()) {
         request = request.header("If-Modified-Since", modified);
     }
     let failed = |reason: String| {
-        let kept = note.as_ref().map(|_| path.display().to_string());
-        FetchError::Transfer { url: url.clone(), reason, hint: hint(region, kept.as_deref()) }
+        let cached = cache_entry.as_ref().map(|_| path.display().to_string());
+        FetchError::Transfer { url: url.clone(), reason, hint: hint(region, cached.as_deref()) }
     };
     let response = request.call().map_err(|error| failed(error.to_string()))?;
     match response.status() {
-        StatusCode::NOT_MODIFIED if note.is_some() => return Ok(Arrival::Current),
+        StatusCode::NOT_MODIFIED if cache_entry.is_some() => return Ok(Arrival::Current),
         StatusCode::OK => {}
-        status => return Err(failed(format!("the server answered {status}"))),
+        status => return Err(failed(format!("the server returned {status}"))),
     }
     let header = |name: &str| Some(response.headers().get(name)?.to_str().ok()?.to_owned());
     let (etag, modified) = (header("etag"), header("last-modified"));
@@ -134,31 +129,31 @@ pub fn ensure(site: &Site, region: &str, folder: &Path) -> Result<Arrival, Fetch
     if length > MAX_BYTES {
         return Err(FetchError::TooLarge { what: url, limit: MAX_BYTES });
     }
-    // An archive that was cut short, or a page of a proxy, replaces nothing.
-    open_archive(&partial).map_err(|_| failed(format!("what came is no zip archive ({length} bytes)")))?;
+    // Do not cache a truncated archive or a proxy's error page.
+    open_archive(&partial).map_err(|_| failed(format!("the response is not a zip archive ({length} bytes)")))?;
     let sha256 = hash(&fs::read(&partial).map_err(FetchError::file("read", &partial))?);
-    let note = Note { url, sha256, etag, modified };
+    let cache_entry = CacheEntry { url, sha256, etag, modified };
     fs::rename(&partial, &path).map_err(FetchError::file("replace", &path))?;
-    let text = serde_json::to_vec(&note).unwrap_or_default();
-    fs::write(&note_path, text).map_err(FetchError::file("write", &note_path))?;
+    let text = serde_json::to_vec(&cache_entry).unwrap_or_default();
+    fs::write(&entry_path, text).map_err(FetchError::file("write", &entry_path))?;
     Ok(Arrival::Transferred)
 }
 
-/// What is known about the archive at `path`, when it is still the one that came from `url`.
-fn note(note_path: &Path, path: &Path, url: &str) -> Option<Note> {
-    let note: Note = serde_json::from_slice(&fs::read(note_path).ok()?).ok()?;
-    (note.url == url && hash(&fs::read(path).ok()?) == note.sha256).then_some(note)
+/// Reads the cache metadata if it matches `url` and the archive's hash.
+fn cache_entry(entry_path: &Path, path: &Path, url: &str) -> Option<CacheEntry> {
+    let cache_entry: CacheEntry = serde_json::from_slice(&fs::read(entry_path).ok()?).ok()?;
+    (cache_entry.url == url && hash(&fs::read(path).ok()?) == cache_entry.sha256).then_some(cache_entry)
 }
 
-/// What to do when an archive cannot be had.
-fn hint(region: &str, kept: Option<&str>) -> String {
-    match kept {
-        Some(path) => format!("to use the last one, name it: --source {region}={path}"),
-        None => format!("check the network, the proxy, and that {region} is a region; or name schemas with --source"),
+fn hint(region: &str, cached: Option<&str>) -> String {
+    match cached {
+        Some(path) => format!("to use the cached archive, pass --source {region}={path}"),
+        None => {
+            format!("check the network, the proxy, and that {region} is a region; or use local schemas with --source")
+        }
     }
 }
 
-/// A client with the system's certificates; what the environment says about proxies applies.
 fn agent(site: &Site) -> Agent {
     let found = rustls_native_certs::load_native_certs();
     let certificates: Vec<Certificate<'static>> =
@@ -171,9 +166,9 @@ fn agent(site: &Site) -> Agent {
         .tls_config(tls)
         .https_only(*site == Site::Aws)
         .http_status_as_error(false)
-        .timeout_connect(Some(PATIENCE))
-        .timeout_recv_response(Some(PATIENCE))
-        .timeout_per_read(Some(PATIENCE))
+        .timeout_connect(Some(NETWORK_TIMEOUT))
+        .timeout_recv_response(Some(NETWORK_TIMEOUT))
+        .timeout_per_read(Some(NETWORK_TIMEOUT))
         .build()
         .into()
 }
@@ -185,7 +180,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses_of_archives() {
+    fn archive_urls() {
         let check = |region: &str, host: &str| {
             let expected = format!("https://schema.cloudformation.{host}/CloudformationSchema.zip");
             assert_eq!(Site::Aws.url(region).unwrap(), expected);
@@ -205,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn names_that_are_no_regions_go_nowhere() {
+    fn rejects_malformed_regions() {
         for region in ["", "evil.example/x", "us-east-1.evil", "US-EAST-1", "../x-y-1"] {
             assert!(matches!(Site::Aws.url(region), Err(FetchError::Region { .. })), "{region}");
         }

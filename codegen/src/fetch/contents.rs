@@ -1,9 +1,8 @@
-//! The list of what was unpacked, and whether it is still there.
+//! The manifest of an unpacked package.
 //!
-//! The list is written last, so that its presence means that everything was unpacked. Its first line says which package it
-//! was, as the lock file names it: hash, name, version and file. Every other line has the hash of a file and the file's
-//! path within the folder. Hashing all of it at the start of a run takes about a fiftieth of the run; what a list of sizes
-//! would not notice is, for example, a file that a crash of the machine filled with zeros.
+//! It is written last, so its presence means that unpacking finished. The first line identifies the package, and the
+//! others hold each file's hash and path. Hashing costs about 2% of a run and, unlike sizes, detects files zeroed by a
+//! crash.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -15,35 +14,28 @@ use sha2::{Digest, Sha256};
 
 use super::FetchError;
 use super::lock::Lock;
-use crate::compat::digest::hexadecimal;
 
-/// What is unpacked: resource type schemas, and which type exists in which region.
+/// The unpacked folders: resource schemas and regional availability.
 pub(super) const FOLDERS: [&str; 2] = ["resources", "providers"];
-/// Name of the list.
-const LIST: &str = "complete";
+const MANIFEST: &str = "complete";
 
-/// Why a package has to be unpacked.
+/// The reason that a package must be unpacked.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Need {
-    /// Its files are not there, or only those of another package.
+    /// Its files are missing or belong to another package.
     Absent,
-    /// Its files are not as they were unpacked any more.
+    /// Its files were modified.
     Damaged {
         /// The first such file, relative to the folder, with `/`.
         file: String,
-        /// What happened to it: `is missing`, for example.
+        /// The problem, such as `is missing`.
         what: &'static str,
     },
 }
 
-/// Compares `folder` with its list; `None` when it is as the package was unpacked.
-///
-/// # Errors
-///
-/// [`FetchError::Foreign`] when there is a file that would be taken for a schema of the package: removing it is its
-/// owner's business.
+/// Verifies `folder` against its manifest. An extra schema file is an error, because it is not ours to delete.
 pub(super) fn check(lock: &Lock, folder: &Path) -> Result<Option<Need>, FetchError> {
-    let Ok(text) = fs::read_to_string(folder.join(LIST)) else { return Ok(Some(Need::Absent)) };
+    let Ok(text) = fs::read_to_string(folder.join(MANIFEST)) else { return Ok(Some(Need::Absent)) };
     let mut lines = text.lines();
     let is_same_package = lines.next() == Some(package(lock).as_str());
     let listed: BTreeMap<&str, &str> =
@@ -73,45 +65,44 @@ pub(super) fn check(lock: &Lock, folder: &Path) -> Result<Option<Need>, FetchErr
     Ok(None)
 }
 
-/// The first line of the list: which package was unpacked.
+/// Returns the manifest's first line.
 fn package(lock: &Lock) -> String {
     format!("{}  {}  {}  {}", lock.sha256.to_ascii_lowercase(), lock.package, lock.version, lock.file)
 }
 
-/// Whether the folder's list names another package, version or file beside the same hash.
-pub(super) fn is_of_another(lock: &Lock, folder: &Path) -> bool {
-    let Ok(text) = fs::read_to_string(folder.join(LIST)) else { return false };
+/// Whether the manifest has the lock's hash under a different package name, version or file.
+pub(super) fn is_mislabeled(lock: &Lock, folder: &Path) -> bool {
+    let Ok(text) = fs::read_to_string(folder.join(MANIFEST)) else { return false };
     let found = text.lines().next().unwrap_or_default();
     let expected = package(lock);
     let hash = |line: &str| line.split("  ").next().map(str::to_owned);
-    // A line with nothing but the hash names no package at all.
+    // A bare hash does not identify a package.
     found != expected && found.contains("  ") && hash(found) == hash(&expected)
 }
 
-/// Removes the list, so that the folder counts as empty until [`Contents::write`].
-pub(super) fn forget(folder: &Path) -> Result<(), FetchError> {
-    let path = folder.join(LIST);
+/// Removes the manifest, so that the folder counts as empty until [`Contents::write`].
+pub(super) fn invalidate(folder: &Path) -> Result<(), FetchError> {
+    let path = folder.join(MANIFEST);
     match fs::remove_file(&path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => Err(FetchError::file("remove", path)(error)),
         _ => Ok(()),
     }
 }
 
-/// The list of a folder that is being filled.
+/// A manifest under construction.
 #[derive(Debug, Default)]
 pub(super) struct Contents {
     lines: String,
 }
 
 impl Contents {
-    /// Notes a file that has these bytes; `path` is relative to the folder, with `/`.
+    /// Records a file. `path` is relative to the folder and separated by `/`.
     pub(super) fn add(&mut self, path: &str, bytes: &[u8]) {
         let _ = writeln!(self.lines, "{}  {path}", hash(bytes));
     }
 
-    /// Writes the list.
     pub(super) fn write(self, lock: &Lock, folder: &Path) -> Result<(), FetchError> {
-        let path = folder.join(LIST);
+        let path = folder.join(MANIFEST);
         let text = format!("{}\n{}", package(lock), self.lines);
         fs::write(&path, text).map_err(FetchError::file("write", path))
     }
@@ -119,5 +110,5 @@ impl Contents {
 
 /// SHA-256 in lowercase hexadecimal digits.
 pub(super) fn hash(bytes: &[u8]) -> String {
-    hexadecimal(&Sha256::digest(bytes))
+    hex::encode(Sha256::digest(bytes))
 }

@@ -1,4 +1,4 @@
-//! Getting the pinned package: download with pip, check the hash, unpack what is needed.
+//! Downloads, verifies and unpacks the pinned schema package.
 //!
 //! pip does the download, so that the user's index, proxy and certificates apply.
 
@@ -10,39 +10,34 @@ use std::process::Command;
 use super::FetchError;
 use super::contents::{self, Contents, FOLDERS, Need};
 use super::lock::Lock;
-use super::source::{json_entries, lies_in, open_archive, read_entry};
+use super::source::{is_in_folder, json_entries, open_archive, read_entry};
 
-/// The package itself, kept so that damage can be repaired without a network.
+/// The cached wheel, which allows repairs without a network.
 pub const ARCHIVE: &str = "package.whl";
 
-/// Makes sure that `folder` holds the files of the pinned package, in its subfolders `resources` and `providers`, as
-/// they were unpacked. True when they had to be unpacked, and downloaded where the archive is gone as well; `starting`
-/// is called before that.
+/// Ensures that `folder` holds the unpacked package. If work is needed, calls `starting` first and returns true.
 ///
-/// Runs in several processes wait for each other. An interrupted one leaves nothing that a later one would use.
+/// Safe against concurrent and interrupted runs.
 ///
 /// # Errors
 ///
-/// [`FetchError`]; the folder is then empty, or as it was.
+/// On failure, the folder is unchanged or counts as empty.
 pub fn ensure(lock: &Lock, folder: &Path, starting: impl FnOnce(&Need)) -> Result<bool, FetchError> {
     if contents::check(lock, folder)?.is_none() {
         return Ok(false);
     }
-    fs::create_dir_all(folder).map_err(FetchError::file("create", folder))?;
-    let guard_path = folder.join("lock");
-    let guard = File::create(&guard_path).map_err(FetchError::file("create", &guard_path))?;
-    guard.lock().map_err(FetchError::file("lock", &guard_path))?;
+    let _guard = lock_folder(folder)?;
     let Some(need) = contents::check(lock, folder)? else { return Ok(false) };
     starting(&need);
 
     let archive = folder.join(ARCHIVE);
-    // Where the name or version changed and the hash did not, what is there is not what was meant.
-    let may_reuse = !contents::is_of_another(lock, folder);
+    // A lock whose version changed without its hash must not reuse the old wheel.
+    let may_reuse = !contents::is_mislabeled(lock, folder);
     if may_reuse && fs::read(&archive).is_ok_and(|bytes| contents::hash(&bytes).eq_ignore_ascii_case(&lock.sha256)) {
         unpack(lock, &archive, folder)?;
         return Ok(true);
     }
-    in_partial(&folder.join("partial"), |partial| {
+    with_scratch_folder(&folder.join("partial"), |partial| {
         download(lock, partial)?;
         let downloaded = partial.join(&lock.file);
         if !downloaded.is_file() {
@@ -58,8 +53,21 @@ pub fn ensure(lock: &Lock, folder: &Path, starting: impl FnOnce(&Need)) -> Resul
     Ok(true)
 }
 
-/// Does something in an empty folder that is gone afterwards, whatever comes of it.
-pub(super) fn in_partial<T>(
+/// Creates a cache folder and locks it against other processes until the result is dropped.
+///
+/// # Errors
+///
+/// [`FetchError::File`].
+pub fn lock_folder(folder: &Path) -> Result<File, FetchError> {
+    fs::create_dir_all(folder).map_err(FetchError::file("create", folder))?;
+    let path = folder.join("lock");
+    let guard = File::create(&path).map_err(FetchError::file("create", &path))?;
+    guard.lock().map_err(FetchError::file("lock", &path))?;
+    Ok(guard)
+}
+
+/// Runs `work` in an empty folder and removes the folder afterwards.
+pub(super) fn with_scratch_folder<T>(
     partial: &Path,
     work: impl FnOnce(&Path) -> Result<T, FetchError>,
 ) -> Result<T, FetchError> {
@@ -70,7 +78,6 @@ pub(super) fn in_partial<T>(
     result
 }
 
-/// Names in a folder, as far as they can be had.
 fn names_in(folder: &Path) -> String {
     let entries = fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
     let mut names: Vec<String> = entries.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
@@ -78,7 +85,6 @@ fn names_in(folder: &Path) -> String {
     if names.is_empty() { "nothing".to_owned() } else { names.join(", ") }
 }
 
-/// How pip calls the pinned package.
 fn requirement(lock: &Lock) -> String {
     format!("{}=={}", lock.package, lock.version)
 }
@@ -100,7 +106,7 @@ fn download(lock: &Lock, folder: &Path) -> Result<(), FetchError> {
     }
 }
 
-/// The last three lines that say something, on one line.
+/// Joins the last three non-empty lines.
 pub(super) fn last_lines(text: &str) -> String {
     let lines: Vec<&str> = text.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
     match lines.as_slice() {
@@ -122,7 +128,7 @@ pub fn unpack(lock: &Lock, archive_path: &Path, folder: &Path) -> Result<(), Fet
     let mut archive = open_archive(archive_path)?;
     let entries = json_entries(&archive, archive_path)?;
     let lists = FOLDERS.map(|folder| {
-        let in_folder: Vec<&String> = entries.iter().filter(|entry| lies_in(entry, folder)).collect();
+        let in_folder: Vec<&String> = entries.iter().filter(|entry| is_in_folder(entry, folder)).collect();
         (folder, in_folder)
     });
     for ((what, names), expected) in lists.iter().zip([lock.schemas, lock.providers]) {
@@ -131,7 +137,7 @@ pub fn unpack(lock: &Lock, archive_path: &Path, folder: &Path) -> Result<(), Fet
         }
     }
 
-    contents::forget(folder)?;
+    contents::invalidate(folder)?;
     let mut contents = Contents::default();
     for (name, entries) in lists {
         let subfolder = folder.join(name);
@@ -149,7 +155,7 @@ pub fn unpack(lock: &Lock, archive_path: &Path, folder: &Path) -> Result<(), Fet
     contents.write(lock, folder)
 }
 
-/// Removes a file or a folder that may not be there.
+/// Removes a file or folder if it exists.
 pub(super) fn remove(path: &Path) -> Result<(), FetchError> {
     let result = match path.is_dir() {
         true => fs::remove_dir_all(path),

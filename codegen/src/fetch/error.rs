@@ -1,88 +1,89 @@
-//! Why schemas could not be had.
+//! Errors from fetching schemas.
 
 use std::io;
 use std::path::PathBuf;
 
-/// Why schemas could not be had. Messages say what to do.
+/// A failure to download or read schemas.
 #[derive(Debug, thiserror::Error)]
 pub enum FetchError {
-    /// The lock file is not readable as one.
+    /// The lock file is malformed.
     #[error("{}: not a lock file; restore it from version control", path.display())]
     Lock {
         /// The lock file.
         path: PathBuf,
-        /// What the JSON reader found.
+        /// The parse error.
         #[source]
         source: serde_json::Error,
     },
-    /// A field of the lock file has another form.
-    #[error("{}: {field} is {value:?}, but {form}; correct it, or restore the file from version control", path.display())]
+    /// A field of the lock file is invalid.
+    #[error("{}: {field} is {value:?}, but {form}; fix it, or restore the file from version control", path.display())]
     LockField {
         /// The lock file.
         path: PathBuf,
         /// The field.
         field: &'static str,
-        /// What it says.
+        /// Its value.
         value: String,
-        /// What it should look like.
+        /// The expected format.
         form: &'static str,
     },
     /// A file or folder could not be read or written.
     #[error("{}: cannot {action}", path.display())]
     File {
-        /// What was tried, as an infinitive.
+        /// The failed operation, such as `read`.
         action: &'static str,
         /// The file or folder.
         path: PathBuf,
-        /// What the system said.
+        /// The I/O error.
         #[source]
         source: io::Error,
     },
-    /// The file of a region's types is not readable as one.
+    /// A region's type list is malformed.
     #[error("{}: not a list of types; it needs an object whose keys are type names", path.display())]
     Provider {
         /// The file.
         path: PathBuf,
-        /// What the JSON reader found.
+        /// The parse error.
         #[source]
         source: serde_json::Error,
     },
-    /// Python is not there.
-    #[error("python3 cannot be started ({source}); install Python 3 with pip, or name schemas with --source")]
+    /// Python cannot be started.
+    #[error("python3 cannot be started ({source}); install Python 3 with pip, or use local schemas with --source")]
     NoPython {
-        /// What the system said.
+        /// The I/O error.
         #[source]
         source: io::Error,
     },
     /// pip failed.
     #[error(
-        "pip could not download {requirement}: {output}; check the network or pip's configuration, or name schemas with --source"
+        "pip could not download {requirement}: {output}; check the network or pip's configuration, or use local \
+         schemas with --source"
     )]
     Pip {
-        /// What was asked for.
+        /// The requested package.
         requirement: String,
         /// The last lines that pip printed.
         output: String,
     },
-    /// npm is not there.
+    /// npm cannot be started.
     #[error("npm cannot be started ({source}); install Node.js with npm")]
     NoNpm {
-        /// What the system said.
+        /// The I/O error.
         #[source]
         source: io::Error,
     },
     /// npm failed.
     #[error("npm could not download {package}: {output}; check the network or npm's configuration")]
     Npm {
-        /// What was asked for.
+        /// The requested package.
         package: String,
         /// The last lines that npm printed.
         output: String,
     },
     /// The downloaded package is not the pinned one.
     #[error(
-        "{package} has the integrity {found}, but {expected} is pinned; nothing was kept. If a mirror or a cache replaced \
-         the package, clear it; if another one was meant, correct cf-schemas/lock.json; or use --without-docs"
+        "{package} has the integrity {found}, but {expected} is pinned; it was discarded. If a mirror or a cache \
+         replaced the package, clear it; if another one was meant, fix cf-schemas/lock.json; or use --without-docs"
     )]
     Integrity {
         /// Name and version of the package.
@@ -93,7 +94,7 @@ pub enum FetchError {
         found: String,
     },
     /// A package lacks the file that the lock names.
-    #[error("{}: there is no {file} in it; correct cf-schemas/lock.json, or use --without-docs", path.display())]
+    #[error("{}: there is no {file} in it; fix cf-schemas/lock.json, or use --without-docs", path.display())]
     NotInPackage {
         /// The package.
         path: PathBuf,
@@ -102,8 +103,8 @@ pub enum FetchError {
     },
     /// The downloaded file is not the pinned one.
     #[error(
-        "{file} has the SHA-256 {found}, but {expected} is pinned; nothing was unpacked. If a mirror or a cache replaced \
-         the file, clear it; if the package was meant to change, correct cf-schemas/lock.json"
+        "{file} has the SHA-256 {found}, but {expected} is pinned; nothing was unpacked. If a mirror or a cache \
+         replaced the file, clear it; if the package was meant to change, fix cf-schemas/lock.json"
     )]
     Hash {
         /// Name of the file.
@@ -113,62 +114,64 @@ pub enum FetchError {
         /// Hash of the file.
         found: String,
     },
-    /// pip downloaded something else than the file that the lock names.
+    /// pip downloaded a different file than the lock names.
     #[error(
-        "pip downloaded {found} as {requirement}, and not {file}; correct cf-schemas/lock.json, where file and version go together"
+        "pip downloaded {found} as {requirement}, and not {file}; fix cf-schemas/lock.json, where file and version \
+         must match"
     )]
     NoSuchFile {
         /// Name of the file in the lock.
         file: String,
-        /// What was asked for.
+        /// The requested package.
         requirement: String,
-        /// What there is instead.
+        /// The downloaded files.
         found: String,
     },
     /// An archive cannot be read.
-    #[error("{}: not a readable zip archive ({source}); get it again if it was cut short, or name a folder", path.display())]
+    #[error("{}: not a readable zip archive ({source}); download it again, or specify a folder", path.display())]
     Archive {
         /// The archive.
         path: PathBuf,
-        /// What the zip reader found.
+        /// The zip error.
         #[source]
         source: zip::result::ZipError,
     },
-    /// The package has another number of files than the lock says.
+    /// The package's file count differs from the lock's.
     #[error(
-        "{file} has {found} {what}, but {expected} are pinned; correct cf-schemas/lock.json if the package was meant to change"
+        "{file} has {found} {what}, but {expected} are pinned; fix cf-schemas/lock.json if the package was meant to \
+         change"
     )]
     Count {
         /// Name of the file.
         file: String,
-        /// What is counted.
+        /// The folder whose files were counted.
         what: &'static str,
         /// Number in the lock file.
         expected: usize,
         /// Number in the archive.
         found: usize,
     },
-    /// A file lies among the unpacked ones and would be taken for one of them.
+    /// The unpacked package contains an extra file.
     #[error(
-        "{}: is no file of the pinned package; move it elsewhere, and name schemas of your own with --source",
+        "{}: is not part of the pinned package; move it elsewhere, and pass your own schemas with --source",
         path.display()
     )]
     Foreign {
         /// The file.
         path: PathBuf,
     },
-    /// A file is larger than any schema or any archive of schemas.
-    #[error("{what} is larger than {limit} bytes, which nothing here should be; nothing of it is used")]
+    /// A file exceeds the size limit.
+    #[error("{what} is larger than {limit} bytes and was ignored")]
     TooLarge {
         /// The file, or the archive and its entry.
         what: String,
         /// The limit in bytes.
         limit: u64,
     },
-    /// Something that is no file has the name of one.
-    #[error("{}: is no file; remove it, or put the schema in its place", path.display())]
+    /// A schema path is not a regular file.
+    #[error("{}: is not a regular file; remove or replace it", path.display())]
     NotAFile {
-        /// What has the name.
+        /// The path.
         path: PathBuf,
     },
     /// An entry of an archive cannot be unpacked.
@@ -178,35 +181,35 @@ pub enum FetchError {
         path: PathBuf,
         /// The entry.
         entry: String,
-        /// What the zip reader found.
+        /// The zip error.
         reason: String,
     },
-    /// The name of an archive's entry leads out of the archive.
-    #[error("{}: the entry {entry:?} leads out of the archive; do not trust where it comes from", path.display())]
+    /// An entry's path escapes the archive.
+    #[error("{}: the entry {entry:?} leads out of the archive; do not trust its source", path.display())]
     Escapes {
         /// The archive.
         path: PathBuf,
         /// The entry.
         entry: String,
     },
-    /// A name has not the form of a region's.
-    #[error("{region:?} is no name of a region, such as us-east-1")]
+    /// A region name is malformed.
+    #[error("{region:?} is not a region name, such as us-east-1")]
     Region {
         /// The name.
         region: String,
     },
-    /// An archive of AWS could not be had.
+    /// An AWS archive could not be downloaded.
     #[error("{url}: {reason}; {hint}")]
     Transfer {
-        /// The address.
+        /// The URL.
         url: String,
-        /// What went wrong.
+        /// The cause.
         reason: String,
-        /// What to do.
+        /// The suggested next step.
         hint: String,
     },
     /// A source has no schema.
-    #[error("{}: there is no *.json file in it; name a folder or a zip archive of resource type schemas", path.display())]
+    #[error("{}: there is no *.json file in it; specify a folder or a zip archive of resource type schemas", path.display())]
     Empty {
         /// The folder or archive.
         path: PathBuf,
@@ -214,12 +217,12 @@ pub enum FetchError {
 }
 
 impl FetchError {
-    /// Whether the means of downloading are missing, rather than that something wrong was found.
+    /// Whether the tool or network is unavailable, as opposed to the content being invalid.
     pub fn is_unavailable(&self) -> bool {
         matches!(self, Self::NoPython { .. } | Self::Pip { .. } | Self::NoNpm { .. } | Self::Npm { .. })
     }
 
-    /// A function that wraps what the system said about `path`.
+    /// Returns a function that wraps an I/O error about `path`.
     pub(super) fn file(action: &'static str, path: impl Into<PathBuf>) -> impl FnOnce(io::Error) -> Self {
         let path = path.into();
         move |source| Self::File { action, path, source }

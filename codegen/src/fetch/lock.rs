@@ -1,4 +1,4 @@
-//! The lock file: which package of schemas is used.
+//! The lock file, which pins the schema and documentation packages.
 
 use std::fs;
 use std::path::Path;
@@ -13,10 +13,10 @@ use super::npm::NpmPackage;
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Lock {
-    /// Where the JSON schema of this file lies, for editors.
+    /// Location of this file's JSON Schema, for editors.
     #[serde(rename = "$schema", default)]
     pub json_schema: Option<String>,
-    /// Where the package comes from.
+    /// The package registry.
     pub registry: Registry,
     /// Name of the package.
     pub package: String,
@@ -26,19 +26,19 @@ pub struct Lock {
     pub file: String,
     /// SHA-256 of the file, in hexadecimal digits.
     pub sha256: String,
-    /// How many resource type schemas it has.
+    /// Number of resource schemas in the package.
     pub schemas: usize,
-    /// How many region files it has.
+    /// Number of region files in the package.
     pub providers: usize,
-    /// Where the documentation comes from; without it, texts come from the schemas alone.
+    /// The documentation package. Without it, descriptions come from the schemas.
     pub documentation: Option<NpmPackage>,
 }
 
-/// Where a package comes from.
+/// A schema package registry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Registry {
-    /// The Python package index, or what pip is configured to use in its place.
+    /// PyPI, or the index that pip is configured to use.
     Pypi,
 }
 
@@ -59,7 +59,7 @@ impl Lock {
                 ("package", &lock.package, is_plain(&lock.package), PLAIN),
                 ("version", &lock.version, is_plain(&lock.version), PLAIN),
                 ("file", &lock.file, is_plain(&lock.file), PLAIN),
-                ("sha256", &lock.sha256, is_hash, "it has 64 hexadecimal digits"),
+                ("sha256", &lock.sha256, is_hash, "it must have 64 hexadecimal digits"),
             ],
         )?;
         if let Some(documentation) = &lock.documentation {
@@ -69,23 +69,20 @@ impl Lock {
     }
 }
 
-/// What a name of a package, a version or a file looks like. They become arguments of other programs and parts of paths,
-/// so none begins like an option or leads out of a folder.
-pub(super) const PLAIN: &str =
-    "it begins with a letter or digit and has letters, digits, '.', '_', '-', '+' and '!' only";
+/// The format of package names, versions and file names, which must be safe as arguments and path components.
+pub(super) const PLAIN: &str = "it must be a letter or digit, then letters, digits, '.', '_', '-', '+' or '!'";
 
-/// Whether a text is [`PLAIN`].
 pub(super) fn is_plain(text: &str) -> bool {
-    let is_good = |character: char| character.is_ascii_alphanumeric() || ".-_+!".contains(character);
-    text.starts_with(|first: char| first.is_ascii_alphanumeric()) && text.chars().all(is_good)
+    let is_valid = |character: char| character.is_ascii_alphanumeric() || ".-_+!".contains(character);
+    text.starts_with(|first: char| first.is_ascii_alphanumeric()) && text.chars().all(is_valid)
 }
 
-/// Refuses the first field that has not its form. Columns: name, value, whether it is good, the form.
+/// Rejects the first invalid field. Columns: name, value, validity, expected format.
 pub(super) fn check_fields(
     path: &Path,
     fields: &[(&'static str, &String, bool, &'static str)],
 ) -> Result<(), FetchError> {
-    match fields.iter().find(|(_, _, is_good, _)| !is_good) {
+    match fields.iter().find(|(_, _, is_valid, _)| !is_valid) {
         None => Ok(()),
         Some((field, value, _, form)) => {
             Err(FetchError::LockField { path: path.to_owned(), field, value: (*value).clone(), form })

@@ -1,9 +1,8 @@
-//! Getting the pinned documentation: download with npm, check the integrity, find the one file in the package.
+//! Downloads and verifies the pinned documentation package.
 //!
-//! npm does the download, so that the user's registry, proxy and certificates apply. Documentation is optional: whether
-//! an error means that there is simply none is what [`FetchError::is_unavailable`] says.
+//! npm does the download, so that the user's registry, proxy and certificates apply.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -16,20 +15,20 @@ use serde::Deserialize;
 use sha2::{Digest, Sha512};
 
 use super::FetchError;
-use super::download::{in_partial, last_lines};
+use super::download::{last_lines, lock_folder, with_scratch_folder};
 use super::lock::{PLAIN, check_fields, is_plain};
 
-/// The package itself, kept in the download folder. Every run checks it and reads out of it.
+/// The cached package, verified on every run.
 pub const ARCHIVE: &str = "documentation.tgz";
 
-/// The longest unpacked package that is read.
+/// Decompression limit.
 const MAX_BYTES: u64 = 256 * 1024 * 1024;
 
 /// The entry `documentation` of `cf-schemas/lock.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NpmPackage {
-    /// Where the package comes from.
+    /// The package registry.
     pub registry: NpmRegistry,
     /// Name of the package.
     pub package: String,
@@ -37,19 +36,18 @@ pub struct NpmPackage {
     pub version: String,
     /// The file in the package that is read.
     pub file: String,
-    /// Integrity of the package as npm states it: `sha512-` and the hash in base64.
+    /// The npm integrity string: `sha512-` and the hash in base64.
     pub integrity: String,
 }
 
-/// Where documentation comes from.
+/// A documentation package registry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum NpmRegistry {
-    /// The npm registry, or what npm is configured to use in its place.
+    /// The registry that npm is configured to use.
     Npm,
 }
 
-/// The part of a lock file that is looked at here.
 #[derive(Deserialize)]
 struct DocumentationEntry {
     documentation: Option<NpmPackage>,
@@ -71,7 +69,7 @@ impl NpmPackage {
         Ok(entry.documentation)
     }
 
-    /// Refuses what would be an option of npm, lead out of a folder, or be no hash that is compared here.
+    /// Rejects fields that are unsafe as arguments or paths, and unsupported hashes.
     pub(super) fn check(&self, path: &Path) -> Result<(), FetchError> {
         let scope_and_name = self.package.strip_prefix('@').unwrap_or(&self.package);
         let is_package = match scope_and_name.split_once('/') {
@@ -82,13 +80,13 @@ impl NpmPackage {
         check_fields(
             path,
             &[
-                ("documentation.package", &self.package, is_package, "it is a name or @scope/name"),
+                ("documentation.package", &self.package, is_package, "it must be a name or @scope/name"),
                 ("documentation.version", &self.version, is_plain(&self.version), PLAIN),
                 (
                     "documentation.file",
                     &self.file,
                     self.file.split('/').all(is_plain),
-                    "it is a path within the package",
+                    "it must be a path within the package",
                 ),
                 (
                     "documentation.integrity",
@@ -100,34 +98,30 @@ impl NpmPackage {
         )
     }
 
-    /// How npm calls the package in this version.
+    /// Returns `name@version`.
     pub fn specifier(&self) -> String {
         format!("{}@{}", self.package, self.version)
     }
 }
 
-/// The pinned file out of the package, which is downloaded into `folder` unless it is there; `starting` is called before
-/// that.
+/// Returns the pinned file from the package cached in `folder`. Calls `starting` before any download.
 ///
-/// Runs in several processes wait for each other. An interrupted one leaves nothing that a later one would use.
+/// Safe against concurrent and interrupted runs.
 ///
 /// # Errors
 ///
-/// [`FetchError`]; those of which [`FetchError::is_unavailable`] is true mean that npm or the network is not there.
+/// [`FetchError::is_unavailable`] identifies a missing npm or network.
 pub fn ensure(package: &NpmPackage, folder: &Path, starting: impl FnOnce()) -> Result<Vec<u8>, FetchError> {
     let path = folder.join(ARCHIVE);
-    if let Some(tar) = unharmed(package, &path)? {
+    if let Some(tar) = read_cached(package, &path)? {
         return find(package, &tar, &path);
     }
-    fs::create_dir_all(folder).map_err(FetchError::file("create", folder))?;
-    let guard_path = folder.join("lock");
-    let guard = File::create(&guard_path).map_err(FetchError::file("create", &guard_path))?;
-    guard.lock().map_err(FetchError::file("lock", &guard_path))?;
-    if let Some(tar) = unharmed(package, &path)? {
+    let _guard = lock_folder(folder)?;
+    if let Some(tar) = read_cached(package, &path)? {
         return find(package, &tar, &path);
     }
     starting();
-    let archive = in_partial(&folder.join("partial-documentation"), |partial| {
+    let archive = with_scratch_folder(&folder.join("partial-documentation"), |partial| {
         let downloaded = download(package, partial)?;
         let archive = fs::read(&downloaded).map_err(FetchError::file("read", &downloaded))?;
         check(package, &archive)?;
@@ -137,9 +131,8 @@ pub fn ensure(package: &NpmPackage, folder: &Path, starting: impl FnOnce()) -> R
     find(package, &unpack(&archive, &path)?, &path)
 }
 
-/// What the archive holds, if it is there and the pinned one. Its own list of what it is counts as well, so that a version
-/// that changed without its integrity does not go on with the old package.
-fn unharmed(package: &NpmPackage, path: &Path) -> Result<Option<Vec<u8>>, FetchError> {
+/// Decompresses the cached archive if its integrity, name and version all match the pin.
+fn read_cached(package: &NpmPackage, path: &Path) -> Result<Option<Vec<u8>>, FetchError> {
     let Ok(archive) = fs::read(path) else { return Ok(None) };
     if integrity(&archive) != package.integrity {
         return Ok(None);
@@ -150,7 +143,7 @@ fn unharmed(package: &NpmPackage, path: &Path) -> Result<Option<Vec<u8>>, FetchE
     Ok((!is_other).then_some(tar))
 }
 
-/// What an npm package says it is.
+/// The identifying fields of `package.json`.
 #[derive(Deserialize)]
 struct Manifest {
     name: String,
@@ -189,7 +182,6 @@ fn check(package: &NpmPackage, archive: &[u8]) -> Result<(), FetchError> {
     Err(FetchError::Integrity { package: package.specifier(), expected: package.integrity.clone(), found })
 }
 
-/// What an archive holds.
 fn unpack(archive: &[u8], path: &Path) -> Result<Vec<u8>, FetchError> {
     let mut tar = Vec::new();
     let mut decoder = GzDecoder::new(archive).take(MAX_BYTES);
@@ -197,7 +189,6 @@ fn unpack(archive: &[u8], path: &Path) -> Result<Vec<u8>, FetchError> {
     Ok(tar)
 }
 
-/// The pinned file out of an unpacked archive.
 fn find(package: &NpmPackage, tar: &[u8], path: &Path) -> Result<Vec<u8>, FetchError> {
     // npm puts everything into a folder `package`.
     let name = format!("package/{}", package.file);
@@ -207,8 +198,8 @@ fn find(package: &NpmPackage, tar: &[u8], path: &Path) -> Result<Vec<u8>, FetchE
     }
 }
 
-/// The contents of the regular file `name` in a tar archive: blocks of 512 bytes, a header before each file, with the
-/// name at 0, the size in octal digits at 124 and the kind at 156.
+/// Finds a regular file in a tar archive. Each 512-byte header has the name at 0, the octal size at 124 and the type at
+/// 156.
 fn tar_entry<'t>(tar: &'t [u8], name: &str) -> Option<&'t [u8]> {
     const BLOCK: usize = 512;
     let mut rest = tar;
@@ -282,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn a_package_that_is_there_is_checked_and_read() {
+    fn cached_package_is_verified_and_read() {
         let folder = tempfile::tempdir().unwrap();
         let bytes = archive(&[("package/README.md", b"hello"), ("package/db.json.gz", b"contents")]);
         fs::write(folder.path().join(ARCHIVE), &bytes).unwrap();
@@ -295,24 +286,24 @@ mod tests {
     }
 
     #[test]
-    fn a_package_that_is_there_is_what_it_says_it_is() {
+    fn cached_package_must_match_name_and_version() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join(ARCHIVE);
         let bytes = archive(&[("package/package.json", br#"{"name":"some-docs","version":"1.2.3","main":"x"}"#)]);
         fs::write(&path, &bytes).unwrap();
         let package = pinned(&bytes);
-        assert!(unharmed(&package, &path).unwrap().is_some());
+        assert!(read_cached(&package, &path).unwrap().is_some());
         for other in [
             NpmPackage { version: "1.2.4".to_owned(), ..package.clone() },
             NpmPackage { package: "other-docs".to_owned(), ..package.clone() },
             NpmPackage { integrity: integrity(b"other"), ..package },
         ] {
-            assert_eq!(unharmed(&other, &path).unwrap(), None, "{other:?}");
+            assert_eq!(read_cached(&other, &path).unwrap(), None, "{other:?}");
         }
     }
 
     #[test]
-    fn odd_fields_are_refused() {
+    fn rejects_invalid_fields() {
         let path = Path::new("lock.json");
         let good = NpmPackage { package: "@some/docs".to_owned(), ..pinned(b"") };
         good.check(path).unwrap();
@@ -332,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn another_package_is_refused() {
+    fn rejects_integrity_mismatch() {
         let package = pinned(b"pinned");
         let error = check(&package, b"found").unwrap_err();
         assert!(!error.is_unavailable());

@@ -1,39 +1,38 @@
-//! What `--source` and `--region` name: where schemas come from, and which region they are about.
+//! Parses `--source` arguments.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
 
 use crate::source::availability::is_region_name;
 
-/// The word that stands for AWS's own archives. A folder of that name is `./aws`.
+/// The keyword for AWS's archives. A folder of that name is written `./aws`.
 pub const AWS: &str = "aws";
 
-/// A source of schemas, as the user names it.
+/// A parsed `--source` argument.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Origin {
     /// AWS's archives, one per region.
     Aws,
     /// A folder or an archive.
     Path {
-        /// The region that it is about, when that is known.
+        /// Its region, if known.
         region: Option<String>,
-        /// Where it lies.
+        /// Its path.
         path: PathBuf,
     },
 }
 
-/// A folder or an archive of schemas, and what it is called.
+/// A folder or archive of schemas.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Place {
-    /// The region that it is about, when that is known.
+    /// Its region, if known.
     pub region: Option<String>,
-    /// Where it lies.
+    /// Its path.
     pub path: PathBuf,
 }
 
 impl Origin {
-    /// Reads `aws`, `PATH` or `REGION=PATH`. Without `REGION=`, a file name that has the name of one of the known
-    /// `regions` in it is taken to be about that region.
+    /// Parses `aws`, `PATH` or `REGION=PATH`. For a bare path, infers one of `regions` from the file name.
     #[must_use]
     pub fn parse(text: &Path, regions: &[&str]) -> Self {
         if text == Path::new(AWS) {
@@ -50,7 +49,6 @@ impl Origin {
 }
 
 impl fmt::Display for Place {
-    /// The region, else the path.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.region {
             Some(region) => formatter.write_str(region),
@@ -59,9 +57,9 @@ impl fmt::Display for Place {
     }
 }
 
-/// The region whose name stands in `name` between characters that belong to no word.
+/// Finds a region that occurs in `name` as a whole word.
 fn region_in<'r>(name: &str, regions: &[&'r str]) -> Option<&'r str> {
-    let stands_in = |region: &&str| {
+    let occurs = |region: &&str| {
         name.match_indices(region).any(|(start, _)| {
             let is_word = |character: Option<char>| character.is_some_and(char::is_alphanumeric);
             let before = name.get(..start).and_then(|text| text.chars().next_back());
@@ -69,7 +67,7 @@ fn region_in<'r>(name: &str, regions: &[&'r str]) -> Option<&'r str> {
             !is_word(before) && !is_word(after)
         })
     };
-    regions.iter().copied().find(|region| stands_in(region))
+    regions.iter().copied().find(|region| occurs(region))
 }
 
 #[cfg(test)]
@@ -77,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sources_as_they_are_typed() {
+    fn parses_sources() {
         let check = |text: &str, region: Option<&str>, path: &str| {
             let expected = Origin::Path { region: region.map(str::to_owned), path: PathBuf::from(path) };
             assert_eq!(Origin::parse(Path::new(text), &["eu-west-1", "us-east-1"]), expected, "{text}");

@@ -1,5 +1,4 @@
-//! Which type exists in which region, as the pinned package tells: `providers/<region>.json`, an object whose keys are
-//! the types. A file that is not called like a region is about something else and is left alone.
+//! Reads regional availability from the pinned package's `providers/<region>.json`, whose keys are type names.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -39,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn files_called_like_regions_count() {
+    fn reads_only_region_files() {
         let folder = tempfile::tempdir().unwrap();
         let providers = folder.path().join("providers");
         fs::create_dir(&providers).unwrap();

@@ -1,7 +1,6 @@
-//! Schema files in a folder or a zip archive.
+//! Lists and reads schema files in a folder or zip archive.
 //!
-//! Files are read one at a time, when they are asked for, and within limits that no real source reaches. What is wrong
-//! with one file is said when that file is read, so that the others can still be used.
+//! Files are read lazily and with size limits, so that one bad file does not affect the others.
 
 use std::cell::RefCell;
 use std::fs::{self, File};
@@ -13,15 +12,15 @@ use zip::ZipArchive;
 
 use super::FetchError;
 
-/// No published schema reaches a twentieth of this.
+/// Over twenty times the size of the largest published schema.
 pub const MAX_FILE_BYTES: u64 = 16 << 20;
-/// All published schemas together are a fifteenth of this.
+/// About fifteen times the size of all published schemas.
 pub const MAX_ARCHIVE_BYTES: u64 = 1 << 30;
 
 /// A schema file, not yet read.
 #[derive(Debug, Clone)]
 pub struct SchemaFile {
-    /// Name within the source: the file's in a folder, the entry's in an archive.
+    /// The file name or archive entry name.
     pub name: String,
     content: Content,
 }
@@ -32,13 +31,12 @@ enum Content {
     InArchive(Rc<RefCell<OpenArchive>>),
 }
 
-/// An archive while its entries are read.
 #[derive(Debug)]
 struct OpenArchive {
     path: PathBuf,
     zip: ZipArchive<io::BufReader<File>>,
-    /// How many bytes may still be unpacked.
-    left: u64,
+    /// Remaining decompression budget in bytes.
+    remaining: u64,
 }
 
 impl SchemaFile {
@@ -63,13 +61,12 @@ impl SchemaFile {
     }
 }
 
-/// The schema files of a source, in order of name: all `*.json` directly in a folder or anywhere in a zip archive. Where
-/// there is a folder `resources` (in an archive also `…/schemas/resources`), only what lies in it counts, so that a
-/// package that also carries other JSON files can be named as it is.
+/// Lists the `*.json` files directly in a folder or anywhere in a zip archive, sorted by name. If there is a
+/// `resources` or `…/schemas/resources` folder, only its files are listed.
 ///
 /// # Errors
 ///
-/// [`FetchError::File`], [`FetchError::Archive`], and [`FetchError::Empty`] when there is none.
+/// [`FetchError::File`], [`FetchError::Archive`], or [`FetchError::Empty`] if there are none.
 pub fn schema_files(source: &Path) -> Result<Vec<SchemaFile>, FetchError> {
     let metadata = fs::metadata(source).map_err(FetchError::file("read", source))?;
     let mut files = match metadata.is_dir() {
@@ -112,15 +109,15 @@ fn in_folder(folder: &Path) -> Result<Vec<SchemaFile>, FetchError> {
 fn in_archive(path: &Path) -> Result<Vec<SchemaFile>, FetchError> {
     let zip = open_archive(path)?;
     let mut names = json_entries(&zip, path)?;
-    if names.iter().any(|name| lies_in(name, "resources")) {
-        names.retain(|name| lies_in(name, "resources"));
+    if names.iter().any(|name| is_in_folder(name, "resources")) {
+        names.retain(|name| is_in_folder(name, "resources"));
     }
-    let archive = Rc::new(RefCell::new(OpenArchive { path: path.to_owned(), zip, left: MAX_ARCHIVE_BYTES }));
+    let archive = Rc::new(RefCell::new(OpenArchive { path: path.to_owned(), zip, remaining: MAX_ARCHIVE_BYTES }));
     let file = |name| SchemaFile { name, content: Content::InArchive(Rc::clone(&archive)) };
     Ok(names.into_iter().map(file).collect())
 }
 
-/// Reads a file that must be one: a named pipe would never end.
+/// Reads a regular file. A named pipe could block forever.
 fn read_file(path: &Path) -> Result<Vec<u8>, FetchError> {
     let metadata = fs::metadata(path).map_err(FetchError::file("read", path))?;
     if !metadata.is_file() {
@@ -141,25 +138,23 @@ impl OpenArchive {
         if escapes(name) {
             return Err(FetchError::Escapes { path: self.path.clone(), entry: name.to_owned() });
         }
-        if self.left == 0 {
-            let what = format!("{}: what it unpacks to", self.path.display());
+        if self.remaining == 0 {
+            let what = format!("{}: the unpacked content", self.path.display());
             return Err(FetchError::TooLarge { what, limit: MAX_ARCHIVE_BYTES });
         }
         let bytes = read_entry(&mut self.zip, &self.path, name)?;
-        self.left = self.left.saturating_sub(bytes.len() as u64);
+        self.remaining = self.remaining.saturating_sub(bytes.len() as u64);
         Ok(bytes)
     }
 }
 
-/// Whether an entry's name leads out of the folder that the archive would be unpacked into. Nothing is unpacked under
-/// such names here; an archive that has them was made to harm.
+/// Whether an entry's name attempts path traversal, which marks the archive as malicious.
 fn escapes(entry: &str) -> bool {
     entry.starts_with('/') || entry.contains(['\\', ':']) || entry.split('/').any(|part| part == "..")
 }
 
-/// Whether an archive's entry lies in this folder, at the top or within a folder `schemas`: a package may have other
-/// folders of the same name.
-pub(super) fn lies_in(entry: &str, folder: &str) -> bool {
+/// Whether an entry is in `folder`, either at the top level or under `schemas`.
+pub(super) fn is_in_folder(entry: &str, folder: &str) -> bool {
     let (parent, _) = entry.rsplit_once('/').unwrap_or_default();
     match parent.strip_suffix(folder) {
         Some(rest) => rest.is_empty() || rest == "schemas/" || rest.ends_with("/schemas/"),
@@ -184,7 +179,6 @@ pub(super) fn json_entries<R: Read + Seek>(archive: &ZipArchive<R>, path: &Path)
     Ok(names)
 }
 
-/// The bytes of an archive's entry.
 pub(super) fn read_entry(
     archive: &mut ZipArchive<impl Read + Seek>,
     path: &Path,
@@ -211,7 +205,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_archive_may_not_unpack_to_more_than_all_schemas() {
+    fn total_unpacked_size_is_limited() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("a.zip");
         let mut writer = zip::ZipWriter::new(File::create(&path).unwrap());
@@ -220,15 +214,15 @@ mod tests {
             writer.write_all(b"12345").unwrap();
         }
         writer.finish().unwrap();
-        let mut archive = OpenArchive { zip: open_archive(&path).unwrap(), path, left: 5 };
+        let mut archive = OpenArchive { zip: open_archive(&path).unwrap(), path, remaining: 5 };
         assert_eq!(archive.read("a.json").unwrap(), b"12345");
         let error = archive.read("b.json").unwrap_err().to_string();
-        assert!(error.contains("a.zip: what it unpacks to is larger than 1073741824 bytes"), "{error}");
+        assert!(error.contains("a.zip: the unpacked content is larger than 1073741824 bytes"), "{error}");
     }
 
     #[test]
     fn folders_of_entries() {
-        let check = |entry: &str, expected: bool| assert_eq!(lies_in(entry, "resources"), expected, "{entry}");
+        let check = |entry: &str, expected: bool| assert_eq!(is_in_folder(entry, "resources"), expected, "{entry}");
         check("resources/a.json", true);
         check("schemas/resources/a.json", true);
         check("package/data/schemas/resources/a.json", true);
@@ -239,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_that_lead_elsewhere() {
+    fn detects_path_traversal() {
         let check = |entry: &str, expected: bool| assert_eq!(escapes(entry), expected, "{entry}");
         check("a.json", false);
         check("schemas/a..b.json", false);

@@ -46,7 +46,7 @@ fn not_provisionable(schema: &ResourceSchema) -> SkipReason {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used)] // A test that cannot read its own schema has failed.
+    #![allow(clippy::unwrap_used)] // Tests may panic.
     use super::*;
     use serde_json::json;
 

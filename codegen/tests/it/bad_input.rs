@@ -1,4 +1,4 @@
-//! Sources with something wrong in them: it is named, with what to do, and everything else still comes out.
+//! A bad file is reported with a hint, and the other files are still generated.
 
 use crate::checkout;
 
@@ -8,14 +8,13 @@ use std::path::Path;
 use checkout::{archive, checkout, names_in, run, schema, write};
 use serde_json::{Value, json};
 
-/// What is said about a source with this extra file.
 fn generate(checkout: &Path, source: &str) -> (bool, String) {
     let (success, _, error) = run(checkout, &["generate", "--source", source]);
     (success, error)
 }
 
 #[test]
-fn one_bad_file_in_a_folder_keeps_no_other_from_coming_out() {
+fn bad_file_does_not_affect_others() {
     let deep = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
     let huge = format!(r#"{{"typeName": "AWS::Huge::Thing", "description": "{}"}}"#, "x".repeat(17 << 20));
     let twice = schema("AWS::Some::Thing", "Name");
@@ -23,29 +22,22 @@ fn one_bad_file_in_a_folder_keeps_no_other_from_coming_out() {
         (
             "text",
             b"no json",
-            "left out x.json: the schema is not valid JSON: expected ident at line 1 column 2; get the file again or correct it, ",
+            "skipped x.json: the schema is no JSON: expected ident at line 1 column 2; replace the file with valid UTF-8 JSON, ",
         ),
-        (
-            "cut",
-            br#"{"typeName": "AWS::Cut::Thing","#,
-            "left out x.json: the schema is not valid JSON: EOF while parsing",
-        ),
-        (
-            "no text",
-            b"\xff\xfe{}",
-            "left out x.json: the schema is not valid JSON: expected value at line 1 column 1; ",
-        ),
-        ("empty", b"", "left out x.json: the schema is not valid JSON: EOF while parsing a value at line 1 column 0; "),
+        ("cut", br#"{"typeName": "AWS::Cut::Thing","#, "skipped x.json: the schema is no JSON: EOF while parsing"),
+        ("no text", b"\xff\xfe{}", "skipped x.json: the schema is no JSON: expected value at line 1 column 1; "),
+        ("empty", b"", "skipped x.json: the schema is no JSON: EOF while parsing a value at line 1 column 0; "),
         (
             "deep",
             deep.as_bytes(),
-            "left out x.json: the schema nests deeper than 127 levels at line 1 column 128; correct it",
+            "skipped x.json: the schema nests deeper than 127 levels at line 1 column 128; published ones reach 13; \
+             fix it",
         ),
-        ("huge", huge.as_bytes(), "left out x.json: schemas/x.json is larger than 16777216 bytes, "),
+        ("huge", huge.as_bytes(), "skipped x.json: schemas/x.json is larger than 16777216 bytes "),
         (
             "twice",
             twice.as_bytes(),
-            "left out AWS::Some::Thing (x.json): #/typeName: a.json describes the same type; remove one of the two files\n",
+            "skipped AWS::Some::Thing (x.json): #/typeName: a.json describes the same type; remove one of the two files\n",
         ),
     ];
     for (what, contents, message) in cases {
@@ -59,27 +51,27 @@ fn one_bad_file_in_a_folder_keeps_no_other_from_coming_out() {
 }
 
 #[test]
-fn what_is_no_file_is_named() {
+fn directory_in_place_of_file_is_reported() {
     let checkout = checkout();
     fs::create_dir(checkout.path().join("schemas/x.json")).unwrap();
     let (success, error) = generate(checkout.path(), "schemas");
-    let message = "left out x.json: schemas/x.json: is no file; remove it, or put the schema in its place\n";
+    let message = "skipped x.json: schemas/x.json: is not a regular file; remove or replace it\n";
     assert!(success && error.starts_with(message), "{error}");
 }
 
 #[cfg(unix)]
 #[test]
-fn files_that_cannot_be_read_are_named() {
+fn unreadable_files_are_reported() {
     use std::ffi::OsStr;
     use std::os::unix::ffi::OsStrExt;
 
     let checkout = checkout();
     std::os::unix::fs::symlink("nowhere", checkout.path().join("schemas/x.json")).unwrap();
     let (success, error) = generate(checkout.path(), "schemas");
-    let message = "left out x.json: schemas/x.json: cannot read: No such file or directory (os error 2)\n";
+    let message = "skipped x.json: schemas/x.json: cannot read: No such file or directory (os error 2)\n";
     assert!(success && error.starts_with(message), "{error}");
 
-    // A name that is no text is one like any other; some file systems refuse it.
+    // A name that is not UTF-8 works, where the file system allows it.
     fs::remove_file(checkout.path().join("schemas/x.json")).unwrap();
     let name = checkout.path().join("schemas").join(OsStr::from_bytes(b"\xff.json"));
     if fs::write(&name, schema("AWS::Odd::Thing", "Name")).is_ok() {
@@ -92,7 +84,7 @@ fn files_that_cannot_be_read_are_named() {
 }
 
 #[test]
-fn one_bad_entry_of_an_archive_keeps_no_other_from_coming_out() {
+fn bad_archive_entry_does_not_affect_others() {
     let checkout = checkout();
     let at = |path: &str| checkout.path().join(path);
     let good = schema("AWS::Good::Thing", "Name").into_bytes();
@@ -102,10 +94,10 @@ fn one_bad_entry_of_an_archive_keeps_no_other_from_coming_out() {
         (
             "../../evil.json",
             &evil,
-            "left out ../../evil.json: s.zip: the entry \"../../evil.json\" leads out of the archive; ",
+            "skipped ../../evil.json: s.zip: the entry \"../../evil.json\" leads out of the archive; ",
         ),
-        ("/evil.json", &evil, "left out /evil.json: s.zip: the entry \"/evil.json\" leads out of the archive; "),
-        ("bomb.json", &bomb, "left out bomb.json: s.zip: bomb.json is larger than 16777216 bytes, "),
+        ("/evil.json", &evil, "skipped /evil.json: s.zip: the entry \"/evil.json\" leads out of the archive; "),
+        ("bomb.json", &bomb, "skipped bomb.json: s.zip: bomb.json is larger than 16777216 bytes "),
     ] {
         let bytes = archive(&[("good.json", &good), (entry, contents)]);
         write(&at("s.zip"), &bytes);
@@ -115,20 +107,20 @@ fn one_bad_entry_of_an_archive_keeps_no_other_from_coming_out() {
         assert!(!at("evil.json").exists() && !at("../evil.json").exists());
     }
 
-    // A bit that fell over in the second entry, in the middle of its contents.
+    // Corrupt one byte of the second entry.
     let mut bytes = archive(&[("good.json", &good), ("bad.json", &evil)]);
     let start = bytes.windows(8).rposition(|window| window == b"bad.json").unwrap();
     let local = bytes[..start].windows(8).rposition(|window| window == b"bad.json").unwrap();
     bytes[local + 60] ^= 0xff;
     write(&at("s.zip"), &bytes);
     let (success, error) = generate(checkout.path(), "s.zip");
-    assert!(success && error.starts_with("left out bad.json: s.zip: bad.json cannot be unpacked: "), "{error}");
+    assert!(success && error.starts_with("skipped bad.json: s.zip: bad.json cannot be unpacked: "), "{error}");
     assert!(error.contains("; get the archive again\n"), "{error}");
     assert_eq!(names_in(&at("generated/src/services")), ["good.rs", "mod.rs"]);
 }
 
 #[test]
-fn a_useless_source_leaves_what_was_there() {
+fn unusable_source_preserves_outputs() {
     let checkout = checkout();
     let at = |path: &str| checkout.path().join(path);
     assert!(generate(checkout.path(), "schemas").0);
@@ -139,8 +131,8 @@ fn a_useless_source_leaves_what_was_there() {
     fs::create_dir(at("empty")).unwrap();
     for (source, message) in [
         ("cut.zip", "error: cut.zip: not a readable zip archive ("),
-        ("none.zip", "error: none.zip: there is no *.json file in it; name a folder or a zip archive of resource"),
-        ("empty", "error: empty: there is no *.json file in it; name a folder or a zip archive of resource"),
+        ("none.zip", "error: none.zip: there is no *.json file in it; specify a folder or a zip archive of resource"),
+        ("empty", "error: empty: there is no *.json file in it; specify a folder or a zip archive of resource"),
         ("schemas/a.json", "error: schemas/a.json: not a readable zip archive ("),
         ("absent", "error: absent: cannot read: No such file or directory"),
     ] {
@@ -152,11 +144,11 @@ fn a_useless_source_leaves_what_was_there() {
 }
 
 #[test]
-fn a_type_of_two_megabytes_is_a_type() {
+fn large_schema_is_generated() {
     let checkout = checkout();
     let properties: serde_json::Map<String, Value> = (0..20_000)
         .map(|index| {
-            let description = "A property that somebody has described at some length, as people do.";
+            let description = "A property with a description that is about as long as the typical one.";
             (format!("Property{index}"), json!({"type": "string", "description": description}))
         })
         .collect();

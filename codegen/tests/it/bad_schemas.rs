@@ -1,4 +1,4 @@
-//! A schema that cannot be used is skipped with its reason, and everything else is generated all the same.
+//! An unusable schema is skipped with a reason, and the others are still generated.
 
 use crate::common;
 
@@ -54,7 +54,7 @@ fn unreadable_schemas_are_named_with_their_reason() {
     }
 }
 
-/// Skips the cage, returns why, and checks that nothing of it was left behind.
+/// Returns the cage's skip reason and checks that it produced no output.
 #[track_caller]
 fn reason(properties: Value, definitions: Value) -> String {
     let output = run([cage(properties, definitions)]);
@@ -64,7 +64,7 @@ fn reason(properties: Value, definitions: Value) -> String {
 }
 
 #[test]
-fn definitions_that_refer_to_themselves_without_an_object_are_no_types() {
+fn recursion_without_an_object_is_rejected() {
     let to = |name: &str| json!({"$ref": format!("#/definitions/{name}")});
     let properties = json!({"A": {"properties": {"B": {"type": "string"}}}, "Z": to("Loop")});
     for definitions in [
@@ -84,21 +84,21 @@ fn definitions_that_refer_to_themselves_without_an_object_are_no_types() {
 }
 
 #[test]
-fn schemas_beyond_reason_are_given_up() {
+fn oversized_schemas_are_skipped() {
     let to = |index: usize| json!({"$ref": format!("#/definitions/D{index}")});
     let chain: serde_json::Map<String, Value> = (0..5000).map(|index| (format!("D{index}"), to(index + 1))).collect();
     let text = reason(json!({"A": to(0)}), chain.into());
-    assert!(text.starts_with("#/definitions/D199: types nest deeper than 200 levels; flatten or cut it at "), "{text}");
+    assert!(text.starts_with("#/definitions/D199: types nest deeper than 200 levels; simplify it upstream "), "{text}");
 
     let tree: serde_json::Map<String, Value> =
         (0..60).map(|index| (format!("D{index}"), json!({"oneOf": [to(index + 1), to(index + 1)]}))).collect();
     let text = reason(json!({"A": to(0)}), tree.into());
-    let message = ": the schema expands to more than 1000000 nodes; flatten or cut it at the schema's source or by";
+    let message = ": the schema expands to more than 1000000 nodes; simplify it upstream or with";
     assert!(text.starts_with("#/definitions/D") && text.contains(message), "{text}");
 }
 
 #[test]
-fn names_that_collide_are_both_named() {
+fn collision_error_names_both_properties() {
     let text = reason(json!({"VPCId": {"type": "string"}, "VpcId": {"type": "string"}}), json!({}));
     let step = "both become vpcId; remove or rename one of them upstream or with an overlay";
     assert_eq!(text, format!("#/properties/VpcId: VPCId and VpcId of Cage {step}"));
@@ -108,7 +108,7 @@ fn names_that_collide_are_both_named() {
 }
 
 #[test]
-fn names_that_no_language_has_leave_the_type_out() {
+fn invalid_identifiers_skip_the_type() {
     let text = json!({"type": "string"});
     let modes = json!({"type": "string", "enum": ["A"]});
     let object = |name: &str| json!({"type": "object", "properties": {name: text}});
@@ -123,17 +123,16 @@ fn names_that_no_language_has_leave_the_type_out() {
         (to("ä"), json!({"ä": {"type": "array", "items": object("A")}}), "#/definitions/ä", r#""CageäItemProperties""#),
     ] {
         let reason = reason(properties, definitions);
-        let message =
-            format!("{pointer}: {name} can be no name in the languages of SDKs, which is an ASCII letter, then ");
+        let message = format!("{pointer}: {name} is not a valid SDK identifier (an ASCII letter, then ");
         assert!(reason.starts_with(&message), "{reason}");
     }
-    // A name that nothing is called after does not matter; some published schemas have such definitions.
+    // Names that reach no SDK may be invalid, as in some published schemas.
     let output = run([cage(to("AWS::Zoo::Cage.Lock"), json!({"AWS::Zoo::Cage.Lock": text, "a b": object("A")}))]);
     assert_eq!(output_type(&output, "p"), "string");
 }
 
 #[test]
-fn of_two_files_for_one_type_the_first_is_used() {
+fn first_file_of_a_type_wins() {
     let output =
         run([cage(json!({"A": {"type": "string"}}), json!({})), cage(json!({"A": {"type": "integer"}}), json!({}))]);
     assert_eq!(output_type(&output, "a"), "string");
@@ -145,7 +144,7 @@ fn of_two_files_for_one_type_the_first_is_used() {
 }
 
 #[test]
-fn keys_that_stand_twice_are_warnings() {
+fn duplicate_keys_are_warnings() {
     let text = r#"{"typeName": "AWS::Zoo::Cage", "primaryIdentifier": ["/properties/A"],
         "handlers": {"create": {}, "read": {}, "delete": {}},
         "properties": {"A": {"type": "string"}, "A": {"type": "integer"}}}"#;
@@ -163,9 +162,8 @@ fn types_without_handlers_are_generated_when_published_sdks_have_them() {
     assert!(output.package.resources.contains_key("aws-native:sns:TopicPolicy"));
 }
 
-/// What can be read all the same is generated, and named with file, place and next step.
 #[test]
-fn what_looks_wrong_is_a_warning() {
+fn non_fatal_problems_are_warnings() {
     let check = |key: &str, value: Value, expected: &str| {
         let mut document = cage(json!({"A": {"type": "string"}}), json!({"D": {"type": "object"}}));
         document["primaryIdentifier"] = json!(["/properties/A"]);
@@ -184,7 +182,7 @@ fn what_looks_wrong_is_a_warning() {
         "properties",
         json!({"A": {"$ref": "#/definitions/Gone"}}),
         "#/properties/A/$ref: #/definitions/Gone leads nowhere, so any value is accepted; add the definition, or \
-         correct the reference, upstream or with an overlay",
+         correct the reference, at the schema's source or by an overlay",
     );
     check(
         "properties",

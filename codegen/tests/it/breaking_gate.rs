@@ -1,5 +1,4 @@
-//! What is published is held against the pinned schemas, run as people run it: a breaking change is refused where that is
-//! asked for, and a damaged base is no base.
+//! The command rejects breaking changes on request, and never trusts a damaged baseline.
 
 use crate::checkout;
 
@@ -43,14 +42,14 @@ fn run(checkout: &Path, arguments: &[&str]) -> (i32, String, String) {
     (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
 }
 
-/// What a run may not change when it fails.
+/// Reads the files that a failed run must not change.
 fn written(checkout: &Path) -> Vec<Vec<u8>> {
     let files = [MODULE, NAMES, "generated/src/services/some.rs", "generated/report/changes.md"];
     files.iter().map(|file| fs::read(checkout.join(file)).unwrap_or_default()).collect()
 }
 
 #[test]
-fn strict_refuses_a_breaking_change_and_writes_nothing() {
+fn strict_rejects_breaking_change_and_writes_nothing() {
     let checkout = checkout();
     let path = checkout.path();
     for (properties, change) in [
@@ -61,9 +60,9 @@ fn strict_refuses_a_breaking_change_and_writes_nothing() {
         let before = written(path);
         for arguments in [&["generate", "--strict"][..], &["generate", "--strict", "--out", "other"]] {
             let (code, _, error) = run(path, arguments);
-            let refusal = "error: 1 breaking change, and --strict forbids that; nothing was written. \
-                           `pulumi-gen-aws-native report` says why they matter:\n";
-            assert!(code == 1 && error.ends_with(&format!("{refusal}  {change}\n")), "{error}");
+            let message = "error: 1 breaking change, and --strict forbids that; nothing was written. \
+                           `pulumi-gen-aws-native report` explains them:\n";
+            assert!(code == 1 && error.ends_with(&format!("{message}  {change}\n")), "{error}");
             assert!(written(path) == before && !path.join("other").exists());
         }
         let (code, _, error) = run(path, &["report", "--fail-on", "breaking"]);
@@ -72,14 +71,14 @@ fn strict_refuses_a_breaking_change_and_writes_nothing() {
 }
 
 #[test]
-fn a_damaged_base_ends_every_run_and_stays_as_it_is() {
+fn damaged_baseline_fails_every_command() {
     let checkout = checkout();
     let path = checkout.path();
     let (inventory, names) =
         (fs::read_to_string(path.join(MODULE)).unwrap(), fs::read_to_string(path.join(NAMES)).unwrap());
     // The change that the damage would hide.
     pin_properties(path, &json!({"Name": {"type": "string"}, "Size": {"type": "string"}}));
-    let differ = "cf-schemas/inventory and cf-schemas/names.lock are not of one run; restore both from version control";
+    let differ = "cf-schemas/inventory and cf-schemas/names.lock are inconsistent; restore both from version control";
     let check = |what: &str, inventory: Option<&str>, names: Option<&str>, messages: &[&str]| {
         for (file, text) in [(MODULE, inventory), (NAMES, names)] {
             match text {
@@ -96,8 +95,8 @@ fn a_damaged_base_ends_every_run_and_stays_as_it_is() {
             &["check"],
         ] {
             let (code, _, error) = run(path, arguments);
-            let is_told = messages.iter().all(|message| error.contains(message));
-            assert!(code == 1 && is_told, "{what}: {arguments:?}: {code} {error}");
+            let is_reported = messages.iter().all(|message| error.contains(message));
+            assert!(code == 1 && is_reported, "{what}: {arguments:?}: {code} {error}");
             assert!(written(path) == before, "{what}: {arguments:?}");
         }
     };
@@ -113,10 +112,10 @@ fn a_damaged_base_ends_every_run_and_stays_as_it_is() {
     let lacking = "the inventory lacks names that names.lock has: aws-native:some:Thing.size";
     check("no line", Some(&without_size), Some(&names), &[differ, lacking]);
     let cut = inventory.trim_end();
-    check("no end of line", Some(cut), Some(&names), &["cf-schemas/inventory/some.tsv:", "the last line is cut off"]);
+    check("no end of line", Some(cut), Some(&names), &["cf-schemas/inventory/some.tsv:", "the last line is truncated"]);
     let twice = format!("{inventory}resource\tThing\tAWS::Some::Thing\tgetThing\tname\n");
     check("twice", Some(&twice), Some(&names), &["cf-schemas/inventory/some.tsv:", "duplicate name"]);
-    check("no lock", Some(&inventory), None, &["cf-schemas/names.lock: is not there, although names were published"]);
+    check("no lock", Some(&inventory), None, &["cf-schemas/names.lock: is missing, although names were published"]);
     check("an empty lock", Some(&inventory), Some(""), &["cf-schemas/names.lock:0: the file is truncated"]);
     check("a cut lock", Some(&inventory), Some(&names[..names.len() / 2]), &["error: cf-schemas/names.lock:"]);
     let without: String = names.split_inclusive('\n').filter(|line| !line.contains("size")).collect();
@@ -129,7 +128,7 @@ fn a_damaged_base_ends_every_run_and_stays_as_it_is() {
         &[differ, "names.lock lacks names that the inventory has: aws-native:some:Thing.size"],
     );
 
-    // Restored, it is a base again; and starting anew is removing both.
+    // Restoring both files repairs the baseline; removing both resets it.
     write(&path.join(MODULE), inventory.as_bytes());
     write(&path.join(NAMES), names.as_bytes());
     assert!(run(path, &["generate", "--strict"]).2.contains("aws-native:some:Thing.size: type changed"));
@@ -140,7 +139,7 @@ fn a_damaged_base_ends_every_run_and_stays_as_it_is() {
 }
 
 #[test]
-fn what_was_published_on_another_branch_stays_a_base() {
+fn another_branch_can_be_the_baseline() {
     let checkout = checkout();
     let path = checkout.path();
     write(&path.join("base/some.tsv"), &fs::read(path.join(MODULE)).unwrap());
@@ -164,7 +163,7 @@ fn the_gate_does_not_depend_on_the_documentation_or_the_lock() {
 }
 
 #[test]
-fn a_base_beside_its_lock_has_to_be_whole() {
+fn baseline_must_match_neighboring_lock() {
     let checkout = checkout();
     let path = checkout.path();
     fs::create_dir_all(path.join("base/inventory")).unwrap();
@@ -175,13 +174,13 @@ fn a_base_beside_its_lock_has_to_be_whole() {
     fs::copy(path.join(NAMES), path.join("base/names.lock")).unwrap();
     fs::remove_file(path.join("base/inventory/some.tsv")).unwrap();
     let (code, _, error) = run(path, &["report", "--against", "base/inventory", "--fail-on", "breaking"]);
-    assert!(code == 1 && error.contains("not of one run; give a whole base"), "{error}");
+    assert!(code == 1 && error.contains("inconsistent; specify a complete baseline"), "{error}");
     fs::copy(path.join(MODULE), path.join("base/inventory/some.tsv")).unwrap();
     assert_eq!(run(path, &["report", "--against", "base/inventory", "--fail-on", "breaking"]).0, 0);
 }
 
 #[test]
-fn what_is_nobodys_business_stays() {
+fn unrelated_files_are_preserved() {
     let checkout = checkout();
     let path = checkout.path();
     write(&path.join("cf-schemas/inventory/README.md"), b"mine");
@@ -190,31 +189,30 @@ fn what_is_nobodys_business_stays() {
     assert_eq!(fs::read(path.join("cf-schemas/inventory/README.md")).unwrap(), b"mine");
     write(&path.join("cf-schemas/overlays/thing.yml"), b"patch: []");
     let (code, _, error) = run(path, &["generate", "--force"]);
-    assert!(code == 1 && error.contains("cf-schemas/overlays/thing.yml: no correction"), "{error}");
+    assert!(code == 1 && error.contains("cf-schemas/overlays/thing.yml: not an overlay"), "{error}");
 }
 
 #[test]
-fn forgetting_a_token_forgets_what_is_in_it() {
+fn forgetting_token_forgets_its_members() {
     let checkout = checkout();
     let path = checkout.path();
     pin_properties(path, &json!({"Name": {"type": "string"}}));
     assert_eq!(run(path, &["generate"]).0, 0);
     let error = run(path, &["generate", "--forget-names", "aws-native:some:Thing"]).2;
-    assert!(error.ends_with("of which 1 had gone: aws-native:some:Thing.size\n"), "{error}");
+    assert!(error.ends_with("of which 1 had been removed: aws-native:some:Thing.size\n"), "{error}");
 }
 
 #[test]
-fn forgetting_names_says_what_is_lost() {
+fn forgetting_reports_lost_names() {
     let checkout = checkout();
     let path = checkout.path();
     let forget = |pattern: &str| run(path, &["generate", "--forget-names", pattern]).2;
-    let told = "\n--forget-names aws-native:some:Thing.size: 1 name forgotten, none of which had gone\n";
-    assert!(forget("aws-native:some:Thing.size").ends_with(told));
+    let message = "\n--forget-names aws-native:some:Thing.size: 1 name forgotten, none of which had been removed\n";
+    assert!(forget("aws-native:some:Thing.size").ends_with(message));
     pin_properties(path, &json!({"Name": {"type": "string"}}));
     assert_eq!(run(path, &["generate"]).0, 0);
     let error = forget("aws-native:some:*");
-    let told =
-        "\n--forget-names aws-native:some:*: 3 names forgotten, of which 1 had gone: aws-native:some:Thing.size\n";
-    assert!(error.ends_with(told), "{error}");
+    let message = "\n--forget-names aws-native:some:*: 3 names forgotten, of which 1 had been removed: aws-native:some:Thing.size\n";
+    assert!(error.ends_with(message), "{error}");
     assert!(!fs::read_to_string(path.join(NAMES)).unwrap().contains("size"));
 }

@@ -1,5 +1,4 @@
-//! Reports from the field about types, names and the generator, as far as they are about schemas: a test per report, with
-//! the report's number. Each covers the whole kind, not the one input.
+//! Regression tests for problems with types and names reported against the Go provider.
 
 use crate::common;
 
@@ -19,7 +18,7 @@ fn text() -> Value {
 
 /// Generates the cage, which must work.
 #[track_caller]
-fn made(properties: Value, definitions: Value) -> Output {
+fn generate_cage(properties: Value, definitions: Value) -> Output {
     let output = run([cage(properties, definitions)]);
     assert!(output.skips.is_empty(), "{:?}", output.skips);
     output
@@ -52,11 +51,10 @@ fn enum_members(output: &Output, name: &str) -> Vec<(String, String)> {
     enumeration.values.iter().map(|member| (member.name.clone(), member.value.clone())).collect()
 }
 
-/// Keys inside policy documents and other free-form JSON came out in lower case. The provider must know such values as
-/// free-form: `any`, or an object type without members, and map keys as free.
+/// Keys in free-form JSON such as policy documents must keep their case, so the metadata must identify such values.
 #[test]
 fn c25_free_form_values_are_known_as_free_form() {
-    let output = made(
+    let output = generate_cage(
         json!({
             "AssumeRolePolicyDocument": {"type": ["object", "string"]},
             "Free": {"type": "object"},
@@ -82,7 +80,7 @@ fn c25_free_form_values_are_known_as_free_form() {
     assert_eq!(types, [&Type::Map(Box::new(Type::String)), &Type::Any]);
 }
 
-/// Objects whose members stand in alternatives alone became empty types, and a program could not set them.
+/// Properties declared only in alternatives must be settable.
 #[test]
 fn c32_members_of_alternatives_are_members() {
     let branch = |name: &str| json!({"type": "object", "properties": {name: text()}, "required": [name]});
@@ -97,17 +95,19 @@ fn c32_members_of_alternatives_are_members() {
         json!({"type": "object", "properties": {"Aws": text()}, "oneOf": [{"required": ["Aws"]}],
             "allOf": [bare("GitHub"), {"oneOf": [bare("Slack")]}]}),
     ] {
-        let output =
-            made(json!({"Configuration": to("Service")}), json!({"Service": definition, "GitHub": branch("GitHub")}));
+        let output = generate_cage(
+            json!({"Configuration": to("Service")}),
+            json!({"Service": definition, "GitHub": branch("GitHub")}),
+        );
         assert_eq!(members(&output, "CageService"), ["aws string", "gitHub string", "slack string"], "{definition}");
         check_names(view(&output, "AWS::Zoo::Cage"), own_type(&output, "configuration"), &merged);
     }
-    // In place, an object with members of its own gains those of its alternatives.
+    // An inline object gains the properties of its alternatives.
     let inline = json!({"type": "object", "properties": {"Aws": text()}, "oneOf": [bare("GitHub"), bare("Slack")]});
-    let output = made(json!({"Settings": inline}), json!({}));
+    let output = generate_cage(json!({"Settings": inline}), json!({}));
     assert_eq!(members(&output, "SettingsProperties"), ["aws string", "gitHub string", "slack string"]);
 
-    // Alternatives that disagree, or that no object type stands for, stay alternatives; each is known.
+    // Conflicting or non-object alternatives remain a union.
     for (definition, expected) in [
         (
             json!({"type": "object", "oneOf": [{"properties": {"A": text()}}, {"properties": {"A": {"type": "integer"}}}]}),
@@ -117,7 +117,7 @@ fn c32_members_of_alternatives_are_members() {
         (json!({"oneOf": [to("GitHub"), to("Lab")]}), "(ref CageGitHub|ref CageLab)"),
     ] {
         let definitions = json!({"Service": definition, "GitHub": branch("GitHub"), "Lab": branch("Lab")});
-        let output = made(json!({"Configuration": to("Service")}), definitions);
+        let output = generate_cage(json!({"Configuration": to("Service")}), definitions);
         assert_eq!(output_type(&output, "configuration"), expected);
         let Type::Union(arms) = own_type(&output, "configuration") else { unreachable!("a union") };
         let cage = view(&output, "AWS::Zoo::Cage");
@@ -125,7 +125,7 @@ fn c32_members_of_alternatives_are_members() {
     }
 }
 
-/// A list of types was taken for its first type.
+/// A type list must not be reduced to its first type.
 #[test]
 fn c34_several_types_are_all_accepted() {
     for (schema, published, own) in [
@@ -140,19 +140,19 @@ fn c34_several_types_are_all_accepted() {
         (json!({"items": text()}), "[string]", Type::Array(Box::new(Type::String))),
         (json!({"type": "array"}), "[any]", Type::Array(Box::new(Type::Any))),
     ] {
-        let output = made(json!({"It": schema}), json!({}));
+        let output = generate_cage(json!({"It": schema}), json!({}));
         assert_eq!((output_type(&output, "it").as_str(), own_type(&output, "it")), (published, &own), "{schema}");
-        // The same inside a map, as request parameters are, and behind a reference to a definition that is no object.
+        // The same as a map value.
         let map = json!({"type": "object", "patternProperties": {".*": schema}});
-        let output = made(json!({"It": map}), json!({}));
+        let output = generate_cage(json!({"It": map}), json!({}));
         assert_eq!(output_type(&output, "it"), format!("{{{published}}}"), "{schema}");
     }
 }
 
-/// Initialisms were torn apart, and names that cannot be derived were guessed on the way back.
+/// Acronyms stay intact, and CloudFormation names are stored rather than derived.
 #[test]
 fn c35_names_are_kept_not_guessed() {
-    let output = made(
+    let output = generate_cage(
         json!({
             "IPSets": text(), "ACLName": text(), "EnableECSManagedTags": text(), "readmePath": text(), "Id": text(),
             "Identity": to("Identity")
@@ -175,7 +175,7 @@ fn c35_names_are_kept_not_guessed() {
     check_names(cage, own_type(&output, "identity"), &[("IamRole", "iamRole"), ("S3ARNs", "s3arns"), ("vCpu", "vCpu")]);
 }
 
-/// Every new enum value that no language can name broke the build of the SDKs.
+/// Every enum value needs a member name that compiles in all SDKs.
 #[test]
 fn c62_every_enum_has_members_that_compile() {
     for (values, expected) in [
@@ -192,28 +192,29 @@ fn c62_every_enum_has_members_that_compile() {
         (json!(["+", "*", " "]), &[("U002B", "+"), ("", "*"), ("U0020", " ")]),
         (json!(["same", "same"]), &[("Same", "same")]),
     ] {
-        let output = made(json!({"Mode": {"type": "string", "enum": values}}), json!({}));
+        let output = generate_cage(json!({"Mode": {"type": "string", "enum": values}}), json!({}));
         let members = enum_members(&output, "CageMode");
         let members: Vec<_> = members.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         assert_eq!(members, expected, "{values}");
     }
     // Two enums, or an enum and an object, that would have one name.
     let kind = |values: Value| json!({"type": "string", "enum": values});
-    let output = made(json!({"CageMode": kind(json!(["a"])), "Mode": kind(json!(["b"]))}), json!({}));
+    let output = generate_cage(json!({"CageMode": kind(json!(["a"])), "Mode": kind(json!(["b"]))}), json!({}));
     assert_eq!(zoo_types(&output), ["CageMode", "CageModeEnum"]);
     assert_eq!(
         (output_type(&output, "cageMode"), output_type(&output, "mode")),
         ("ref CageMode".into(), "ref CageModeEnum".into())
     );
     let object = json!({"type": "object", "properties": {"A": text()}});
-    let output = made(json!({"Door": kind(json!(["a"])), "Gate": to("CageDoor")}), json!({"CageDoor": object}));
+    let output =
+        generate_cage(json!({"Door": kind(json!(["a"])), "Gate": to("CageDoor")}), json!({"CageDoor": object}));
     assert_eq!(
         (output_type(&output, "door"), output_type(&output, "gate")),
         ("ref CageDoor".into(), "ref CageDoorObject".into())
     );
 }
 
-/// Maps of lists were free-form. Published types go as deep as every SDK compiles; the provider knows more.
+/// Package types nest as deeply as all SDKs allow; the metadata has the full depth.
 #[test]
 fn c63_nested_collections_are_known_to_the_provider() {
     let map = |value: Value| json!({"type": "object", "patternProperties": {".*": value}});
@@ -226,21 +227,21 @@ fn c63_nested_collections_are_known_to_the_provider() {
         (map(to("Values")), "{[string]}", own_map(own_list())),
         (map(map(list(text()))), "{{[string]}}", own_map(own_map(own_list()))),
         (map(map(map(list(text())))), "{any}", own_map(own_map(own_map(own_list())))),
-        // The members of an object that SDKs pass as it is keep the names that programs wrote.
+        // SDKs do not translate property names inside an untyped value.
         (map(list(to("Bar"))), "{any}", own_map(own_any())),
     ] {
         let definitions = json!({"It": definition, "Values": list(text()),
             "Bar": {"type": "object", "properties": {"A": text()}}});
-        let output = made(json!({"It": to("It")}), definitions);
+        let output = generate_cage(json!({"It": to("It")}), definitions);
         assert_eq!((output_type(&output, "it").as_str(), own_type(&output, "it")), (published, &own), "{definition}");
     }
 }
 
-/// The published generator crashes on some of these schemas, and ends without a word on others.
+/// The Go generator crashes or exits silently on these schemas.
 #[test]
 fn c96_no_schema_stops_the_generator() {
     let six = || json!(["string", "number", "integer", "object", "array", "boolean"]);
-    let output = made(
+    let output = generate_cage(
         json!({
             "Six": {"type": six()}, "Values": {"type": "object", "patternProperties": {".*": {"type": six()}}},
             "Behind": to("Six"), "NoItems": {"type": "array"}, "Bound": {"type": "number", "exclusiveMinimum": 0},

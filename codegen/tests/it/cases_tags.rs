@@ -1,4 +1,4 @@
-//! Reports from the field about tags and generated names, as far as they are data of a type.
+//! Regression tests for problems with tags and auto-naming reported against the Go provider.
 
 use crate::common;
 
@@ -6,7 +6,7 @@ use common::{cage, run, view};
 use metadata::model::TagsStyle::{self, *};
 use serde_json::{Value, json};
 
-/// Default tags need to know where a type has its tags, in which of the shapes, and whether they can change.
+/// Default tags need the location, shape and mutability of a type's tags.
 #[test]
 fn c39_every_shape_of_tags_is_data() {
     let text = || json!({"type": "string"});
@@ -32,7 +32,7 @@ fn c39_every_shape_of_tags_is_data() {
     check("Tags", json!({"type": "object"}), false, ("tags", Untyped));
     check("Tags", list(json!({"TagKey": text(), "TagValue": text()})), false, ("tags", Unknown));
 
-    // Without a word about tagging, a property called Tags is it; a type without one has no tags.
+    // Without `tagging`, a property named Tags is used if there is one.
     let output = run([cage(json!({"Tags": map()}), json!({}))]);
     assert_eq!(view(&output, "AWS::Zoo::Cage").tags.as_ref().map(|tags| tags.style), Some(StringMap));
     assert!(view(&run([cage(json!({"Labels": map()}), json!({}))]), "AWS::Zoo::Cage").tags.is_none());
@@ -42,7 +42,7 @@ fn c39_every_shape_of_tags_is_data() {
     assert_eq!(view(&run([fixed]), "AWS::Zoo::Cage").tags.as_ref().map(|tags| tags.updatable), Some(false));
 }
 
-/// Generated names broke limits and suffixes that the property itself does not state.
+/// Generated names must respect limits declared outside the property itself.
 #[test]
 fn c38_limits_of_names_are_found_where_they_are_stated() {
     let check = |name: Value, definitions: Value, expected: (u32, u32)| {
@@ -52,7 +52,7 @@ fn c38_limits_of_names_are_found_where_they_are_stated() {
     };
     check(json!({"type": "string", "minLength": 1, "maxLength": 64}), json!({}), (1, 64));
     check(json!({"type": "string"}), json!({}), (0, 0));
-    // Behind references, also chained ones; what stands nearer counts.
+    // References are followed transitively, and the nearest limit wins.
     let definitions = || json!({"Name": {"type": "string", "minLength": 2, "maxLength": 32}, "Alias": {"$ref": "#/definitions/Name"}});
     check(json!({"$ref": "#/definitions/Name"}), definitions(), (2, 32));
     check(json!({"$ref": "#/definitions/Alias"}), definitions(), (2, 32));

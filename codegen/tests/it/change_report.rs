@@ -1,4 +1,4 @@
-//! The change report: every kind of change, what only looks like one, and what a base does not tell.
+//! Detection and rendering of API changes.
 
 use crate::common;
 
@@ -8,7 +8,7 @@ use common::run;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// Two types of a zoo with something of everything.
+/// Two types that use every relevant feature.
 fn zoo() -> [Value; 2] {
     let cage = json!({
         "typeName": "AWS::Zoo::Cage",
@@ -35,7 +35,7 @@ fn inventory(documents: impl IntoIterator<Item = Value>) -> Inventory {
     Inventory::of(&run(documents))
 }
 
-/// What an edit of the cage's schema changes: kind, place, and what is said beside it.
+/// Returns the kind, path, old value and new value of each change caused by an edit.
 fn changes(edit: impl Fn(&mut Value)) -> Vec<(Kind, String, Option<String>, Option<String>)> {
     let [mut cage, keeper] = zoo();
     let before = inventory(zoo());
@@ -47,7 +47,7 @@ fn changes(edit: impl Fn(&mut Value)) -> Vec<(Kind, String, Option<String>, Opti
     changes.changes.iter().map(fact).collect()
 }
 
-/// Holds that exactly these changes are found: kind and place, without `aws-native:zoo:`.
+/// Asserts the exact changes, with paths relative to `aws-native:zoo:`.
 #[track_caller]
 fn check(seen: &mut BTreeSet<Kind>, edit: impl Fn(&mut Value), expected: &[(Kind, &str)]) {
     let found = changes(edit);
@@ -116,7 +116,7 @@ fn every_kind_of_change_is_found() {
         |cage| drop(remove(cage, "", "readOnlyProperties")),
         &[(Kind::NoLongerAlways, "Cage.arn"), (Kind::NoLongerReadOnly, "Cage.arn")],
     );
-    // A mark that comes with its property is no change of a mark.
+    // A flag on a new property is not a separate change.
     check(
         seen,
         |cage| {
@@ -147,7 +147,7 @@ fn every_kind_of_change_is_found() {
         |cage| cage["properties"]["Bars"] = json!({"properties": {"Count": {"type": "integer"}}}),
         &[(Kind::TypeAdded, "BarsProperties"), (Kind::PropertyAdded, "Cage.bars")],
     );
-    // A definition under another name is one change, whatever refers to it.
+    // A renamed definition is one change, however many properties use it.
     check(
         seen,
         |cage| {
@@ -175,7 +175,7 @@ fn every_kind_of_change_is_found() {
             (Kind::TypeAdded, "PenLockMode"),
         ],
     );
-    // What a schema alone cannot bring about follows from a change of a rule or of a table.
+    // The remaining kinds come from changes to the generator.
     for kind in by_rule() {
         assert!(seen.insert(kind), "{kind:?} needs no separate test");
     }
@@ -183,7 +183,7 @@ fn every_kind_of_change_is_found() {
     assert!(missing.is_empty(), "no test for {missing:?}");
 }
 
-/// Kinds of change that come from the generator's rules, found between edited inventories, and the ways back.
+/// Checks the kinds that need an edited inventory or a reversed comparison.
 fn by_rule() -> Vec<Kind> {
     let base = inventory(zoo());
     let cage = "aws-native:zoo:Cage";
@@ -235,7 +235,7 @@ fn by_rule() -> Vec<Kind> {
         &[Kind::MemberRenamed],
     );
     check(&|after| after.functions.extend(["aws-native:zoo:count".to_owned()]), &[Kind::FunctionAdded]);
-    // Marks that go.
+    // Removed flags.
     let [mut marked, keeper] = zoo();
     marked["createOnlyProperties"] = json!(["/properties/Size"]);
     marked["writeOnlyProperties"] = json!(["/properties/Secret"]);
@@ -247,16 +247,16 @@ fn by_rule() -> Vec<Kind> {
 }
 
 #[test]
-fn what_is_said_beside_a_change() {
-    let said = |edit: &dyn Fn(&mut Value)| {
+fn changes_carry_old_and_new_values() {
+    let values = |edit: &dyn Fn(&mut Value)| {
         let changes = changes(edit);
         changes.into_iter().map(|(.., before, after)| (before.unwrap_or_default(), after.unwrap_or_default())).next()
     };
     let pair = |before: &str, after: &str| Some((before.to_owned(), after.to_owned()));
-    assert_eq!(said(&|cage| cage["properties"]["Size"] = json!({"type": "number"})), pair("integer", "number"));
-    assert_eq!(said(&|cage| cage["primaryIdentifier"] = json!(["/properties/Arn"])), pair("name", "arn"));
-    let left_out = "not provisionable: no read, delete handler";
-    assert_eq!(said(&|cage| cage["handlers"] = json!({"create": {}})), pair("", left_out));
+    assert_eq!(values(&|cage| cage["properties"]["Size"] = json!({"type": "number"})), pair("integer", "number"));
+    assert_eq!(values(&|cage| cage["primaryIdentifier"] = json!(["/properties/Arn"])), pair("name", "arn"));
+    let skipped = "not provisionable: no read, delete handler";
+    assert_eq!(values(&|cage| cage["handlers"] = json!({"create": {}})), pair("", skipped));
 }
 
 #[test]
@@ -282,7 +282,7 @@ fn c83_a_type_that_is_removed_or_renamed_is_breaking_by_name() {
 }
 
 #[test]
-fn markdown_is_quiet_and_names_everything_once() {
+fn markdown_lists_each_change_once() {
     let base = inventory(zoo());
     let nothing = Changes::between(Base::Inventory, &base, &base);
     assert_eq!(nothing.markdown(), "# Changes\n\nNothing changes for users.\n");

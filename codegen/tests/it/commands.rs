@@ -1,4 +1,4 @@
-//! The commands, run as people run them, in a small checkout made here.
+//! End-to-end tests of the commands in a temporary checkout.
 
 use crate::checkout;
 
@@ -43,13 +43,13 @@ fn defects_are_named_and_strict_forbids_them() {
     let checkout = checkout();
     fs::write(checkout.path().join("schemas/d.json"), "{").unwrap();
     let (success, _, error) = run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
-    assert!(success && error.starts_with("left out d.json: the schema is not valid JSON: "), "{error}");
-    let left_out =
-        "; 2 schemas left out (1 not managed by Cloud Control, 1 defective; named in generated/report/skips.json); ";
-    assert!(error.contains(left_out), "{error}");
+    assert!(success && error.starts_with("skipped d.json: the schema is no JSON: "), "{error}");
+    let skipped =
+        "; 2 schemas skipped (1 not managed by Cloud Control, 1 defective; see generated/report/skips.json); ";
+    assert!(error.contains(skipped), "{error}");
     assert!(!error.contains("AWS::Some::Idea"), "{error}");
     let (_, _, error) = run(checkout.path(), &["generate", "--verbose", SOURCE[0], SOURCE[1]]);
-    assert!(error.contains("left out AWS::Some::Idea (c.json): not provisionable: no create, read, delete handler\n"));
+    assert!(error.contains("skipped AWS::Some::Idea (c.json): not provisionable: no create, read, delete handler\n"));
     let skips = fs::read_to_string(checkout.path().join("generated/report/skips.json")).unwrap();
     assert!(skips.contains("\"AWS::Some::Idea\""), "{skips}");
 
@@ -88,7 +88,7 @@ fn exactly_the_listed_types_are_supported() {
 
     fs::write(checkout.path().join("types.txt"), "# nothing\n").unwrap();
     let (success, _, error) = run(checkout.path(), &["export", "schema", SOURCE[0], SOURCE[1], list[0], list[1]]);
-    let message = "error: types.txt: names no type; write one CloudFormation type name a line\n";
+    let message = "error: types.txt: names no type; write one CloudFormation type name per line\n";
     assert!(!success && error == message, "{error}");
 }
 
@@ -116,7 +116,7 @@ fn show_finds_types_and_suggests_others() {
     assert_eq!(serde_json::from_str::<Value>(&out).unwrap()["token"], "aws-native:some:Thing");
     assert_eq!(
         show("AWS::Some::Idea").2,
-        "error: AWS::Some::Idea is left out: not provisionable: no create, read, delete handler\n"
+        "error: AWS::Some::Idea was skipped: not provisionable: no create, read, delete handler\n"
     );
     assert_eq!(
         show("thing").2,
@@ -136,18 +136,18 @@ fn mistakes_are_explained() {
     check(
         &["generate", "--source", "cf-schemas/overlays/thing.yaml"],
         "error: cf-schemas/overlays/thing.yaml: not a readable zip archive (invalid Zip archive: Could not find \
-         EOCD); get it again if it was cut short, or name a folder",
+         EOCD); download it again, or specify a folder",
     );
     check(
         &["fetch"],
         "error: cf-schemas/lock.json: not a lock file; restore it from version control: missing field `registry` at \
          line 1 column 2",
     );
-    check(&["fetch", "--root", "schemas"], "error: schemas: no checkout: it has no cf-schemas/lock.json");
+    check(&["fetch", "--root", "schemas"], "error: schemas: not a checkout: it has no cf-schemas/lock.json");
 }
 
 #[test]
-fn corrections_that_another_source_does_not_need_are_said() {
+fn inapplicable_overlay_is_reported_for_other_sources() {
     let checkout = checkout();
     let overlay = checkout.path().join("cf-schemas/overlays/thing.yaml");
     let text = fs::read_to_string(&overlay).unwrap().replace("/properties/Size", "/nowhere/Size");
@@ -165,7 +165,7 @@ fn copy_schema(checkout: &Path, file: &str, type_name: &str) {
 }
 
 #[test]
-fn bad_names_are_left_out_by_name() {
+fn invalid_type_names_are_skipped() {
     let checkout = checkout();
     for (file, type_name) in [
         ("d.json", "AWS::../../x::Yy"),
@@ -179,10 +179,10 @@ fn bad_names_are_left_out_by_name() {
     let (success, _, error) = run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
     assert!(success, "{error}");
     for expected in [
-        "left out d.json: the schema has no typeName of the form Organization::Service::Resource, each part of 2 to 64 \
+        "skipped d.json: the schema has no typeName of the form Organization::Service::Resource, each part of 2 to 64 \
          letters and digits (found \"AWS::../../x::Yy\"); fix it upstream, or remove the file\n",
-        "(found \"AWS::Ünï::Thing\"); correct it ",
-        "left out AWS::Some::Thing (f.json): #/typeName: a.json describes the same type; remove one of the two files\n",
+        "(found \"AWS::Ünï::Thing\"); fix it ",
+        "skipped AWS::Some::Thing (f.json): #/typeName: a.json describes the same type; remove one of the two files\n",
     ] {
         assert!(error.contains(expected), "{error}");
     }
@@ -190,19 +190,19 @@ fn bad_names_are_left_out_by_name() {
     let skips: Vec<Value> = serde_json::from_str(&skips).unwrap();
     let files: Vec<&str> = skips.iter().filter_map(|skip| skip["file"].as_str()).collect();
     assert_eq!(files, ["d.json", "e.json", "f.json"]);
-    // Two types that differ in capitals alone: the second gets another name, or none by the published rule alone.
+    // Of two types that differ only in case, the second is renamed, or skipped without the lock.
     let warnings = fs::read_to_string(checkout.path().join("generated/report/warnings.json")).unwrap();
-    let warning = "the name aws-native:some:Thing is, or was, another type's than AWS::Some::Thing's";
+    let warning = "the name aws-native:some:Thing is reserved for a type other than AWS::Some::Thing";
     assert!(warnings.contains("\"aws-native:some:Thing2\"") && warnings.contains(warning), "{warnings}");
     let (success, _, error) = run(checkout.path(), &["generate", "--without-lock", SOURCE[0], SOURCE[1]]);
-    let left_out = "left out AWS::Some::Thing (a.json): AWS::SOME::Thing has the name aws-native:some:Thing already\n";
-    assert!(success && error.contains(left_out), "{error}");
+    let skipped = "skipped AWS::Some::Thing (a.json): AWS::SOME::Thing has the name aws-native:some:Thing already\n";
+    assert!(success && error.contains(skipped), "{error}");
     let services = names_in(&checkout.path().join("generated/src/services"));
     assert_eq!(services, ["_4some.rs", "mod.rs", "other.rs", "some.rs"]);
 }
 
 #[test]
-fn other_sources_go_by_the_name_lock_and_leave_it() {
+fn other_sources_read_but_never_write_the_lock() {
     let checkout = checkout();
     let lock = checkout.path().join("cf-schemas/names.lock");
     let text = "module\tsome\t1\nresource\tThing\tAWS::Old::Thing\tgetThing\nend\t1\n";
@@ -228,7 +228,7 @@ fn other_sources_go_by_the_name_lock_and_leave_it() {
     for (text, message) in [
         (
             "module\tsome\t1\nnonsense\n",
-            "2: a block starts with module, function, resource, object or enum and its columns",
+            "2: a block must start with module, function, resource, object or enum and its columns",
         ),
         ("", "0: the file is truncated: it has no last line `end`"),
     ] {
@@ -237,12 +237,12 @@ fn other_sources_go_by_the_name_lock_and_leave_it() {
         let message = format!("error: cf-schemas/names.lock:{message}; restore the file from version control");
         assert!(!success && error.starts_with(&message), "{error}");
     }
-    // Without the file, names that were published could come to mean something else.
+    // Without the lock, published names could change meaning.
     fs::remove_file(&lock).unwrap();
     write(&checkout.path().join("cf-schemas/inventory/some.tsv"), b"resource\tThing\tAWS::Old::Thing\t-\t-\n");
     let (success, _, error) = run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
     let message =
-        "error: cf-schemas/names.lock: is not there, although names were published; restore both from version control";
+        "error: cf-schemas/names.lock: is missing, although names were published; restore both from version control";
     assert!(!success && error.starts_with(message), "{error}");
     assert_ne!(export(&["--without-lock"]), Vec::<String>::new());
 }
@@ -257,7 +257,7 @@ fn identifiers_that_name_no_property_are_reported() {
     let (success, _, error) = run(checkout.path(), &["generate", "--strict", "--verbose", SOURCE[0], SOURCE[1]]);
     let warning = "warning: aws-native:other:Thing: primaryIdentifier: /properties/Nope names no property\n";
     assert!(success && error.contains(warning), "{error}");
-    let named = "\n1 resource generated from schemas with a fault; named in generated/report/warnings.json\n";
+    let named = "\n1 resource generated with schema warnings; see generated/report/warnings.json\n";
     assert!(error.ends_with(named), "{error}");
     let warnings = fs::read_to_string(checkout.path().join("generated/report/warnings.json")).unwrap();
     assert_eq!(
@@ -267,7 +267,7 @@ fn identifiers_that_name_no_property_are_reported() {
 }
 
 #[test]
-fn folders_of_others_are_left_alone() {
+fn foreign_files_block_output() {
     let checkout = checkout();
     let mine = checkout.path().join("other/report/notes.md");
     fs::create_dir_all(mine.parent().unwrap()).unwrap();
@@ -285,7 +285,7 @@ fn folders_of_others_are_left_alone() {
 
     fs::remove_file(&mine).unwrap();
     assert!(generate().0);
-    // What an earlier run wrote and this one does not is removed.
+    // Obsolete outputs are removed.
     fs::remove_file(checkout.path().join("schemas/b.json")).unwrap();
     let (success, _, error) = generate();
     assert!(success, "{error}");
@@ -295,9 +295,10 @@ fn folders_of_others_are_left_alone() {
 #[test]
 fn nothing_is_written_among_the_inputs() {
     let checkout = checkout();
-    for (out, message) in
-        [(".", "error: .: is the checkout itself; "), ("cf-schemas", "error: cf-schemas: is where the inputs lie; ")]
-    {
+    for (out, message) in [
+        (".", "error: .: is the checkout itself; "),
+        ("cf-schemas", "error: cf-schemas: contains the generator's inputs; "),
+    ] {
         let before = names_in(&checkout.path().join(out));
         let (success, _, error) = run(checkout.path(), &["generate", "--out", out, SOURCE[0], SOURCE[1]]);
         assert!(!success && error.starts_with(message), "{error}");
@@ -329,7 +330,7 @@ fn runs_in_one_folder_wait_for_each_other() {
 }
 
 #[test]
-fn a_waiting_run_says_so() {
+fn waiting_run_prints_a_message() {
     let checkout = checkout();
     let folder = checkout.path().join("generated/report");
     fs::create_dir_all(&folder).unwrap();

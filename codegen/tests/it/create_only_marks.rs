@@ -1,4 +1,4 @@
-//! Where `replaceOnChanges` stands, and where published SDKs lack it.
+//! Placement of `replaceOnChanges`, including the gaps that match the Go provider.
 
 use crate::common;
 
@@ -29,9 +29,9 @@ fn marks_are_set_at_the_end_of_a_path() {
         ("/properties/Bar/A", "CageBar", &["a* string", "in ref CageBarInProperties"][..]),
         ("/properties/Bars/*/A", "CageBar", &["a* string", "in ref CageBarInProperties"]),
         ("/properties/Bar/In", "CageBar", &["a string", "in* ref CageBarInProperties"]),
-        // Below a definition, the getter does not make inline types anew.
+        // The getter does not rebuild inline types under a definition.
         ("/properties/Bar/In/B", "CageBarInProperties", &["b* string"]),
-        // At top level it does, and the mark is gone.
+        // It does rebuild top-level ones, which clears the flag.
         ("/properties/Opts/K", "OptsProperties", &["k string"]),
     ] {
         let output = run([document(json!([path]))]);
@@ -40,7 +40,7 @@ fn marks_are_set_at_the_end_of_a_path() {
 }
 
 #[test]
-fn a_mark_below_a_property_that_no_getter_returns_stays() {
+fn mark_survives_if_getter_omits_property() {
     let output = run([document(json!(["/properties/Opts/K", "/properties/Opts"]))]);
     assert_eq!(members(&output, "OptsProperties"), ["k* string"]);
 }

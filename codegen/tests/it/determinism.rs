@@ -1,4 +1,4 @@
-//! The same schemas make the same output, whatever order they come in.
+//! Output does not depend on the order of the schemas.
 
 use crate::common;
 
@@ -27,9 +27,9 @@ fn documents() -> Vec<Value> {
     documents
 }
 
-/// What a run makes, by name: the models, what was left out, and the files.
-fn made(documents: Vec<Value>) -> BTreeMap<String, Vec<u8>> {
-    // Files are called after their types, so that a report names the same file in every order.
+/// Returns every output of a run, by name.
+fn outputs(documents: Vec<Value>) -> BTreeMap<String, Vec<u8>> {
+    // Name files after their types so that reports do not depend on order.
     let file = |document: &Value| format!("{}.json", document["typeName"].as_str().unwrap());
     let sources = documents.into_iter().map(|document| Source::from_document(file(&document), document));
     let output = generate(Input::new(sources.collect()));
@@ -43,27 +43,27 @@ fn made(documents: Vec<Value>) -> BTreeMap<String, Vec<u8>> {
         ("report", serde_json::to_vec(&output.report).unwrap()),
         ("skips", skips.into_bytes()),
     ];
-    let made: BTreeMap<_, _> = files.chain(models.map(|(name, bytes)| (name.to_owned(), bytes))).collect();
-    assert!(made.contains_key("src/types/zoo1.rs"), "typed modules are among the files");
-    made
+    let outputs: BTreeMap<_, _> = files.chain(models.map(|(name, bytes)| (name.to_owned(), bytes))).collect();
+    assert!(outputs.contains_key("src/types/zoo1.rs"), "typed modules are among the files");
+    outputs
 }
 
 #[track_caller]
 fn assert_same(documents: Vec<Value>, expected: &BTreeMap<String, Vec<u8>>) {
-    let made = made(documents);
-    assert_eq!(made.keys().collect::<Vec<_>>(), expected.keys().collect::<Vec<_>>());
-    for (name, bytes) in &made {
+    let outputs = outputs(documents);
+    assert_eq!(outputs.keys().collect::<Vec<_>>(), expected.keys().collect::<Vec<_>>());
+    for (name, bytes) in &outputs {
         assert!(expected.get(name) == Some(bytes), "{name} differs: {}", String::from_utf8_lossy(bytes));
     }
 }
 
 #[test]
 fn the_order_of_the_input_does_not_matter() {
-    let sorted = made(documents());
+    let sorted = outputs(documents());
     let mut documents = documents();
     documents.reverse();
     assert_same(documents.clone(), &sorted);
-    // A fixed riffle: deterministic, and unlike either order.
+    // A fixed shuffle.
     let (even, odd): (Vec<_>, Vec<_>) = documents.into_iter().enumerate().partition(|(index, _)| index % 2 == 0);
     let riffled = odd.into_iter().chain(even).map(|(_, document)| document).collect();
     assert_same(riffled, &sorted);
@@ -74,7 +74,7 @@ fn keys_are_sorted_and_empty_members_absent() {
     let output = run(documents());
     let text = serde_json::to_string(&output.package).unwrap();
     let value: Value = serde_json::from_str(&text).unwrap();
-    // A parsed object sorts its keys, so equal texts mean that they were sorted already.
+    // Parsing sorts the keys, so an unchanged round trip proves that they were sorted.
     let sorted = value.to_string();
     assert!(text == sorted, "the keys are not in ascending order");
     assert!(!text.contains("[]") && !text.contains(r#""description":"""#) && !text.contains("false,\"replace"));

@@ -1,4 +1,4 @@
-//! Examples in the descriptions of resources: what AWS would accept, and what the report says where that fails.
+//! Generated examples and their validation report.
 
 use crate::common;
 
@@ -56,7 +56,7 @@ fn an_object_of_optional_objects_is_a_choice() {
 }
 
 #[test]
-fn what_an_example_breaks_is_reported() {
+fn violations_are_reported() {
     let mut document = document();
     document["properties"]["Code"] = json!({"type": "string", "pattern": "^(?=b)a$"});
     let examples = run([document.clone()]).report.examples;
@@ -68,7 +68,7 @@ fn what_an_example_breaks_is_reported() {
 }
 
 #[test]
-fn c82_marks_stand_on_members_of_alternatives_too() {
+fn c82_properties_of_alternatives_are_annotated() {
     let document = json!({
         "typeName": "AWS::Zoo::Cage",
         "properties": {"Lock": {"$ref": "#/definitions/Lock"}},
@@ -104,7 +104,7 @@ fn lists_of_lists_have_no_example_and_a_reason() {
     assert!(reason.starts_with("the required inputs take more than 65536 bytes: "), "{reason}");
     assert_eq!(inputs(&document), [""; 0]);
 
-    // The same of objects, each with ten required members.
+    // The same with nested objects.
     let names: Vec<String> = (0..10).map(|index| format!("M{index}")).collect();
     for index in 0..5 {
         let members: serde_json::Map<String, Value> = names.iter().map(|name| (name.clone(), to(index + 1))).collect();

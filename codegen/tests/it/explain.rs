@@ -1,4 +1,4 @@
-//! `explain` says of everything in the package the type that it has, and names places that exist.
+//! `explain` agrees with the package and cites only existing schema locations.
 
 use crate::common;
 
@@ -28,40 +28,39 @@ fn with_handlers(mut document: Value) -> Value {
     document
 }
 
-/// Explains every property, type and enum member of a run, and holds the answers against the package and the documents.
-/// Returns how many properties that were.
+/// Checks the explanation of every property, type and enum member. Returns the number of properties.
 fn check_all(output: &Output, documents: &BTreeMap<String, Value>) -> usize {
     let mut properties = 0;
     let overlays = Overlays::default();
-    let ask = |query: &str| explain(output, &overlays, query).unwrap_or_else(|error| panic!("{query}: {error}"));
+    let lookup = |query: &str| explain(output, &overlays, query).unwrap_or_else(|error| panic!("{query}: {error}"));
     for trace in &output.traces {
-        assert_eq!(ask(&trace.token).cfn_name.as_deref(), Some(trace.cfn_type.as_str()));
+        assert_eq!(lookup(&trace.token).cfn_name.as_deref(), Some(trace.cfn_type.as_str()));
         let spec = &output.package.resources[&trace.token];
         for (name, property) in &spec.properties {
-            let explanation = ask(&format!("{}.{name}", trace.token));
+            let explanation = lookup(&format!("{}.{name}", trace.token));
             check_property(&explanation, property, spec.required_inputs.contains(name), documents);
             properties += 1;
         }
     }
     for (token, definition) in &output.package.types {
-        let explanation = ask(&format!("#/types/{token}"));
+        let explanation = lookup(&format!("#/types/{token}"));
         if explanation.cfn_type.is_none() {
             assert!(token.starts_with("aws-native:index:") || token.starts_with("aws-native:config:"), "{token}");
             continue;
         }
-        check_places(&explanation, documents);
+        check_pointers(&explanation, documents);
         assert!(!explanation.name.is_empty(), "{explanation}");
         match definition {
             TypeDefinition::Object(object) => {
                 for (name, property) in &object.properties {
-                    let explanation = ask(&format!("#/types/{token}.{name}"));
+                    let explanation = lookup(&format!("#/types/{token}.{name}"));
                     check_property(&explanation, property, object.required.contains(name), documents);
                     properties += 1;
                 }
             }
             TypeDefinition::Enum(definition) => {
                 for value in definition.values.iter().filter(|value| !value.name.is_empty()) {
-                    let explanation = ask(&format!("#/types/{token}.{}", value.name));
+                    let explanation = lookup(&format!("#/types/{token}.{}", value.name));
                     assert_eq!(explanation.cfn_name.as_deref(), Some(value.value.as_str()), "{explanation}");
                 }
             }
@@ -87,11 +86,11 @@ fn check_property(
         assert_eq!(found.holds, holds, "{mark}: {explanation}");
         assert!(!holds || found.pointer.is_some(), "{mark} without a place: {explanation}");
     }
-    check_places(explanation, documents);
+    check_pointers(explanation, documents);
 }
 
-/// Every place that is named must exist.
-fn check_places(explanation: &Explanation, documents: &BTreeMap<String, Value>) {
+/// Checks that every cited pointer exists.
+fn check_pointers(explanation: &Explanation, documents: &BTreeMap<String, Value>) {
     let document = &documents[explanation.file.as_deref().unwrap()];
     let steps = explanation.steps.iter().map(|step| step.pointer.as_str());
     let marks = explanation.marks.iter().filter_map(|mark| mark.pointer.as_deref());
@@ -101,7 +100,7 @@ fn check_places(explanation: &Explanation, documents: &BTreeMap<String, Value>) 
 }
 
 #[test]
-fn every_property_of_the_goldens_is_explained_as_it_is() {
+fn explains_every_golden_property() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
     let mut properties = 0;
     for golden in fs::read_dir(folder).unwrap() {
@@ -118,10 +117,10 @@ fn every_property_of_the_goldens_is_explained_as_it_is() {
     assert!(properties > 200, "{properties}");
 }
 
-/// Needs the downloaded schemas. Who cannot download them says so; the goldens stand for them then.
+/// Needs the downloaded schemas, unless `WITHOUT_DOWNLOAD` is set.
 #[test]
-#[allow(clippy::disallowed_methods, reason = "who runs the tests says what is there")]
-fn every_property_of_the_pinned_schemas_is_explained_as_it_is() {
+#[allow(clippy::disallowed_methods, reason = "reads an explicit opt-out")]
+fn explains_every_pinned_property() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../cf-schemas/download");
     if std::env::var_os("WITHOUT_DOWNLOAD").is_some() {
         return;
@@ -135,7 +134,7 @@ fn every_property_of_the_pinned_schemas_is_explained_as_it_is() {
     assert!(properties > 40_000, "{properties}");
 }
 
-/// A cage with one of everything that an explanation may speak of.
+/// A resource that uses every explainable feature.
 fn zoo() -> Output {
     let mut document = cage(
         json!({
@@ -231,7 +230,7 @@ fn rules_are_named() {
 }
 
 #[test]
-fn names_that_the_lock_decided_are_the_locks() {
+fn locked_names_are_attributed_to_the_lock() {
     let document = |values: &[&str]| {
         json!({
             "typeName": "AWS::Zoo::Cage", "handlers": {"create": {}, "read": {}, "delete": {}},
@@ -269,7 +268,7 @@ fn marks_have_reasons() {
         assert_eq!((&found["holds"], &found["reason"], &found["pointer"]), (&json!(holds), &json!(reason), &pointer));
     };
     let cage = |name: &str| format!("aws-native:zoo:Cage.{name}");
-    let generated = "listed in required, but a name is generated where programs give none";
+    let generated = "listed in required, but auto-named if omitted";
     check(&cage("cageName"), "required", false, generated, Some("#/required/0"));
     check(&cage("label"), "required", true, "listed in required", Some("#/required/1"));
     let (at, text) = ("#/createOnlyProperties/0", "/properties/Label is create-only");
@@ -293,7 +292,7 @@ fn marks_have_reasons() {
 }
 
 #[test]
-fn corrections_are_named_where_they_decided() {
+fn relevant_overlays_are_listed() {
     let output = zoo();
     let text = "\
 type: AWS::Zoo::Cage
@@ -320,7 +319,7 @@ patch:
 }
 
 #[test]
-fn what_does_not_exist_is_an_error() {
+fn unknown_names_are_errors() {
     let output = zoo();
     for (query, expected) in [
         ("", "there is no resource, function or type "),
@@ -341,17 +340,17 @@ fn what_does_not_exist_is_an_error() {
 }
 
 #[test]
-fn an_explanation_reads_well() {
+fn formats_explanation() {
     let expected = "\
 aws-native:zoo:CageRule.vpcId  (property)
   type    string
   in AWS  VPCId
   schema  AWS::Zoo::Cage: cage.json #/definitions/Rule/properties/VPCId
 
-why this name
+naming rules
   property-name: acronyms are lowered, then the first letter (cfn/src/naming.rs)
 
-how the type came about
+type derivation
   #/definitions/Rule/properties/VPCId → string
     one-type: the only type that the schema names (codegen/src/lower/types.rs)
 
@@ -360,14 +359,14 @@ marks
   replaceOnChanges                yes  /properties/Rules/*/VPCId is create-only  (#/createOnlyProperties/1)
   createOnlyProperties            yes  listed as /properties/Rules/*/VPCId  (#/createOnlyProperties/1)
 
-no correction of the schema changed these places
+no overlay applies
 ";
     let explanation = explain(&zoo(), &Overlays::default(), "aws-native:zoo:CageRule.vpcId").unwrap();
     assert_eq!(explanation.to_string(), expected);
 }
 
 #[test]
-fn nothing_is_traced_unless_asked_for() {
+fn tracing_is_off_by_default() {
     let source = Source::from_document("cage.json", with_handlers(cage(json!({"A": {"type": "string"}}), json!({}))));
     let output = generate(Input::new(vec![source]));
     assert!(output.traces.is_empty() && output.resources.len() == 1);

@@ -1,4 +1,4 @@
-//! `explain`, run as people run it.
+//! The `explain` command.
 
 use crate::checkout;
 
@@ -6,7 +6,7 @@ use checkout::{checkout, run};
 use serde_json::Value;
 
 #[test]
-fn a_property_is_explained_for_people_and_as_json() {
+fn explains_property_as_text_and_json() {
     let checkout = checkout();
     let explain = |arguments: &[&str]| {
         let all: Vec<&str> = ["explain", "--source", "schemas"].iter().chain(arguments).copied().collect();
@@ -40,14 +40,14 @@ fn unknown_names_get_suggestions() {
         ),
         ("AWS::Some::Thign", "there is no resource, function or type AWS::Some::Thign; did you mean AWS::Some::Thing"),
         ("aws-native:some:Thing.nmae", "aws-native:some:Thing has no nmae; did you mean name?"),
-        ("", "the name is empty; give a token or a CloudFormation type, for example AWS::S3::Bucket"),
+        ("", "the name is empty; specify a token or a CloudFormation type, for example AWS::S3::Bucket"),
         ("AWS::Some::Thing/properties/Nmae", "aws-native:some:Thing has no Nmae; did you mean name?"),
         (
             "AWS::Some::Thing/properties/Name/itmes",
             "comes from #/properties/Name/itmes; did you mean #/properties/Name, ",
         ),
         ("zebra", "there is no resource, function or type zebra; cf-schemas/inventory lists all names"),
-        ("AWS::Some::Idea", "AWS::Some::Idea is left out: not provisionable"),
+        ("AWS::Some::Idea", "AWS::Some::Idea was skipped: not provisionable"),
     ] {
         let (done, text, error) = run(checkout.path(), &["explain", "--source", "schemas", name]);
         assert!(!done && text.is_empty() && error.contains(expected), "{name}: {text}{error}");

@@ -1,4 +1,4 @@
-//! Unpacking the pinned package and reading other sources, with archives made here.
+//! Unpacking of the pinned package and reading of other sources.
 
 use crate::checkout;
 
@@ -19,7 +19,7 @@ fn archive(path: &Path, entries: &[(&str, &str)]) -> Lock {
         writer.write_all(text.as_bytes()).unwrap();
     }
     writer.finish().unwrap();
-    let sha256: String = Sha256::digest(fs::read(path).unwrap()).iter().map(|byte| format!("{byte:02x}")).collect();
+    let sha256 = hex::encode(Sha256::digest(fs::read(path).unwrap()));
     let lock = serde_json::json!({
         "registry": "pypi", "package": "p", "version": "1", "file": "p.whl", "sha256": sha256, "schemas": 2, "providers": 1,
     });
@@ -55,7 +55,7 @@ fn damaged_files_are_unpacked_again() {
     fs::create_dir(&unpacked).unwrap();
     let file = unpacked.join(download::ARCHIVE);
     let lock = archive(&file, &PACKAGE);
-    // Returns why it had to be unpacked, once everything is as it was.
+    // Repairs the folder and returns the reason.
     let repair = || {
         let mut reason = None;
         assert!(download::ensure(&lock, &unpacked, |need| reason = Some(need.clone())).unwrap());
@@ -73,14 +73,14 @@ fn damaged_files_are_unpacked_again() {
     assert_eq!(repair(), damaged("resources/b.json", "is missing"));
     fs::remove_dir_all(unpacked.join("providers")).unwrap();
     assert_eq!(repair(), damaged("providers/us-east-1.json", "is missing"));
-    // A list that was cut short vouches for nothing.
+    // A truncated manifest is invalid.
     let list = fs::read_to_string(unpacked.join("complete")).unwrap();
     fs::write(unpacked.join("complete"), list.lines().next().unwrap()).unwrap();
     assert_eq!(repair(), Need::Absent);
 }
 
 #[test]
-fn files_of_others_among_the_unpacked_ones_are_named_and_stay() {
+fn extra_schema_file_is_reported_and_preserved() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("p.whl");
     let lock = archive(&file, &PACKAGE);
@@ -93,7 +93,7 @@ fn files_of_others_among_the_unpacked_ones_are_named_and_stay() {
     assert_eq!(
         error,
         format!(
-            "{}: is no file of the pinned package; move it elsewhere, and name schemas of your own with --source",
+            "{}: is not part of the pinned package; move it elsewhere, and pass your own schemas with --source",
             mine.display()
         )
     );
@@ -101,7 +101,7 @@ fn files_of_others_among_the_unpacked_ones_are_named_and_stay() {
 }
 
 #[test]
-fn another_file_is_refused() {
+fn hash_mismatch_is_rejected() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("p.whl");
     let lock = Lock { sha256: "00".repeat(32), ..archive(&file, &PACKAGE) };
@@ -111,7 +111,7 @@ fn another_file_is_refused() {
     assert!(!folder.path().join("resources").exists());
 }
 
-/// A folder with a `python3` that downloads a file of this name, whatever it is asked for.
+/// Installs a `python3` that always downloads `file`.
 #[cfg(unix)]
 fn fake_pip(folder: &Path, file: &str) {
     use std::os::unix::fs::PermissionsExt;
@@ -123,7 +123,7 @@ fn fake_pip(folder: &Path, file: &str) {
 
 #[cfg(unix)]
 #[test]
-fn a_lock_that_names_another_package_does_not_go_on_with_the_old_one() {
+fn edited_lock_does_not_reuse_cached_package() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("checkout");
     fs::create_dir_all(path.join("cf-schemas/overlays")).unwrap();
@@ -138,7 +138,7 @@ fn a_lock_that_names_another_package_does_not_go_on_with_the_old_one() {
     };
     fake_pip(folder.path(), "some-1.1.whl");
     show();
-    assert_eq!(show(), "", "what is there is the pinned package");
+    assert_eq!(show(), "", "the pinned package is cached");
     for (from, to, message) in [
         (
             r#""version":"1.0""#,
@@ -168,20 +168,20 @@ fn a_lock_that_names_another_package_does_not_go_on_with_the_old_one() {
             assert!(!path.join("cf-schemas/download/partial").exists(), "{to}");
         }
     }
-    // What was there is there still.
+    // The cache is intact.
     fs::write(&lock_path, &pinned).unwrap();
     fs::remove_file(folder.path().join("python3")).unwrap();
     assert_eq!(show(), "");
 }
 
 #[test]
-fn another_number_of_schemas_is_refused() {
+fn count_mismatch_is_rejected() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("p.whl");
     let lock = Lock { schemas: 3, ..archive(&file, &PACKAGE) };
     assert_eq!(
         download::unpack(&lock, &file, folder.path()).unwrap_err().to_string(),
-        "p.whl has 2 resources, but 3 are pinned; correct cf-schemas/lock.json if the package was meant to change"
+        "p.whl has 2 resources, but 3 are pinned; fix cf-schemas/lock.json if the package was meant to change"
     );
     assert!(!folder.path().join("resources").exists());
 }
@@ -210,7 +210,7 @@ fn sources_are_folders_and_archives() {
 }
 
 #[test]
-fn useless_sources_are_errors() {
+fn unusable_sources_are_errors() {
     let folder = tempfile::tempdir().unwrap();
     let text = folder.path().join("text");
     fs::write(&text, "no archive").unwrap();

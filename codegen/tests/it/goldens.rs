@@ -1,7 +1,6 @@
-//! What every construct of a schema becomes: `golden/NAME/schema.json` (one schema, or a list of them) beside
-//! `golden/NAME/expected.txt`. The number in a name is the section of the mapping that it is about.
+//! Golden tests: `golden/NAME/schema.json` holds one or more schemas, and `expected.txt` their output.
 //!
-//! `ACCEPT_GOLDENS=1 cargo test -p codegen --test it goldens` rewrites the expected texts; read the diff before committing.
+//! `ACCEPT_GOLDENS=1 cargo test -p codegen --test it goldens` rewrites the expected files.
 #![allow(clippy::disallowed_methods, reason = "the switch that rewrites goldens is read from the environment")]
 
 use crate::common;
@@ -20,15 +19,15 @@ fn goldens() -> Vec<PathBuf> {
     goldens
 }
 
-/// What is committed: some constructs become what they are by it.
+/// Loads the committed semantics, on which some goldens depend.
 fn semantics() -> Semantics {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../cf-schemas/semantics");
-    let texts = FILES.map(|name| fs::read_to_string(folder.join(name)).unwrap());
-    Semantics::parse([0, 1, 2].map(|index| (FILES[index], texts[index].as_str()))).unwrap()
+    let contents = FILES.map(|name| fs::read_to_string(folder.join(name)).unwrap());
+    Semantics::parse([0, 1, 2].map(|index| (FILES[index], contents[index].as_str()))).unwrap()
 }
 
 #[test]
-fn every_construct_becomes_what_is_expected() {
+fn output_matches_goldens() {
     let semantics = semantics();
     let accept = std::env::var_os("ACCEPT_GOLDENS").is_some();
     let mut differing = Vec::new();
@@ -62,7 +61,7 @@ fn every_construct_becomes_what_is_expected() {
     check_files();
 }
 
-/// A golden holds nothing but a schema and its facts.
+/// Rejects stray files in golden folders.
 fn check_files() {
     for golden in goldens() {
         let mut files: Vec<_> = fs::read_dir(&golden).unwrap().map(|entry| entry.unwrap().file_name()).collect();

@@ -1,4 +1,4 @@
-//! A run that is killed leaves the old outputs or ones that the next run finishes.
+//! Recovery from interrupted runs.
 
 use crate::checkout;
 
@@ -10,10 +10,9 @@ use std::process::{Command, Stdio};
 use checkout::{PROGRAM, checkout, run, schema, write};
 
 const SOURCE: [&str; 2] = ["--source", "schemas"];
-/// How many runs are killed.
 const KILLS: usize = 12;
 
-/// All outputs by path, but for what runs need for themselves.
+/// Reads all outputs except bookkeeping files.
 fn outputs(folder: &Path) -> BTreeMap<String, Vec<u8>> {
     let mut found = BTreeMap::new();
     for part in ["", "report", "src", "src/services"] {
@@ -37,7 +36,7 @@ fn schemas(checkout: &Path, property: &str) {
 }
 
 #[test]
-fn a_killed_run_leaves_the_old_outputs_or_ones_that_heal() {
+fn killed_run_is_recoverable() {
     let checkout = checkout();
     let folder = checkout.path().join("generated");
     let generate = || run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
@@ -47,7 +46,7 @@ fn a_killed_run_leaves_the_old_outputs_or_ones_that_heal() {
         assert!(generate().0);
         sets.push(outputs(&folder));
     }
-    // A small generator of numbers, so that every run of this test kills at the same moments as far as it can.
+    // A seeded generator keeps the kill points as reproducible as possible.
     let mut state: u32 = 7;
     let mut random = || {
         state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
@@ -62,13 +61,13 @@ fn a_killed_run_leaves_the_old_outputs_or_ones_that_heal() {
             .stderr(Stdio::null())
             .spawn()
             .unwrap();
-        // Wait until it writes, then a little: the files are looked at a few times.
-        let waiting = folder.join("report/.next");
-        while !waiting.exists() && process.try_wait().unwrap().is_none() {
+        // Wait for staging to start, then spin for a random time.
+        let staging = folder.join("report/.next");
+        while !staging.exists() && process.try_wait().unwrap().is_none() {
             std::thread::yield_now();
         }
         for _ in 0..random() % 600 {
-            let _ = fs::metadata(&waiting);
+            let _ = fs::metadata(&staging);
         }
         process.kill().unwrap();
         process.wait().unwrap();
@@ -88,12 +87,12 @@ fn a_killed_run_leaves_the_old_outputs_or_ones_that_heal() {
         let (success, _, error) = generate();
         assert!(success, "{error}");
         assert!(outputs(&folder) == sets[new], "kill {kill}: not healed");
-        assert!(!waiting.exists() && !folder.join("report/.journal").exists());
+        assert!(!staging.exists() && !folder.join("report/.journal").exists());
     }
 }
 
 #[test]
-fn what_a_killed_run_had_not_finished_writing_stands_in_nobodys_way() {
+fn leftover_temporary_files_are_ignored() {
     let checkout = checkout();
     let folder = checkout.path().join("generated");
     assert!(run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]).0);
@@ -109,13 +108,13 @@ fn what_a_killed_run_had_not_finished_writing_stands_in_nobodys_way() {
 }
 
 #[test]
-fn what_an_interrupted_run_had_begun_is_finished_before_anything_else() {
+fn pending_journal_is_replayed_first() {
     let checkout = checkout();
     let folder = checkout.path().join("generated");
     let generate = || run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
     assert!(generate().0);
     let wanted = outputs(&folder);
-    // As after the first step: the list of services is away.
+    // Simulate the state after the first step.
     let journal = br#"{"replace": ["src/services/some.rs"], "remove": [], "commit": []}"#;
     write(&folder.join("report/.next/src/services/some.rs"), b"// half");
     fs::rename(folder.join("src/services/mod.rs"), folder.join("report/.next/.seal")).unwrap();
@@ -124,7 +123,7 @@ fn what_an_interrupted_run_had_begun_is_finished_before_anything_else() {
     let (success, _, error) = run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]);
     assert!(!success && error.contains("an interrupted run left 1 file to be replaced"), "{error}");
     let (success, _, error) = generate();
-    assert!(success && error.starts_with("generated: finished what an interrupted run had begun\n"), "{error}");
+    assert!(success && error.starts_with("generated: completed an interrupted run\n"), "{error}");
     assert!(outputs(&folder) == wanted);
     assert!(run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]).0);
 }

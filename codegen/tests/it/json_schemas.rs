@@ -1,4 +1,4 @@
-//! The committed JSON schemas are those of the structs, and the files that people write name them.
+//! The committed JSON Schemas are current, and the input files refer to them.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -23,6 +23,7 @@ mod json_schemas;
 mod name_lock;
 mod one_change;
 mod property_types;
+mod released_paths;
 mod repeated;
 mod report_command;
 mod resource_facts;

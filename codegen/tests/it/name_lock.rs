@@ -1,4 +1,4 @@
-//! Published names stay whose they are, whatever joins their module later.
+//! Published names keep their owners when a module changes.
 
 use crate::common;
 
@@ -76,7 +76,7 @@ fn a_lock_of_the_same_schemas_changes_nothing() {
 }
 
 #[test]
-fn a_newcomer_gets_the_next_free_name_and_keeps_it() {
+fn new_type_gets_and_keeps_next_free_name() {
     let owner = || resource("Fox", json!({"Box": inline("Legs"), "Foxes": hill_opts(), "Mode": values(&["A", "B"])}));
     // `Fo` with `XMode` makes the name that `Fox` with `Mode` has.
     let newcomer = |name: &str| resource(name, json!({"Box": inline("Wings"), "xMode": values(&["C"])}));
@@ -102,14 +102,14 @@ fn a_newcomer_gets_the_next_free_name_and_keeps_it() {
 }
 
 #[test]
-fn newcomers_do_not_take_each_others_names() {
+fn new_types_get_distinct_names() {
     let lock = locked([resource("Fox", json!({"Box": inline("Legs")}))]);
     let documents = || {
         [
             resource("Fox", json!({"Box": inline("Legs")})),
             resource("Ant", json!({"Box": inline("Wings")})),
             resource("Bee", json!({"Box": inline("Stings")})),
-            // It does not take the name of the fox's type. The published rule would let its own have what the ant got.
+            // This resource collides with the fox's type, and its own type collides with the ant's substitute.
             json!({"typeName": "AWS::Zoo::BoxProperties", "properties": {"B": {"$ref": "#/definitions/BoxProperties2"}},
                 "definitions": {"BoxProperties2": {"type": "object", "properties": {"Hay": {"type": "string"}}}}}),
         ]
@@ -135,7 +135,7 @@ fn a_resource_that_moved_to_another_module_keeps_its_name_there() {
 }
 
 #[test]
-fn names_that_have_gone_are_never_given_to_others() {
+fn removed_names_stay_reserved() {
     let gone = resource("Fox", json!({"Box": inline("Legs"), "Mode": values(&["A"])}));
     let newcomer = resource("Ant", json!({"Box": inline("Wings")}));
     let lock = locked([gone.clone(), newcomer.clone()]);
@@ -149,7 +149,7 @@ fn names_that_have_gone_are_never_given_to_others() {
         ["aws-native:zoo:Ant.box", "aws-native:zoo:Fox", "aws-native:zoo:BoxProperties", "aws-native:zoo:FoxMode",]
     );
     assert_eq!(after_it.gone_from(&Inventory::of(&without)), Vec::<String>::new(), "each name goes once");
-    // Another resource does not get it; those that had it do.
+    // Only the previous owners get the name back.
     let bee = resource("Bee", json!({"Box": inline("Stings")}));
     let back = run_with_names([bee, newcomer, gone], after_it);
     check(&back, "Ant", &[("box", "ref BoxProperties")]);
@@ -191,7 +191,7 @@ fn members_of_enums_keep_their_names() {
 }
 
 #[test]
-fn a_kind_does_not_take_the_name_of_the_other() {
+fn objects_and_enums_do_not_swap_names() {
     let object = || {
         json!({"typeName": "AWS::Zoo::Ant", "properties": {"Mode": {"$ref": "#/definitions/Mode"}},
         "definitions": {"Mode": {"type": "object", "properties": {"A": {"type": "string"}}}}})
@@ -214,7 +214,7 @@ fn a_kind_does_not_take_the_name_of_the_other() {
 fn a_resource_whose_name_is_taken_gets_another() {
     let document = |type_name: &str| json!({"typeName": type_name, "properties": {"ThingName": {"type": "string"}}});
     let lock = locked([document("AWS::Zoo::Thing")]);
-    // It comes before the owner, which may also have gone.
+    // The new type sorts before the owner, which may also be absent.
     for documents in [vec![document("AWS::ZOO::Thing"), document("AWS::Zoo::Thing")], vec![document("AWS::ZOO::Thing")]]
     {
         let first = run_with_names(documents.clone(), lock.clone());
@@ -234,7 +234,7 @@ fn a_resource_whose_name_is_taken_gets_another() {
 }
 
 #[test]
-fn only_what_is_forgotten_leaves_the_lock() {
+fn forget_drops_only_matching_names() {
     let fox = resource("Fox", json!({"Box": inline("Legs"), "Mode": values(&["A", "B"])}));
     let mut lock = locked([fox]);
     assert_eq!(lock.forget("aws-native:zoo:Nothing*").names, 0);
@@ -246,7 +246,7 @@ fn only_what_is_forgotten_leaves_the_lock() {
 }
 
 #[test]
-fn what_had_gone_is_named_when_it_is_forgotten() {
+fn forget_lists_removed_names() {
     let fox = |properties: Value| resource("Fox", properties);
     let lock = locked([fox(json!({"Box": inline("Legs"), "Mode": values(&["A", "B"])}))]);
     let mut lock = after(&run_with_names([fox(json!({"Mode": values(&["A"])}))], lock));
@@ -261,7 +261,7 @@ fn what_had_gone_is_named_when_it_is_forgotten() {
 }
 
 #[test]
-fn nothing_leaves_the_lock_when_a_type_becomes_one_of_the_other_kind() {
+fn kind_change_preserves_locked_members() {
     let lock = locked([resource("Fox", json!({"Mode": values(&["A"])}))]);
     let mut output = run_with_names([resource("Ant", json!({}))], lock.clone());
     let mut inventory = Inventory::of(&output);

@@ -1,5 +1,4 @@
-//! A change of one property stays where it is: in that resource's lines of the Rust output, the inventory, the name lock
-//! and the change report.
+//! Changing one property affects only its resource's lines in every output.
 
 use crate::common;
 
@@ -32,7 +31,7 @@ fn sources(output: &Output) -> BTreeMap<String, String> {
     files.unwrap().into_iter().filter(|file| file.path.ends_with(".rs")).map(text).collect()
 }
 
-/// Per file the blocks that differ; a block ends at a line that `ends` says.
+/// Returns the differing blocks of each file. `starts` identifies the first line of a block.
 fn differing(
     before: &BTreeMap<String, String>,
     after: &BTreeMap<String, String>,
@@ -91,7 +90,7 @@ fn a_changed_property_changes_its_own_resource_alone() {
             BTreeMap::from([("names.lock".to_owned(), NameLock::default().after(&output.claims, facts).render())])
         };
         let names = differing(&lock(&before, &old), &lock(&after, &new), |line| !line.starts_with('\t'));
-        // A module's line says how many lines are below it.
+        // The module's line count changes too.
         let (own, others): (Vec<_>, Vec<_>) = names.iter().partition(|(_, block)| named(block));
         assert_eq!(own.len(), usize::from(adds_a_name), "{names:?}");
         assert!(others.iter().all(|(_, block)| block.starts_with("module\tzoo\t")), "{names:?}");

@@ -1,4 +1,4 @@
-//! Which type a property's schema becomes, and what the types found inside are called.
+//! Lowering of property types and naming of nested types.
 
 use crate::common;
 
@@ -20,7 +20,7 @@ fn to(name: &str) -> Value {
 }
 
 #[test]
-fn enums_are_named_after_where_they_stand() {
+fn enums_are_named_after_their_path() {
     let mode = || json!({"type": "string", "enum": ["A", "B"]});
     check("Mode", mode(), json!({}), "ref CageMode", &["CageMode"]);
     check("CageSize", mode(), json!({}), "ref CageSize", &["CageSize"]);
@@ -75,7 +75,7 @@ fn maps_and_their_limit() {
     check("M2", to("M"), json!({"M": map(map(array(text())))}), "{{[string]}}", &[]);
     check("M3", to("M"), json!({"M": map(map(map(array(text()))))}), "{any}", &[]);
     check("M4", to("M"), json!({"M": map(to("Bar")), "Bar": bar}), "{ref CageBar}", &["CageBar"]);
-    // The limit does not hold for maps in place.
+    // The limit does not apply to inline maps.
     check("M5", map(map(map(array(text())))), json!({}), "{{{[string]}}}", &[]);
     check("M6", json!({"additionalProperties": text()}), json!({}), "{string}", &[]);
     check("M7", json!({"type": "object", "patternProperties": {"a": {}, "b": {}}}), json!({}), "any", &[]);
@@ -130,7 +130,7 @@ fn unions() {
             &["CageBar", "CageLock"],
         ),
         (json!({"oneOf": [a]}), "ref PickProperties", &["Pick0Properties", "PickProperties"]),
-        // A node with properties in place is nothing but them.
+        // A node with its own properties is an object.
         (json!({"properties": {"A": {}}, "oneOf": [a, b]}), "ref PickProperties", &["PickProperties"]),
     ] {
         check("Pick", schema, definitions(), expected, types);

@@ -1,4 +1,4 @@
-//! A run on what the last one left: nothing is done when nothing has changed, and everything when anything has.
+//! A repeated run is skipped unless an input or output changed.
 
 use crate::checkout;
 
@@ -16,10 +16,10 @@ fn generate(checkout: &Path, more: &[&str]) -> String {
     out + &error
 }
 
-/// Whether a run did its work, as the time of its stages tells.
-fn works(checkout: &Path, more: &[&str]) -> bool {
+/// Whether a run regenerates rather than replaying the stamp.
+fn regenerates(checkout: &Path, more: &[&str]) -> bool {
     let stamp = checkout.join("generated/report/.stamp");
-    // A run that works writes a stamp without what the file system says of the outputs; the next one fills that in.
+    // Plant a message in the stamp, which only a skipped run repeats.
     fs::write(&stamp, fs::read_to_string(&stamp).unwrap().replace(r#""hints":[]"#, r#""hints":["as last time"]"#))
         .unwrap();
     !generate(checkout, more).ends_with("as last time\n")
@@ -31,34 +31,34 @@ fn times(checkout: &Path) -> Vec<SystemTime> {
 }
 
 #[test]
-fn nothing_is_done_when_nothing_has_changed() {
+fn unchanged_run_is_skipped() {
     let checkout = checkout();
     write(&checkout.path().join("schemas/d.json"), b"{");
     let first = generate(checkout.path(), &[]);
     let before = times(checkout.path());
     for _ in 0..2 {
         let again = generate(checkout.path(), &[]);
-        // What is wrong with a schema is said again.
+        // Schema problems are reported again.
         assert_eq!(again.lines().next(), first.lines().next());
-        assert!(again.starts_with("left out d.json: ") && again.contains("; nothing changed; "), "{again}");
-        assert!(!works(checkout.path(), &[]));
+        assert!(again.starts_with("skipped d.json: ") && again.contains("; nothing changed; "), "{again}");
+        assert!(!regenerates(checkout.path(), &[]));
     }
     assert_eq!(times(checkout.path()), before);
-    // What was not done the last time either is not passed off as done.
+    // `--strict` still fails.
     let (success, _, error) = run(checkout.path(), &["generate", "--strict", SOURCE[0], SOURCE[1]]);
     assert!(!success && error.contains("--strict forbids that; nothing was written"), "{error}");
 }
 
 #[test]
-fn everything_is_done_when_anything_has_changed() {
+fn any_change_triggers_regeneration() {
     let checkout = checkout();
     let at = |path: &str| checkout.path().join(path);
     let overlay = fs::read_to_string(at("cf-schemas/overlays/thing.yaml")).unwrap();
     generate(checkout.path(), &[]);
     let check = |what: &str, more: &[&str], change: &dyn Fn()| {
-        assert!(!works(checkout.path(), &[]), "before: {what}");
+        assert!(!regenerates(checkout.path(), &[]), "before: {what}");
         change();
-        assert!(works(checkout.path(), more), "{what}");
+        assert!(regenerates(checkout.path(), more), "{what}");
         assert!(run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]).0, "after: {what}");
         generate(checkout.path(), &[]);
     };
@@ -70,16 +70,14 @@ fn everything_is_done_when_anything_has_changed() {
     });
     check("a schema is new", &[], &|| write(&at("schemas/n.json"), schema("AWS::New::Thing", "Name").as_bytes()));
     check("a schema is gone", &[], &|| fs::remove_file(at("schemas/n.json")).unwrap());
-    check("a correction has changed", &[], &|| {
+    check("an overlay has changed", &[], &|| {
         write(&at("cf-schemas/overlays/thing.yaml"), overlay.replace("integer", "boolean").as_bytes());
     });
     for (file, text) in [("name-limits.yaml", "[]"), ("sets.yaml", "rules: []"), ("equality.yaml", "[]")] {
         write(&at("cf-schemas/semantics").join(file), text.as_bytes());
     }
     generate(checkout.path(), &[]);
-    check("what no schema states has changed", &[], &|| {
-        write(&at("cf-schemas/semantics/sets.yaml"), b"rules: [] # None.")
-    });
+    check("the semantics have changed", &[], &|| write(&at("cf-schemas/semantics/sets.yaml"), b"rules: [] # None."));
     check("the inventory has changed", &[], &|| write(&at("cf-schemas/inventory/_left-out.tsv"), b""));
     check("the documentation has changed", &[], &|| write(&at("cf-schemas/download/documentation.tgz"), b"new"));
     check("an output has changed", &[], &|| write(&at("generated/src/services/some.rs"), b""));
@@ -91,7 +89,7 @@ fn everything_is_done_when_anything_has_changed() {
 }
 
 #[test]
-fn a_stamp_that_cannot_be_read_is_not_believed_and_check_believes_none() {
+fn malformed_stamp_is_ignored() {
     let checkout = checkout();
     generate(checkout.path(), &[]);
     let stamp = checkout.path().join("generated/report/.stamp");
@@ -113,7 +111,7 @@ fn timings_are_a_table_of_all_stages() {
     let mut lines = out.lines();
     assert_eq!(lines.next().unwrap().split_whitespace().collect::<Vec<_>>(), ["stage", "ms", "MB", "peak", "MiB"]);
     for stage in [
-        "read and correct schemas",
+        "read and patch schemas",
         "derive package and metadata",
         "package schema, compressed",
         "resource schemas, compressed",

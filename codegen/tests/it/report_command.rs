@@ -1,4 +1,4 @@
-//! `report` and the change report that `generate` leaves, run as people run them.
+//! The `report` command and the change report of `generate`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -38,7 +38,7 @@ fn run(checkout: &Path, arguments: &[&str]) -> (i32, String, String) {
     (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
 }
 
-/// Puts the inventory of the schemas as they are, and the name lock that goes with it, in the place of the committed ones.
+/// Writes an inventory and a name lock that match the initial schema.
 fn commit_inventory(checkout: &Path) {
     let folder = checkout.join("cf-schemas/inventory");
     fs::create_dir_all(&folder).unwrap();
@@ -49,7 +49,7 @@ fn commit_inventory(checkout: &Path) {
     for module in ["config", "cloudcontrol", "cloudformation"] {
         let path = format!("{}/../cf-schemas/inventory/{module}.tsv", env!("CARGO_MANIFEST_DIR"));
         let text = fs::read_to_string(path).unwrap();
-        // Of the module of a service, what is written by hand.
+        // Retain only the hand-written part of a service module.
         let blocks = text.split_inclusive('\n').scan(false, |own, line| {
             *own = if line.starts_with('\t') {
                 *own
@@ -60,15 +60,15 @@ fn commit_inventory(checkout: &Path) {
         });
         fs::write(folder.join(format!("{module}.tsv")), blocks.flatten().collect::<String>()).unwrap();
     }
-    let texts = ["some", "index", "config", "cloudcontrol", "cloudformation"]
+    let files = ["some", "index", "config", "cloudcontrol", "cloudformation"]
         .map(|module| (module, fs::read_to_string(folder.join(format!("{module}.tsv"))).unwrap()));
-    let inventory = Inventory::parse(texts.iter().map(|(module, text)| (*module, text.as_str()))).unwrap();
+    let inventory = Inventory::parse(files.iter().map(|(module, text)| (*module, text.as_str()))).unwrap();
     let lock = NameLock::default().after(&BTreeMap::new(), &inventory);
     fs::write(checkout.join("cf-schemas/names.lock"), lock.render()).unwrap();
 }
 
 #[test]
-fn a_breaking_change_is_reported_and_fails_where_asked() {
+fn breaking_change_is_reported_and_fails_on_request() {
     let checkout = checkout();
     let path = checkout.path();
     commit_inventory(path);
@@ -121,7 +121,7 @@ fn a_package_schema_can_be_the_base() {
 }
 
 #[test]
-fn bases_that_are_none_are_explained() {
+fn invalid_baselines_are_explained() {
     let checkout = checkout();
     let path = checkout.path();
     fs::write(path.join("empty.json"), "{}").unwrap();
@@ -136,14 +136,15 @@ fn bases_that_are_none_are_explained() {
         ),
         (
             "empty.json",
-            "error: empty.json: no package schema: it has no resources; name the whole file of a package schema, ",
+            "error: empty.json: not a package schema: it has no resources; specify a complete package schema, ",
         ),
-        ("cut.json", "error: cut.json: no JSON; name the whole file of a package schema, "),
-        ("cut.zst", "error: cut.zst: not compressed with zstd, or cut; name the whole file of a package schema, "),
+        ("cut.json", "error: cut.json: invalid JSON; specify a complete package schema, "),
+        ("cut.zst", "error: cut.zst: not compressed with zstd, or truncated; specify a complete package schema, "),
         ("schemas", "error: schemas: no inventory: the folder has no .tsv file with resources"),
         (
             "bad",
-            "error: bad/some.tsv:1: a block starts with function, resource, object or enum and its columns; restore",
+            "error: bad/some.tsv:1: a block must start with function, resource, object or enum and its columns; \
+             restore",
         ),
     ] {
         let (code, _, error) = run(path, &["report", "--against", base]);
@@ -180,7 +181,7 @@ fn generate_leaves_the_report_of_the_last_change() {
     let removed = "- `aws-native:some:Thing.size`\n";
     assert!(report().contains(removed), "{}", report());
     let (_, _, error) = run(path, &["generate", "--force"]);
-    assert!(error.ends_with("\n1 breaking change; named in generated/report/changes.md\n"), "{error}");
+    assert!(error.ends_with("\n1 breaking change; see generated/report/changes.md\n"), "{error}");
     assert_eq!(run(path, &["check"]).0, 0);
 
     // Once nothing differs any more, what was reported can still be read.

@@ -121,7 +121,7 @@ fn names_know_their_limits() {
     let (published, own) = of("AWS::IAM::Role", json!({"RoleName": {"type": "string"}}));
     assert_eq!(published, json!({"sdkName": "roleName", "minLength": 1, "maxLength": 64}));
     assert_eq!(own.map(|rule| (rule.min_length, rule.max_length)), Some((1, 64)));
-    // A suffix that the published metadata knows, with a limit that it does not know, and one that only the provider knows.
+    // One suffix is in the Go provider's metadata, without its limit; the other is only in ours.
     let fifo =
         |field: &str| Some(model::SuffixRule { field: field.to_owned(), equals: true, suffix: ".fifo".to_owned() });
     let (published, own) = of("AWS::SQS::Queue", json!({"QueueName": {"type": "string"}}));
@@ -142,12 +142,12 @@ fn names_know_their_limits() {
     let own = own.unwrap();
     assert_eq!((own.min_length, own.max_length), (3, 40));
     assert_eq!(own.form, model::NameForm { lower_case: true, separator: model::Separator::Underscore });
-    // Letters in a pattern without anchors; its lengths may be those of a part.
+    // An unanchored pattern constrains characters but not length.
     let (_, own) = of("AWS::Zoo::Cage", json!({"Name": {"type": "string", "pattern": "[a-z][a-z0-9-]{1,9}"}}));
     let own = own.unwrap();
     assert_eq!((own.min_length, own.max_length), (0, 0));
     assert_eq!(own.form, model::NameForm { lower_case: true, separator: model::Separator::Dash });
-    // A service that takes dashes although the pattern has none.
+    // The service accepts dashes although the pattern does not.
     let (_, own) = of("AWS::RDS::DBProxy", json!({"DBProxyName": {"type": "string", "pattern": "[0-z]*"}}));
     assert_eq!(own.map(|rule| rule.form), Some(model::NameForm::default()));
     // Enums and read-only properties take no generated name.
@@ -156,7 +156,7 @@ fn names_know_their_limits() {
 }
 
 #[test]
-fn idle_limits_of_names_are_noticed() {
+fn redundant_name_limits_are_reported() {
     let unused = |entry: &str, properties: Value| {
         let limits = format!("- {{ type: 'AWS::Zoo::Cage', property: Name, {entry}, link: l }}");
         let definitions = json!({"Long": {"type": "string", "maxLength": 64}});
@@ -175,20 +175,18 @@ fn idle_limits_of_names_are_noticed() {
     assert_eq!(unused("min: 1, max: 64", stating()), already(&["max", "min"]));
     assert_eq!(unused("min: 1, max: 63", stating()), already(&["min"]));
     assert_eq!(unused("separator: dash", silent()), already(&["separator"]));
-    // What is published needs an effect as well, there or at run time.
+    // A published limit must affect one of the two metadata formats.
     assert_eq!(unused("min: 1, max: 64, published: [lengths]", stating()), already(&["max", "min"]));
     assert_eq!(unused("max: 64, published: [lengths]", silent()), "");
     assert_eq!(unused("max: 64, published: [lengths]", referring()), "");
     assert_eq!(unused("max: 64", referring()), already(&["max"]));
-    // Lengths that older schemas leave out are allowed where the schema states them, and nowhere else.
+    // `stated` is allowed only for lengths that the schema declares.
     assert_eq!(unused("min: 1, max: 64, published: [lengths], stated: [min, max]", stating()), "");
     assert_eq!(unused("max: 64, stated: [max]", silent()), "the schema of AWS::Zoo::Cage does not state max");
 }
 
-/// No rule about sets.
 const NO_SETS: &str = "rules: []";
 
-/// Semantics from the texts of the three files.
 fn semantics(name_limits: &str, sets: &str, equality: &str) -> Semantics {
     Semantics::parse([("names.yaml", name_limits), ("sets.yaml", sets), ("equality.yaml", equality)]).unwrap()
 }
@@ -201,13 +199,13 @@ rules:
 exceptions:
   - { type: 'AWS::Zoo::Cage', path: Gate/GroupIds, reason: r, link: l }
 ";
-    let texts = json!({"type": "array", "items": {"type": "string"}});
+    let strings = json!({"type": "array", "items": {"type": "string"}});
     let output = run_with(
         semantics("[]", SETS, "[]"),
         [json!({"typeName": "AWS::Zoo::Cage", "properties": {
-            "SubnetIds": texts,
-            "OtherIds": texts,
-            "Gate": {"type": "object", "properties": {"GroupIds": texts, "SubnetIds": texts}},
+            "SubnetIds": strings,
+            "OtherIds": strings,
+            "Gate": {"type": "object", "properties": {"GroupIds": strings, "SubnetIds": strings}},
             "Doors": {"type": "array", "items": {"type": "object", "properties": {
                 "SubnetIds": {"type": "array", "items": {"type": "integer"}}}}},
         }})],
@@ -217,13 +215,13 @@ exceptions:
     let unused: Vec<String> = output.unused.iter().map(ToString::to_string).collect();
     assert_eq!(
         unused,
-        ["sets.yaml:3:26: no schema has a list of texts GroupIds that it does not call unordered; fix or remove \
+        ["sets.yaml:3:26: no schema has an ordered list named GroupIds; fix or remove \
              the entry"]
     );
 }
 
 #[test]
-fn hints_of_equality_fit_types_and_inputs() {
+fn equality_hints_apply_to_matching_inputs() {
     const EQUALITY: &str = "
 - { hint: arn-or-id, names: [KeyId, Absent], reason: r, link: l }
 - { hint: number-as-text, paths: [{ type: 'AWS::Zoo::Cage', path: Gates/*/KeyId }], reason: r, link: l }
@@ -242,7 +240,7 @@ fn hints_of_equality_fit_types_and_inputs() {
     let expected = [
         ("gates/*/keyId".to_owned(), model::EqualityHint::NumberAsText),
         ("keyId".to_owned(), model::EqualityHint::ArnOrId),
-        // What the schema lists in any letter case.
+        // A case-insensitive enum.
         ("modes/*".to_owned(), model::EqualityHint::CaseInsensitive),
     ];
     assert_eq!(view(&output, "AWS::Zoo::Cage").equality, expected);
@@ -255,7 +253,7 @@ fn hints_of_equality_fit_types_and_inputs() {
 }
 
 #[test]
-fn entries_that_say_what_the_schema_says_are_found() {
+fn unused_entries_have_locations() {
     let limits = "- { type: 'AWS::Zoo::Cage', property: Name, min: 2, max: 9, link: l }\n";
     let limits = format!("{limits}- {{ type: 'AWS::Zoo::Gate', property: Name, max: 9, link: l }}\n");
     let output = run_with(

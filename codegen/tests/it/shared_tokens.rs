@@ -12,13 +12,13 @@ fn resource(name: &str, properties: Value) -> Value {
 }
 
 #[test]
-fn the_last_resource_by_name_decides_what_is_published() {
+fn last_resource_defines_shared_type() {
     let a = resource("Ant", json!({"Opts": {"properties": {"Legs": {"type": "integer"}}}}));
     let b = resource("Bee", json!({"Opts": {"properties": {"Wings": {"type": "integer"}}}}));
     for documents in [[a.clone(), b.clone()], [b, a]] {
         let output = run(documents);
         assert_eq!(members(&output, "OptsProperties"), ["wings integer"]);
-        // The provider knows each resource's own members nevertheless.
+        // The metadata still has each resource's own properties.
         let ant = view(&output, "AWS::Zoo::Ant");
         assert_eq!(ant.types[0].token, "aws-native:zoo:OptsProperties");
         assert_eq!(ant.types[0].properties[0].cfn_name, "Legs");
@@ -42,7 +42,7 @@ fn an_enum_with_other_members_gets_a_name_of_its_own() {
 }
 
 #[test]
-fn an_inline_object_that_is_visited_often_is_viewed_once() {
+fn repeated_inline_object_is_deduplicated() {
     let list = json!({"type": "array", "items": {"properties": {"K": {"type": "string"}}}});
     let mut document = resource("Ant", json!({"A": {"$ref": "#/definitions/L"}, "B": {"$ref": "#/definitions/L"}}));
     document["definitions"] = json!({"L": list});

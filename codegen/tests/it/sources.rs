@@ -1,4 +1,4 @@
-//! Folders and archives that people name, alone and several together.
+//! Local schema sources, alone and merged.
 
 use crate::checkout;
 
@@ -20,7 +20,7 @@ fn read(checkout: &Path, path: &str) -> String {
 }
 
 #[test]
-fn an_archive_is_as_good_as_a_folder() {
+fn archive_and_folder_give_same_output() {
     let checkout = checkout();
     let at = |path: &str| checkout.path().join(path);
     let entries = ["a.json", "b.json", "c.json"].map(|name| (name, fs::read(at("schemas").join(name)).unwrap()));
@@ -35,7 +35,7 @@ fn an_archive_is_as_good_as_a_folder() {
 }
 
 #[test]
-fn regions_are_united_and_the_first_wins() {
+fn regions_are_merged_in_order() {
     let checkout = checkout();
     let zip = |path: &str, entries: &[(&str, String)]| write(&checkout.path().join(path), &archive(entries));
     zip(
@@ -53,7 +53,7 @@ fn regions_are_united_and_the_first_wins() {
     let (success, error) = generate(checkout.path(), &["us-east-1.zip", "eu-west-1=west.zip"]);
     assert!(success, "{error}");
     assert!(error.contains("3 types in 2 sources: 1 differ, 1 are not in all\n"), "{error}");
-    assert!(error.contains("; no schema left out; "), "{error}");
+    assert!(error.contains("; no schema skipped; "), "{error}");
     let service = read(checkout.path(), "generated/src/services/some.rs");
     assert!(service.contains("fromEast") && !service.contains("fromWest"));
     let report: Value = serde_json::from_str(&read(checkout.path(), "generated/report/regions.json")).unwrap();
@@ -70,7 +70,7 @@ fn regions_are_united_and_the_first_wins() {
     assert!(show("AWS::Some::Late").contains("only in eu-west-1\n"), "{}", show("AWS::Some::Late"));
     assert!(show("AWS::Some::Thing").contains("everywhere (2 regions)\n"));
 
-    // The other way round, and back to one source: nothing of a merge stays.
+    // Reverse the order, then use one source: the merge report is removed.
     assert!(generate(checkout.path(), &["eu-west-1=west.zip", "us-east-1.zip"]).0);
     assert!(read(checkout.path(), "generated/src/services/some.rs").contains("fromWest"));
     assert!(generate(checkout.path(), &["west.zip"]).0);
@@ -78,28 +78,22 @@ fn regions_are_united_and_the_first_wins() {
 }
 
 #[test]
-fn options_that_contradict_each_other_are_refused() {
+fn conflicting_options_are_rejected() {
     let checkout = checkout();
     let check = |arguments: &[&str], expected: &str| {
         let (success, _, error) = run(checkout.path(), arguments);
         assert!(!success);
         assert_eq!(error, format!("error: {expected}\n"));
     };
-    check(&["generate", "--region", "eu-west-1"], "--region says which archives of AWS to take; it needs --source aws");
-    check(
-        &["generate", "--source", "schemas", "--region", "eu-west-1"],
-        "--region says which archives of AWS to take; it needs --source aws",
-    );
-    check(
-        &["fetch", "--source", "schemas"],
-        "only the pinned schemas and those of --source aws are fetched; what was named is here already",
-    );
+    check(&["generate", "--region", "eu-west-1"], "--region requires --source aws");
+    check(&["generate", "--source", "schemas", "--region", "eu-west-1"], "--region requires --source aws");
+    check(&["fetch", "--source", "schemas"], "nothing to fetch: the specified sources are local");
     check(
         &["generate", "--source", "eu-west-1=schemas", "--source", "eu-west-1.zip"],
-        "two sources are called eu-west-1; name each region once, with REGION=PATH where the file name misleads",
+        "two sources are called eu-west-1; specify each region once, using REGION=PATH if the file name is misleading",
     );
     check(
         &["export", "schema", "--source", "aws", "--region", "nowhere"],
-        "\"nowhere\" is no name of a region, such as us-east-1",
+        "\"nowhere\" is not a region name, such as us-east-1",
     );
 }

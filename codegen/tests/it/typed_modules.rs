@@ -1,6 +1,6 @@
-//! The text of typed modules: `typed_modules/zoo.rs` is what the schemas here become.
+//! Golden test of the typed modules.
 //!
-//! `ACCEPT=1 cargo test -p codegen --test it typed_modules` rewrites it.
+//! `ACCEPT=1 cargo test -p codegen --test it typed_modules` rewrites `typed_modules/zoo.rs`.
 #![allow(clippy::disallowed_methods, reason = "a golden is rewritten by an explicit switch")]
 
 use crate::common;
@@ -55,7 +55,7 @@ fn the_order_of_schemas_does_not_matter() {
     assert_eq!(zoo(cage(), keeper()), zoo(keeper(), cage()));
 }
 
-/// What no comment may hold is in the literals alone, and there as an escape.
+/// Characters that are invalid in comments are escaped.
 #[test]
 fn values_with_odd_characters_make_valid_comments() {
     let odd = ["a\rb", "a\nb", "*/", "\u{202e}x", "\u{2066}", "tab\t", "\u{0}", "`", "\"\"\""];

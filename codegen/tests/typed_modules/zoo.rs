@@ -31,7 +31,7 @@ pub mod cage {
         pub type_: Option<CageType>,
         /// `Weight`
         pub weight: Option<Number>,
-        /// Members that the schema does not know.
+        /// Properties that the schema does not declare.
         pub other: BTreeMap<String, Value>,
     }
     members!(
@@ -44,7 +44,7 @@ pub mod cage {
         CageLock(CageLock),
         String(String),
         List(Vec<i64>),
-        /// A value that fits nothing else.
+        /// A value that matches no other variant.
         Other(Value),
     }
     arms!(CagePick; CageLock, String, List,);
@@ -59,7 +59,7 @@ pub mod cage {
         OtherValue,
         /// `*`
         Asterisk,
-        /// A value that the schema does not know.
+        /// A value that the schema does not list.
         Other(String),
     }
     values!(
@@ -69,7 +69,7 @@ pub mod cage {
     pub struct OptionsProperties {
         /// `Deep`
         pub deep: Option<bool>,
-        /// Members that the schema does not know.
+        /// Properties that the schema does not declare.
         pub other: BTreeMap<String, Value>,
     }
     members!(OptionsProperties; deep = "Deep",);
@@ -79,7 +79,7 @@ pub mod cage {
         pub mode: Option<CageMode>,
         /// `Secret` (write-only)
         pub secret: Option<String>,
-        /// Members that the schema does not know.
+        /// Properties that the schema does not declare.
         pub other: BTreeMap<String, Value>,
     }
     members!(CageLock; mode = "Mode", secret = "Secret",);
@@ -90,7 +90,7 @@ pub mod cage {
         A,
         /// `B`
         B,
-        /// A value that the schema does not know.
+        /// A value that the schema does not list.
         Other(String),
     }
     values!(CageMode; A = "A", B = "B",);
@@ -106,7 +106,7 @@ pub mod cage {
         pub modes: Option<Vec<CageMode>>,
         /// `Neighbors`
         pub neighbors: Option<Vec<CageRoom>>,
-        /// Members that the schema does not know.
+        /// Properties that the schema does not declare.
         pub other: BTreeMap<String, Value>,
     }
     members!(
@@ -126,7 +126,7 @@ pub mod keeper {
         pub shift: Option<String>,
         /// `Shift_`
         pub shift_2: Option<Keeper2>,
-        /// Members that the schema does not know.
+        /// Properties that the schema does not declare.
         pub other: BTreeMap<String, Value>,
     }
     members!(Keeper; options = "Options", shift = "Shift", shift_2 = "Shift_",);
@@ -134,7 +134,7 @@ pub mod keeper {
     pub struct OptionsProperties {
         /// `Tall`
         pub tall: Option<bool>,
-        /// Members that the schema does not know.
+        /// Properties that the schema does not declare.
         pub other: BTreeMap<String, Value>,
     }
     members!(OptionsProperties; tall = "Tall",);
@@ -142,7 +142,7 @@ pub mod keeper {
     pub struct Keeper2 {
         /// `Name`
         pub name: Option<String>,
-        /// Members that the schema does not know.
+        /// Properties that the schema does not declare.
         pub other: BTreeMap<String, Value>,
     }
     members!(Keeper2; name = "Name",);

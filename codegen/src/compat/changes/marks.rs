@@ -1,4 +1,4 @@
-//! Create-only, read-only and write-only paths: what became so, and what no longer is.
+//! Compares create-only, read-only and write-only paths.
 
 use super::{Base, Change, Kind};
 use crate::compat::inventory::{Inventory, Members, ResourceFacts, TypeFacts, tokens_in};
@@ -13,7 +13,7 @@ pub(super) fn changes(
 ) -> Vec<Change> {
     let mut changes = Vec::new();
     let mut compare = |old_paths: &BTreeSet<String>, new_paths: &BTreeSet<String>, became: Kind, ceased: Kind| {
-        // What came or went together with its property is no change of a mark.
+        // Ignore paths that were added or removed together with their property.
         let newly = new_paths.difference(old_paths).filter(|path| exists(before, old, path));
         changes.extend(newly.map(|path| Change::new(became, token).at(path)));
         let no_longer = old_paths.difference(new_paths).filter(|path| exists(after, new, path));
@@ -36,7 +36,7 @@ pub(super) fn changes(
     changes
 }
 
-/// Whether a path leads to something, or to where nothing is known about the members.
+/// Whether a path resolves to a property or enters an untyped value.
 fn exists(inventory: &Inventory, resource: &ResourceFacts, path: &str) -> bool {
     let mut members: Option<&Members> = Some(&resource.properties);
     for segment in path.split('/').filter(|segment| *segment != "*") {

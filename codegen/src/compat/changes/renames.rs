@@ -1,4 +1,4 @@
-//! Names that look removed and added although they are the same thing under another name.
+//! Detects renamed resources and types.
 
 use crate::compat::inventory::{Inventory, Members, TypeFacts, tokens_in};
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) struct Renames {
     /// Resources: the same CloudFormation type has another token.
     pub resources: BTreeMap<String, String>,
-    /// Types: a property that refers to the one, which is gone, now refers to the other, which is new.
+    /// Types: a property that referred to a removed type now refers to a new one.
     pub types: BTreeMap<String, String>,
 }
 
@@ -16,7 +16,7 @@ impl Renames {
     pub(super) fn find(before: &Inventory, after: &Inventory) -> Renames {
         let mut renames = Renames { resources: resources(before, after), types: BTreeMap::new() };
         let mut taken: BTreeSet<String> = BTreeSet::new();
-        // A renamed type may be what leads to the next one, so this looks again until nothing new turns up.
+        // Iterate to a fixed point, because one rename can reveal another.
         loop {
             let mut found: BTreeMap<String, String> = BTreeMap::new();
             for (old, new) in renames.pairs(before, after) {
@@ -47,7 +47,7 @@ impl Renames {
         }
     }
 
-    /// The properties of everything that exists before and after, under whatever name.
+    /// Pairs the properties of everything present in both versions.
     fn pairs<'i>(
         &self,
         before: &'i Inventory,
@@ -63,7 +63,7 @@ impl Renames {
                 _ => None,
             }
         });
-        // Collected, so that what is found on the way can be noted.
+        // Collect to release the borrow of `self`.
         resources.chain(types).collect::<Vec<_>>().into_iter()
     }
 }

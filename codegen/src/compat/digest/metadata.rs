@@ -1,4 +1,4 @@
-//! The facts of the runtime metadata in its published JSON layout.
+//! The facts of the runtime metadata in the Go provider's format.
 //!
 //! | kind | line |
 //! |---|---|
@@ -9,21 +9,21 @@
 //! | `AN` | `AN resource property shortest longest`, 0 for no limit |
 //! | `PI` | `PI resource identifiers`, joined with bars |
 
-use super::{Line, members, texts};
+use super::{Line, members, strings};
 use serde_json::Value;
 
-/// Kind of line and the list of paths that it repeats.
+/// Line kinds and their path lists.
 const PATHS: &[(&str, &str)] =
     &[("CO", "createOnly"), ("RO", "readOnly"), ("WO", "writeOnly"), ("UC", "unorderedCollections")];
 
-/// All facts of the metadata, sorted. A document that is no metadata has none.
+/// Returns the sorted facts of the metadata. Any other document has none.
 pub fn lines(document: &Value) -> Vec<Line> {
     let mut lines = Vec::new();
     for (token, resource) in members(document, "resources") {
         let text = |key: &str, default: &'static str| resource.get(key).and_then(Value::as_str).unwrap_or(default);
         lines.push(Line::new("N", token, &[text("cf", "-")]));
         for (kind, key) in PATHS {
-            lines.extend(texts(resource, key).map(|path| Line::new(kind, token, &[path])));
+            lines.extend(strings(resource, key).map(|path| Line::new(kind, token, &[path])));
         }
         for (sdk, cfn) in members(resource, "irreversibleNames") {
             lines.push(Line::new("IR", token, &[sdk, cfn.as_str().unwrap_or_default()]));
@@ -34,7 +34,7 @@ pub fn lines(document: &Value) -> Vec<Line> {
             let name = rule.get("sdkName").and_then(Value::as_str).unwrap_or_default();
             lines.push(Line::new("AN", token, &[name, &limit("minLength"), &limit("maxLength")]));
         }
-        let identifier: Vec<_> = texts(resource, "primaryIdentifier").collect();
+        let identifier: Vec<_> = strings(resource, "primaryIdentifier").collect();
         lines.push(Line::new("PI", token, &[&identifier.join("|")]));
     }
     for (token, ty) in members(document, "types") {
@@ -61,7 +61,7 @@ mod tests {
             }},
             "types": {"aws-native:zoo:T": {"irreversibleNames": {"vpcId": "VPCId"}}}
         });
-        let texts: Vec<_> = lines(&document).into_iter().map(|line| line.text).collect();
+        let strings: Vec<_> = lines(&document).into_iter().map(|line| line.text).collect();
         let expected = [
             "AN aws-native:zoo:Cage name 0 9",
             "CO aws-native:zoo:Cage a",
@@ -74,6 +74,6 @@ mod tests {
             "UC aws-native:zoo:Cage d",
             "WO aws-native:zoo:Cage c",
         ];
-        assert_eq!(texts, expected);
+        assert_eq!(strings, expected);
     }
 }

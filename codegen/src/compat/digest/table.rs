@@ -1,6 +1,6 @@
-//! The digests of a run as a text that two runs can be compared by: per kind of fact, per list of tokens, per module.
+//! Renders digests by kind of fact, token section and module.
 
-use super::{Line, digest, hex, members, metadata};
+use super::{Line, digest, members, metadata};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,13 +9,12 @@ use std::fmt::Write as _;
 /// The kinds of facts of the package schema, then those of the metadata.
 const KINDS: &[&str] = &["O", "I", "Q", "A", "B", "T", "E", "N", "CO", "RO", "WO", "IR", "TI", "TG", "AN", "PI", "UC"];
 
-/// How many hexadecimal digits of a module's digest are shown.
+/// Length of a module's digest.
 const MODULE_DIGITS: usize = 8;
 
-/// The table for a package schema and its runtime metadata, both in their published JSON forms; tab-separated, in three
-/// parts: kind, number of lines and digest; kind of token, number and digest; module and digest.
+/// Renders the tab-separated digest table of a package schema and its metadata.
 ///
-/// What the package brings itself is left out; the shared tag types are counted among the types.
+/// Hand-written tokens are excluded, except for the shared tag types.
 pub fn table(package: &Value, document: &Value) -> String {
     let mut lines: Vec<Line> = super::lines(package).into_iter().filter(Line::is_generated).collect();
     let mut text = String::from("# facts: kind, lines, SHA-256\n");
@@ -51,14 +50,7 @@ fn counts(section: &str, token: &str) -> bool {
 
 /// The SHA-256 of the tokens with line feeds between them.
 fn joined(tokens: BTreeSet<&str>) -> String {
-    let mut hash = Sha256::new();
-    for (index, token) in tokens.into_iter().enumerate() {
-        if index > 0 {
-            hash.update("\n");
-        }
-        hash.update(token);
-    }
-    hex(hash)
+    hex::encode(Sha256::digest(Vec::from_iter(tokens).join("\n")))
 }
 
 #[cfg(test)]

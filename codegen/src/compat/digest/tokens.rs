@@ -1,8 +1,7 @@
-//! One short digest per token: `codegen/compat/digests.tsv`, the guard of what programs depend on.
+//! Per-token digests (`codegen/compat/digests.tsv`), which detect unintended API changes.
 //!
-//! A token's digest covers the facts of [`lines`](super::lines) about it and what else its properties say (defaults,
-//! secrets, names in one SDK alone); texts for people are left out. One more row, [`PACKAGE`], covers everything beside
-//! resources, types and functions.
+//! A digest covers the token's [`lines`](super::lines), defaults, secret flags and language overrides, but not
+//! descriptions.
 
 use super::{Line, digest};
 use serde_json::Value;
@@ -12,20 +11,21 @@ use std::fmt::Write as _;
 /// The row of the header, the configuration and the provider.
 pub const PACKAGE: &str = "package";
 
-/// What all tokens start with; rows leave it out.
+/// Omitted from the rows.
 const PREFIX: &str = "aws-native:";
 
-/// How many hexadecimal digits of a digest are kept.
+/// Length of a digest.
 const DIGITS: usize = 8;
 
-/// Members of a property that the lines of facts tell already, and texts.
-const TOLD: &[&str] = &["$ref", "additionalProperties", "description", "items", "oneOf", "replaceOnChanges", "type"];
+/// Descriptions, and property keys that the fact lines already cover.
+const IGNORED_KEYS: &[&str] =
+    &["$ref", "additionalProperties", "description", "items", "oneOf", "replaceOnChanges", "type"];
 
-/// Where resources, types and functions have properties.
+/// JSON pointers of the property maps.
 const PROPERTIES: &[&str] =
     &["/properties", "/inputProperties", "/inputs/properties", "/outputs/properties", "/listInputs/properties"];
 
-/// Digest by token, without the package's name, of a package schema in its JSON form.
+/// Returns each token's digest, keyed without the package name.
 pub fn digests(package: &Value) -> BTreeMap<String, String> {
     let mut facts: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for Line { text, subject, .. } in super::lines(package) {
@@ -34,7 +34,7 @@ pub fn digests(package: &Value) -> BTreeMap<String, String> {
     for section in ["resources", "types", "functions"] {
         for (token, value) in super::members(package, section) {
             let more = facts.entry(token.clone()).or_default();
-            untold(value, more);
+            extra_attributes(value, more);
         }
     }
     let short = |lines: &[String]| {
@@ -50,12 +50,13 @@ pub fn digests(package: &Value) -> BTreeMap<String, String> {
     rows
 }
 
-/// What a resource, type or function says beyond the lines of facts, a line each.
-fn untold(value: &Value, lines: &mut Vec<String>) {
+/// Appends the attributes that the fact lines do not cover.
+fn extra_attributes(value: &Value, lines: &mut Vec<String>) {
     for list in PROPERTIES {
         let properties = value.pointer(list).and_then(Value::as_object);
         for (name, property) in properties.into_iter().flatten() {
-            let more = property.as_object().into_iter().flatten().filter(|(key, _)| !TOLD.contains(&key.as_str()));
+            let more =
+                property.as_object().into_iter().flatten().filter(|(key, _)| !IGNORED_KEYS.contains(&key.as_str()));
             lines.extend(more.map(|(key, value)| format!("{list}/{name}/{key} {value}")));
         }
     }
@@ -64,7 +65,7 @@ fn untold(value: &Value, lines: &mut Vec<String>) {
     }
 }
 
-/// Everything beside resources, types and functions as one line of JSON without texts.
+/// Serializes everything except resources, types, functions and descriptions.
 fn header(package: &Value) -> String {
     let mut header = package.clone();
     if let Some(members) = header.as_object_mut() {
@@ -86,7 +87,7 @@ fn header(package: &Value) -> String {
     header.to_string()
 }
 
-/// The rows as the text of the file: token, tab, digest.
+/// Renders the digest file.
 pub fn write(digests: &BTreeMap<String, String>) -> String {
     let mut text = String::from("# Digest of every token of the package schema; `make accept` rewrites this file.\n");
     for (token, digest) in digests {
@@ -95,21 +96,21 @@ pub fn write(digests: &BTreeMap<String, String>) -> String {
     text
 }
 
-/// Reads the text of the file; lines of any other form are skipped.
+/// Parses the digest file, skipping malformed lines.
 pub fn read(text: &str) -> BTreeMap<String, String> {
     let rows = text.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('\t'));
     rows.map(|(token, digest)| (token.to_owned(), digest.to_owned())).collect()
 }
 
-/// What differs between accepted digests and those of a run: `added`, `removed` or `changed`, and the token.
+/// Lists the added, removed and changed tokens.
 pub fn differences(accepted: &BTreeMap<String, String>, found: &BTreeMap<String, String>) -> Vec<String> {
-    let gone = accepted.keys().filter(|token| !found.contains_key(*token)).map(|token| format!("removed {token}"));
+    let removed = accepted.keys().filter(|token| !found.contains_key(*token)).map(|token| format!("removed {token}"));
     let other = found.iter().filter_map(|(token, digest)| match accepted.get(token) {
         Some(known) if known == digest => None,
         Some(_) => Some(format!("changed {token}")),
         None => Some(format!("added {token}")),
     });
-    let mut differences: Vec<String> = gone.chain(other).collect();
+    let mut differences: Vec<String> = removed.chain(other).collect();
     differences.sort_unstable();
     differences
 }
@@ -128,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn what_programs_see_changes_the_digest_and_texts_do_not() {
+    fn digest_covers_api_but_not_descriptions() {
         let base = digests(&package(json!({"type": "string"}), json!({})));
         let check = |property: Value, provider: Value, expected: &[&str]| {
             assert_eq!(differences(&base, &digests(&package(property.clone(), provider))), expected, "{property}");
@@ -142,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_reads_back_and_differences_are_named() {
+    fn file_round_trips_and_differences_are_listed() {
         let rows = |rows: &[(&str, &str)]| -> BTreeMap<String, String> {
             rows.iter().map(|(token, digest)| ((*token).to_owned(), (*digest).to_owned())).collect()
         };

@@ -1,4 +1,4 @@
-//! The inventory as text: one file per module, one block of lines per token.
+//! The file format of the inventory: one file per module, one block of lines per token.
 //!
 //! A block starts with a line of its own and has an indented line per property or enum member:
 //!
@@ -13,8 +13,8 @@
 //!     Enabled         Enabled
 //! ```
 //!
-//! (with tabs). Columns of a property: SDK name; type; flags; CloudFormation name, where it is not the SDK name with a
-//! capital. Columns of a member: value; name. Tokens of the file's own module stand without package and module.
+//! Columns are tab-separated. Those of a property: SDK name; type; flags; CloudFormation name, unless derivable by adding a
+//! capital. Columns of a member: value; name. Tokens of the file's own module are unqualified.
 
 use super::{Inventory, Members, PropertyFacts, ResourceFacts, TypeFacts, module_of};
 use crate::compat::tsv::{escape, unescape};
@@ -25,49 +25,49 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-/// The name of the file, without its ending, that says what is left out; no module is called so.
+/// File stem of the list of skipped schemas, which cannot collide with a module.
 pub const LEFT_OUT: &str = "_left-out";
 
 /// The first line of every file.
 const HEADER: &str = "# Written by `make generate`; the columns are described in codegen/src/inventory/text.rs.\n";
 
-/// A file that is no inventory.
+/// A malformed inventory file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{file}:{line}: {reason}; restore it from version control")]
 pub struct InventoryError {
     /// The file.
     pub file: String,
-    /// The line, counted from one.
+    /// One-based line number.
     pub line: usize,
-    /// What is wrong with it.
+    /// The problem.
     pub reason: &'static str,
 }
 
 impl Inventory {
-    /// The texts by file name without its ending: one per module, and [`LEFT_OUT`].
+    /// Serializes the inventory by file stem: one file per module, and [`LEFT_OUT`].
     pub fn texts(&self) -> BTreeMap<String, String> {
-        let mut texts: BTreeMap<&str, String> = BTreeMap::new();
+        let mut files: BTreeMap<&str, String> = BTreeMap::new();
         for token in &self.functions {
-            let _ = writeln!(text_of(&mut texts, token), "function\t{}", escape(own_name(token)));
+            let _ = writeln!(text_of(&mut files, token), "function\t{}", escape(own_name(token)));
         }
         for (token, facts) in &self.resources {
-            resource(text_of(&mut texts, token), token, facts);
+            resource(text_of(&mut files, token), token, facts);
         }
         for (token, facts) in &self.types {
-            named_type(text_of(&mut texts, token), token, facts);
+            named_type(text_of(&mut files, token), token, facts);
         }
-        let left_out = text_at(&mut texts, LEFT_OUT);
+        let left_out = text_at(&mut files, LEFT_OUT);
         for (name, reason) in &self.left_out {
             let _ = writeln!(left_out, "{}\t{}", escape(name), escape(reason));
         }
-        texts.into_iter().map(|(module, text)| (module.to_owned(), text)).collect()
+        files.into_iter().map(|(module, text)| (module.to_owned(), text)).collect()
     }
 
-    /// Reads what [`Inventory::texts`] wrote: pairs of file name without ending and text.
+    /// Parses pairs of file stem and contents.
     ///
     /// # Errors
     ///
-    /// [`InventoryError`] names the first line that has another form, or a name that is there twice.
+    /// [`InventoryError`] locates the first malformed line or duplicate name.
     pub fn parse<'t>(files: impl IntoIterator<Item = (&'t str, &'t str)>) -> Result<Inventory, InventoryError> {
         let mut inventory = Inventory::default();
         for (module, text) in files {
@@ -84,7 +84,7 @@ impl Inventory {
             }
             if !text.is_empty() && !text.ends_with('\n') {
                 let (file, line) = (format!("{module}.tsv"), text.lines().count());
-                return Err(InventoryError { file, line, reason: "the last line is cut off" });
+                return Err(InventoryError { file, line, reason: "the last line is truncated" });
             }
         }
         Ok(inventory)
@@ -96,7 +96,7 @@ impl Inventory {
                 self.left_out.insert(name.to_string(), reason.to_string());
                 Ok(())
             }
-            _ => Err("a line of what is left out has a name and a reason"),
+            _ => Err("expected a type name and a skip reason"),
         }
     }
 
@@ -106,7 +106,7 @@ impl Inventory {
         }
         let fields = fields(line)?;
         let token = |name: &str| format!("{PACKAGE}:{module}:{name}");
-        let (now, was_there) = match fields.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
+        let (now, is_duplicate) = match fields.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
             ["function", name] => (Block::None, !self.functions.insert(token(name))),
             ["resource", name, cfn_type, getter, identifier] => {
                 let given = |text: &str| (text != NONE).then(|| text.to_owned());
@@ -126,14 +126,14 @@ impl Inventory {
             ["enum", name] => {
                 (Block::Type(token(name)), self.types.insert(token(name), TypeFacts::Enum(LiteMap::new())).is_some())
             }
-            _ => return Err("a block starts with function, resource, object or enum and its columns"),
+            _ => return Err("a block must start with function, resource, object or enum and its columns"),
         };
         *block = now;
-        once(was_there)
+        reject_duplicate(is_duplicate)
     }
 
     fn read_member(&mut self, module: &str, fields: &[Cow<'_, str>], block: &Block) -> Result<(), &'static str> {
-        let orphan = "an indented line stands below a resource, an object or an enum";
+        let orphan = "an indented line must follow a resource, an object or an enum";
         match block {
             Block::None => Err(orphan),
             Block::Resource(token) => {
@@ -149,11 +149,11 @@ impl Inventory {
                         "create-only" => drop(facts.create_only.insert(path)),
                         "read-only" => drop(facts.read_only.insert(path)),
                         "write-only" => drop(facts.write_only.insert(path)),
-                        _ => return Err("a property of a resource has no such flag"),
+                        _ => return Err("unknown flag for a resource property"),
                     }
                 }
                 let is_path = property.ty == PATH;
-                once(!is_path && facts.properties.insert(name, property).is_some())
+                reject_duplicate(!is_path && facts.properties.insert(name, property).is_some())
             }
             Block::Type(token) => match (self.types.get_mut(token).ok_or(orphan)?, fields) {
                 (TypeFacts::Object(members), _) => {
@@ -163,13 +163,13 @@ impl Inventory {
                             NONE => {}
                             "required" => property.required = true,
                             "replaces" => property.replaces = true,
-                            _ => return Err("a member of an object has no such flag"),
+                            _ => return Err("unknown flag for an object property"),
                         }
                     }
-                    once(members.insert(name, property).is_some())
+                    reject_duplicate(members.insert(name, property).is_some())
                 }
                 (TypeFacts::Enum(members), [value, name]) => {
-                    once(members.insert(value.to_string(), name.to_string()).is_some())
+                    reject_duplicate(members.insert(value.to_string(), name.to_string()).is_some())
                 }
                 (TypeFacts::Enum(_), _) => Err("a member of an enum has a value and a name"),
             },
@@ -177,28 +177,28 @@ impl Inventory {
     }
 }
 
-/// Stands for what is absent: a CloudFormation type, a getter, an identifier, flags.
+/// Placeholder for an empty column.
 const NONE: &str = "-";
 
-/// Stands for the type where a line is about a path, not about a property.
+/// The type column of a nested path.
 const PATH: &str = "-";
 
-/// What the indented lines belong to.
+/// The block that indented lines belong to.
 enum Block {
     None,
     Resource(String),
     Type(String),
 }
 
-fn once(was_there: bool) -> Result<(), &'static str> {
-    if was_there { Err("duplicate name") } else { Ok(()) }
+fn reject_duplicate(is_duplicate: bool) -> Result<(), &'static str> {
+    if is_duplicate { Err("duplicate name") } else { Ok(()) }
 }
 
 fn fields(line: &str) -> Result<Vec<Cow<'_, str>>, &'static str> {
-    line.split('\t').map(|field| unescape(field).ok_or("an unknown escape")).collect()
+    line.split('\t').map(|field| unescape(field).ok_or("unknown escape sequence")).collect()
 }
 
-/// Name, facts without flags, and flags.
+/// Parses a property line into its name, facts and unparsed flags.
 fn property<'f>(module: &str, fields: &'f [Cow<'_, str>]) -> Result<(String, PropertyFacts, &'f str), &'static str> {
     let (name, ty, flags, cfn_name) = match fields {
         [name, ty] => (name, ty, NONE, None),
@@ -218,12 +218,12 @@ fn property<'f>(module: &str, fields: &'f [Cow<'_, str>]) -> Result<(String, Pro
     Ok((name.to_string(), facts, flags))
 }
 
-fn text_of<'t, 'k>(texts: &'t mut BTreeMap<&'k str, String>, token: &'k str) -> &'t mut String {
-    text_at(texts, module_of(token))
+fn text_of<'t, 'k>(files: &'t mut BTreeMap<&'k str, String>, token: &'k str) -> &'t mut String {
+    text_at(files, module_of(token))
 }
 
-fn text_at<'t, 'k>(texts: &'t mut BTreeMap<&'k str, String>, module: &'k str) -> &'t mut String {
-    texts.entry(module).or_insert_with(|| HEADER.to_owned())
+fn text_at<'t, 'k>(files: &'t mut BTreeMap<&'k str, String>, module: &'k str) -> &'t mut String {
+    files.entry(module).or_insert_with(|| HEADER.to_owned())
 }
 
 /// The last part of a token.
@@ -279,7 +279,7 @@ fn named_type(text: &mut String, token: &str, facts: &TypeFacts) {
     }
 }
 
-/// One property, or one path where there is no property.
+/// Writes the line of a property or nested path.
 fn line(text: &mut String, module: &str, name: &str, property: Option<&PropertyFacts>, flags: &[(&str, bool)]) {
     let ty = property.map_or_else(
         || PATH.to_owned(),
@@ -303,7 +303,7 @@ fn line(text: &mut String, module: &str, name: &str, property: Option<&PropertyF
     text.push('\n');
 }
 
-/// The type with each of its tokens, which stand behind `#`, replaced.
+/// Replaces each `#token` in a type.
 pub(crate) fn map_tokens(ty: &str, replace: impl Fn(&str) -> String) -> String {
     let mut text = String::with_capacity(ty.len());
     let mut rest = ty;
@@ -372,8 +372,8 @@ mod tests {
 
     #[test]
     fn one_block_per_token() {
-        let texts = example().texts();
-        let modules: Vec<&str> = texts.keys().map(String::as_str).collect();
+        let files = example().texts();
+        let modules: Vec<&str> = files.keys().map(String::as_str).collect();
         assert_eq!(modules, ["_left-out", "index", "s3"]);
         let expected = "resource\tBucket\tAWS::S3::Bucket\tgetBucket\tbucketName|rules/*/id\n\
             \tbucketName\tstring\trequired,always,create-only\n\
@@ -388,34 +388,34 @@ mod tests {
             \t\\e\tEmpty\n\
             \t*\t\\e\n\
             \ta\\tb\tAb\n";
-        assert_eq!(texts["s3"], format!("{HEADER}{expected}"));
-        assert_eq!(texts["index"], format!("{HEADER}function\tgetRegion\nresource\tThing\t-\t-\t-\n"));
-        assert_eq!(texts["_left-out"], format!("{HEADER}AWS::A::B\tno read handler\n"));
+        assert_eq!(files["s3"], format!("{HEADER}{expected}"));
+        assert_eq!(files["index"], format!("{HEADER}function\tgetRegion\nresource\tThing\t-\t-\t-\n"));
+        assert_eq!(files["_left-out"], format!("{HEADER}AWS::A::B\tno read handler\n"));
     }
 
     #[test]
-    fn texts_come_back() {
-        let texts = example().texts();
-        let read = Inventory::parse(texts.iter().map(|(module, text)| (module.as_str(), text.as_str())));
+    fn inventory_round_trips() {
+        let files = example().texts();
+        let read = Inventory::parse(files.iter().map(|(module, text)| (module.as_str(), text.as_str())));
         assert_eq!(read, Ok(example()));
     }
 
     #[test]
-    fn other_texts_are_refused_by_line() {
+    fn malformed_inventory_reports_line() {
         for (text, line, reason) in [
-            ("nonsense", 1, "a block starts with"),
-            ("# fine\n\n\tname\tstring", 3, "an indented line stands below"),
+            ("nonsense", 1, "a block must start with"),
+            ("# fine\n\n\tname\tstring", 3, "an indented line must follow"),
             ("object\tA\n\tname", 2, "a property has a name and a type"),
-            ("object\tA\n\tname\tstring\toutput", 2, "a member of an object has no such flag"),
-            ("resource\tA\t-\t-\t-\n\tname\tstring\treplaces", 2, "a property of a resource has no such flag"),
+            ("object\tA\n\tname\tstring\toutput", 2, "unknown flag for an object property"),
+            ("resource\tA\t-\t-\t-\n\tname\tstring\treplaces", 2, "unknown flag for a resource property"),
             ("enum\tA\n\tname", 2, "a member of an enum has a value and a name"),
-            ("enum\tA\\x", 1, "an unknown escape"),
+            ("enum\tA\\x", 1, "unknown escape sequence"),
             ("enum\tA\nobject\tA\n", 2, "duplicate name"),
             ("function\ta\nfunction\ta\n", 2, "duplicate name"),
             ("object\tA\n\ta\tany\n\ta\tany\n", 3, "duplicate name"),
             ("enum\tA\n\ta\tA\n\ta\tB\n", 3, "duplicate name"),
-            ("object\tA\n\ta\tany\trequ", 2, "a member of an object has no such flag"),
-            ("object\tA\n\ta\tany", 2, "the last line is cut off"),
+            ("object\tA\n\ta\tany\trequ", 2, "unknown flag for an object property"),
+            ("object\tA\n\ta\tany", 2, "the last line is truncated"),
         ] {
             let error = Inventory::parse([("s3", text)]).unwrap_err();
             assert!(error.line == line && error.reason.starts_with(reason), "{text:?}: {error}");

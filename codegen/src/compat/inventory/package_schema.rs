@@ -1,6 +1,4 @@
-//! The facts that a package schema states: no CloudFormation names, and of the marks only `replaceOnChanges`.
-//!
-//! Reads the public format, so that what another generator or a published provider made can be the base of a report.
+//! Builds a partial inventory from any Pulumi package schema, for use as a baseline.
 
 use super::{Inventory, PropertyFacts, ResourceFacts, TypeFacts};
 use serde_json::{Map, Value};
@@ -19,7 +17,7 @@ pub fn inventory(document: &Value) -> Option<Inventory> {
             let function = getter.as_deref().and_then(|getter| functions?.get(getter));
             let getter = function.and(getter);
             getters.extend(getter.clone());
-            let identifier = function.map(|function| texts(function.get("inputs"), "required")).unwrap_or_default();
+            let identifier = function.map(|function| strings(function.get("inputs"), "required")).unwrap_or_default();
             (token.clone(), resource(spec, getter, identifier))
         })
         .collect();
@@ -32,11 +30,11 @@ pub fn inventory(document: &Value) -> Option<Inventory> {
 
 fn resource(spec: &Value, getter: Option<String>, identifier: Vec<String>) -> ResourceFacts {
     let (inputs, outputs) = (members(spec, "inputProperties"), members(spec, "properties"));
-    let (required, always) = (texts(Some(spec), "requiredInputs"), texts(Some(spec), "required"));
+    let (required, always) = (strings(Some(spec), "requiredInputs"), strings(Some(spec), "required"));
     let mut facts = ResourceFacts { getter, identifier, ..ResourceFacts::default() };
     for (name, property) in inputs.into_iter().flatten().chain(outputs.into_iter().flatten()) {
         let property = PropertyFacts {
-            ty: short(property),
+            ty: type_notation(property),
             input: inputs.is_some_and(|inputs| inputs.contains_key(name)),
             required: required.contains(name),
             always: always.contains(name),
@@ -53,18 +51,15 @@ fn named_type(spec: &Value) -> TypeFacts {
     if let Some(values) = spec.get("enum").and_then(Value::as_array) {
         let member = |member: &Value| {
             let name = member.get("name").and_then(Value::as_str).unwrap_or_default();
-            let value = match member.get("value")? {
-                Value::String(text) => text.clone(),
-                other => other.to_string(),
-            };
+            let value = crate::package::text::value_text(member.get("value")?);
             Some((value, name.to_owned()))
         };
         return TypeFacts::Enum(values.iter().filter_map(member).collect());
     }
-    let required = texts(Some(spec), "required");
+    let required = strings(Some(spec), "required");
     let member = |(name, property): (&String, &Value)| {
         let facts = PropertyFacts {
-            ty: short(property),
+            ty: type_notation(property),
             input: true,
             required: required.contains(name),
             replaces: is_marked(property),
@@ -83,13 +78,13 @@ fn members<'v>(value: &'v Value, key: &str) -> Option<&'v Map<String, Value>> {
     value.get(key).and_then(Value::as_object)
 }
 
-fn texts(value: Option<&Value>, key: &str) -> Vec<String> {
+fn strings(value: Option<&Value>, key: &str) -> Vec<String> {
     let list = value.and_then(|value| value.get(key)).and_then(Value::as_array);
     list.into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
-/// A type in short, as [`PropertyFacts::ty`] has it. The text is at most as deep as the document, whose reader limits that.
-fn short(spec: &Value) -> String {
+/// Formats a type as in [`PropertyFacts::ty`]. The JSON parser's depth limit bounds the recursion.
+fn type_notation(spec: &Value) -> String {
     if let Some(reference) = spec.get("$ref").and_then(Value::as_str) {
         return match reference {
             "pulumi.json#/Any" => "any".to_owned(),
@@ -98,9 +93,9 @@ fn short(spec: &Value) -> String {
         };
     }
     if let Some(arms) = spec.get("oneOf").and_then(Value::as_array) {
-        return format!("({})", arms.iter().map(short).collect::<Vec<_>>().join("|"));
+        return format!("({})", arms.iter().map(type_notation).collect::<Vec<_>>().join("|"));
     }
-    let inner = |key: &str| spec.get(key).map_or_else(|| "any".to_owned(), short);
+    let inner = |key: &str| spec.get(key).map_or_else(|| "any".to_owned(), type_notation);
     match spec.get("type").and_then(Value::as_str) {
         Some("array") => format!("[{}]", inner("items")),
         Some("object") => format!("{{{}}}", inner("additionalProperties")),

@@ -1,6 +1,4 @@
-//! Which members an object needs beside those that are always required: alternatives and groups.
-//!
-//! Decided on names alone: the values of members do not matter here.
+//! Selects property names that satisfy an object's `oneOf`, `anyOf` and dependency constraints.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -8,20 +6,19 @@ use std::collections::BTreeSet;
 use cfn::schema::{AdditionalProperties, JsonType};
 use cfn::{Node, ResourceSchema};
 
-/// More sets of members than any published object offers; alternatives within alternatives multiply.
+/// Limits the candidate sets, which multiply in nested alternatives.
 const MAX_SETS: usize = 64;
 
-/// Alternatives nest less deeply in published schemas.
+/// Exceeds the nesting of any published schema.
 const MAX_DEPTH: usize = 8;
 
-/// Alternatives and members that are looked at for one object; alternatives within alternatives multiply.
+/// Limits the work per object.
 const MAX_STEPS: usize = 10_000;
 
 type Names<'n> = BTreeSet<&'n str>;
 
-/// The CloudFormation names of members that an object of `node` has at least: `always`, and of each group what its first
-/// alternative asks for. Alternatives with members that are not available are passed over, as are those that exclude each
-/// other; `always` alone where no choice is left.
+/// Returns `always` plus the properties of the first satisfiable alternative of each group, or just `always` if there
+/// is none.
 pub(crate) fn members<'n>(
     schema: &'n ResourceSchema,
     node: &'n Node,
@@ -32,14 +29,14 @@ pub(crate) fn members<'n>(
     let always: Names<'n> = always.collect();
     let mut sets = groups.extended(vec![always.clone()], node, 0);
     sets.retain(|set| set.difference(&always).all(|name| is_available(name)));
-    let least = node.constraints.as_ref().and_then(|bounds| bounds.min_properties).unwrap_or(0);
+    let min = node.constraints.as_ref().and_then(|bounds| bounds.min_properties).unwrap_or(0);
     for set in &mut sets {
-        let missing = usize::try_from(least).unwrap_or(0).saturating_sub(set.len());
+        let missing = usize::try_from(min).unwrap_or(0).saturating_sub(set.len());
         let others = node.properties.names().filter(|name| !set.contains(name) && is_available(name));
         let others: Vec<&str> = others.take(missing).collect();
         set.extend(others);
     }
-    let best = sets.iter().position(|set| groups.holds(node, set, 0)).unwrap_or(0);
+    let best = sets.iter().position(|set| groups.satisfies(node, set, 0)).unwrap_or(0);
     if best < sets.len() { sets.swap_remove(best) } else { always }
 }
 
@@ -53,13 +50,13 @@ impl<'n> Groups<'n> {
         self.schema.resolve(node).unwrap_or(node)
     }
 
-    /// Counts so many steps; false once there were too many.
+    /// Spends from the work budget. Returns false once it is exhausted.
     fn step(&self, steps: usize) -> bool {
         self.steps.set(self.steps.get().saturating_add(steps));
         self.steps.get() <= MAX_STEPS
     }
 
-    /// Each of the sets with what the groups of a node ask for, once for each way to satisfy them.
+    /// Extends each set in every way that satisfies the node's groups.
     fn extended(&self, mut sets: Vec<Names<'n>>, node: &'n Node, depth: usize) -> Vec<Names<'n>> {
         if depth > MAX_DEPTH || !self.step(1) {
             return sets;
@@ -84,7 +81,7 @@ impl<'n> Groups<'n> {
             sets = product(sets, &options);
         }
         for set in &mut sets {
-            // Each round adds a name or is the last.
+            // Terminates because each iteration adds a name.
             while self.step(bounds.dependent_required.len())
                 && let Some((_, more)) = bounds.dependent_required.iter().find(|(name, more)| lacks(set, name, more))
             {
@@ -94,7 +91,7 @@ impl<'n> Groups<'n> {
         sets
     }
 
-    /// What an alternative asks for. One without required members is chosen by having one of its own.
+    /// Returns the sets that select an alternative. One without required properties is selected by its first property.
     fn options(&self, branch: &'n Node, depth: usize) -> Vec<Names<'n>> {
         let required: Names<'n> = branch.required.iter().map(String::as_str).collect();
         let mut options = self.extended(vec![required], branch, depth + 1);
@@ -104,8 +101,8 @@ impl<'n> Groups<'n> {
         options
     }
 
-    /// Whether names satisfy what a node says about names.
-    fn holds(&self, node: &'n Node, set: &Names<'n>, depth: usize) -> bool {
+    /// Whether a set of names satisfies the node's presence constraints.
+    fn satisfies(&self, node: &'n Node, set: &Names<'n>, depth: usize) -> bool {
         let has = |name: &String| set.contains(name.as_str());
         if depth > MAX_DEPTH || !self.step(1) {
             return true;
@@ -117,18 +114,18 @@ impl<'n> Groups<'n> {
         if depth > 0 && is_closed && !set.iter().all(|name| node.properties.contains(name)) {
             return false;
         }
-        let holding = |branches: &'n [Node]| {
-            let holding = branches.iter().map(|branch| self.resolve(branch));
-            holding.filter(|branch| self.holds(branch, set, depth + 1)).collect::<Vec<_>>()
+        let matching = |branches: &'n [Node]| {
+            let matching = branches.iter().map(|branch| self.resolve(branch));
+            matching.filter(|branch| self.satisfies(branch, set, depth + 1)).collect::<Vec<_>>()
         };
-        let one_of = holding(&node.one_of);
-        // Alternatives without required members are told apart by more than names.
+        let one_of = matching(&node.one_of);
+        // Names cannot distinguish alternatives without required properties.
         let is_one = one_of.iter().filter(|branch| !branch.required.is_empty()).count() <= 1;
-        let is_any = |branches: &[Node], holding: &[&Node]| branches.is_empty() || !holding.is_empty();
+        let is_any = |branches: &[Node], matching: &[&Node]| branches.is_empty() || !matching.is_empty();
         is_one
             && is_any(&node.one_of, &one_of)
-            && is_any(&node.any_of, &holding(&node.any_of))
-            && holding(&node.all_of).len() == node.all_of.len()
+            && is_any(&node.any_of, &matching(&node.any_of))
+            && matching(&node.all_of).len() == node.all_of.len()
             && node.constraints.as_ref().is_none_or(|bounds| {
                 let excluded = bounds.not.as_ref().is_some_and(|not| {
                     not.properties.is_empty() && !not.required.is_empty() && not.required.iter().all(has)
@@ -150,7 +147,7 @@ fn may_be_object(node: &Node) -> bool {
     node.types.is_empty() || node.types.contains(JsonType::Object)
 }
 
-/// Each set with each option; a set that has one already stays as it is.
+/// Combines each set with each option, unless the set already contains one.
 fn product<'n>(sets: Vec<Names<'n>>, options: &[Names<'n>]) -> Vec<Names<'n>> {
     if options.is_empty() {
         return sets;
@@ -211,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn alternatives_of_alternatives_are_given_up() {
+    fn nested_alternatives_are_bounded() {
         let branches = vec![json!({"$ref": "#/definitions/It"}); 100];
         check(json!({"required": ["A"], "oneOf": branches, "anyOf": branches}), &["A"]);
     }

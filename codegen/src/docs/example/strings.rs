@@ -1,9 +1,9 @@
-//! Plausible texts: the first candidate that length and pattern accept.
+//! Generates example strings that satisfy length and pattern constraints.
 
 use cfn::{Node, java_pattern};
 use serde_json::Value;
 
-/// Formats that the schemas name, with a text of that format.
+/// Examples by schema format.
 const FORMATS: &[(&str, &str)] = &[
     ("AWS::IAM::Role.Arn", "arn:aws:iam::123456789012:role/example"),
     ("AWS::KMS::Key.Arn", "arn:aws:kms:us-east-1:123456789012:key/12345678-1234-1234-1234-123456789012"),
@@ -29,7 +29,7 @@ const FORMATS: &[(&str, &str)] = &[
     ("json", "{}"),
 ];
 
-/// Ends of property names in lower case, with what is expected there. The first that fits decides.
+/// Examples by lowercase property name suffix, in order of preference.
 const NAMES: &[(&str, &[&str])] = &[
     ("rolearn", &["arn:aws:iam::123456789012:role/example"]),
     ("kmskeyarn", &["arn:aws:kms:us-east-1:123456789012:key/12345678-1234-1234-1234-123456789012"]),
@@ -62,7 +62,7 @@ const NAMES: &[(&str, &[&str])] = &[
     ("port", &["443"]),
 ];
 
-/// What is tried for every text.
+/// Fallback candidates.
 const COMMON: &[&str] = &[
     "example",
     "Example",
@@ -102,7 +102,7 @@ const COMMON: &[&str] = &[
     "sg-0123456789abcdef0",
 ];
 
-/// A text for a property.
+/// Returns an example for a string property.
 pub(super) fn text(node: Option<&Node>, name: &str) -> String {
     let listed = node.and_then(|node| node.enumeration.iter().find_map(Value::as_str));
     if let Some(listed) = listed {
@@ -111,19 +111,19 @@ pub(super) fn text(node: Option<&Node>, name: &str) -> String {
     let rules = Rules::of(node);
     let lower = name.to_ascii_lowercase();
     let by_format = FORMATS.iter().filter(|(format, _)| rules.format == Some(*format)).map(|(_, text)| *text);
-    let by_name = NAMES.iter().filter(|(end, _)| lower.ends_with(end)).flat_map(|(_, texts)| texts.iter().copied());
+    let by_name = NAMES.iter().filter(|(end, _)| lower.ends_with(end)).flat_map(|(_, samples)| samples.iter().copied());
     best(&rules, by_format.chain(by_name))
 }
 
-/// A key of a map whose keys follow a pattern.
+/// Returns a map key that matches `pattern`.
 pub(super) fn key(pattern: &str) -> String {
     let compiled = java_pattern::compile(pattern);
-    let rules = Rules { format: None, pattern: compiled, pattern_text: Some(pattern), least: 1, most: usize::MAX };
+    let rules =
+        Rules { format: None, pattern: compiled, pattern_text: Some(pattern), min_length: 1, max_length: usize::MAX };
     best(&rules, std::iter::empty())
 }
 
-/// The first of the candidates, the common ones and those made from the pattern that the rules accept; where they accept
-/// none, the first candidate.
+/// Returns the first valid string among `candidates`, the fallbacks and pattern samples, or else the first candidate.
 fn best(rules: &Rules<'_>, candidates: impl Iterator<Item = &'static str>) -> String {
     let candidates = candidates.chain(COMMON.iter().copied());
     let mut first = None;
@@ -138,7 +138,7 @@ fn best(rules: &Rules<'_>, candidates: impl Iterator<Item = &'static str>) -> St
     sampled.or(first).unwrap_or_default()
 }
 
-/// Another text like a given one, for lists of several.
+/// Varies a string to make list elements distinct.
 pub(super) fn another(text: &str, number: u64) -> String {
     match text.char_indices().next_back() {
         Some((at, last)) if last.is_ascii_digit() => {
@@ -148,13 +148,13 @@ pub(super) fn another(text: &str, number: u64) -> String {
     }
 }
 
-/// What a schema says about a text.
+/// The constraints on a string.
 struct Rules<'n> {
     format: Option<&'n str>,
     pattern: Option<java_pattern::Pattern>,
     pattern_text: Option<&'n str>,
-    least: usize,
-    most: usize,
+    min_length: usize,
+    max_length: usize,
 }
 
 impl<'n> Rules<'n> {
@@ -166,25 +166,24 @@ impl<'n> Rules<'n> {
             format: bounds.and_then(|bounds| bounds.format.as_deref()),
             pattern: pattern.and_then(java_pattern::compile),
             pattern_text: pattern,
-            least: length(bounds.and_then(|bounds| bounds.min_length)).unwrap_or(0),
-            most: length(bounds.and_then(|bounds| bounds.max_length)).unwrap_or(usize::MAX),
+            min_length: length(bounds.and_then(|bounds| bounds.min_length)).unwrap_or(0),
+            max_length: length(bounds.and_then(|bounds| bounds.max_length)).unwrap_or(usize::MAX),
         }
     }
 
-    /// A text without a structure of its own, repeated until it is long enough.
+    /// Repeats an alphanumeric string up to the minimum length.
     fn lengthened(&self, text: &str) -> String {
         let is_simple = text.chars().all(|character| character.is_ascii_alphanumeric());
-        match text.len() < self.least && self.least <= 512 && is_simple {
-            true => text.chars().cycle().take(self.least).collect(),
+        match text.len() < self.min_length && self.min_length <= 512 && is_simple {
+            true => text.chars().cycle().take(self.min_length).collect(),
             false => text.to_owned(),
         }
     }
 
-    /// Texts made from the pattern, for patterns that no prepared text fits. The draws count, so that the same pattern
-    /// gives the same texts.
+    /// Samples the pattern deterministically.
     fn sampled(&self) -> Vec<String> {
-        let texts = |pattern: &str| {
-            cfn::pattern::texts(pattern, self.least, |attempt| {
+        let samples = |pattern: &str| {
+            cfn::pattern::texts(pattern, self.min_length, |attempt| {
                 let mut turn = attempt;
                 move |limit: usize| {
                     turn += 1;
@@ -192,11 +191,11 @@ impl<'n> Rules<'n> {
                 }
             })
         };
-        self.pattern_text.map(texts).unwrap_or_default()
+        self.pattern_text.map(samples).unwrap_or_default()
     }
 
     fn accept(&self, text: &str) -> bool {
-        (self.least..=self.most).contains(&text.chars().count())
+        (self.min_length..=self.max_length).contains(&text.chars().count())
             && self.pattern.as_ref().is_none_or(|pattern| pattern.is_found(text) == Some(true))
     }
 }

@@ -1,6 +1,6 @@
-//! Whether an example satisfies the CloudFormation schema: what the service would object to before it does anything.
+//! Validates an example against its CloudFormation schema.
 //!
-//! Values have SDK names, schemas have CloudFormation's; free-form JSON has the names of the service, so both are known.
+//! Properties match by SDK name, or by CloudFormation name as used in free-form JSON.
 
 use std::cell::Cell;
 
@@ -13,21 +13,20 @@ use serde_json::{Map, Number, Value};
 /// Deeper than any example.
 const MAX_DEPTH: usize = 64;
 
-/// Nodes that are held against the values of one example; alternatives within alternatives multiply. Published schemas
-/// take a hundredth of it.
+/// Limits the work on nested alternatives. Published schemas need a hundredth of it.
 const MAX_STEPS: usize = 200_000;
 
-/// A rule that a value breaks.
+/// A violated constraint.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Violation {
-    /// SDK names from the resource down.
-    pub(crate) place: String,
-    /// The keyword of the rule.
+    /// SDK property path.
+    pub(crate) path: String,
+    /// The schema keyword.
     pub(crate) rule: &'static str,
 }
 
-/// Every rule that the inputs of a resource break. Required properties are the package's business, since some get a
-/// generated name. `None` when that takes beyond reason to find out.
+/// Returns all violations, or `None` if the work limit is reached. Top-level `required` is ignored because of
+/// auto-naming.
 pub(crate) fn violations(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<Violation>> {
     let steps = Cell::new(0);
     let mut check = Check { schema, violations: Vec::new(), steps: &steps };
@@ -45,135 +44,135 @@ pub(crate) fn violations(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<
 struct Check<'s> {
     schema: &'s ResourceSchema,
     violations: Vec<Violation>,
-    /// How many nodes were looked at.
+    /// Number of nodes visited.
     steps: &'s Cell<usize>,
 }
 
 impl Check<'_> {
-    fn expect(&mut self, holds: bool, place: &str, rule: &'static str) {
-        if !holds {
-            self.violations.push(Violation { place: place.to_owned(), rule });
+    fn expect(&mut self, is_valid: bool, path: &str, rule: &'static str) {
+        if !is_valid {
+            self.violations.push(Violation { path: path.to_owned(), rule });
         }
     }
 
-    fn holds(&self, node: &Node, value: &Value, depth: usize) -> bool {
+    fn is_valid(&self, node: &Node, value: &Value, depth: usize) -> bool {
         let mut check = Check { schema: self.schema, violations: Vec::new(), steps: self.steps };
         check.node(node, value, "", depth + 1);
         check.violations.is_empty()
     }
 
-    fn node(&mut self, node: &Node, value: &Value, place: &str, depth: usize) {
+    fn node(&mut self, node: &Node, value: &Value, path: &str, depth: usize) {
         if depth > MAX_DEPTH || self.steps.get() >= MAX_STEPS {
             return;
         }
         self.steps.set(self.steps.get() + 1);
         let Some(node) = self.schema.resolve(node) else { return };
         let is_type = node.types.is_empty() || node.types.iter().any(|ty| is(value, ty));
-        self.expect(is_type, place, "type");
-        self.expect(node.enumeration.is_empty() || node.enumeration.contains(value), place, "enum");
+        self.expect(is_type, path, "type");
+        self.expect(node.enumeration.is_empty() || node.enumeration.contains(value), path, "enum");
         let bounds = node.constraints.as_deref();
         if let Some(constant) = bounds.and_then(|bounds| bounds.constant.as_ref()) {
-            self.expect(constant == value, place, "const");
+            self.expect(constant == value, path, "const");
         }
         match value {
-            Value::String(text) => self.text(bounds, text, place),
-            Value::Number(number) => self.number(bounds, number, place),
-            Value::Array(elements) => self.elements(node, elements, place, depth),
-            Value::Object(members) => self.object(node, members, place, depth),
+            Value::String(text) => self.text(bounds, text, path),
+            Value::Number(number) => self.number(bounds, number, path),
+            Value::Array(elements) => self.elements(node, elements, path, depth),
+            Value::Object(members) => self.object(node, members, path, depth),
             Value::Null | Value::Bool(_) => {}
         }
-        self.alternatives(node, value, place, depth);
+        self.alternatives(node, value, path, depth);
     }
 
-    fn alternatives(&mut self, node: &Node, value: &Value, place: &str, depth: usize) {
-        let holding = |branches: &[Node]| branches.iter().filter(|branch| self.holds(branch, value, depth)).count();
-        let (one, any) = (holding(&node.one_of), holding(&node.any_of));
-        self.expect(node.one_of.is_empty() || one == 1, place, "oneOf");
-        self.expect(node.any_of.is_empty() || any > 0, place, "anyOf");
+    fn alternatives(&mut self, node: &Node, value: &Value, path: &str, depth: usize) {
+        let matching = |branches: &[Node]| branches.iter().filter(|branch| self.is_valid(branch, value, depth)).count();
+        let (one, any) = (matching(&node.one_of), matching(&node.any_of));
+        self.expect(node.one_of.is_empty() || one == 1, path, "oneOf");
+        self.expect(node.any_of.is_empty() || any > 0, path, "anyOf");
         for part in &node.all_of {
-            self.node(part, value, place, depth + 1);
+            self.node(part, value, path, depth + 1);
         }
         if let Some(not) = node.constraints.as_ref().and_then(|bounds| bounds.not.as_ref()) {
-            self.expect(!self.holds(not, value, depth), place, "not");
+            self.expect(!self.is_valid(not, value, depth), path, "not");
         }
     }
 
-    fn text(&mut self, bounds: Option<&Constraints>, text: &str, place: &str) {
+    fn text(&mut self, bounds: Option<&Constraints>, text: &str, path: &str) {
         let Some(bounds) = bounds else { return };
         let length = text.chars().count() as u64;
-        self.expect(bounds.min_length.is_none_or(|least| least <= length), place, "minLength");
-        self.expect(bounds.max_length.is_none_or(|most| length <= most), place, "maxLength");
+        self.expect(bounds.min_length.is_none_or(|min| min <= length), path, "minLength");
+        self.expect(bounds.max_length.is_none_or(|max| length <= max), path, "maxLength");
         if let Some(pattern) = bounds.pattern.as_deref().and_then(java_pattern::compile) {
-            self.expect(pattern.is_found(text) == Some(true), place, "pattern");
+            self.expect(pattern.is_found(text) == Some(true), path, "pattern");
         }
     }
 
-    fn number(&mut self, bounds: Option<&Constraints>, number: &Number, place: &str) {
+    fn number(&mut self, bounds: Option<&Constraints>, number: &Number, path: &str) {
         let (Some(bounds), Some(number)) = (bounds, number.as_f64()) else { return };
         let of = |bound: &Option<Number>| bound.as_ref().and_then(Number::as_f64);
-        self.expect(of(&bounds.minimum).is_none_or(|least| least <= number), place, "minimum");
-        self.expect(of(&bounds.maximum).is_none_or(|most| number <= most), place, "maximum");
-        self.expect(of(&bounds.exclusive_minimum).is_none_or(|least| least < number), place, "exclusiveMinimum");
-        self.expect(of(&bounds.exclusive_maximum).is_none_or(|most| number < most), place, "exclusiveMaximum");
+        self.expect(of(&bounds.minimum).is_none_or(|min| min <= number), path, "minimum");
+        self.expect(of(&bounds.maximum).is_none_or(|max| number <= max), path, "maximum");
+        self.expect(of(&bounds.exclusive_minimum).is_none_or(|min| min < number), path, "exclusiveMinimum");
+        self.expect(of(&bounds.exclusive_maximum).is_none_or(|max| number < max), path, "exclusiveMaximum");
         let is_multiple = of(&bounds.multiple_of).is_none_or(|step| step == 0.0 || (number / step).fract() == 0.0);
-        self.expect(is_multiple, place, "multipleOf");
+        self.expect(is_multiple, path, "multipleOf");
     }
 
-    fn elements(&mut self, node: &Node, elements: &[Value], place: &str, depth: usize) {
+    fn elements(&mut self, node: &Node, elements: &[Value], path: &str, depth: usize) {
         if let Some(bounds) = node.constraints.as_deref() {
             let count = elements.len() as u64;
-            self.expect(bounds.min_items.is_none_or(|least| least <= count), place, "minItems");
-            self.expect(bounds.max_items.is_none_or(|most| count <= most), place, "maxItems");
+            self.expect(bounds.min_items.is_none_or(|min| min <= count), path, "minItems");
+            self.expect(bounds.max_items.is_none_or(|max| count <= max), path, "maxItems");
             let is_repeated =
                 elements.iter().enumerate().any(|(index, one)| elements.iter().skip(index + 1).any(|two| one == two));
-            self.expect(bounds.unique_items != Some(true) || !is_repeated, place, "uniqueItems");
+            self.expect(bounds.unique_items != Some(true) || !is_repeated, path, "uniqueItems");
         }
         for (index, element) in elements.iter().enumerate() {
-            // One schema is that of all elements; several are those of a tuple.
+            // A single schema applies to all elements; several describe a tuple.
             if let Some(items) = node.items.get(index).or_else(|| node.items.first().filter(|_| node.items.len() == 1))
             {
-                self.node(items, element, &format!("{place}[{index}]"), depth + 1);
+                self.node(items, element, &format!("{path}[{index}]"), depth + 1);
             }
         }
     }
 
-    fn object(&mut self, node: &Node, members: &Map<String, Value>, place: &str, depth: usize) {
+    fn object(&mut self, node: &Node, members: &Map<String, Value>, path: &str, depth: usize) {
         let has = |name: &str| members.contains_key(&to_sdk(name)) || members.contains_key(name);
-        self.expect(node.required.iter().all(|name| has(name)), place, "required");
+        self.expect(node.required.iter().all(|name| has(name)), path, "required");
         for (name, value) in members {
-            let place = format!("{place}.{name}");
+            let path = format!("{path}.{name}");
             let declared = node.properties.iter().find(|(cfn_name, _)| cfn_name == name || to_sdk(cfn_name) == *name);
             let matching =
                 |pattern: &str| java_pattern::compile(pattern).is_some_and(|found| found.is_found(name) == Some(true));
             let patterned = node.pattern_properties.iter().find(|(pattern, _)| matching(pattern));
             match (declared.or(patterned), &node.additional_properties) {
-                (Some((_, node)), _) => self.node(node, value, &place, depth + 1),
-                (None, AdditionalProperties::Schema(node)) => self.node(node, value, &place, depth + 1),
-                (None, AdditionalProperties::None) => self.expect(false, &place, "additionalProperties"),
+                (Some((_, node)), _) => self.node(node, value, &path, depth + 1),
+                (None, AdditionalProperties::Schema(node)) => self.node(node, value, &path, depth + 1),
+                (None, AdditionalProperties::None) => self.expect(false, &path, "additionalProperties"),
                 (None, AdditionalProperties::Any) => {}
             }
         }
-        self.groups(node, members, place);
+        self.groups(node, members, path);
     }
 
-    /// The root's rules, whose properties are checked one by one.
-    fn members(&mut self, rules: &Node, members: &Map<String, Value>, place: &str, depth: usize) {
-        self.groups(rules, members, place);
-        self.alternatives(rules, &Value::Object(members.clone()), place, depth);
+    /// Checks the root's cross-property constraints.
+    fn members(&mut self, rules: &Node, members: &Map<String, Value>, path: &str, depth: usize) {
+        self.groups(rules, members, path);
+        self.alternatives(rules, &Value::Object(members.clone()), path, depth);
     }
 
-    fn groups(&mut self, node: &Node, members: &Map<String, Value>, place: &str) {
+    fn groups(&mut self, node: &Node, members: &Map<String, Value>, path: &str) {
         let Some(bounds) = node.constraints.as_deref() else { return };
         let has = |name: &String| members.contains_key(&to_sdk(name)) || members.contains_key(name);
         let count = |names: &[String]| names.iter().filter(|name| has(name)).count();
         let (xor, or) = (&bounds.required_xor, &bounds.required_or);
-        self.expect(xor.is_empty() || count(xor) == 1, place, "requiredXor");
-        self.expect(or.is_empty() || count(or) > 0, place, "requiredOr");
+        self.expect(xor.is_empty() || count(xor) == 1, path, "requiredXor");
+        self.expect(or.is_empty() || count(or) > 0, path, "requiredOr");
         let lacks = |(name, more): &(String, Vec<String>)| has(name) && !more.iter().all(has);
-        self.expect(!bounds.dependent_required.iter().any(lacks), place, "dependentRequired");
+        self.expect(!bounds.dependent_required.iter().any(lacks), path, "dependentRequired");
         let number = members.len() as u64;
-        self.expect(bounds.min_properties.is_none_or(|least| least <= number), place, "minProperties");
-        self.expect(bounds.max_properties.is_none_or(|most| number <= most), place, "maxProperties");
+        self.expect(bounds.min_properties.is_none_or(|min| min <= number), path, "minProperties");
+        self.expect(bounds.max_properties.is_none_or(|max| number <= max), path, "maxProperties");
     }
 }
 
@@ -198,7 +197,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn alternatives_of_alternatives_are_given_up() {
+    fn nested_alternatives_are_bounded() {
         let lock = || json!({"$ref": "#/definitions/Lock"});
         let schema = ResourceSchema::from_value(json!({
             "typeName": "AWS::Zoo::Cage",
@@ -210,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn what_breaks_a_rule_is_named() {
+    fn violations_have_path_and_keyword() {
         let schema = ResourceSchema::from_value(json!({
             "typeName": "AWS::Zoo::Cage",
             "properties": {
@@ -238,7 +237,7 @@ mod tests {
             (json!({"size": 1, "bars": ["A"]}), vec![("", "requiredXor")]),
         ] {
             let found = violations(&schema, &inputs).unwrap();
-            let found: Vec<_> = found.iter().map(|violation| (violation.place.as_str(), violation.rule)).collect();
+            let found: Vec<_> = found.iter().map(|violation| (violation.path.as_str(), violation.rule)).collect();
             assert_eq!(found, expected, "{inputs}");
         }
     }

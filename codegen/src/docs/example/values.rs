@@ -1,4 +1,4 @@
-//! Plausible values for the required inputs of a resource.
+//! Generates example values for a resource's required inputs.
 
 use std::cell::Cell;
 
@@ -10,17 +10,15 @@ use serde_json::{Map, Value, json};
 use super::{groups, strings};
 use crate::package::{ObjectType, Package, Token, TypeDefinition, TypeSpec};
 
-/// Deeper than required members nest in any published schema.
+/// Exceeds the nesting of required properties in any published schema.
 const MAX_DEPTH: usize = 12;
 
-/// More elements than a list in an example has.
 const MAX_ITEMS: u64 = 4;
 
-/// Values of an example take no more bytes than this, names of members included. The largest of a published schema takes
-/// less than 1000.
+/// Size limit of an example, including property names. Those of published schemas are under 1,000 bytes.
 const MAX_BYTES: usize = 64 << 10;
 
-/// The values of an example would be larger than any reader wants them, or than fits into memory.
+/// The example exceeds the size limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "the required inputs take more than {MAX_BYTES} bytes: lists or objects in them nest too deeply; lower `minItems` \
@@ -28,21 +26,16 @@ const MAX_BYTES: usize = 64 << 10;
 )]
 pub(crate) struct TooLarge;
 
-/// Makes values that fit both the published type and what the schema says about it.
+/// Generates values that satisfy both the package type and the schema.
 pub(crate) struct ValueGenerator<'m> {
-    /// The schema, where it is at hand.
     pub(crate) schema: Option<&'m ResourceSchema>,
-    /// The published types.
+    /// Resolves package types.
     pub(crate) lookup: &'m dyn Fn(&Token) -> Option<&'m TypeDefinition>,
-    /// How many bytes the values take so far.
+    /// Bytes generated so far.
     spent: Cell<usize>,
 }
 
-/// The required inputs of a resource, from the published types alone.
-///
-/// # Errors
-///
-/// [`TooLarge`].
+/// Generates a resource's required inputs from the package types alone.
 pub(super) fn from_types(package: &Package, token: &str) -> Result<Value, TooLarge> {
     let lookup = |token: &Token| package.types.get(token);
     let generator = ValueGenerator::new(None, &lookup);
@@ -52,7 +45,6 @@ pub(super) fn from_types(package: &Package, token: &str) -> Result<Value, TooLar
 }
 
 impl<'m> ValueGenerator<'m> {
-    /// A maker for one example.
     pub(crate) fn new(
         schema: Option<&'m ResourceSchema>,
         lookup: &'m dyn Fn(&Token) -> Option<&'m TypeDefinition>,
@@ -60,11 +52,7 @@ impl<'m> ValueGenerator<'m> {
         ValueGenerator { schema, lookup, spent: Cell::new(0) }
     }
 
-    /// Values of the given inputs, each with its SDK name, its type, and its schema where that is at hand.
-    ///
-    /// # Errors
-    ///
-    /// [`TooLarge`].
+    /// Generates the given inputs, each with its SDK name, type and optional schema.
     pub(crate) fn inputs<'i>(
         &self,
         inputs: impl Iterator<Item = (&'i str, &'i TypeSpec, Option<&'m Node>)>,
@@ -82,8 +70,7 @@ impl<'m> ValueGenerator<'m> {
         self.spent.get() > MAX_BYTES
     }
 
-    /// A value of a type; `name` is the property's name, which says what kind of value people expect there. Once the
-    /// example is too large, values are made no more.
+    /// Generates a value, using the property `name` as a hint. Returns null once the size limit is exceeded.
     fn value(&self, spec: &TypeSpec, node: Option<&'m Node>, name: &str, depth: usize) -> Value {
         self.spend(name.len());
         if self.is_spent() {
@@ -102,7 +89,7 @@ impl<'m> ValueGenerator<'m> {
         match spec {
             TypeSpec::Any => any(node, name),
             TypeSpec::Boolean => Value::Bool(true),
-            TypeSpec::Integer => whole_number(self.alternative(node, JsonType::Integer)),
+            TypeSpec::Integer => integer(self.alternative(node, JsonType::Integer)),
             TypeSpec::Number => number(self.alternative(node, JsonType::Number)),
             TypeSpec::String | TypeSpec::Region => {
                 Value::String(strings::text(self.alternative(node, JsonType::String), name))
@@ -128,36 +115,36 @@ impl<'m> ValueGenerator<'m> {
         }
     }
 
-    /// The first alternative of a union that may have the type; the node itself where it is none.
+    /// Returns the first alternative that allows `ty`, or else the node itself.
     fn alternative(&self, node: Option<&'m Node>, ty: JsonType) -> Option<&'m Node> {
         let whole = node?;
         let branches = whole.any_of.iter().chain(&whole.one_of);
         let mut branches =
             branches.filter_map(|branch| self.schema.map_or(Some(branch), |schema| schema.resolve(branch)));
         let fitting = branches.find(|branch| branch.types.is_empty() || branch.types.contains(ty));
-        // What the whole says about its texts holds for every alternative.
+        // The union's own constraints apply to every alternative.
         fitting.filter(|_| whole.enumeration.is_empty() && whole.constraints.is_none()).or(node)
     }
 
     fn list(&self, items: &TypeSpec, node: Option<&'m Node>, name: &str, depth: usize) -> Value {
         let bounds = node.and_then(|node| node.constraints.as_ref());
-        let least = bounds.and_then(|bounds| bounds.min_items).unwrap_or(1).clamp(1, MAX_ITEMS);
+        let min = bounds.and_then(|bounds| bounds.min_items).unwrap_or(1).clamp(1, MAX_ITEMS);
         let singular = name.strip_suffix('s').unwrap_or(name);
         let before = self.spent.get();
         let element = self.value(items, node.and_then(|node| node.items.first()), singular, depth + 1);
         let size = self.spent.get().saturating_sub(before);
-        self.spend(size.saturating_mul(usize::try_from(least).unwrap_or(1) - 1));
+        self.spend(size.saturating_mul(usize::try_from(min).unwrap_or(1) - 1));
         if self.is_spent() {
             return Value::Null;
         }
-        let elements = (0..least).map(|number| match &element {
+        let elements = (0..min).map(|number| match &element {
             Value::String(text) if number > 0 => Value::String(strings::another(text, number)),
             same => same.clone(),
         });
         Value::Array(elements.collect())
     }
 
-    /// The required members, and those that the schema's alternatives and groups demand.
+    /// Generates the properties required directly or by a group.
     fn object(&self, object: &ObjectType, node: Option<&'m Node>, depth: usize) -> Value {
         let mut wanted = object.required.clone();
         if let (Some(schema), Some(node)) = (self.schema, node) {
@@ -179,8 +166,7 @@ impl<'m> ValueGenerator<'m> {
         Value::Object(members.collect::<Map<_, _>>())
     }
 
-    /// Whether an object looks like a choice between its members, which schemas often do not say: there are several, none
-    /// is required, all are objects.
+    /// Whether an object looks like an undeclared union: several optional properties that are all objects.
     fn is_choice(&self, object: &ObjectType) -> bool {
         let is_object = |spec: &TypeSpec| match spec {
             TypeSpec::Ref(token) => matches!((self.lookup)(token), Some(TypeDefinition::Object(_))),
@@ -191,7 +177,7 @@ impl<'m> ValueGenerator<'m> {
             && object.properties.values().all(|property| is_object(&property.ty))
     }
 
-    /// The schema of a member by its SDK name, alternatives included.
+    /// Finds a property's schema by SDK name, including in alternatives.
     fn member(&self, node: &'m Node, name: &str, depth: usize) -> Option<&'m Node> {
         let own = node.properties.iter().find(|(cfn_name, _)| to_sdk(cfn_name) == name).map(|(_, member)| member);
         if own.is_some() || depth > MAX_DEPTH {
@@ -205,7 +191,7 @@ impl<'m> ValueGenerator<'m> {
     }
 }
 
-/// A value that may have any shape. Policy documents keep AWS's own case.
+/// Generates an untyped value. Policy documents use AWS's key case.
 fn any(node: Option<&Node>, name: &str) -> Value {
     let lower = name.to_ascii_lowercase();
     if lower.ends_with("assumerolepolicydocument") {
@@ -235,14 +221,14 @@ fn any(node: Option<&Node>, name: &str) -> Value {
     }
 }
 
-/// The number nearest to 1 within the bounds; an allowed value where the schema lists them.
-fn whole_number(node: Option<&Node>) -> Value {
+/// Returns the first enum value, or else the allowed integer nearest to 1.
+fn integer(node: Option<&Node>) -> Value {
     let listed = node.and_then(|node| node.enumeration.iter().find(|value| value.is_i64()));
     if let Some(listed) = listed {
         return listed.clone();
     }
-    let (least, most) = bounds(node);
-    json!(1.0_f64.max(least.ceil()).min(most.floor()) as i64)
+    let (min, max) = bounds(node);
+    json!(1.0_f64.max(min.ceil()).min(max.floor()) as i64)
 }
 
 fn number(node: Option<&Node>) -> Value {
@@ -250,8 +236,8 @@ fn number(node: Option<&Node>) -> Value {
     if let Some(listed) = listed {
         return listed.clone();
     }
-    let (least, most) = bounds(node);
-    let value = 1.0_f64.max(least).min(most);
+    let (min, max) = bounds(node);
+    let value = 1.0_f64.max(min).min(max);
     if value.fract() == 0.0 { json!(value as i64) } else { json!(value) }
 }
 
@@ -261,7 +247,7 @@ fn bounds(node: Option<&Node>) -> (f64, f64) {
         let exclusive = exclusive.and_then(serde_json::Number::as_f64).map(|bound| bound + step);
         inclusive.and_then(serde_json::Number::as_f64).or(exclusive)
     };
-    let least = bounds.and_then(|b| of(b.minimum.as_ref(), b.exclusive_minimum.as_ref(), 1.0));
-    let most = bounds.and_then(|b| of(b.maximum.as_ref(), b.exclusive_maximum.as_ref(), -1.0));
-    (least.unwrap_or(f64::MIN), most.unwrap_or(f64::MAX))
+    let min = bounds.and_then(|b| of(b.minimum.as_ref(), b.exclusive_minimum.as_ref(), 1.0));
+    let max = bounds.and_then(|b| of(b.maximum.as_ref(), b.exclusive_maximum.as_ref(), -1.0));
+    (min.unwrap_or(f64::MIN), max.unwrap_or(f64::MAX))
 }

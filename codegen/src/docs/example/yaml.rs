@@ -1,11 +1,11 @@
-//! Values as block-style YAML.
+//! Writes JSON values as block-style YAML.
 
 use serde_json::Value;
 
-/// Words that YAML reads as something else than a text.
-const WORDS: &[&str] = &["true", "false", "null", "yes", "no", "on", "off", "y", "n"];
+/// Plain scalars that YAML does not parse as strings.
+const RESERVED: &[&str] = &["true", "false", "null", "yes", "no", "on", "off", "y", "n"];
 
-/// Writes the members of an object or the elements of a list, each in lines of their own that begin `indent` spaces in.
+/// Writes a value, indented by `indent` spaces.
 pub(super) fn write(value: &Value, indent: usize, out: &mut String) {
     match value {
         Value::Object(members) => {
@@ -43,7 +43,7 @@ fn entry(name: &str, value: &Value, indent: usize, out: &mut String) {
     }
 }
 
-/// An element after its dash; an object's first member stands in the same line.
+/// Writes a list element after its dash.
 fn item(element: &Value, indent: usize, out: &mut String) {
     match element {
         Value::Object(members) if !members.is_empty() => {
@@ -75,11 +75,11 @@ fn scalar(value: &Value) -> String {
     }
 }
 
-/// A text, in quotes where YAML would read something else. `${` would be a reference in a Pulumi program.
+/// Quotes a string if needed, and escapes Pulumi's `${` interpolation.
 fn scalar_text(text: &str) -> String {
     let is_plain = |character: char| character.is_ascii_alphanumeric() || "_-./".contains(character);
     let begins_plain = text.starts_with(|character: char| character.is_ascii_alphabetic());
-    if begins_plain && text.chars().all(is_plain) && !WORDS.contains(&text.to_ascii_lowercase().as_str()) {
+    if begins_plain && text.chars().all(is_plain) && !RESERVED.contains(&text.to_ascii_lowercase().as_str()) {
         return text.to_owned();
     }
     Value::from(text.replace("${", "$${")).to_string()

@@ -1,8 +1,8 @@
-//! HTML tags and entities.
+//! Converts HTML tags and entities to Markdown.
 
 use super::inline::code_spans;
 
-/// Tags that stand for themselves in nothing; what is in them stays.
+/// Tags that are dropped, preserving their contents.
 const DROPPED: &[&str] = &[
     "span", "div", "section", "ol", "ul", "dl", "pre", "table", "tbody", "thead", "tr", "fullname", "function", "para",
 ];
@@ -10,14 +10,14 @@ const DROPPED: &[&str] = &[
 /// Tags that begin a paragraph.
 const PARAGRAPHS: &[&str] = &["p", "br", "dt", "dd", "h1", "h2", "h3", "h4", "td", "th"];
 
-/// Tags that begin a remark, with the word in front of it.
-const REMARKS: &[(&str, &str)] =
+/// Admonition tags and their labels.
+const ADMONITIONS: &[(&str, &str)] =
     &[("note", "Note"), ("important", "Important"), ("warning", "Warning"), ("caution", "Caution"), ("tip", "Tip")];
 
-/// Tags that become marks around their text.
-const MARKS: &[(&str, &str)] = &[("i", "*"), ("em", "*"), ("b", "**"), ("strong", "**")];
+/// Emphasis tags and their delimiters.
+const EMPHASIS: &[(&str, &str)] = &[("i", "*"), ("em", "*"), ("b", "**"), ("strong", "**")];
 
-/// Named and numbered characters. `&#47;` is not among them: it keeps comment blocks whole.
+/// `&#47;` is deliberately absent: it escapes comment terminators.
 const ENTITIES: &[(&str, char)] = &[
     ("&lt;", '<'),
     ("&gt;", '>'),
@@ -29,7 +29,7 @@ const ENTITIES: &[(&str, char)] = &[
     ("&amp;", '&'),
 ];
 
-/// The text with Markdown in place of tags and entities, outside code.
+/// Converts the tags and entities outside code spans.
 pub(super) fn to_markdown(text: &str) -> String {
     if !text.contains(['<', '&']) {
         return text.to_owned();
@@ -46,21 +46,21 @@ pub(super) fn to_markdown(text: &str) -> String {
     out
 }
 
-/// `<code>` elements as code spans, before anything looks for those.
+/// Converts `<code>` elements to code spans.
 fn code_elements(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("<code>") {
-        let Some((inside, behind)) = after.split_once("</code>") else { break };
+        let Some((inside, tail)) = after.split_once("</code>") else { break };
         out.push_str(before);
         out.push_str(&code_element(inside));
-        rest = behind;
+        rest = tail;
     }
     out.push_str(rest);
     out
 }
 
-/// One element: a link in it goes around the code.
+/// Converts one `<code>` element, moving any link outside it.
 fn code_element(inside: &str) -> String {
     let inside = inside.split_whitespace().collect::<Vec<_>>().join(" ");
     let (target, label) = match inside.split_once("<a href=\"").and_then(|(_, link)| link.split_once("\">")) {
@@ -81,7 +81,7 @@ fn prose(text: &str, is_html: bool, out: &mut String) {
     let mut link: Option<String> = None;
     while let Some(at) = rest.find('<') {
         let (before, tail) = rest.split_at(at);
-        words(before, is_html, out);
+        push_text(before, is_html, out);
         let Some((tag, after)) = tail.get(1..).and_then(split_tag).filter(|(tag, _)| is_tag(tag)) else {
             out.push('<');
             rest = tail.get(1..).unwrap_or_default();
@@ -90,20 +90,20 @@ fn prose(text: &str, is_html: bool, out: &mut String) {
         rest = after;
         element(tag, &mut link, out);
     }
-    words(rest, is_html, out);
+    push_text(rest, is_html, out);
     close(&mut link, out);
 }
 
-/// Longer than any tag. The end of one is looked for no further.
-const LONGEST_TAG: usize = 300;
+/// Bounds the search for the end of a tag.
+const MAX_TAG_BYTES: usize = 300;
 
-/// What stands before and behind the next closing angle bracket, unless that is too far away.
+/// Splits at the next `>`, if it is near enough.
 fn split_tag(text: &str) -> Option<(&str, &str)> {
-    let end = text.bytes().take(LONGEST_TAG + 1).position(|byte| byte == b'>')?;
+    let end = text.bytes().take(MAX_TAG_BYTES + 1).position(|byte| byte == b'>')?;
     Some((text.get(..end)?, text.get(end + 1..)?))
 }
 
-/// Whether what stands between angle brackets can be a tag or a placeholder.
+/// Whether the text between angle brackets is a tag or placeholder.
 fn is_tag(tag: &str) -> bool {
     let name = tag.strip_prefix('/').unwrap_or(tag);
     name.starts_with(|c: char| c.is_ascii_alphabetic())
@@ -116,9 +116,9 @@ fn element(tag: &str, link: &mut Option<String>, out: &mut String) {
     let name = tag.trim_start_matches('/').trim_end_matches('/').split_whitespace().next().unwrap_or_default();
     let name = name.to_ascii_lowercase();
     let of = |table: &'static [(&str, &str)]| table.iter().find(|(tag, _)| *tag == name).map(|(_, text)| *text);
-    if let Some(mark) = of(MARKS) {
+    if let Some(mark) = of(EMPHASIS) {
         out.push_str(mark);
-    } else if let Some(word) = of(REMARKS) {
+    } else if let Some(word) = of(ADMONITIONS) {
         out.push_str("\n\n");
         if !is_end {
             out.push_str(&format!("**{word}:** "));
@@ -129,7 +129,7 @@ fn element(tag: &str, link: &mut Option<String>, out: &mut String) {
             out.push_str("\n- ");
         }
     } else if PARAGRAPHS.contains(&name.as_str()) {
-        // A paragraph that an item or a remark begins with goes on in its line.
+        // The first paragraph of a list item or admonition stays on its line.
         if !out.ends_with("- ") && !out.ends_with(":** ") {
             out.push_str("\n\n");
         }
@@ -145,7 +145,7 @@ fn element(tag: &str, link: &mut Option<String>, out: &mut String) {
             *link = Some(target.to_owned());
         }
     } else if name != "code" {
-        // A placeholder, which a reader of Markdown would not show.
+        // Quote a placeholder, which Markdown renderers would hide.
         out.push_str(&format!("`<{tag}>`"));
     }
 }
@@ -156,8 +156,8 @@ fn close(link: &mut Option<String>, out: &mut String) {
     }
 }
 
-/// Text between tags; white space in HTML is one space.
-fn words(text: &str, is_html: bool, out: &mut String) {
+/// Appends the text between tags, collapsing whitespace in HTML.
+fn push_text(text: &str, is_html: bool, out: &mut String) {
     if !is_html {
         out.push_str(text);
         return;
@@ -171,7 +171,7 @@ fn words(text: &str, is_html: bool, out: &mut String) {
     }
 }
 
-/// The text with characters in place of entities, also of those that are made of entities.
+/// Decodes entities, including multiply encoded ones.
 fn decode(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -179,7 +179,7 @@ fn decode(text: &str) -> String {
         let (before, after) = rest.split_at(end + 1);
         out.push_str(before);
         rest = after;
-        // What an entity gives may be the beginning of the next one, which then ends with the next semicolon.
+        // A decoded `&` may start another entity.
         if let Some((entity, character)) = ENTITIES.iter().find(|(entity, _)| out.ends_with(entity)) {
             out.truncate(out.len() - entity.len());
             out.push(*character);

@@ -1,25 +1,21 @@
-//! What stands within a line: code spans, links, spaces before punctuation.
+//! Normalizes code spans, links and spaces before punctuation.
 
 use std::borrow::Cow;
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Range;
 
-/// Where AWS's documentation is.
+/// Base URL of relative links.
 const SITE: &str = "https://docs.aws.amazon.com";
 
-/// A part of a text.
+/// A run of prose or code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Span<'t> {
-    /// The part, for code with its backticks.
+    /// Includes the backticks of code.
     pub(super) text: &'t str,
-    /// Whether it is a code span.
     pub(super) is_code: bool,
 }
 
-/// The parts of a text, which together are the text.
-///
-/// Code begins with a run of backticks and ends with the next run of the same length in the same paragraph; a run
-/// without such an end is prose.
+/// Splits text into prose and code. Code is delimited by equally long backtick runs in one paragraph.
 pub(super) fn code_spans(text: &str) -> Vec<Span<'_>> {
     let runs = runs(text);
     let ends = ends(text, &runs);
@@ -44,7 +40,7 @@ fn push<'t>(spans: &mut Vec<Span<'t>>, text: &'t str, from: usize, to: usize, is
     }
 }
 
-/// The runs of backticks in a text.
+/// Finds the backtick runs.
 fn runs(text: &str) -> Vec<Range<usize>> {
     let mut runs: Vec<Range<usize>> = Vec::new();
     for (at, _) in text.match_indices('`') {
@@ -56,32 +52,31 @@ fn runs(text: &str) -> Vec<Range<usize>> {
     runs
 }
 
-/// For every run the next one of the same length in the same paragraph, by number. Goes through the text once, from its
-/// end: a search from every run would take forever where none ends.
+/// Returns the index of each run's closing run, in one backward pass to stay linear.
 fn ends(text: &str, runs: &[Range<usize>]) -> Vec<Option<usize>> {
     let mut ends = vec![None; runs.len()];
-    // By length, of the paragraph that the walk is in.
+    // The next run of each length in the current paragraph.
     let mut next: HashMap<usize, usize> = HashMap::new();
-    let mut behind = text.len();
+    let mut following = text.len();
     for ((number, run), end) in runs.iter().enumerate().zip(&mut ends).rev() {
-        if text.get(run.end..behind).is_some_and(|between| between.contains("\n\n")) {
+        if text.get(run.end..following).is_some_and(|between| between.contains("\n\n")) {
             next.clear();
         }
         *end = next.insert(run.len(), number);
-        behind = run.start;
+        following = run.start;
     }
     ends
 }
 
-/// The text with an apostrophe in place of every run of backticks that begins no code.
+/// Replaces unmatched backtick runs with an apostrophe.
 pub(super) fn without_stray_backticks(text: &str) -> Cow<'_, str> {
     if !text.contains('`') {
         return Cow::Borrowed(text);
     }
     let mut out = String::with_capacity(text.len());
     for span in code_spans(text) {
-        let is_hollow = span.is_code && span.text.trim_matches('`').trim().is_empty();
-        match span.is_code && !is_hollow {
+        let is_blank = span.is_code && span.text.trim_matches('`').trim().is_empty();
+        match span.is_code && !is_blank {
             true => out.push_str(span.text),
             false => {
                 let mut is_run = false;
@@ -99,7 +94,6 @@ pub(super) fn without_stray_backticks(text: &str) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
-/// The text with mended code spans, links and spaces.
 pub(super) fn tidy(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for span in code_spans(text) {
@@ -116,7 +110,7 @@ pub(super) fn tidy(text: &str) -> String {
     out
 }
 
-/// A code span with single backticks, and with the link, if it is one, around the code.
+/// Normalizes a code span to single backticks, moving any link outside it.
 fn code(span: &str) -> Cow<'_, str> {
     let inside = span.trim_matches('`');
     if inside.contains('`') || inside.trim().is_empty() {
@@ -130,7 +124,7 @@ fn code(span: &str) -> Cow<'_, str> {
         }
     }
     if inside.contains("*/") {
-        // In comment blocks of SDKs this would be the end.
+        // This would end a block comment in an SDK.
         return Cow::Owned(format!("`{}`", inside.replace("*/", "*`/`")).replace("/``", "/"));
     }
     match inside.len() + 2 == span.len() && !inside.contains("\"\"\"") {
@@ -139,17 +133,17 @@ fn code(span: &str) -> Cow<'_, str> {
     }
 }
 
-/// Relative links made absolute, or taken away where nobody can say what they are relative to.
+/// Makes links absolute, or removes those whose base is unknown.
 fn links(text: &str) -> Cow<'_, str> {
     if !text.contains("](") {
         return Cow::Borrowed(text);
     }
-    let mut out = Linked::default();
+    let mut out = LinkBuffer::default();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("](") {
-        let Some((target, behind)) = after.split_once(')') else { break };
+        let Some((target, following)) = after.split_once(')') else { break };
         out.push(before);
-        rest = behind;
+        rest = following;
         let is_absolute = ["https://", "http://", "mailto:"].iter().any(|scheme| target.starts_with(scheme));
         if is_absolute {
             let target = target.replace("docs.aws.amazon.com//", "docs.aws.amazon.com/");
@@ -157,7 +151,7 @@ fn links(text: &str) -> Cow<'_, str> {
         } else if target.starts_with('/') {
             out.push(&format!("]({SITE}/{})", target.trim_start_matches('/')));
         } else if !out.drop_bracket() {
-            // The label began in front of a code span.
+            // The label started before a code span.
             out.push(&format!("]({SITE})"));
         }
     }
@@ -165,17 +159,17 @@ fn links(text: &str) -> Cow<'_, str> {
     Cow::Owned(out.text())
 }
 
-/// A text that grows, in which the last opening bracket may be dropped again.
+/// An output buffer that can retract the last opening bracket.
 #[derive(Default)]
-struct Linked {
+struct LinkBuffer {
     text: String,
-    /// Places of brackets that are still there.
+    /// Offsets of the remaining brackets.
     brackets: Vec<usize>,
-    /// Places of those that are not to be there.
+    /// Offsets of the retracted brackets.
     dropped: BTreeSet<usize>,
 }
 
-impl Linked {
+impl LinkBuffer {
     fn push(&mut self, text: &str) {
         self.brackets.extend(text.match_indices('[').map(|(at, _)| self.text.len() + at));
         self.text.push_str(text);
@@ -197,8 +191,7 @@ impl Linked {
     }
 }
 
-/// Prose behind what is there already: without the space that the source puts before punctuation, and without what
-/// would end a comment block.
+/// Appends prose, removing spaces before punctuation and escaping comment terminators.
 fn prose(text: &str, out: &mut String) {
     let mut characters = text.chars().peekable();
     while let Some(character) = characters.next() {
@@ -207,8 +200,8 @@ fn prose(text: &str, out: &mut String) {
                 let is_last = characters.peek().is_none_or(|next| next.is_whitespace() || *next == ')');
                 let mut before = out.chars().rev();
                 let is_spaced = before.next() == Some(' ');
-                let is_behind_markup = matches!(before.next(), Some('`' | ')' | '*')) && is_last;
-                if is_spaced && (is_behind_markup || ends_words(out, character, characters.clone())) {
+                let follows_markup = matches!(before.next(), Some('`' | ')' | '*')) && is_last;
+                if is_spaced && (follows_markup || ends_phrase(out, character, characters.clone())) {
                     out.pop();
                 }
                 out.push(character);
@@ -223,17 +216,17 @@ fn prose(text: &str, out: &mut String) {
     }
 }
 
-/// Whether punctuation behind a space belongs to the words before it, rather than to a list of characters.
-fn ends_words(before: &str, mark: char, mut after: impl Iterator<Item = char>) -> bool {
+/// Whether punctuation after a space ends a phrase, rather than being part of a list of characters.
+fn ends_phrase(before: &str, mark: char, mut after: impl Iterator<Item = char>) -> bool {
     let mut before = before.chars().rev().skip(1);
     let is_word = |character: Option<char>| character.is_some_and(char::is_alphabetic);
     // Lists of characters are joined by "or".
     let has_word = (0..3).all(|_| is_word(before.next()));
-    let goes_on = match (after.next(), mark) {
+    let continues = match (after.next(), mark) {
         (None | Some('\n'), '.') => true,
         (Some(' '), '.') => after.next().is_some_and(char::is_uppercase),
         (Some(' '), ',' | ';') => is_word(after.next()),
         _ => false,
     };
-    has_word && goes_on
+    has_word && continues
 }

@@ -1,7 +1,6 @@
-//! Lines: paragraphs, lists, blank lines.
+//! Normalizes paragraphs, lists and blank lines.
 
-/// The text with single blank lines, without spaces at the ends of lines, and with lists and paragraphs that a reader of
-/// Markdown sees as such.
+/// Trims lines and separates blocks with exactly one blank line.
 pub(super) fn tidy(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 8);
     let mut previous = Kind::Blank;
@@ -40,11 +39,11 @@ pub(super) fn tidy(text: &str) -> String {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Blank,
-    /// An item with the sign `+`, which the plain dialect indents as it likes.
+    /// A `+` list item, with arbitrary indentation.
     Plus,
-    /// An item as Markdown has it.
+    /// A Markdown list item.
     Item,
-    /// A line that begins with spaces where none belong: the plain dialect's way to begin a paragraph.
+    /// An indented line, which starts a paragraph in AWS's plain text.
     Paragraph,
     Quote,
     Line,

@@ -1,19 +1,17 @@
-//! Object types that contain themselves: the members that must be boxed so that a value has a size.
+//! Finds the fields of recursive types that must be boxed.
 
 use std::collections::HashSet;
 
 use metadata::model::{self, Type};
 
-/// The pairs of containing and contained type, by index, whose members are boxed: one on every way round.
-///
-/// A list or a map holds its elements elsewhere anyway.
+/// Returns one (container, contained) pair of type indices per cycle. Lists and maps already break cycles.
 pub(super) fn boxed(types: &[model::ObjectType]) -> HashSet<(u32, u32)> {
     let contained: Vec<Vec<u32>> = types
         .iter()
         .map(|object| {
             let mut contained = Vec::new();
             for property in &object.properties {
-                in_place(&property.ty, &mut contained);
+                inline_objects(&property.ty, &mut contained);
             }
             contained
         })
@@ -31,19 +29,19 @@ pub(super) fn boxed(types: &[model::ObjectType]) -> HashSet<(u32, u32)> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     New,
-    /// On the way from the start to where the walk is.
+    /// On the current search path.
     Open,
     Done,
 }
 
-/// Walks depth first, with its own stack, since the way may be as long as there are types.
+/// Depth-first search with an explicit stack, because the path can include every type.
 fn walk(start: usize, contained: &[Vec<u32>], state: &mut [State], boxed: &mut HashSet<(u32, u32)>) {
-    let mut way = vec![(start, 0_usize)];
+    let mut stack = vec![(start, 0_usize)];
     state[start] = State::Open;
-    while let Some((at, next)) = way.last_mut() {
+    while let Some((at, next)) = stack.last_mut() {
         let Some(&target) = contained.get(*at).and_then(|list| list.get(*next)) else {
             state[*at] = State::Done;
-            way.pop();
+            stack.pop();
             continue;
         };
         *next += 1;
@@ -53,18 +51,18 @@ fn walk(start: usize, contained: &[Vec<u32>], state: &mut [State], boxed: &mut H
             }
             Some(State::New) => {
                 state[target as usize] = State::Open;
-                way.push((target as usize, 0));
+                stack.push((target as usize, 0));
             }
             Some(State::Done) | None => {}
         }
     }
 }
 
-/// The object types whose values lie within a value of this type.
-fn in_place(ty: &Type, found: &mut Vec<u32>) {
+/// Collects the object types stored inline in `ty`.
+fn inline_objects(ty: &Type, found: &mut Vec<u32>) {
     match ty {
         Type::Object(index) => found.push(*index),
-        Type::Union(arms) => arms.iter().for_each(|arm| in_place(arm, found)),
+        Type::Union(arms) => arms.iter().for_each(|arm| inline_objects(arm, found)),
         Type::Any
         | Type::Boolean
         | Type::Integer
@@ -81,15 +79,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_member_of_every_circle_is_boxed() {
+    fn one_field_per_cycle_is_boxed() {
         let list = |ty: Type| Type::Array(Box::new(ty));
-        check("no circle", &[&[Type::Object(1)], &[Type::String]], &[]);
+        check("no cycle", &[&[Type::Object(1)], &[Type::String]], &[]);
         check("itself", &[&[Type::Object(0)]], &[(0, 0)]);
         check("by way of another", &[&[Type::Object(1)], &[Type::Object(0)]], &[(1, 0)]);
         check("through a list", &[&[list(Type::Object(1))], &[Type::Object(0)]], &[]);
         check("in a union", &[&[Type::Union(vec![Type::String, Type::Object(0)])]], &[(0, 0)]);
         check(
-            "two circles",
+            "two cycles",
             &[&[Type::Object(1), Type::Object(2)], &[Type::Object(0)], &[Type::Object(0)]],
             &[(1, 0), (2, 0)],
         );

@@ -1,37 +1,35 @@
-//! The cargo features of the `generated` crate that stand for services.
+//! Maintains the per-service Cargo features of the `generated` crate.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::emit::names::Entry;
 
-/// The feature that stands for all services together.
+/// The feature that enables all services.
 pub const ALL: &str = "all-types";
 
 /// Features that a service of the same name may not take.
 const RESERVED: &[&str] = &["default", "typed", ALL];
 
-/// First and last line of the part of `Cargo.toml` that belongs to the generator.
+/// Markers around the generated part of `Cargo.toml`.
 const FIRST: &str = "# One feature per service; `make generate` keeps this list.";
-/// See [`FIRST`].
 const LAST: &str = "# End of the list.";
 
-/// The feature of a service's module: its name.
+/// Returns the feature name of a service module.
 pub fn name(module: &str) -> String {
     if RESERVED.contains(&module) { format!("{module}_") } else { module.to_owned() }
 }
 
-/// `manifest`, the text of `Cargo.toml`, with a feature for every service of `entries`; `None` when it has no list to
-/// keep.
+/// Rewrites the feature list in `manifest`. Returns `None` if the markers are missing.
 pub fn update(manifest: &str, entries: &[Entry<'_>]) -> Option<String> {
     let features: BTreeSet<String> = entries.iter().map(|entry| name(&entry.module)).collect();
     let list: String = features.iter().map(|feature| format!("{feature} = [\"typed\"]\n")).collect();
-    let place = place(manifest)?;
-    Some(format!("{}{list}{}", manifest.get(..place.start)?, manifest.get(place.end..)?))
+    let list_range = list_range(manifest)?;
+    Some(format!("{}{list}{}", manifest.get(..list_range.start)?, manifest.get(list_range.end..)?))
 }
 
-/// Where the list is, between its first and its last line.
-fn place(manifest: &str) -> Option<Range<usize>> {
+/// Returns the range between the markers.
+fn list_range(manifest: &str) -> Option<Range<usize>> {
     let first = format!("{FIRST}\n");
     let start = manifest.find(&first)? + first.len();
     let length = manifest.get(start..)?.find(LAST)?;

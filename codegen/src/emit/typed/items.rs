@@ -1,5 +1,4 @@
-//! From the items of a module to syntax trees, put together directly: parsing half a million tokens would take longer
-//! than everything else.
+//! Builds the syntax trees of a typed module directly, because parsing tokens would dominate the run time.
 
 use proc_macro2::{Ident, Literal, Punct, Spacing, Span, TokenTree};
 use syn::punctuated::Punctuated;
@@ -49,7 +48,7 @@ fn structure(item: &Struct<'_>) -> [syn::Item; 2] {
         table_row(&mut table, &member.name, Some(member.cfn_name));
     }
     let other = path("BTreeMap", [path("String", []), path("Value", [])]);
-    fields.push(field(Some("Members that the schema does not know."), OTHER_MEMBER, other));
+    fields.push(field(Some("Properties that the schema does not declare."), OTHER_MEMBER, other));
     let attrs = attributes(item.doc.as_deref(), &["Clone", "Default", "PartialEq"]);
     let item = ItemStruct {
         attrs,
@@ -71,7 +70,7 @@ fn enumeration(item: &Enum<'_>) -> [syn::Item; 2] {
         variants.push(plain_variant(variant, value));
         table_row(&mut table, variant, Some(value));
     }
-    variants.push(holding_variant("A value that the schema does not know.", OTHER_VARIANT, path("String", [])));
+    variants.push(tuple_variant("A value that the schema does not list.", OTHER_VARIANT, path("String", [])));
     [enum_item(name, item.doc.as_deref(), variants), call("values", table)]
 }
 
@@ -80,10 +79,10 @@ fn union(item: &Union) -> [syn::Item; 2] {
     let mut variants: Punctuated<Variant, token::Comma> = Punctuated::new();
     let mut table = start_table(&name);
     for (variant, ty) in &item.arms {
-        variants.push(holding_variant("", variant, rust_type(ty)));
+        variants.push(tuple_variant("", variant, rust_type(ty)));
         table_row(&mut table, variant, None);
     }
-    variants.push(holding_variant("A value that fits nothing else.", OTHER_VARIANT, path("Value", [])));
+    variants.push(tuple_variant("A value that matches no other variant.", OTHER_VARIANT, path("Value", [])));
     [enum_item(name, None, variants), call("arms", table)]
 }
 
@@ -108,7 +107,7 @@ fn plain_variant(name: &str, value: &str) -> Variant {
     }
 }
 
-fn holding_variant(doc: &str, name: &str, ty: Type) -> Variant {
+fn tuple_variant(doc: &str, name: &str, ty: Type) -> Variant {
     let field = Field {
         attrs: Vec::new(),
         vis: Visibility::Inherited,
@@ -173,8 +172,7 @@ fn attributes(doc: Option<&str>, traits: &[&str]) -> Vec<Attribute> {
     doc.map(doc_attribute).into_iter().chain([derive(traits)]).collect()
 }
 
-/// `/// text`, the text as [`visible`] makes it: rustc takes no carriage return in a comment, nor what turns the direction
-/// of writing, and a line feed would end it.
+/// Builds a doc comment, escaping line breaks and the bidirectional controls that rustc rejects.
 fn doc_attribute(text: &str) -> Attribute {
     let text = Lit::Str(LitStr::new(&format!(" {}", visible(text)), Span::call_site()));
     Attribute {
@@ -227,7 +225,7 @@ fn start_table(name: &Ident) -> Vec<TokenTree> {
     vec![name.clone().into(), Punct::new(';', Spacing::Alone).into()]
 }
 
-/// `name = "text",`, or `name,` where there is no text.
+/// Appends `name = "text",` or `name,`.
 fn table_row(table: &mut Vec<TokenTree>, name: &str, text: Option<&str>) {
     table.push(ident(name).into());
     if let Some(text) = text {

@@ -1,46 +1,44 @@
-//! What the schema's path lists say about single members: create-only, read-only, write-only.
+//! Labels fields as create-only, read-only or write-only.
 
 use std::collections::HashMap;
 
 use metadata::model::{self, Property, Type};
 
-/// Where a member stands: `None` for the resource itself, else the index of the object type; and its SDK name.
-type Place<'a> = (Option<u32>, &'a str);
+/// The index of the enclosing type (`None` for the resource) and the SDK name.
+type FieldKey<'a> = (Option<u32>, &'a str);
 
-/// The marks of the members of one resource, as words in a fixed order.
+/// The labels of one resource's fields.
 #[derive(Debug, Default)]
 pub(super) struct Marks<'a> {
-    words: HashMap<Place<'a>, Vec<&'static str>>,
+    labels: HashMap<FieldKey<'a>, Vec<&'static str>>,
 }
 
 impl<'a> Marks<'a> {
-    /// The marks that the path lists of `resource` give.
     pub(super) fn of(resource: &'a model::Resource) -> Self {
         let mut marks = Self::default();
-        for (word, paths) in [
+        for (label, paths) in [
             ("create-only", &resource.create_only),
             ("conditionally create-only", &resource.conditional_create_only),
             ("read-only", &resource.read_only),
             ("write-only", &resource.write_only),
         ] {
             for path in paths {
-                marks.add(resource, path, word);
+                marks.add(resource, path, label);
             }
         }
         marks
     }
 
-    /// What is said about the member `name` of that type.
     pub(super) fn get(&self, owner: Option<u32>, name: &'a str) -> &[&'static str] {
-        self.words.get(&(owner, name)).map(Vec::as_slice).unwrap_or_default()
+        self.labels.get(&(owner, name)).map(Vec::as_slice).unwrap_or_default()
     }
 
-    /// Follows `path`, on which a name leads into an object and `*` into a list or map.
-    fn add(&mut self, resource: &'a model::Resource, path: &str, word: &'static str) {
+    /// Labels the fields at `path`, in which `*` selects the elements of a list or map.
+    fn add(&mut self, resource: &'a model::Resource, path: &str, label: &'static str) {
         let mut here: Vec<(Option<u32>, &'a [Property])> = vec![(None, &resource.properties)];
         let mut segments = path.split('/').peekable();
         while let Some(name) = segments.next() {
-            let mut found: Vec<(Place<'a>, &'a Type)> = Vec::new();
+            let mut found: Vec<(FieldKey<'a>, &'a Type)> = Vec::new();
             for (owner, members) in &here {
                 let index = members.binary_search_by(|member| member.name.as_str().cmp(name));
                 let member = index.ok().and_then(|index| members.get(index));
@@ -51,10 +49,10 @@ impl<'a> Marks<'a> {
                 types = types.into_iter().flat_map(elements).collect();
             }
             if segments.peek().is_none() {
-                for (place, _) in found {
-                    let words = self.words.entry(place).or_default();
-                    if !words.contains(&word) {
-                        words.push(word);
+                for (key, _) in found {
+                    let labels = self.labels.entry(key).or_default();
+                    if !labels.contains(&label) {
+                        labels.push(label);
                     }
                 }
                 return;
@@ -87,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_lead_to_members() {
+    fn paths_resolve_to_fields() {
         let member = |name: &str, ty: Type| Property { name: name.to_owned(), ty, ..Property::default() };
         let object = |properties| model::ObjectType { token: String::new(), properties };
         let resource = model::Resource {
@@ -106,6 +104,6 @@ mod tests {
         assert_eq!(marks.get(None, "rules"), ["write-only"]);
         assert_eq!(marks.get(Some(0), "id"), ["create-only"]);
         assert_eq!(marks.get(Some(0), "tags"), ["write-only"]);
-        assert_eq!(marks.words.len(), 4);
+        assert_eq!(marks.labels.len(), 4);
     }
 }

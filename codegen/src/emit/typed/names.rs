@@ -1,4 +1,4 @@
-//! The Rust names of typed modules: short rules, and what happens where Rust has no such name or has it already.
+//! Derives valid, unique Rust identifiers for the typed modules.
 
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
@@ -6,19 +6,19 @@ use std::collections::{HashMap, HashSet};
 use cfn::naming::{enum_member, lower_acronyms};
 use heck::{ToSnakeCase, ToUpperCamelCase};
 
-/// Spellings that word splitting would tear apart, and the words that they are.
+/// Mixed-case terms that must not be split into words.
 const WORDS: &[(&str, &str)] =
     &[("IPv", "Ipv"), ("IoT", "Iot"), ("LoRaWan", "Lorawan"), ("FSx", "Fsx"), ("OAuth", "Oauth")];
 
 /// Names that generated code needs for other things.
 const RESERVED_TYPES: &[&str] = &["BTreeMap", "Box", "Number", "Option", "Some", "None", "String", "Value", "Vec"];
 
-/// The member that keeps what a struct does not know, and the variant that keeps what an enum does not know.
+/// The field, and the variant, that hold values unknown to the schema.
 pub const OTHER_MEMBER: &str = "other";
 /// See [`OTHER_MEMBER`].
 pub const OTHER_VARIANT: &str = "Other";
 
-/// How characters that no name can hold are spelled in names of values that have nothing else.
+/// Names for the characters of values that consist only of symbols.
 const SYMBOLS: &[(char, &str)] = &[
     ('*', "Asterisk"),
     ('<', "Less"),
@@ -39,18 +39,18 @@ const SYMBOLS: &[(char, &str)] = &[
     ('\t', "Tab"),
 ];
 
-/// The module of a resource, of the last part of its token: `VpcEndpoint` becomes `vpc_endpoint`.
+/// Returns a resource's module name: `VpcEndpoint` becomes `vpc_endpoint`.
 pub fn module(resource: &str) -> String {
     snake_case(resource, "resource")
 }
 
-/// The member of a struct: `VPCId` becomes `vpc_id`, `Type` becomes `type_`.
+/// Returns a field name: `VPCId` becomes `vpc_id`, `Type` becomes `type_`.
 pub fn member(cfn_name: &str) -> String {
     let name = snake_case(cfn_name, "member");
     if name == OTHER_MEMBER { format!("{name}_") } else { name }
 }
 
-fn snake_case(name: &str, nothing: &str) -> String {
+fn snake_case(name: &str, fallback: &str) -> String {
     let mut name = lower_acronyms(name);
     for (from, to) in WORDS {
         if name.contains(from) {
@@ -58,10 +58,10 @@ fn snake_case(name: &str, nothing: &str) -> String {
         }
     }
     let name: String = name.to_snake_case().chars().filter(|c| c.is_ascii_alphanumeric() || *c == '_').collect();
-    identifier(name, nothing, "_")
+    identifier(name, fallback, "_")
 }
 
-/// The struct, enum or union that a published type name stands for, which it mostly is already.
+/// Returns the Rust name of a package type.
 pub fn type_name(published: &str) -> String {
     let plain =
         published.starts_with(|c: char| c.is_ascii_uppercase()) && published.chars().all(|c| c.is_ascii_alphanumeric());
@@ -70,7 +70,7 @@ pub fn type_name(published: &str) -> String {
     if RESERVED_TYPES.contains(&name.as_str()) { format!("{name}Type") } else { name }
 }
 
-/// A name as one word of a longer one: `sizeInGB` becomes `SizeInGb`.
+/// Converts a name to upper camel case: `sizeInGB` becomes `SizeInGb`.
 pub fn camel_case(name: &str) -> String {
     let name = lower_acronyms(name).to_upper_camel_case();
     name.chars().filter(char::is_ascii_alphanumeric).collect()
@@ -96,7 +96,7 @@ fn spelled(symbol: char) -> Cow<'static, str> {
     }
 }
 
-/// Words that Rust keeps for itself, in ascending order.
+/// Sorted Rust keywords.
 const KEYWORDS: &[&str] = &[
     "Self", "_", "abstract", "as", "async", "await", "become", "box", "break", "const", "continue", "crate", "do",
     "dyn", "else", "enum", "extern", "false", "final", "fn", "for", "gen", "if", "impl", "in", "let", "loop", "macro",
@@ -104,28 +104,27 @@ const KEYWORDS: &[&str] = &[
     "trait", "true", "try", "type", "typeof", "unsafe", "unsized", "use", "virtual", "where", "while", "yield",
 ];
 
-/// A name that Rust accepts: `nothing` for an empty one, an underscore before a digit, `behind` after a keyword.
-fn identifier(name: String, nothing: &str, behind: &str) -> String {
+/// Makes a name valid: replaces an empty one, prefixes a digit with `_`, and appends `suffix` to a keyword.
+fn identifier(name: String, fallback: &str, suffix: &str) -> String {
     if name.is_empty() {
-        return nothing.to_owned();
+        return fallback.to_owned();
     }
     if name.starts_with(|c: char| c.is_ascii_digit()) {
         return format!("_{name}");
     }
-    if KEYWORDS.binary_search(&name.as_str()).is_ok() { format!("{name}{behind}") } else { name }
+    if KEYWORDS.binary_search(&name.as_str()).is_ok() { format!("{name}{suffix}") } else { name }
 }
 
-/// The names given in one scope so far.
+/// The names in use in one scope.
 #[derive(Debug, Default)]
 pub struct Scope {
     taken: HashSet<String>,
-    /// The number that comes next for a name that was wanted more than once; those before it are taken.
+    /// The next numeric suffix to try for each name.
     next: HashMap<String, usize>,
 }
 
 impl Scope {
-    /// `wanted`, or where that is taken already, with `separator`, which is the same for all names of a scope, and the next
-    /// free number behind it.
+    /// Reserves `wanted`, appending `separator` and a number if it is taken. Use one separator per scope.
     pub fn claim(&mut self, wanted: String, separator: &str) -> String {
         if self.taken.insert(wanted.clone()) {
             return wanted;
@@ -228,10 +227,10 @@ mod tests {
     }
 
     #[test]
-    fn keywords_are_sorted_and_no_identifiers() {
+    fn keywords_are_sorted_and_reserved() {
         assert!(KEYWORDS.is_sorted());
         for keyword in KEYWORDS {
-            // `gen` is one in this edition, which the parser leaves to the compiler.
+            // `syn` accepts `gen`, which is reserved in this edition.
             assert!(*keyword == "gen" || syn::parse_str::<syn::Ident>(keyword).is_err(), "{keyword}");
         }
     }

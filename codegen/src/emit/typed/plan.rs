@@ -1,4 +1,4 @@
-//! From a resource's metadata to the items of its module: names are given and types chosen here, nothing is printed.
+//! Chooses the names and types of the items in a resource's typed module.
 
 use std::collections::{HashMap, HashSet};
 
@@ -13,33 +13,27 @@ use crate::package::{Package, PropertySpec, TypeDefinition, TypeSpec};
 /// The module of one resource.
 #[derive(Debug)]
 pub(super) struct Module<'a> {
-    /// Its name.
     pub name: String,
-    /// CloudFormation type.
     pub cfn_type: &'a str,
-    /// Pulumi token.
     pub token: &'a str,
     /// The struct of the resource itself.
     pub resource: String,
-    /// What it contains: the resource first, every other type behind the first one that needs it.
+    /// The resource first, then each type after its first use.
     pub items: Vec<Item<'a>>,
 }
 
 /// A type of a module.
 #[derive(Debug)]
 pub(super) enum Item<'a> {
-    /// An object type.
     Struct(Struct<'a>),
-    /// A list of strings, open to others.
+    /// An open string enum.
     Enum(Enum<'a>),
-    /// One of several types.
     Union(Union),
 }
 
 #[derive(Debug)]
 pub(super) struct Struct<'a> {
     pub name: String,
-    /// One line of text, if anything is known.
     pub doc: Option<String>,
     pub members: Vec<Member<'a>>,
 }
@@ -63,11 +57,11 @@ pub(super) struct Enum<'a> {
 #[derive(Debug)]
 pub(super) struct Union {
     pub name: String,
-    /// Variant and what it holds.
+    /// Variant and payload type.
     pub arms: Vec<(String, RustType)>,
 }
 
-/// The type of a member.
+/// The type of a field.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) enum RustType {
     Value,
@@ -116,7 +110,7 @@ pub(super) fn module<'a>(resource: &'a model::Resource, package: &'a Package) ->
 struct Planner<'a> {
     resource: &'a model::Resource,
     package: &'a Package,
-    /// The resource's published name, with which the names of its own types begin.
+    /// The resource name, which prefixes its own types.
     prefix: &'a str,
     boxed: HashSet<(u32, u32)>,
     marks: Marks<'a>,
@@ -125,18 +119,18 @@ struct Planner<'a> {
     objects: HashMap<u32, String>,
     /// Names of enums by wanted name and values.
     enums: HashMap<(String, &'a [String]), String>,
-    /// Object types that are referred to and not there yet.
+    /// Referenced object types that are not yet planned.
     pending: Vec<(u32, String)>,
     items: Vec<Item<'a>>,
 }
 
-/// Where a type is looked at.
+/// The context in which a type is used.
 struct Site<'a> {
-    /// The object type whose values hold it in place; `None` in the resource, and behind a list or map.
+    /// The object type that stores it inline. `None` in the resource, a list or a map.
     owner: Option<u32>,
-    /// What a type without a name of its own is called here.
+    /// The name for an anonymous type.
     name: String,
-    /// The published type, where it is known.
+    /// The package type, if known.
     spec: Option<&'a TypeSpec>,
 }
 
@@ -181,9 +175,9 @@ impl<'a> Planner<'a> {
         properties: &'a [Property],
         spec: impl Fn(&str) -> Option<&'a PropertySpec>,
     ) {
-        let place = self.items.len();
+        let position = self.items.len();
         self.items.push(Item::Struct(Struct { name: name.clone(), doc, members: Vec::new() }));
-        let waiting = self.pending.len();
+        let first_pending = self.pending.len();
         let mut scope = Scope::default();
         let mut members = Vec::with_capacity(properties.len());
         for property in properties {
@@ -201,14 +195,14 @@ impl<'a> Planner<'a> {
                 ty,
             });
         }
-        if let Some(Item::Struct(structure)) = self.items.get_mut(place) {
+        if let Some(Item::Struct(structure)) = self.items.get_mut(position) {
             structure.members = members;
         }
-        // Taken from the end, so that types come in the order in which members name them.
-        self.pending[waiting..].reverse();
+        // Reverse the stack so that types appear in field order.
+        self.pending[first_pending..].reverse();
     }
 
-    /// `` `CfnName` (required, create-only): what it is ``
+    /// Formats `` `CfnName` (required, create-only): summary ``.
     fn member_doc(&self, owner: Option<u32>, property: &'a Property, spec: Option<&PropertySpec>) -> String {
         let mut doc = format!("`{}`", property.cfn_name);
         let mut marks = Vec::new();
@@ -275,7 +269,7 @@ impl<'a> Planner<'a> {
     }
 
     fn enumeration(&mut self, values: &'a [String], site: &Site<'a>) -> RustType {
-        // The published name, unless another resource's enum has it: that one's changes are not this one's.
+        // Use the package's name unless the enum belongs to another resource, which may change it independently.
         let token = site.spec.and_then(TypeSpec::token);
         let published = token.map(|token| token.rsplit(':').next().unwrap_or_default());
         let published = published.filter(|published| published.starts_with(self.prefix));
@@ -311,7 +305,7 @@ impl<'a> Planner<'a> {
         for (number, ty) in types.iter().enumerate() {
             let spec = specs.and_then(|specs| specs.get(number));
             let ty = self.rust_type(ty, &site.arm(number, spec));
-            // What may be anything is kept as `Other`.
+            // `Other` covers untyped arms.
             if ty != RustType::Value && known.insert(ty.clone()) {
                 arms.push((scope.claim(variant_of(&ty).to_owned(), ""), ty));
             }
@@ -321,7 +315,7 @@ impl<'a> Planner<'a> {
     }
 }
 
-/// What the variant that holds such a value is called.
+/// Returns the variant name for a payload type.
 fn variant_of(ty: &RustType) -> &str {
     match ty {
         RustType::Value => names::OTHER_VARIANT,
@@ -335,11 +329,10 @@ fn variant_of(ty: &RustType) -> &str {
     }
 }
 
-/// Abbreviations whose stop ends no sentence.
+/// Abbreviations whose period does not end a sentence.
 const ABBREVIATIONS: &[&str] = &["e.g", "i.e", "etc", "vs", "approx", "max", "min", "incl", "no"];
 
-/// The first sentence, on one line: a summary, of which nothing can be taken for a block of code. `None` where there is
-/// no text, or only the remark that there is none, or only examples.
+/// Returns the first sentence on one line, so that rustdoc sees no code block. Ignores placeholders and examples.
 fn summary(text: Option<&str>) -> Option<String> {
     let lines = text?.lines().map(str::trim).skip_while(|line| line.is_empty()).take_while(|line| !line.is_empty());
     let mut paragraph = String::new();

@@ -1,4 +1,4 @@
-//! A small checkout and the commands in it, for the tests that run them as people do.
+//! Temporary checkouts for tests that run the binary.
 #![allow(clippy::unwrap_used, dead_code, reason = "tests may panic; no test uses everything")]
 
 use std::fs;
@@ -26,7 +26,7 @@ pub fn schema(type_name: &str, property: &str) -> String {
     .to_string()
 }
 
-/// Writes a file and the folders that it lies in.
+/// Writes a file, creating its parent folders.
 pub fn write(path: &Path, contents: &[u8]) {
     fs::create_dir_all(path.parent().unwrap()).unwrap();
     fs::write(path, contents).unwrap();
@@ -42,7 +42,7 @@ pub fn archive<T: AsRef<[u8]>>(entries: &[(&str, T)]) -> Vec<u8> {
     writer.finish().unwrap().into_inner()
 }
 
-/// A checkout with a folder `schemas` of two good types, one without handlers, and one that is no schema.
+/// Creates a checkout whose `schemas` folder has two valid types and one without handlers.
 pub fn checkout() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     let write = |path: &str, text: String| write(&folder.path().join(path), text.as_bytes());
@@ -63,7 +63,7 @@ pub fn checkout() -> TempDir {
     folder
 }
 
-/// Runs a command; returns whether it succeeded, and what it printed on standard output and on standard error.
+/// Runs a command and returns its success, standard output and standard error.
 pub fn run(checkout: &Path, arguments: &[&str]) -> (bool, String, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_pulumi-gen-aws-native"))
         .args(arguments)
@@ -89,7 +89,7 @@ pub fn pin(checkout: &Path, schemas: &[(&str, &str)]) {
         names.iter().map(String::as_str).zip(schemas.iter().map(|(_, text)| *text)).collect();
     entries.push(("some/schemas/providers/us-east-1.json", "{}"));
     let package = archive(&entries);
-    let sha256: String = Sha256::digest(&package).iter().map(|byte| format!("{byte:02x}")).collect();
+    let sha256 = hex::encode(Sha256::digest(&package));
     write(&checkout.join("cf-schemas/download/package.whl"), &package);
     let lock = json!({
         "registry": "pypi", "package": "some", "version": "1.0", "file": "some-1.0.whl", "sha256": sha256,

@@ -1,6 +1,6 @@
-//! Everything that a run made, as lines that a person reads: what the goldens hold.
+//! Renders a run's output for the golden files.
 //!
-//! Types are written as in [`super::short`]; `zoo:` and the package's name are left out.
+//! Types use the notation of [`super::short`], without the `aws-native:zoo:` prefix.
 
 use super::{short, short_token};
 use codegen::compat::digest::metadata as published_lines;
@@ -10,7 +10,7 @@ use metadata::model::{ObjectType, Property, Resource, Type};
 use serde_json::Value;
 use std::fmt::Write as _;
 
-/// The facts of all resources in order of token, then of all types, then what was left out and why.
+/// Renders the resources, types, skips and warnings.
 pub fn facts(output: &Output) -> String {
     let mut text = String::new();
     let document: Value = serde_json::from_slice(&metadata_json(output).unwrap()).unwrap();
@@ -31,7 +31,7 @@ pub fn facts(output: &Output) -> String {
     }
     types(&mut text, output);
     for skip in &output.skips {
-        let _ = writeln!(text, "left out {}: {}", skip.type_name.as_deref().unwrap_or(&skip.file), skip.reason);
+        let _ = writeln!(text, "skipped {}: {}", skip.type_name.as_deref().unwrap_or(&skip.file), skip.reason);
     }
     for (token, faults) in &output.report.warnings {
         let _ = faults.iter().try_for_each(|fault| writeln!(text, "warning {}: {fault}", short_token(token)));
@@ -82,7 +82,7 @@ fn functions(text: &mut String, output: &Output, resource: &Resource) {
     }
 }
 
-/// What the provider knows, as far as it differs from what is published: exact names, own types, complete paths.
+/// Renders the provider's metadata.
 fn view(text: &mut String, resource: &Resource) {
     let member = |property: &Property| format!("{} {}: {}", property.cfn_name, property.name, view_type(&property.ty));
     let members = |properties: &[Property]| properties.iter().map(member).collect::<Vec<_>>().join(", ");

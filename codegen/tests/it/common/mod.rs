@@ -1,4 +1,4 @@
-//! Small schemas in, readable facts out.
+//! Helpers that generate from small schemas and summarize the output.
 #![allow(dead_code)] // Every test file uses another part.
 
 pub mod facts;
@@ -15,12 +15,12 @@ pub fn run(documents: impl IntoIterator<Item = Value>) -> Output {
     generate(Input::new(sources(documents)))
 }
 
-/// The same, with facts that the documents do not state.
+/// Like [`run`], with semantics.
 pub fn run_with(semantics: Semantics, documents: impl IntoIterator<Item = Value>) -> Output {
     generate(Input { semantics, ..Input::new(sources(documents)) })
 }
 
-/// The same with names that were published.
+/// Like [`run`], with a name lock.
 pub fn run_with_names(documents: impl IntoIterator<Item = Value>, names: NameLock) -> Output {
     generate(Input { names: Some(names), ..Input::new(sources(documents)) })
 }
@@ -46,7 +46,7 @@ pub fn short_token(token: &str) -> &str {
     name.strip_prefix("zoo:").unwrap_or(name)
 }
 
-/// A type in short: `any`, `string`, `[T]`, `{T}`, `(A|B)`, `ref Name`. The zoo's own tokens lose their module.
+/// Formats a type as `any`, `string`, `[T]`, `{T}`, `(A|B)` or `ref Name`.
 pub fn short(spec: &TypeSpec) -> String {
     match spec {
         TypeSpec::Any => "any".to_owned(),
@@ -72,7 +72,7 @@ pub fn zoo_types(output: &Output) -> Vec<&str> {
     output.package.types.keys().filter_map(|token| token.strip_prefix("aws-native:zoo:")).collect()
 }
 
-/// Members of a zoo's object type in short, `!` for required ones and `*` for those marked to replace.
+/// Formats an object's properties, with `!` for required and `*` for `replaceOnChanges`.
 pub fn members(output: &Output, name: &str) -> Vec<String> {
     let TypeDefinition::Object(object) = &output.package.types[&*format!("aws-native:zoo:{name}")] else {
         panic!("{name} is an enum")

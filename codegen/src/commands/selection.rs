@@ -1,4 +1,4 @@
-//! Which schemas a command works on, from its options.
+//! Resolves `--source` and `--region` to schema sources.
 
 use std::collections::BTreeSet;
 
@@ -10,26 +10,21 @@ use codegen::package::data;
 use super::InputArgs;
 use super::workspace::Workspace;
 
-/// Where the schemas come from.
+/// The schemas that a command reads.
 #[derive(Debug)]
-pub enum Choice {
+pub enum Selection {
     /// The pinned package.
     Pinned,
-    /// What the user names.
+    /// Sources given on the command line.
     Named {
-        /// Folders and archives, in the order in which they win.
+        /// Folders and archives, in order of precedence.
         places: Vec<Place>,
-        /// The regions among them whose archives come from AWS.
+        /// The regions to download from AWS.
         from_aws: Vec<String>,
     },
 }
 
-impl Choice {
-    /// What the user's options mean.
-    ///
-    /// # Errors
-    ///
-    /// When they contradict each other.
+impl Selection {
     pub fn of(input: &InputArgs, workspace: &Workspace) -> Result<Self> {
         if input.source.is_empty() && input.region.is_empty() {
             return Ok(Self::Pinned);
@@ -53,18 +48,18 @@ impl Choice {
             }
         }
         if from_aws.is_empty() && !input.region.is_empty() {
-            bail!("--region says which archives of AWS to take; it needs --source aws");
+            bail!("--region requires --source aws");
         }
         let mut names = BTreeSet::new();
         if let Some(place) = places.iter().find(|place| !names.insert(place.to_string())) {
             bail!(
-                "two sources are called {place}; name each region once, with REGION=PATH where the file name misleads"
+                "two sources are called {place}; specify each region once, using REGION=PATH if the file name is \
+                 misleading"
             );
         }
         Ok(Self::Named { places, from_aws })
     }
 
-    /// Whether these are the schemas that the files under version control are about.
     pub fn is_pinned(&self) -> bool {
         match self {
             Self::Pinned => true,
@@ -72,8 +67,7 @@ impl Choice {
         }
     }
 
-    /// The regions whose archives come from AWS.
-    pub fn regions_of_aws(&self) -> &[String] {
+    pub fn aws_regions(&self) -> &[String] {
         match self {
             Self::Pinned => &[],
             Self::Named { from_aws, .. } => from_aws,
