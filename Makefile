@@ -11,7 +11,7 @@ BUILD = $(CARGO) build $(QUIET) --workspace
 TYPED := dynamodb,iam,logs,s3,sqs
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
-GENERATE_FLAGS = $(if $(SOURCE),--source "$(SOURCE)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
+GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 
 .PHONY: help
 help: ## What can be made
@@ -75,7 +75,7 @@ scale: build tools ## COUNT (1000) resources at once: time, CPU and memory; PEER
 		--profile "$(or $(PROFILE),test)" --seed $(or $(SEED),1) $(if $(PEER),--peer "$(PEER)")
 
 .PHONY: generate
-generate: ## Fetch the pinned schemas and regenerate; SOURCE=aws|FILE.zip|FOLDER for others, REGIONS=a,b with aws, STRICT=1 forbids skips
+generate: ## Fetch the pinned schemas and regenerate; SCHEMAS=latest|VERSION moves the pins, SOURCE=aws|FILE.zip|FOLDER for others, REGIONS=a,b with aws, STRICT=1 forbids skips
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@$(TARGET)/debug/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
 
@@ -109,9 +109,9 @@ fuzz: ## Every fuzz target of the provider for SECONDS (120); SEED=N for another
 	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(if $(KEEP),FUZZ_KEEP=1) $(CARGO) test $(QUIET) -p tests --test fuzz -- --nocapture
 
 .PHONY: accept
-accept: ## Accept the package schema as it is now: rewrite codegen/compat/digests.tsv
+accept: ## Make the current API the baseline of the change report, STRICT=1 and the name lock
 	@$(BUILD) --bin pulumi-gen-aws-native
-	@$(TARGET)/debug/pulumi-gen-aws-native export token-digests -o codegen/compat/digests.tsv
+	@$(TARGET)/debug/pulumi-gen-aws-native accept
 
 .PHONY: check-changes
 check-changes: ## Fail on breaking changes for users since this branch left BASE=REVISION (origin/main when not given)

@@ -14,6 +14,7 @@ import gzip
 import json
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -24,6 +25,16 @@ COMPAT = pathlib.Path(__file__).resolve().parent.parent / "codegen/compat"
 def export(generator, what, file, *options):
     subprocess.run([generator, "export", what, "-o", file, *options], check=True)
     return file
+
+
+def reference_options(generator: str) -> list[str]:
+    """Prepares a checkout that pins the schemas of the reference facts, and returns the options that select it."""
+    root = pathlib.Path(generator).parent / "parity"
+    for name in ("cf-schemas/overlays", "cf-schemas/semantics"):
+        shutil.rmtree(root / name, ignore_errors=True)
+        shutil.copytree(COMPAT.parent.parent / name, root / name)
+    shutil.copy(COMPAT / "reference-lock.json", root / "cf-schemas/lock.json")
+    return ["--root", str(root), "--without-lock"]
 
 
 def compare(facts: pathlib.Path, ours: pathlib.Path, reference: str, *lists: str) -> bool:
@@ -98,8 +109,9 @@ def main():
     facts = pathlib.Path(facts).resolve()
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
-        schema = export(generator, "schema", folder / "schema.json")
-        metadata = export(generator, "metadata", folder / "metadata.json")
+        options = reference_options(generator)
+        schema = export(generator, "schema", folder / "schema.json", *options)
+        metadata = export(generator, "metadata", folder / "metadata.json", *options)
         results = [
             compare(facts, schema, "schema-facts.json.gz", "differences.tsv", "additions.tsv"),
             compare(facts, metadata, "metadata-facts.json.gz", "differences.tsv"),

@@ -1,5 +1,7 @@
 //! The command line of `pulumi-gen-aws-native`.
 
+mod accepted;
+mod cache;
 mod changes;
 mod check;
 mod console;
@@ -17,20 +19,23 @@ mod names;
 mod output;
 mod ownership;
 mod pipeline;
-mod published;
+mod refresh;
 mod schemas;
 mod selection;
 mod show;
 mod stamp;
 mod suggest;
+mod summary;
 mod swap;
 mod timing;
+mod unsupported_types;
 mod workspace;
 
 use std::path::PathBuf;
 
 use anyhow::Result;
 use clap::{Args, Parser, Subcommand, ValueEnum};
+use codegen::fetch::resolve::Version;
 
 use console::Console;
 pub use console::report_error;
@@ -56,32 +61,21 @@ enum Command {
         #[command(flatten)]
         input: InputArgs,
     },
-    /// Write the `generated` crate, cf-schemas/inventory and cf-schemas/names.lock
+    /// Write the `generated` crate and report the changes since the last `accept`
     Generate {
         #[command(flatten)]
         input: InputArgs,
-        /// Fail if a schema is defective or, with the pinned schemas, on a breaking change
-        #[arg(long)]
-        strict: bool,
-        /// List every skipped schema and every warning
-        #[arg(long, short)]
-        verbose: bool,
-        /// Generate even when nothing has changed since the last run
-        #[arg(long)]
-        force: bool,
-        /// Print the time, output size and peak memory of each stage; implies --force
-        #[arg(long)]
-        timings: bool,
-        /// Drop matching names from cf-schemas/names.lock so that they can be reused: TOKEN or TOKEN.NAME, with * as a
-        /// wildcard. Repeatable; pinned schemas only; implies --force
-        #[arg(long, value_name = "PATTERN")]
-        forget_names: Vec<String>,
-        /// Omit the typed Rust modules; requires --out
-        #[arg(long, requires = "out")]
-        without_types: bool,
-        /// Output folder [default: generated]; unrelated files are preserved
-        #[arg(long, value_name = "DIR")]
-        out: Option<PathBuf>,
+        /// Move the pins to this cfn-lint version and to the newest documentation
+        #[arg(long, value_name = "latest|VERSION")]
+        #[arg(conflicts_with_all = ["source", "region", "supported", "without_docs", "without_lock", "out"])]
+        schemas: Option<Version>,
+        #[command(flatten)]
+        options: generate::Options,
+    },
+    /// Generate, and make the result the baseline of the change report, --strict and the name lock
+    Accept {
+        #[command(flatten)]
+        publish: PublishArgs,
     },
     /// Fail if the generated files are out of date
     Check {
@@ -163,12 +157,39 @@ struct InputArgs {
     /// Ignore cf-schemas/names.lock, to compare with the Go generator. Names are then not stable across schema versions
     #[arg(long)]
     without_lock: bool,
+    #[command(flatten)]
+    publish: PublishArgs,
+}
+
+#[derive(Debug, Default, Args)]
+struct PublishArgs {
+    /// Set `pluginDownloadURL`, from which Pulumi installs the plugin, in the package schema
+    #[arg(long, value_name = "URL", env = "PLUGIN_DOWNLOAD_URL", hide_env_values = true, value_parser = download_url)]
+    plugin_download_url: Option<String>,
+}
+
+/// Accepts the URL schemes that Pulumi supports, and the empty string for "none".
+fn download_url(url: &str) -> Result<String, &'static str> {
+    let is_valid = url.split_once("://").is_some_and(|(scheme, rest)| {
+        ["https", "http", "github", "gitlab"].contains(&scheme)
+            && !rest.is_empty()
+            && !rest.contains(char::is_whitespace)
+    });
+    (is_valid || url.is_empty()).then(|| url.to_owned()).ok_or("expected an https, http, github or gitlab URL")
 }
 
 impl InputArgs {
+    fn download_url(&self) -> Option<&str> {
+        self.publish.plugin_download_url.as_deref().filter(|url| !url.is_empty())
+    }
+
+    /// Whether the run covers exactly the pinned schemas.
+    fn is_pinned_package(&self) -> bool {
+        self.source.is_empty() && self.region.is_empty() && self.supported.is_none()
+    }
+
     fn is_default(&self) -> bool {
-        let has_flag = self.without_docs || self.without_lock;
-        self.source.is_empty() && self.region.is_empty() && self.supported.is_none() && !has_flag
+        self.is_pinned_package() && !self.without_docs && !self.without_lock
     }
 
     /// Formats the options as command-line arguments.
@@ -208,10 +229,14 @@ impl Cli {
         let console = Console::new();
         let done = match self.command {
             Command::Fetch { input } => generate::fetch(&workspace, &console, &input),
-            Command::Generate { input, strict, verbose, force, timings, forget_names, without_types, out } => {
-                let (forget, out) = (forget_names.as_slice(), out.as_deref());
-                let options = generate::Options { strict, verbose, force, timings, forget, types: !without_types, out };
-                generate::generate(&workspace, &console, &input, options)
+            Command::Generate { input, schemas: Some(version), options } => {
+                refresh::refresh(&workspace, &console, &input, &version, &options)
+            }
+            Command::Generate { input, schemas: None, options } => {
+                generate::generate(&workspace, &console, &input, &options)
+            }
+            Command::Accept { publish } => {
+                generate::accept(&workspace, &console, &InputArgs { publish, ..InputArgs::default() })
             }
             Command::Check { input, out } => check::check(&workspace, &console, &input, out.as_deref()),
             Command::Export { what, input, output } => {

@@ -1,5 +1,6 @@
 //! Backward compatibility: records the published API and compares a new package with it.
 
+pub mod behavior;
 pub mod changes;
 pub mod digest;
 pub mod inventory;

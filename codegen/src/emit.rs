@@ -18,7 +18,7 @@ use zstd::zstd_safe::CParameter;
 
 use crate::generate::Output;
 use crate::generate::report::Report;
-use crate::package::Package;
+use crate::package::{Package, PublishedPackage};
 use crate::source::availability::Availability;
 use crate::source::skip::Skip;
 
@@ -166,6 +166,21 @@ pub fn emit_around(
     schemas: impl Iterator<Item = SchemaText> + Send,
     around: Around<'_>,
 ) -> Result<Vec<OutputFile>, EmitError> {
+    emit_with_download_url(input, None, schemas, around)
+}
+
+/// Like [`emit_around`], and sets the package schema's `pluginDownloadURL`.
+///
+/// # Errors
+///
+/// [`EmitError`] names the offending resource.
+pub fn emit_with_download_url(
+    input: Input<'_>,
+    url: Option<&str>,
+    schemas: impl Iterator<Item = SchemaText> + Send,
+    around: Around<'_>,
+) -> Result<Vec<OutputFile>, EmitError> {
+    let package = input.package.with_download_url(url);
     let entries = names::entries(input.resources)?;
     let mut schemas = Some(schemas);
     let stage = |name, render: Render<'_>| {
@@ -183,7 +198,7 @@ pub fn emit_around(
         let mut files = stage("resource schemas, compressed", &mut || {
             Ok(vec![resource_schemas(schemas.take().into_iter().flatten())?])
         })?;
-        files.extend(stage("package schema, compressed", &mut || Ok(vec![package_schema(input)?]))?);
+        files.extend(stage("package schema, compressed", &mut || Ok(vec![package_schema(&package)?]))?);
         files.extend(types("Rust: typed modules, thread 2")?);
         Ok::<_, EmitError>(files)
     };
@@ -220,17 +235,17 @@ fn resource_schemas(schemas: impl Iterator<Item = SchemaText>) -> Result<OutputF
 
 /// Streams the package schema into the compressor to save memory. A first pass measures the length for the frame
 /// header.
-fn package_schema(input: Input<'_>) -> Result<OutputFile, EmitError> {
+fn package_schema(package: &PublishedPackage<'_>) -> Result<OutputFile, EmitError> {
     let compression = |source| EmitError::Compression { source };
     let mut counter = Counter(0);
-    serde_json::to_writer(&mut counter, input.package)?;
+    serde_json::to_writer(&mut counter, package)?;
     let mut encoder = zstd::stream::Encoder::new(Vec::new(), ZSTD_LEVEL).map_err(compression)?;
     encoder.set_parameter(CParameter::HashLog(ZSTD_TABLES)).map_err(compression)?;
     encoder.set_parameter(CParameter::ChainLog(ZSTD_TABLES)).map_err(compression)?;
     encoder.include_contentsize(true).map_err(compression)?;
     encoder.set_pledged_src_size(Some(counter.0)).map_err(compression)?;
     let mut buffered = BufWriter::with_capacity(1 << 17, encoder);
-    serde_json::to_writer(&mut buffered, input.package)?;
+    serde_json::to_writer(&mut buffered, package)?;
     let encoder = buffered.into_inner().map_err(|error| compression(error.into_error()))?;
     Ok(OutputFile::new("schema.json.zst", encoder.finish().map_err(compression)?))
 }

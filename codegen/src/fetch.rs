@@ -8,6 +8,8 @@ pub mod lock;
 pub mod npm;
 pub mod origin;
 pub mod providers;
+pub mod resolve;
 pub mod source;
+mod tool;
 
 pub use error::FetchError;

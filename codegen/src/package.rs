@@ -1,6 +1,7 @@
 //! The subset of the Pulumi package schema that this package uses. Serialization sorts keys and omits empty fields.
 
 pub mod data;
+mod download_url;
 pub(crate) mod header;
 pub mod rules;
 pub(crate) mod rust_names;
@@ -9,6 +10,7 @@ pub(crate) mod tags;
 pub(crate) mod text;
 pub mod tokens;
 
+pub use download_url::PublishedPackage;
 pub use spec::{DefaultValue, Extras, PropertySpec, TypeSpec};
 
 use litemap::LiteMap;

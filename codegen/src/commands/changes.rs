@@ -1,17 +1,17 @@
 //! The `report` command, and the change report that `generate` writes.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use clap::ValueEnum;
-use codegen::compat::changes::{Base, Change, Changes};
+use codegen::compat::changes::{Base, Changes, Impact, Review};
 use codegen::compat::inventory::{Inventory, package_schema};
-use codegen::emit::{OutputFile, report};
 
 use super::console::{Console, counted};
+use super::pipeline::Run;
 use super::workspace::Workspace;
-use super::{InputArgs, Outcome, inventory, names, pipeline, published, swap};
+use super::{InputArgs, Outcome, accepted, inventory, names, pipeline, swap};
 
 /// Decompression limit for a package schema.
 const MAX_SCHEMA_BYTES: usize = 1 << 30;
@@ -37,33 +37,30 @@ pub struct Options<'a> {
 pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, options: &Options<'_>) -> Result<Outcome> {
     let committed = workspace.inventory();
     if options.against.is_none() && !input.without_lock {
-        published::verify(workspace)?;
+        accepted::verify(workspace)?;
     }
     // Read the baseline first so that a wrong path fails quickly.
-    let (base, before) = read_base(options.against.unwrap_or(&committed))?;
-    let after = pipeline::run(workspace, console, input, pipeline::Keep::default())?.inventory();
-    let changes = Changes::between(base, &before, &after);
+    let path = options.against.unwrap_or(&committed);
+    let (base, before) = read_base(path)?;
+    let run = pipeline::run(workspace, console, input, pipeline::Keep::default())?;
+    let changes = review(base, path, &before, &run, &run.inventory())?;
     let text = match options.json {
-        true => report::changes_json(Some(&changes)).context("failed to serialize the report")?,
+        true => serde_json::to_string_pretty(&changes)? + "\n",
         false => changes.markdown(),
     };
     match options.output {
         Some(file) => swap::write_file(file, text.as_bytes())?,
         None => console.result(&text).context("failed to write to standard output")?,
     }
-    let breaking: Vec<&Change> = changes.breaking().collect();
+    let breaking = changes.lines(Impact::Breaking);
     if options.fail_on != Some(FailOn::Breaking) || breaking.is_empty() {
         return Ok(Outcome::Done);
     }
     console.summary(&format!("{}, which --fail-on breaking forbids:", counted(breaking.len(), "breaking change")));
     for change in breaking {
-        console.summary(&format!("  {}", line(change)));
+        console.summary(&format!("  {change}"));
     }
     Ok(Outcome::Rejected)
-}
-
-fn line(change: &Change) -> String {
-    format!("{}: {}", change.place(), change.kind.label())
 }
 
 /// Reads a baseline: an inventory folder, a package schema or a name lock.
@@ -109,51 +106,27 @@ fn unpack(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
     zstd::bulk::decompress(bytes, size.min(MAX_SCHEMA_BYTES))
 }
 
-#[derive(Debug)]
-pub struct ChangeReport {
-    pub files: Vec<OutputFile>,
-    /// One line per breaking change.
-    pub breaking: Vec<String>,
+/// Compares a run with the accepted state. Returns `None` if nothing was ever accepted.
+pub fn since_accepted(workspace: &Workspace, run: &Run, after: &Inventory) -> Result<Option<Review>> {
+    let folder = workspace.inventory();
+    if inventory::matches(&folder, after)? {
+        return review(Base::Inventory, &folder, after, run, after).map(Some);
+    }
+    inventory::read(&folder)?.map(|before| review(Base::Inventory, &folder, &before, run, after)).transpose()
 }
 
-impl ChangeReport {
-    /// Adds names that the name lock says were published and that are gone, unless the report has the place already. That
-    /// is so when the inventory was replaced without the lock.
-    pub fn add_gone(&mut self, places: Vec<String>) {
-        for place in places {
-            let is_known =
-                self.breaking.iter().any(|line| line.strip_prefix(&place).is_some_and(|rest| rest.starts_with(':')));
-            if !is_known {
-                self.breaking.push(format!("{place}: published name gone"));
-            }
-        }
-    }
+/// Returns the review of a state that was just accepted.
+pub fn none() -> Review {
+    Review::new(Changes { base: Base::Inventory, limits: None, changes: Vec::new() }, &Default::default())
 }
 
-/// The files of the change report against the committed inventory.
-///
-/// Where nothing changes, the report of the last refresh stays, so that it can still be read after the inventory was
-/// replaced, and a second run changes nothing.
-///
-/// # Errors
-///
-/// When the inventory is there and cannot be read: nothing is a change then, and the base would be lost.
-pub fn files(workspace: &Workspace, folder: &Path, after: &Inventory) -> Result<ChangeReport> {
-    let committed = workspace.inventory();
-    let changes = if inventory::matches(&committed, after)? {
-        Some(Changes::between(Base::Inventory, after, after))
-    } else {
-        inventory::read(&committed)?.map(|before| Changes::between(Base::Inventory, &before, after))
-    };
-    let files = report::changes(changes.as_ref())?;
-    let breaking = changes.iter().flat_map(Changes::breaking).map(line).collect();
-    let nothing = changes.is_some_and(|changes| changes.changes.is_empty());
-    let last = |file: &OutputFile| {
-        let path: PathBuf = folder.join(&file.path);
-        fs::read(path).ok().map(|bytes| OutputFile { path: file.path.clone(), bytes })
-    };
-    match files.iter().map(last).collect::<Option<Vec<OutputFile>>>() {
-        Some(last) if nothing => Ok(ChangeReport { files: last, breaking }),
-        _ => Ok(ChangeReport { files, breaking }),
+/// Compares a run with the baseline that was read from `path`.
+fn review(base: Base, path: &Path, before: &Inventory, run: &Run, after: &Inventory) -> Result<Review> {
+    let mut review = Review::new(Changes::between(base, before, after), &run.output.claims);
+    if base == Base::Inventory
+        && let Some(behavior) = accepted::behavior(path)?
+    {
+        review.add_behavior((before, &behavior), (after, &run.behavior));
     }
+    Ok(review)
 }

@@ -1,37 +1,40 @@
-//! The `check` command: verifies that the generated files are current.
+//! The `check` command: verifies that the generated files and the accepted state are current.
 
 use std::path::Path;
 
 use anyhow::{Result, bail};
+use codegen::emit::report;
 
 use super::console::{Console, counted};
 use super::output::{Committed, Differences};
 use super::swap::Journal;
 use super::timing::Stages;
 use super::workspace::Workspace;
-use super::{InputArgs, changes, names, ownership, pipeline, published};
+use super::{InputArgs, accepted, changes, ownership, pipeline};
 
 /// Fails with the stale paths. Waits for a concurrent run and ignores the stamp.
 pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: Option<&Path>) -> Result<()> {
     let generated = workspace.generated();
     let folder = out.unwrap_or(&generated);
-    let fix_command = fix_command(input, out);
+    let mut fix_command = fix_command(input, out);
     // Do not create a lock file in a folder that the generator has never written to.
     let lock = || folder.join("report").is_dir().then(|| ownership::lock(folder, console)).transpose();
     if input.is_default() && out.is_none() {
         let _lock = lock()?;
-        published::verify(workspace)?;
+        accepted::verify(workspace)?;
     }
     let mut run = pipeline::run(workspace, console, input, pipeline::Keep::default())?;
     let inventory = run.inventory();
-    let changes = changes::files(workspace, folder, &inventory)?;
-    let committed = if input.is_default() && out.is_none() {
-        let names = names::after(&mut run.output, &inventory);
-        run.committed(workspace, &inventory, names.map(|after| after.lock).as_ref())?
-    } else {
-        Vec::new()
-    };
-    let files = run.into_files(console, &Stages::start(), &changes.files, true)?;
+    let changes = report::review(changes::since_accepted(workspace, &run, &inventory)?.as_ref())?;
+    let mut committed = Vec::new();
+    if input.is_default() && out.is_none() {
+        committed = accepted::files(workspace, &mut run, &inventory)?;
+        if !Committed::find(&committed, workspace.root())?.paths().is_empty() {
+            fix_command = "make accept".to_owned();
+        }
+        committed.extend(run.committed(workspace)?);
+    }
+    let files = run.into_files(console, &Stages::start(), &changes, true, input.download_url())?;
     let _lock = lock()?;
     if let Some(journal) = Journal::find(folder)? {
         bail!(

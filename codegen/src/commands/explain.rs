@@ -25,7 +25,10 @@ pub fn explain(workspace: &Workspace, console: &Console, input: &InputArgs, name
         Err(error) => error,
     };
     let similar = match &error {
-        ExplainError::Unknown { name } => suggest::similar(name, explain::known_names(&run.output)),
+        ExplainError::Unknown { name } => {
+            run.require_readable().with_context(|| format!("{name} is not among the readable schemas"))?;
+            suggest::similar(name, explain::known_names(&run.output))
+        }
         ExplainError::UnknownMember { name, known, .. } => {
             suggest::similar_words(name, known.iter().map(String::as_str))
         }

@@ -20,9 +20,8 @@ pub fn export(
     let package = || serde_json::to_value(&run.output.package).context("failed to serialize the package schema");
     let metadata = || codegen::metadata_json(&run.output).context("failed to serialize the metadata");
     let mut text = match what {
-        Export::Schema => {
-            serde_json::to_string(&run.output.package).context("failed to serialize the package schema")?
-        }
+        Export::Schema => serde_json::to_string(&run.output.package.with_download_url(input.download_url()))
+            .context("failed to serialize the package schema")?,
         Export::Metadata => String::from_utf8(metadata()?).context("the metadata is not UTF-8")?,
         Export::Digests => {
             let metadata = serde_json::from_slice(&metadata()?).context("failed to serialize the metadata")?;

@@ -1,52 +1,55 @@
-//! `fetch` and `generate`.
+//! The `fetch`, `generate` and `accept` commands.
 
 use std::fs::File;
-use std::path::Path;
+use std::path::PathBuf;
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
+use clap::Args;
+use codegen::compat::changes::{Impact, Review};
 use codegen::compat::names::NameLock;
 use codegen::emit::{OutputFile, report};
 
+use super::cache::Cache;
 use super::console::{Console, counted};
-use super::output::{self, Committed, Differences};
+use super::documentation::{self, Documentation};
+use super::output::{Committed, Differences};
 use super::pipeline::{Download, Run};
 use super::selection::Selection;
-use super::stamp::{self, Files, Paths, Stamp, Summary};
-use super::swap::{self, Destination, JOURNAL, Journal};
+use super::summary::Summary;
+use super::swap::{self, Destination, Journal};
 use super::timing::Stages;
 use super::workspace::{NAMES, Workspace};
-use super::{InputArgs, changes, documentation, inputs, names, ownership, pipeline, published};
+use super::{InputArgs, accepted, changes, names, ownership, pipeline};
 
-/// How the stamp tells files under version control from those of the output folder.
-const COMMITTED: &str = "checkout:";
-
-/// How to generate.
-#[derive(Debug, Clone, Copy)]
-pub struct Options<'a> {
-    /// Whether defects are an error.
-    pub strict: bool,
-    /// Whether everything that was skipped is named, rather than defects alone.
-    pub verbose: bool,
-    /// Whether to generate although nothing has changed.
-    pub force: bool,
-    /// Whether to print how long the stages take.
-    pub timings: bool,
-    /// Patterns of names to take out of the name lock.
-    pub forget: &'a [String],
-    /// Whether to print the typed modules.
-    pub types: bool,
-    /// The folder to write into, in place of the `generated` crate.
-    pub out: Option<&'a Path>,
+#[derive(Debug, Default, Args)]
+pub struct Options {
+    /// Fail on a defective schema and, with the pinned schemas, on an unaccepted breaking change or unused entry
+    #[arg(long)]
+    strict: bool,
+    /// List every skipped schema and every warning
+    #[arg(long, short)]
+    verbose: bool,
+    /// Generate even when nothing has changed since the last run
+    #[arg(long)]
+    force: bool,
+    /// Print the time, output size and peak memory of each stage; implies --force
+    #[arg(long)]
+    timings: bool,
+    /// Drop matching names from cf-schemas/names.lock so that they can be reused: TOKEN or TOKEN.NAME, with * as a
+    /// wildcard. Repeatable; pinned schemas only; implies `accept`
+    #[arg(long, value_name = "PATTERN")]
+    forget_names: Vec<String>,
+    /// Omit the typed Rust modules; requires --out
+    #[arg(long, requires = "out")]
+    without_types: bool,
+    /// Output folder [default: generated]; unrelated files are preserved
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+    #[arg(skip)]
+    accept: bool,
 }
 
-impl Options<'_> {
-    /// Whether what the last run did may stand for this one.
-    fn may_skip(&self) -> bool {
-        !(self.force || self.timings || self.verbose) && self.forget.is_empty()
-    }
-}
-
-/// Downloads the chosen schemas, unless they are there; with the pinned ones the documentation too.
+/// Downloads the selected schemas and, for the pinned ones, the documentation.
 pub fn fetch(workspace: &Workspace, console: &Console, input: &InputArgs) -> Result<()> {
     let selection = Selection::of(input, workspace)?;
     if !selection.is_pinned() {
@@ -54,7 +57,7 @@ pub fn fetch(workspace: &Workspace, console: &Console, input: &InputArgs) -> Res
         if regions.is_empty() {
             bail!("nothing to fetch: the specified sources are local");
         }
-        pipeline::refresh(workspace, console, &selection)?;
+        pipeline::fetch_aws(workspace, console, &selection)?;
         console.summary(&format!("{}: the archives of {}", workspace.aws_download().display(), regions.join(", ")));
         return Ok(());
     }
@@ -70,250 +73,187 @@ pub fn fetch(workspace: &Workspace, console: &Console, input: &InputArgs) -> Res
     Ok(())
 }
 
-/// Writes the `generated` crate, and the files under version control when the pinned schemas were used. Does nothing when
-/// neither what it reads nor what it wrote has changed since the last run.
-pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, options: Options<'_>) -> Result<()> {
-    let stages = Stages::start();
+/// Generates, and records the result as the accepted state.
+pub fn accept(workspace: &Workspace, console: &Console, input: &InputArgs) -> Result<()> {
+    generate(workspace, console, input, &Options { accept: true, ..Options::default() })
+}
+
+/// Writes the `generated` crate, unless its inputs and outputs are unchanged since the last run.
+pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, options: &Options) -> Result<()> {
     let generated = workspace.generated();
-    let places = Destination { folder: options.out.unwrap_or(&generated), checkout: workspace.root() };
-    ownership::validate_output_folder(places.folder, places.checkout)?;
-    let selection = Selection::of(input, workspace)?;
-    let writes_committed = input.is_default() && options.out.is_none();
-    let is_published = selection.is_pinned() && input.supported.is_none();
-    if !options.forget.is_empty() && !writes_committed {
-        bail!(
-            "--forget-names changes cf-schemas/names.lock, which only a run on the pinned schemas writes; omit the \
-             source options and --out"
-        );
+    let dest = Destination { folder: options.out.as_deref().unwrap_or(&generated), checkout: workspace.root() };
+    ownership::validate_output_folder(dest.folder, dest.checkout)?;
+    let job = Job { workspace, console, input, options, dest, stages: Stages::start() };
+    if !options.forget_names.is_empty() && !job.writes_checkout() {
+        bail!("--forget-names changes {NAMES}, which needs the pinned schemas; omit the source options and --out");
     }
-    let asked = format!("{input:?}, writes committed files: {writes_committed}, typed modules: {}", options.types);
-    finish_interrupted(places, console)?;
-    pipeline::refresh(workspace, console, &selection)?;
-    let mut inputs = fingerprint_inputs(workspace, input, places)?;
-    if options.may_skip()
-        && let Some(inputs) = &inputs
-        && let Some(summary_lines) = unchanged(places, console, &asked, inputs)?
-        && !(options.strict && summary_lines.defects > 0)
-    {
-        print_summary(console, &summary_lines, "nothing changed", &stages);
+    let selection = Selection::of(input, workspace)?;
+    if Journal::find(dest.folder)?.is_some() {
+        job.lock_and_recover()?;
+    }
+    pipeline::fetch_aws(workspace, console, &selection)?;
+
+    let key = format!("{input:?}, checkout: {}, without types: {}", job.writes_checkout(), options.without_types);
+    let mut cache = Cache::new(workspace, input, dest, key)?;
+    if job.accepts() || workspace.is_refreshing() {
+        cache.disable();
+    }
+    let must_run = options.force || options.timings || options.verbose || options.strict;
+    if !must_run && let Some(summary) = cache.lookup(console)? {
+        summary.print(console, 0, &job.stages);
         return Ok(());
     }
-
-    let ready =
-        stages.stage("verify the pinned schemas", || pipeline::ensure_pinned(workspace, console, &selection), |_| 0)?;
-    let load = || documentation::load(workspace, console, input);
-    let documentation = stages.stage("read the documentation", load, |_| 0)?;
-    if ready == Download::Fetched || documentation.ready == Download::Fetched {
-        inputs = fingerprint_inputs(workspace, input, places)?;
-    }
-    if let Some(remark) = documentation.remark.as_ref().filter(|_| options.strict) {
-        bail!("{remark}; --strict forbids that, nothing was written. Make it available, or use --without-docs");
-    }
-    // What could not be had this time may be there the next time.
-    inputs = inputs.filter(|_| documentation.remark.is_none());
-    let (mut names, read) = load_names(workspace, console, input, writes_committed)?;
-    let forgotten = match &mut names {
-        Some(names) => names::forget(names, options.forget)?,
-        None => Vec::new(),
-    };
-    let mut run = pipeline::run_timed(workspace, console, input, documentation, names, &stages)?;
-    let summary_lines = summary_lines(&run, places.folder, options.verbose);
-    let to_remember = self::summary_lines(&run, places.folder, false);
-    if options.strict && summary_lines.defects > 0 {
-        summary_lines.remarks.iter().for_each(|line| console.summary(line));
-        bail!(
-            "{} skipped as defective, and --strict forbids that; nothing was written",
-            counted(summary_lines.defects, "type")
-        );
-    }
-    let inventory = stages.stage("inventory and change report", || run.inventory(), |_| 0);
-    let mut changes = changes::files(workspace, places.folder, &inventory)?;
-    let names_after = if is_published { names::after(&mut run.output, &inventory) } else { None };
-    let names_after = names_after.map(|after| {
-        changes.add_gone(after.gone);
-        after.lock
-    });
-    if options.strict && is_published && !changes.breaking.is_empty() {
-        bail!(
-            "{}, and --strict forbids that; nothing was written. `pulumi-gen-aws-native report` explains them:\n  {}",
-            counted(changes.breaking.len(), "breaking change"),
-            changes.breaking.join("\n  ")
-        );
-    }
-    let committed =
-        if writes_committed { run.committed(workspace, &inventory, names_after.as_ref())? } else { Vec::new() };
-    // Their texts are all that is needed from here on.
-    drop((inventory, names_after));
-    let files = run.into_files(console, &stages, &changes.files, options.types)?;
-    let is_as_read = || names::digest(workspace).map(|now| now == read || !writes_committed);
-    let write = || write(&files, &committed, places, console, &is_as_read);
-    let (changed, lock) = stages.stage("compare and replace files", write, |_| 0)?;
-    if let Some(mut inputs) = inputs {
-        let outputs = outputs(&files, &committed);
-        // Some committed files are read as well: what such a file says now leads to the same outputs.
-        for (name, fingerprint) in &outputs {
-            let path = name.strip_prefix(COMMITTED).map(|path| places.checkout.join(path));
-            if let Some(input) = path.and_then(|path| inputs.get_mut(path.to_str()?)) {
-                *input = fingerprint.clone();
-            }
-        }
-        Stamp::new(asked, inputs, outputs, to_remember).write(places.folder)?;
-    }
-    drop(lock);
-    let changed = match changed {
-        0 => "nothing changed".to_owned(),
-        count => format!("{} changed", counted(count, "file")),
-    };
-    print_summary(console, &summary_lines, &changed, &stages);
-    forgotten.iter().for_each(|line| console.summary(line));
-    if !changes.breaking.is_empty() {
-        let report = places.folder.join("report/changes.md");
-        console.summary(&format!("{}; see {}", counted(changes.breaking.len(), "breaking change"), report.display()));
-    }
+    let documentation = job.fetch(&selection, &mut cache)?;
+    job.run(documentation, cache)?;
     if options.timings {
-        console.result(&stages.table())?;
+        console.result(&job.stages.table())?;
     }
     Ok(())
 }
 
-/// Finishes what an interrupted run has begun, before anything is read that it was to replace.
-fn finish_interrupted(places: Destination<'_>, console: &Console) -> Result<()> {
-    if Journal::find(places.folder)?.is_some() {
-        let _lock = ownership::lock(places.folder, console)?;
-        recover(places, console)?;
-    }
-    Ok(())
+/// One invocation of `generate` or `accept`.
+struct Job<'a> {
+    workspace: &'a Workspace,
+    console: &'a Console,
+    input: &'a InputArgs,
+    options: &'a Options,
+    dest: Destination<'a>,
+    stages: Stages,
 }
 
-fn recover(places: Destination<'_>, console: &Console) -> Result<()> {
-    if swap::recover(places)? {
-        console.summary(&format!("{}: completed an interrupted run", places.folder.display()));
+impl Job<'_> {
+    /// Whether the run may update version-controlled files.
+    fn writes_checkout(&self) -> bool {
+        self.input.is_default() && self.options.out.is_none()
     }
-    Ok(())
-}
 
-/// The name lock to go by, and what its file said. Where the run is about the published schemas, what is published is
-/// whole, or the run ends here.
-fn load_names(
-    workspace: &Workspace,
-    console: &Console,
-    input: &InputArgs,
-    writes_committed: bool,
-) -> Result<(Option<NameLock>, Option<names::Digest>)> {
-    // Another run may be replacing these files.
-    let folder = workspace.generated();
-    let is_written = writes_committed && folder.join("report").is_dir();
-    let _lock = is_written.then(|| ownership::lock(&folder, console)).transpose()?;
-    let names = names::load(workspace, input)?;
-    if let Some(names) = names.as_ref().filter(|_| input.is_default()) {
-        published::agree(workspace, names)?;
+    /// Whether the result becomes the accepted state, as it does in a checkout that has none yet.
+    fn accepts(&self) -> bool {
+        let is_requested = self.options.accept || !self.options.forget_names.is_empty();
+        self.writes_checkout() && (is_requested || !self.workspace.names().exists())
     }
-    Ok((names, names::digest(workspace)?))
-}
 
-/// The inputs as they are; those that look as in the last run are not read.
-fn fingerprint_inputs(workspace: &Workspace, input: &InputArgs, places: Destination<'_>) -> Result<Option<Files>> {
-    let known = Stamp::read(places.folder).map(|stamp| stamp.inputs).unwrap_or_default();
-    Ok(inputs::list(workspace, input)?.map(|paths| stamp::scan(&paths, &known)))
-}
-
-/// What the last run said, when this one would read and write the same.
-fn unchanged(places: Destination<'_>, console: &Console, asked: &str, inputs: &Files) -> Result<Option<Summary>> {
-    let folder = places.folder;
-    let last = || Stamp::read(folder).filter(|stamp| stamp.options == asked && stamp::is_same(&stamp.inputs, inputs));
-    if last().is_none() {
-        return Ok(None);
+    fn fetch(&self, selection: &Selection, cache: &mut Cache<'_>) -> Result<Documentation> {
+        let Self { workspace, console, input, stages, .. } = self;
+        let ensure = || pipeline::ensure_pinned(workspace, console, selection);
+        let schemas = stages.stage("verify the pinned schemas", ensure, |_| 0)?;
+        let load = || documentation::load(workspace, console, input);
+        let documentation = stages.stage("read the documentation", load, |_| 0)?;
+        if schemas == Download::Fetched || documentation.ready == Download::Fetched {
+            cache.rescan(workspace, input)?;
+        }
+        if let Some(remark) = &documentation.remark {
+            if self.options.strict {
+                bail!("{remark}; --strict forbids that, nothing was written. Make it available, or use --without-docs");
+            }
+            // Retry the download on the next run.
+            cache.disable();
+        }
+        Ok(documentation)
     }
-    let _lock = ownership::lock(folder, console)?;
-    // The run that was waited for may have changed everything.
-    let Some(last) = last().filter(|_| !folder.join(JOURNAL).exists()) else { return Ok(None) };
-    let path = |name: &String| match name.strip_prefix(COMMITTED) {
-        Some(path) => places.checkout.join(path),
-        None => folder.join(name),
-    };
-    let paths: Paths = last.outputs.keys().map(|name| (name.clone(), path(name))).collect();
-    let outputs = stamp::scan(&paths, &last.outputs);
-    let is_alone = output::files_in_output_folders(folder)?.iter().all(|path| outputs.contains_key(path));
-    if !is_alone || !stamp::is_same(&outputs, &last.outputs) {
-        return Ok(None);
-    }
-    // What had to be read this time need not be read the next time.
-    Stamp::new(last.options, inputs.clone(), outputs, last.summary_lines.clone()).write(folder)?;
-    Ok(Some(last.summary_lines))
-}
 
-/// What a run wrote, for its stamp.
-fn outputs(files: &[OutputFile], committed: &[OutputFile]) -> Files {
-    let files = files.iter().map(|file| (file.path.clone(), stamp::of_contents(&file.bytes)));
-    let committed = committed.iter().map(|file| (format!("{COMMITTED}{}", file.path), stamp::of_contents(&file.bytes)));
-    files.chain(committed).collect()
-}
+    fn run(&self, documentation: Documentation, cache: Cache<'_>) -> Result<()> {
+        let Self { workspace, console, input, options, dest, stages } = self;
+        let (mut names, names_digest) = self.load_names()?;
+        let forgotten = names.as_mut().map(|names| names::forget(names, &options.forget_names)).transpose()?;
+        let mut run = pipeline::run_timed(workspace, console, input, documentation, names, stages)?;
+        let inventory = stages.stage("inventory and change report", || run.inventory(), |_| 0);
+        let mut review = changes::since_accepted(workspace, &run, &inventory)?;
+        self.enforce(&run, review.as_ref())?;
 
-/// Makes the output folder and the checkout hold the outputs. Returns how many files changed, and the folder's lock.
-fn write(
-    files: &[OutputFile],
-    committed: &[OutputFile],
-    places: Destination<'_>,
-    console: &Console,
-    is_as_read: &dyn Fn() -> Result<bool>,
-) -> Result<(usize, File)> {
-    let folder = places.folder;
-    // Looked at before anything is made in a folder that may be somebody else's, and again once it cannot change.
-    Differences::find(files, folder)?.reject_foreign(folder)?;
-    let lock = ownership::lock(folder, console)?;
-    recover(places, console)?;
-    if !is_as_read()? {
-        bail!("{NAMES} was modified concurrently, so nothing was written; run it again");
-    }
-    let differences = Differences::find(files, folder)?;
-    let committed = Committed::find(committed, places.checkout)?;
-    differences.apply(files, &committed, places)?;
-    Ok((differences.paths(files).len() + committed.paths().len(), lock))
-}
+        let mut summary = Summary::new(&run, dest.folder);
+        let mut committed = if self.writes_checkout() { run.committed(workspace)? } else { Vec::new() };
+        if self.accepts() {
+            committed.extend(accepted::files(workspace, &mut run, &inventory)?);
+            if let Some(review) = review.replace(changes::none()) {
+                summary.add_accepted(&review);
+            }
+        } else if let Some(review) = &review {
+            summary.add_pending(review, dest.folder, self.writes_checkout());
+        }
+        let changes = report::review(review.as_ref())?;
+        let remarks = run.messages(options.verbose);
+        // Free these before rendering, when memory use peaks.
+        drop((inventory, review, run.output.names.take()));
 
-/// What a run says, but for what changed.
-fn summary_lines(run: &Run, folder: &Path, verbose: bool) -> Summary {
-    let report = &run.output.report;
-    let skips = run.output.skips.iter().filter(|skip| verbose || skip.reason.is_defect());
-    let left_out = skips.map(|skip| format!("skipped {}: {}", report::name_and_file(skip), skip.reason));
-    let mut remarks: Vec<String> = run.remarks.iter().cloned().chain(left_out).collect();
-    if verbose {
-        let warnings = report.warnings.iter();
-        let lines =
-            warnings.flat_map(|(token, faults)| faults.iter().map(move |fault| format!("warning: {token}: {fault}")));
-        remarks.extend(lines);
+        let files = run.into_files(console, stages, &changes, !options.without_types, input.download_url())?;
+        let write = || self.write(&files, &committed, names_digest);
+        let (changed, _lock) = stages.stage("compare and replace files", write, |_| 0)?;
+        cache.store(&files, &committed, &summary)?;
+        summary.hints.extend(forgotten.into_iter().flatten());
+        Summary { remarks, ..summary }.print(console, changed, stages);
+        Ok(())
     }
-    let counts = &report.counts;
-    let left_out = match run.output.skips.len() {
-        0 => "no schema skipped".to_owned(),
-        count => format!(
-            "{} skipped ({} not managed by Cloud Control, {} defective; see {})",
-            counted(count, "schema"),
-            counts.not_provisionable,
-            counts.defective,
-            folder.join("report/skips.json").display(),
-        ),
-    };
-    let summary = format!(
-        "{}: {}, {}, {}; {left_out}",
-        folder.display(),
-        counted(counts.resources, "resource"),
-        counted(counts.object_types + counts.enum_types, "type"),
-        counted(counts.functions, "function"),
-    );
-    let mut hints = Vec::new();
-    if !report.warnings.is_empty() {
-        hints.push(format!(
-            "{} generated with schema warnings; see {}",
-            counted(report.warnings.len(), "resource"),
-            folder.join("report/warnings.json").display(),
-        ));
-    }
-    Summary { defects: counts.defective, remarks, summary, hints }
-}
 
-fn print_summary(console: &Console, summary_lines: &Summary, changed: &str, stages: &Stages) {
-    summary_lines.remarks.iter().for_each(|line| console.summary(line));
-    console.summary(&format!("{}; {changed}; {:.1} s", summary_lines.summary, stages.seconds()));
-    summary_lines.hints.iter().for_each(|line| console.summary(line));
+    /// Fails if the result must not be written.
+    fn enforce(&self, run: &Run, review: Option<&Review>) -> Result<()> {
+        if self.workspace.is_refreshing() {
+            run.require_readable().context("the new version has a malformed schema, so the pins are unchanged")?;
+        }
+        let reject = |problem: String, rule: &str| {
+            run.messages(self.options.verbose).iter().for_each(|line| self.console.summary(line));
+            bail!("{problem}, and {rule} forbids that; nothing was written")
+        };
+        let defects = run.output.report.counts.defective;
+        if self.options.strict && defects > 0 {
+            return reject(format!("{} skipped as defective", counted(defects, "type")), "--strict");
+        }
+        let is_gated = self.options.strict && self.input.is_pinned_package();
+        if (is_gated || self.accepts()) && run.failed_overlays > 0 {
+            let rule = if is_gated { "--strict" } else { "accept" };
+            return reject(format!("{} did not apply", counted(run.failed_overlays, "overlay")), rule);
+        }
+        if is_gated && !run.output.unused.is_empty() {
+            return reject("cf-schemas/semantics has unused entries".to_owned(), "--strict");
+        }
+        let breaking = review.map(|review| review.lines(Impact::Breaking)).unwrap_or_default();
+        if is_gated && !breaking.is_empty() {
+            bail!(
+                "{}, and --strict forbids that; nothing was written. `pulumi-gen-aws-native report` explains \
+                 them:\n  {}",
+                counted(breaking.len(), "breaking change"),
+                breaking.join("\n  ")
+            );
+        }
+        Ok(())
+    }
+
+    /// Reads and verifies the name lock. Also returns its digest, to detect a concurrent `accept`.
+    fn load_names(&self) -> Result<(Option<NameLock>, Option<names::Digest>)> {
+        let may_race = self.writes_checkout() && self.dest.folder.join("report").is_dir();
+        let _lock = may_race.then(|| ownership::lock(self.dest.folder, self.console)).transpose()?;
+        let names = names::load(self.workspace, self.input)?;
+        if let Some(names) = names.as_ref().filter(|_| self.input.is_pinned_package()) {
+            accepted::agree(self.workspace, names)?;
+        }
+        Ok((names, names::digest(self.workspace)?))
+    }
+
+    fn lock_and_recover(&self) -> Result<File> {
+        let lock = ownership::lock(self.dest.folder, self.console)?;
+        if swap::recover(self.dest)? {
+            self.console.summary(&format!("{}: completed an interrupted run", self.dest.folder.display()));
+        }
+        Ok(lock)
+    }
+
+    /// Writes the outputs. Returns the number of changed files and the folder's lock.
+    fn write(
+        &self,
+        files: &[OutputFile],
+        committed: &[OutputFile],
+        names_digest: Option<names::Digest>,
+    ) -> Result<(usize, File)> {
+        let folder = self.dest.folder;
+        // Check before creating the lock file, because the folder may not be ours.
+        Differences::find(files, folder)?.reject_foreign(folder)?;
+        let lock = self.lock_and_recover()?;
+        if self.writes_checkout() && names::digest(self.workspace)? != names_digest {
+            bail!("{NAMES} was modified concurrently, so nothing was written; run it again");
+        }
+        let differences = Differences::find(files, folder)?;
+        let committed = Committed::find(committed, self.dest.checkout)?;
+        differences.apply(files, &committed, self.dest)?;
+        Ok((differences.paths(files).len() + committed.paths().len(), lock))
+    }
 }

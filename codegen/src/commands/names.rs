@@ -3,15 +3,13 @@
 use std::path::Path;
 
 use anyhow::{Result, anyhow, bail};
-use codegen::Output;
-use codegen::compat::inventory::Inventory;
 use codegen::compat::names::{Forgotten, NameLock};
 use codegen::emit::OutputFile;
 use sha2::{Digest as _, Sha256};
 
+use super::accepted::RESTORE;
 use super::console::counted;
 use super::files::read_optional;
-use super::published::RESTORE;
 use super::workspace::{NAMES, Workspace};
 use super::{InputArgs, inventory};
 
@@ -76,20 +74,6 @@ fn describe(forgotten: &Forgotten) -> String {
         [] => format!("{names}, none of which had been removed"),
         gone => format!("{names}, of which {} had been removed: {}", gone.len(), gone.join(", ")),
     }
-}
-
-#[derive(Debug)]
-pub struct After {
-    pub lock: NameLock,
-    /// Published names that the run lacks.
-    pub gone: Vec<String>,
-}
-
-/// Takes the lock out of `output` and updates it.
-pub fn after(output: &mut Output, inventory: &Inventory) -> Option<After> {
-    let before = output.names.take()?;
-    let gone = before.gone_from(inventory);
-    Some(After { lock: before.after(&output.claims, inventory), gone })
 }
 
 /// Serializes the lock. Fails if the result does not parse, which would break every later run.

@@ -120,7 +120,9 @@ impl<'f> Committed<'f> {
         let stale = files.iter().filter(is_stale).collect();
         let expected: BTreeSet<&str> = files.iter().map(|file| file.path.as_str()).collect();
         let mut orphans = Vec::new();
-        for folder in COMMITTED_FOLDERS.into_iter().filter(|_| !files.is_empty()) {
+        for folder in
+            COMMITTED_FOLDERS.into_iter().filter(|folder| expected.iter().any(|path| path.starts_with(folder)))
+        {
             let paths = names_in(&checkout.join(folder))?.into_iter().map(|name| format!("{folder}/{name}"));
             // Preserve files with other extensions.
             orphans.extend(paths.filter(|path| path.ends_with(".tsv") && !expected.contains(path.as_str())));

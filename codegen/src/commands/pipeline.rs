@@ -5,21 +5,22 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use codegen::compat::behavior::Behavior;
 use codegen::compat::inventory::Inventory;
 use codegen::compat::names::NameLock;
 use codegen::emit::{self, OutputFile, report};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
 use codegen::source::overlay::Overlays;
-use codegen::{Availability, Input, Output, Supported};
+use codegen::{Availability, Input, Output, SkipReason, Supported};
 
 use super::console::Console;
 use super::documentation::{self, Documentation};
-use super::schemas::{self, Document, Files, OverlayPolicy};
+use super::schemas::{self, Document, Files};
 use super::selection::Selection;
 use super::timing::Stages;
-use super::workspace::Workspace;
-use super::{InputArgs, inventory, manifest, names};
+use super::workspace::{PINS, Workspace};
+use super::{InputArgs, accepted, manifest, names, unsupported_types};
 
 /// Whether an input was cached or had to be downloaded or unpacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,10 +35,12 @@ pub struct Run {
     /// Messages for the user.
     pub remarks: Vec<String>,
     pub output: Output,
+    pub behavior: Behavior,
     /// The patched schemas, by type name.
     documents: BTreeMap<String, Document>,
     /// The overlays that were applied.
     pub overlays: Overlays,
+    pub failed_overlays: usize,
 }
 
 /// Downloads or repairs the pinned schemas. Returns whether that was necessary.
@@ -62,7 +65,7 @@ pub fn fetch(workspace: &Workspace, console: &Console) -> Result<bool> {
 }
 
 /// Updates the cached archives for `--source aws`.
-pub fn refresh(workspace: &Workspace, console: &Console, selection: &Selection) -> Result<()> {
+pub fn fetch_aws(workspace: &Workspace, console: &Console, selection: &Selection) -> Result<()> {
     for region in selection.aws_regions() {
         let spinner = console.spinner(format!("fetching AWS's schemas for {region}"));
         let arrival = aws::ensure(&Site::Aws, region, &workspace.aws_download());
@@ -93,12 +96,12 @@ pub struct Keep {
 /// Fetches the selected inputs and runs the generator.
 pub fn run(workspace: &Workspace, console: &Console, input: &InputArgs, keep: Keep) -> Result<Run> {
     let selection = Selection::of(input, workspace)?;
-    refresh(workspace, console, &selection)?;
+    fetch_aws(workspace, console, &selection)?;
     ensure_pinned(workspace, console, &selection)?;
     let documentation = documentation::load(workspace, console, input)?;
     let names = names::load(workspace, input)?;
     let run = run_stages(workspace, console, input, documentation, names, &Stages::start(), keep)?;
-    run.remarks.iter().for_each(|line| console.summary(line));
+    run.messages(false).iter().for_each(|line| console.summary(line));
     Ok(run)
 }
 
@@ -125,20 +128,29 @@ fn run_stages(
 ) -> Result<Run> {
     let selection = Selection::of(args, workspace)?;
     let pinned = workspace.download();
-    let (sources, policy) = match &selection {
-        Selection::Pinned => (vec![files(pinned.display().to_string(), &pinned)?], OverlayPolicy::Strict),
+    let sources = match &selection {
+        Selection::Pinned => vec![files(pinned.display().to_string(), &pinned)?],
         Selection::Named { places, .. } => {
-            let sources = places.iter().map(|place| files(place.to_string(), &place.path));
-            (sources.collect::<Result<_>>()?, OverlayPolicy::Lenient)
+            places.iter().map(|place| files(place.to_string(), &place.path)).collect::<Result<_>>()?
         }
     };
     let (overlays, semantics) = (workspace.overlays()?, workspace.semantics()?);
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
-    let load = || schemas::load(sources, &overlays, policy, &bar);
+    let load = || schemas::load(sources, &overlays, &bar);
     let schemas =
         stages.stage("read and patch schemas", load, |schemas| schemas.as_ref().map_or(0, |schemas| schemas.bytes));
     bar.finish_and_clear();
-    let schemas = schemas?;
+    let mut schemas = schemas?;
+    let mut version = String::new();
+    if selection.is_pinned() {
+        version = Lock::read(&workspace.lock())?.version;
+        schemas.stale_overlays.extend(overlays.check_types(|name| schemas.documents.contains_key(name)).err());
+        // Overlays can only be repaired once the new schemas are in place, so they may fail until those are accepted.
+        let is_accepted = accepted::behavior(&workspace.inventory())?.is_some_and(|old| old.schemas() == version);
+        if is_accepted && !schemas.stale_overlays.is_empty() {
+            return Err(schemas.stale_overlays.swap_remove(0).into());
+        }
+    }
     let availability = match &selection {
         Selection::Pinned => providers::availability(&pinned)?,
         Selection::Named { places, .. } => {
@@ -147,8 +159,8 @@ fn run_stages(
         }
     };
     let merge = schemas.merge.is_of_several().then(|| schemas.merge.report());
-    let mut remarks: Vec<String> =
-        schemas.stale_overlays.iter().map(|error| format!("not needed for this source: {error}")).collect();
+    let prefix = if selection.is_pinned() { "warning: overlay not applied" } else { "not needed for this source" };
+    let mut remarks: Vec<String> = schemas.stale_overlays.iter().map(|error| format!("{prefix}: {error}")).collect();
     remarks.extend(merge.as_ref().map(|merge| {
         let (types, differing, partial) = (merge.types, merge.differing.len(), merge.partial.len());
         format!("{types} types in {} sources: {differing} differ, {partial} are not in all", merge.sources.len())
@@ -174,15 +186,14 @@ fn run_stages(
     let output = stages.stage("derive package and metadata", || codegen::generate(input), |_| 0);
     busy.finish_and_clear();
     // With a subset of the types, most entries are expected to be unused.
-    if policy == OverlayPolicy::Strict && args.supported.is_none() && !output.unused.is_empty() {
-        // An entry may be unused because its type was skipped.
-        let skips = output.skips.iter().filter(|skip| skip.reason.is_defect());
-        let skips = skips.map(|skip| format!("skipped {}: {}", report::name_and_file(skip), skip.reason));
-        let lines: Vec<String> = skips.chain(output.unused.iter().map(ToString::to_string)).collect();
-        bail!("{}", lines.join("\n"));
+    if args.is_pinned_package() {
+        remarks.extend(output.unused.iter().map(|unused| format!("warning: {unused}")));
     }
     let overlays = overlays.without_failed(&schemas.stale_overlays);
-    Ok(Run { remarks, output, documents: schemas.documents, overlays })
+    let retired = BTreeSet::new();
+    let behavior = Behavior::new(version, &output.resources, &retired);
+    let failed_overlays = schemas.stale_overlays.len();
+    Ok(Run { remarks, output, behavior, documents: schemas.documents, overlays, failed_overlays })
 }
 
 /// Reads the `--supported` list and warns about names without a schema.
@@ -214,35 +225,53 @@ impl Run {
         stages: &Stages,
         changes: &[OutputFile],
         types: bool,
+        download_url: Option<&str>,
     ) -> Result<Vec<OutputFile>> {
         let Run { mut output, mut documents, .. } = self;
         output.claims.clear();
         // The emulator also serves types that lack handlers, for programs that manage them with ExtensionResource.
         let unprovisionable =
-            output.skips.iter().filter(|skip| matches!(skip.reason, codegen::SkipReason::NotProvisionable { .. }));
+            output.skips.iter().filter(|skip| matches!(skip.reason, SkipReason::NotProvisionable { .. }));
         let mut bundled: BTreeSet<&str> = unprovisionable.filter_map(|skip| skip.type_name.as_deref()).collect();
         bundled.extend(output.resources.iter().map(|resource| resource.cfn_type.as_str()));
         documents.retain(|cfn_type, _| bundled.contains(cfn_type.as_str()));
         let schemas = documents.into_iter().map(|(cfn_type, document)| (cfn_type, document.text));
         let input = emit::Input { types, ..emit::Input::of(&output, changes) };
         let busy = console.busy("printing");
-        let files = emit::emit_around(input, schemas, &|part, work| {
+        let files = emit::emit_with_download_url(input, download_url, schemas, &|part, work| {
             stages.stage(part, work, |bytes| *bytes);
         });
         busy.finish_and_clear();
         Ok(files?)
     }
 
-    /// Returns the version-controlled outputs. Their paths must be allowed in [`super::swap`].
-    pub fn committed(
-        &self,
-        workspace: &Workspace,
-        inventory: &Inventory,
-        names: Option<&NameLock>,
-    ) -> Result<Vec<OutputFile>> {
-        let manifest = manifest::manifest(workspace, &self.output.resources)?;
-        let names = names.map(names::file).transpose()?;
-        Ok(inventory::files(inventory).into_iter().chain(names).chain(manifest).collect())
+    /// Returns the version-controlled files that every run maintains. Their paths must be allowed in [`super::swap`].
+    pub fn committed(&self, workspace: &Workspace) -> Result<Vec<OutputFile>> {
+        let mut files = Vec::from_iter(manifest::manifest(workspace, &self.output.resources)?);
+        files.extend(unsupported_types::table(workspace, &self.output.skips)?);
+        if workspace.is_refreshing() {
+            files.push(OutputFile::new(PINS, fs::read(workspace.lock()).context("failed to read the new pins")?));
+        }
+        Ok(files)
+    }
+
+    /// Returns the remarks and the defective schemas or, if `verbose`, all skipped schemas and warnings.
+    pub fn messages(&self, verbose: bool) -> Vec<String> {
+        let mut lines = self.remarks.clone();
+        let skips = self.output.skips.iter().filter(|skip| verbose || skip.reason.is_defect());
+        lines.extend(skips.map(|skip| format!("skipped {}: {}", report::name_and_file(skip), skip.reason)));
+        for (token, warnings) in self.output.report.warnings.iter().filter(|_| verbose) {
+            lines.extend(warnings.iter().map(|warning| format!("warning: {token}: {warning}")));
+        }
+        lines
+    }
+
+    /// Fails with the first file that is so malformed that its type is unknown.
+    pub fn require_readable(&self) -> Result<()> {
+        match self.output.skips.iter().find(|skip| skip.type_name.is_none()) {
+            Some(skip) => bail!("{}: {}", skip.file, skip.reason),
+            None => Ok(()),
+        }
     }
 
     pub fn inventory(&self) -> Inventory {

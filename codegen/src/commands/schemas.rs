@@ -19,20 +19,11 @@ pub struct Schemas {
     pub sources: Vec<Source>,
     /// The patched documents, by type name.
     pub documents: BTreeMap<String, Document>,
-    /// Overlays that did not apply, under the lenient policy.
+    /// Overlays that did not apply.
     pub stale_overlays: Vec<OverlayError>,
     pub merge: Merge,
     /// Number of bytes read.
     pub bytes: usize,
-}
-
-/// The handling of overlays that do not apply.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum OverlayPolicy {
-    /// Fail: the overlays were written for these schemas.
-    Strict,
-    /// Skip them: other schemas may not have the defect.
-    Lenient,
 }
 
 /// A patched schema document.
@@ -53,7 +44,7 @@ pub struct Files {
 ///
 /// Malformed files stay in the result for the generator to report. Loading is single-threaded: a second thread raises
 /// peak memory by half for little gain.
-pub fn load(sources: Vec<Files>, overlays: &Overlays, policy: OverlayPolicy, bar: &ProgressBar) -> Result<Schemas> {
+pub fn load(sources: Vec<Files>, overlays: &Overlays, bar: &ProgressBar) -> Result<Schemas> {
     let merge = Merge::new(sources.iter().map(|files| files.source.clone()).collect());
     let mut schemas = Schemas { merge, ..Schemas::default() };
     let is_merge = sources.len() > 1;
@@ -61,26 +52,16 @@ pub fn load(sources: Vec<Files>, overlays: &Overlays, policy: OverlayPolicy, bar
         for file in files {
             // File names repeat across sources.
             let name = if is_merge { format!("{source}: {}", file.name) } else { file.name.clone() };
-            schemas.add(name, &file, position, overlays, policy)?;
+            schemas.add(name, &file, position, overlays)?;
             bar.inc(1);
         }
     }
-    match policy {
-        OverlayPolicy::Strict => overlays.check_types(|type_name| schemas.documents.contains_key(type_name))?,
-        OverlayPolicy::Lenient => {}
-    }
+
     Ok(schemas)
 }
 
 impl Schemas {
-    fn add(
-        &mut self,
-        name: String,
-        file: &SchemaFile,
-        source: usize,
-        overlays: &Overlays,
-        policy: OverlayPolicy,
-    ) -> Result<()> {
+    fn add(&mut self, name: String, file: &SchemaFile, source: usize, overlays: &Overlays) -> Result<()> {
         let bytes = match file.read() {
             Ok(bytes) => bytes,
             Err(error) => {
@@ -109,11 +90,7 @@ impl Schemas {
             if !self.merge.add(source, &type_name, contents) {
                 return Ok(());
             }
-            match (overlays.apply(&type_name, &mut document), policy) {
-                (Ok(()), _) => {}
-                (Err(error), OverlayPolicy::Strict) => return Err(error.into()),
-                (Err(error), OverlayPolicy::Lenient) => self.stale_overlays.push(error),
-            }
+            self.stale_overlays.extend(overlays.apply(&type_name, &mut document).err());
             let text = text(&document)?;
             // The generator uses the first file of a type and reports the others.
             self.documents.entry(type_name).or_insert(Document { text });

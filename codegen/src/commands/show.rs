@@ -25,6 +25,7 @@ pub fn show(workspace: &Workspace, console: &Console, input: &InputArgs, name: &
     if let Some(skip) = run.output.skips.iter().find(|skip| same(report::name(skip))) {
         bail!("{} was skipped: {}", report::name(skip), skip.reason);
     }
+    run.require_readable().with_context(|| format!("{name} is not among the readable schemas"))?;
     let names = resources.iter().flat_map(|resource| [resource.cfn_type.as_str(), resource.token.as_str()]);
     match suggest::similar(name, names).as_slice() {
         [] => bail!("there is no resource type {name}; cf-schemas/inventory lists all of them"),

@@ -14,6 +14,8 @@ use anyhow::{Context, Result};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
+use super::summary::Summary;
+
 /// Path of the stamp in an output folder.
 pub const STAMP: &str = "report/.stamp";
 pub const STAMP_TEMP: &str = "report/.stamp.next";
@@ -44,24 +46,12 @@ pub struct Stamp {
     pub inputs: Files,
     pub outputs: Files,
     #[serde(rename = "said")]
-    pub summary_lines: Summary,
-}
-
-/// The messages of a run, repeated when the next run is skipped.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Summary {
-    /// Number of defective schemas.
-    pub defects: usize,
-    /// Lines before the summary.
-    pub remarks: Vec<String>,
-    pub summary: String,
-    /// Lines after the summary.
-    pub hints: Vec<String>,
+    pub summary: Summary,
 }
 
 impl Stamp {
-    pub fn new(options: String, inputs: Files, outputs: Files, summary_lines: Summary) -> Self {
-        Self { format: FORMAT, options, inputs, outputs, summary_lines }
+    pub fn new(options: String, inputs: Files, outputs: Files, summary: Summary) -> Self {
+        Self { format: FORMAT, options, inputs, outputs, summary }
     }
 
     /// Reads the folder's stamp, if it is valid and current.

@@ -16,6 +16,7 @@ use codegen::emit::OutputFile;
 use serde::{Deserialize, Serialize};
 
 use super::files::{optional, remove_file, remove_folder};
+use super::workspace::{DIGESTS, MANIFEST, NAMES, PINS, UNSUPPORTED_TYPES};
 
 /// The staging folder, inside a folder that version control ignores.
 pub const STAGING: &str = "report/.next";
@@ -37,7 +38,10 @@ const OUTPUT_PATHS: [&str; 7] = [
     "resource-schemas.zst",
 ];
 /// Paths that a journal may modify in the checkout.
-const COMMITTED_PATHS: [&str; 3] = ["cf-schemas/inventory/", "cf-schemas/names.lock", "generated/Cargo.toml"];
+const COMMITTED_PATHS: [&str; 6] = [INVENTORY_FILES, NAMES, MANIFEST, PINS, DIGESTS, UNSUPPORTED_TYPES];
+
+/// The only part of the checkout in which a journal may remove files.
+const INVENTORY_FILES: &str = "cf-schemas/inventory/";
 /// The only output folder whose journal may modify the checkout.
 const GENERATED: &str = "generated";
 
@@ -127,6 +131,7 @@ impl Journal {
         if !paths.all(is_plain)
             || !outputs.all(|path| is_in(&OUTPUT_PATHS, path))
             || !committed.all(|path| is_in(&COMMITTED_PATHS, path))
+            || !journal.withdraw.iter().all(|path| path.starts_with(INVENTORY_FILES))
         {
             bail!("{}", hint());
         }

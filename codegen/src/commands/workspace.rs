@@ -11,6 +11,15 @@ use codegen::source::semantics::{self, Semantics};
 /// The folder of the inventory, relative to the checkout.
 pub const INVENTORY: &str = "cf-schemas/inventory";
 
+/// The pins, relative to the checkout.
+pub const PINS: &str = "cf-schemas/lock.json";
+
+/// The accepted token digests, relative to the checkout.
+pub const DIGESTS: &str = "codegen/compat/digests.tsv";
+
+/// The provider's table of unsupported types, relative to the checkout.
+pub const UNSUPPORTED_TYPES: &str = "cf-schemas/semantics/unsupported-types.tsv";
+
 /// The name lock, relative to the checkout.
 pub const NAMES: &str = "cf-schemas/names.lock";
 
@@ -20,27 +29,42 @@ pub const MANIFEST: &str = "generated/Cargo.toml";
 #[derive(Debug)]
 pub struct Workspace {
     root: PathBuf,
+    /// During a refresh, the folder that holds the new pins and their downloads.
+    candidate: Option<PathBuf>,
 }
 
 impl Workspace {
     /// The checkout at `root`, or the one that the current folder is in.
     pub fn find(root: Option<PathBuf>) -> Result<Self> {
-        let is_checkout = |folder: &Path| folder.join("cf-schemas/lock.json").is_file();
+        let is_checkout = |folder: &Path| folder.join(PINS).is_file();
         if let Some(root) = root {
             if !is_checkout(&root) {
                 bail!("{}: not a checkout: it has no cf-schemas/lock.json", root.display());
             }
-            return Ok(Self { root });
+            return Ok(Self::at(root));
         }
         let here = env::current_dir().context("failed to determine the current folder")?;
         match here.ancestors().find(|folder| is_checkout(folder)) {
             // Relative where possible, so that messages are short.
-            Some(root) if root == here => Ok(Self { root: PathBuf::new() }),
-            Some(root) => Ok(Self { root: root.to_owned() }),
+            Some(root) if root == here => Ok(Self::at(PathBuf::new())),
+            Some(root) => Ok(Self::at(root.to_owned())),
             None => {
                 bail!("{}: not in a checkout: no ancestor has cf-schemas/lock.json; specify --root", here.display())
             }
         }
+    }
+
+    fn at(root: PathBuf) -> Self {
+        Self { root, candidate: None }
+    }
+
+    /// Returns the same checkout with the pins and downloads in `folder`.
+    pub fn with_candidate(&self, folder: PathBuf) -> Self {
+        Self { root: self.root.clone(), candidate: Some(folder) }
+    }
+
+    pub fn is_refreshing(&self) -> bool {
+        self.candidate.is_some()
     }
 
     /// The checkout's folder; empty when it is the current one.
@@ -49,11 +73,11 @@ impl Workspace {
     }
 
     pub fn lock(&self) -> PathBuf {
-        self.root.join("cf-schemas/lock.json")
+        self.candidate.as_ref().map_or_else(|| self.root.join(PINS), |folder| folder.join("lock.json"))
     }
 
     pub fn download(&self) -> PathBuf {
-        self.root.join("cf-schemas/download")
+        self.candidate.clone().unwrap_or_else(|| self.root.join("cf-schemas/download"))
     }
 
     pub fn aws_download(&self) -> PathBuf {
@@ -90,13 +114,13 @@ impl Workspace {
         if !folder.is_dir() {
             return Ok(Semantics::default());
         }
-        let mut texts = Vec::new();
+        let mut files = Vec::new();
         for name in semantics::FILES {
             let path = folder.join(name);
             let text = fs::read_to_string(&path).with_context(|| format!("{}: cannot read", path.display()))?;
-            texts.push((path.strip_prefix(&self.root).unwrap_or(&path).display().to_string(), text));
+            files.push((path.strip_prefix(&self.root).unwrap_or(&path).display().to_string(), text));
         }
-        let [limits, sets, equality] = &texts[..] else { return Ok(Semantics::default()) };
+        let [limits, sets, equality] = &files[..] else { return Ok(Semantics::default()) };
         Ok(Semantics::parse([(&limits.0, &limits.1), (&sets.0, &sets.1), (&equality.0, &equality.1)])?)
     }
 

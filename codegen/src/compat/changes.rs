@@ -1,12 +1,16 @@
 //! Detects and classifies the API changes between two inventories.
 
+mod behavior;
 mod compare;
 mod kind;
 mod markdown;
 mod marks;
 mod renames;
+mod review;
+mod unions;
 
 pub use kind::{Impact, Kind};
+pub use review::Review;
 
 use crate::compat::inventory::module_of;
 use serde::Serialize;

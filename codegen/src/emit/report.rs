@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use serde::Serialize;
 
 use super::{EmitError, OutputFile};
-use crate::compat::changes::Changes;
+use crate::compat::changes::{Changes, Review};
 use crate::docs::coverage::Coverage;
 use crate::generate::report::Report;
 use crate::source::merge::MergeReport;
@@ -66,12 +66,20 @@ pub fn emit(report: &Report, skips: &[Skip]) -> Result<Vec<OutputFile>, EmitErro
 ///
 /// [`EmitError::Json`] if serialization fails.
 pub fn changes(changes: Option<&Changes>) -> Result<Vec<OutputFile>, EmitError> {
-    let markdown = match changes {
-        Some(changes) => changes.markdown(),
+    review(changes.map(|changes| Review::new(changes.clone(), &Default::default())).as_ref())
+}
+
+/// Like [`changes`], for a review that may include behavior changes.
+///
+/// # Errors
+///
+/// [`EmitError::Json`] if serialization fails.
+pub fn review(review: Option<&Review>) -> Result<Vec<OutputFile>, EmitError> {
+    let markdown = match review {
+        Some(review) => review.markdown(),
         None => "# Changes\n\nThere was no inventory to compare with.\n".to_owned(),
     };
-    let json = changes_json(changes)?;
-    Ok(vec![OutputFile::new("report/changes.json", json), OutputFile::new("report/changes.md", markdown)])
+    Ok(vec![json_file("report/changes.json", &review)?, OutputFile::new("report/changes.md", markdown)])
 }
 
 /// Renders the change report as JSON, or `null` without a baseline.

@@ -48,7 +48,7 @@ pub enum FetchError {
         source: serde_json::Error,
     },
     /// Python cannot be started.
-    #[error("python3 cannot be started ({source}); install Python 3 with pip, or use local schemas with --source")]
+    #[error("Python cannot be started ({source}); install Python 3 with pip, or use local schemas with --source")]
     NoPython {
         /// The I/O error.
         #[source]
@@ -56,8 +56,8 @@ pub enum FetchError {
     },
     /// pip failed.
     #[error(
-        "pip could not download {requirement}: {output}; check the network or pip's configuration, or use local \
-         schemas with --source"
+        "pip could not download {requirement}: {output}; check the version, the network and pip's configuration, or \
+         use local schemas with --source"
     )]
     Pip {
         /// The requested package.

@@ -4,13 +4,13 @@ use std::fs;
 use std::path::Path;
 
 use schemars::JsonSchema;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::FetchError;
 use super::npm::NpmPackage;
 
 /// `cf-schemas/lock.json`: the package of schemas that everything is generated from.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Lock {
     /// Location of this file's JSON Schema, for editors.
@@ -35,7 +35,7 @@ pub struct Lock {
 }
 
 /// A schema package registry.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Registry {
     /// PyPI, or the index that pip is configured to use.

@@ -5,18 +5,17 @@
 use std::fs;
 use std::io::Read;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use flate2::read::GzDecoder;
 use schemars::JsonSchema;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha512};
 
-use super::FetchError;
-use super::download::{last_lines, lock_folder, with_scratch_folder};
+use super::download::{lock_folder, with_scratch_folder};
 use super::lock::{PLAIN, check_fields, is_plain};
+use super::{FetchError, tool};
 
 /// The cached package, verified on every run.
 pub const ARCHIVE: &str = "documentation.tgz";
@@ -25,7 +24,7 @@ pub const ARCHIVE: &str = "documentation.tgz";
 const MAX_BYTES: u64 = 256 * 1024 * 1024;
 
 /// The entry `documentation` of `cf-schemas/lock.json`.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NpmPackage {
     /// The package registry.
@@ -41,7 +40,7 @@ pub struct NpmPackage {
 }
 
 /// A documentation package registry.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum NpmRegistry {
     /// The registry that npm is configured to use.
@@ -131,6 +130,27 @@ pub fn ensure(package: &NpmPackage, folder: &Path, starting: impl FnOnce()) -> R
     find(package, &unpack(&archive, &path)?, &path)
 }
 
+/// Downloads the newest version of the package into the cache `folder` and returns its pin.
+pub(super) fn resolve_latest(current: &NpmPackage, folder: &Path) -> Result<NpmPackage, FetchError> {
+    with_scratch_folder(&folder.join("partial-documentation"), |partial| {
+        let path = download(&NpmPackage { version: "latest".to_owned(), ..current.clone() }, partial)?;
+        let archive = fs::read(&path).map_err(FetchError::file("read", &path))?;
+        let Some(Manifest { version, .. }) = manifest(&unpack(&archive, &path)?) else {
+            return Err(FetchError::NotInPackage { path, file: "package.json".to_owned() });
+        };
+        if version == current.version {
+            check(current, &archive)?;
+        }
+        let cached = folder.join(ARCHIVE);
+        fs::rename(&path, &cached).map_err(FetchError::file("replace", &cached))?;
+        Ok(NpmPackage { version, integrity: integrity(&archive), ..current.clone() })
+    })
+}
+
+fn manifest(tar: &[u8]) -> Option<Manifest> {
+    serde_json::from_slice(tar_entry(tar, "package/package.json")?).ok()
+}
+
 /// Decompresses the cached archive if its integrity, name and version all match the pin.
 fn read_cached(package: &NpmPackage, path: &Path) -> Result<Option<Vec<u8>>, FetchError> {
     let Ok(archive) = fs::read(path) else { return Ok(None) };
@@ -138,8 +158,7 @@ fn read_cached(package: &NpmPackage, path: &Path) -> Result<Option<Vec<u8>>, Fet
         return Ok(None);
     }
     let tar = unpack(&archive, path)?;
-    let own = tar_entry(&tar, "package/package.json").and_then(|text| serde_json::from_slice::<Manifest>(text).ok());
-    let is_other = own.is_some_and(|own| own.name != package.package || own.version != package.version);
+    let is_other = manifest(&tar).is_some_and(|own| own.name != package.package || own.version != package.version);
     Ok((!is_other).then_some(tar))
 }
 
@@ -153,15 +172,13 @@ struct Manifest {
 /// Downloads the pinned package into `folder`, which is empty; returns the file's path.
 fn download(package: &NpmPackage, folder: &Path) -> Result<PathBuf, FetchError> {
     let specifier = package.specifier();
-    let output = Command::new("npm")
-        .args(["pack", "--silent", "--pack-destination", ".", "--"])
-        .arg(&specifier)
-        .current_dir(folder)
-        .output()
-        .map_err(|source| FetchError::NoNpm { source })?;
+    let output = tool::run(tool::NPM, |command| {
+        command.args(["pack", "--loglevel=error", "--pack-destination", ".", "--", &specifier]).current_dir(folder)
+    })
+    .map_err(|source| FetchError::NoNpm { source })?;
     let failed = |output: String| FetchError::Npm { package: specifier.clone(), output };
     if !output.status.success() {
-        return Err(failed(last_lines(&String::from_utf8_lossy(&output.stderr))));
+        return Err(failed(tool::failure(&output)));
     }
     let entries = fs::read_dir(folder).map_err(FetchError::file("list", folder))?;
     let paths = entries.filter_map(|entry| entry.ok().map(|entry| entry.path()));

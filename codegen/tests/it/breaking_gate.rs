@@ -93,6 +93,7 @@ fn damaged_baseline_fails_every_command() {
             &["generate", "--forget-names", "*"],
             &["report", "--fail-on", "breaking"],
             &["check"],
+            &["accept"],
         ] {
             let (code, _, error) = run(path, arguments);
             let is_reported = messages.iter().all(|message| error.contains(message));
@@ -144,8 +145,8 @@ fn another_branch_can_be_the_baseline() {
     let path = checkout.path();
     write(&path.join("base/some.tsv"), &fs::read(path.join(MODULE)).unwrap());
     pin_properties(path, &json!({"Name": {"type": "string"}}));
-    // Once a run has written it, the change is the base of the next one.
-    assert_eq!(run(path, &["generate"]).0, 0);
+    // An accepted change is part of the local baseline.
+    assert_eq!(run(path, &["accept"]).0, 0);
     assert_eq!(run(path, &["generate", "--strict", "--force"]).0, 0);
     let (code, _, error) = run(path, &["report", "--against", "base", "--fail-on", "breaking"]);
     assert!(code == 2 && error.ends_with("\n  aws-native:some:Thing.size: property removed\n"), "{error}");
@@ -185,7 +186,7 @@ fn unrelated_files_are_preserved() {
     let path = checkout.path();
     write(&path.join("cf-schemas/inventory/README.md"), b"mine");
     pin_properties(path, &json!({"Name": {"type": "string"}}));
-    assert_eq!(run(path, &["generate"]).0, 0);
+    assert_eq!(run(path, &["accept"]).0, 0);
     assert_eq!(fs::read(path.join("cf-schemas/inventory/README.md")).unwrap(), b"mine");
     write(&path.join("cf-schemas/overlays/thing.yml"), b"patch: []");
     let (code, _, error) = run(path, &["generate", "--force"]);
@@ -197,7 +198,7 @@ fn forgetting_token_forgets_its_members() {
     let checkout = checkout();
     let path = checkout.path();
     pin_properties(path, &json!({"Name": {"type": "string"}}));
-    assert_eq!(run(path, &["generate"]).0, 0);
+    assert_eq!(run(path, &["accept"]).0, 0);
     let error = run(path, &["generate", "--forget-names", "aws-native:some:Thing"]).2;
     assert!(error.ends_with("of which 1 had been removed: aws-native:some:Thing.size\n"), "{error}");
 }
@@ -210,7 +211,7 @@ fn forgetting_reports_lost_names() {
     let message = "\n--forget-names aws-native:some:Thing.size: 1 name forgotten, none of which had been removed\n";
     assert!(forget("aws-native:some:Thing.size").ends_with(message));
     pin_properties(path, &json!({"Name": {"type": "string"}}));
-    assert_eq!(run(path, &["generate"]).0, 0);
+    assert_eq!(run(path, &["accept"]).0, 0);
     let error = forget("aws-native:some:*");
     let message = "\n--forget-names aws-native:some:*: 3 names forgotten, of which 1 had been removed: aws-native:some:Thing.size\n";
     assert!(error.ends_with(message), "{error}");

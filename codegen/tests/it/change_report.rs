@@ -276,8 +276,8 @@ fn c83_a_type_that_is_removed_or_renamed_is_breaking_by_name() {
     assert!(renamed.breaking().any(|change| change.place() == "aws-native:zoo:CageBolt"), "{renamed:?}");
     for changes in [removed, renamed] {
         let text = changes.markdown();
-        assert!(text.contains("\nDeprecate first: ") && text.contains("### Breaking\n"), "{text}");
-        assert!(!text.contains("### Compatible\n\n### Breaking"), "{text}");
+        assert!(text.contains("\nDeprecate first: ") && text.starts_with("# Changes\n\n## Breaking ("), "{text}");
+        assert!(!text.contains("## Compatible"), "{text}");
     }
 }
 
@@ -292,17 +292,11 @@ fn markdown_lists_each_change_once() {
     cage["properties"]["New"] = json!({"type": "string"});
     let changes = Changes::between(Base::Inventory, &base, &inventory([cage, keeper]));
     let text = changes.markdown();
-    let expected = "# Changes\n\n\
-        | change | impact | how many |\n|---|---|---:|\n\
-        | type changed | **breaking** | 1 |\n\
-        | property added | compatible | 1 |\n\n";
-    assert!(text.starts_with(expected), "{text}");
-    let expected = "\n## zoo\n\n### Breaking\n\n\
-        **Type changed** — Programs that set or read it in a typed language no longer compile.\n\n\
-        - `aws-native:zoo:Cage.size`: `integer` → `number`\n\n\
-        ### Compatible\n\n\
-        **Property added** — It can be set or read now.\n\n\
-        - `aws-native:zoo:Cage.new`\n";
+    assert!(text.starts_with("# Changes\n\n## Breaking (1)\n\n"), "{text}");
+    let expected = "\n### Type changed (1)\n\nPrograms that set or read it in a typed language no longer compile.\n\n\
+                    - `aws-native:zoo:Cage.size`: `integer` → `number`\n\n\
+                    ## Compatible (1)\n\n### Property added (1)\n\nIt can be set or read now.\n\n\
+                    - `aws-native:zoo:Cage.new`\n";
     assert!(text.ends_with(expected), "{text}");
     assert!(Kind::ALL.iter().all(|kind| kind.why().ends_with('.') && kind.label() == kind.label().to_lowercase()));
     assert!(Kind::ALL.iter().any(|kind| kind.impact() == Impact::Compatible));

@@ -8,6 +8,7 @@ use std::path::Path;
 use std::process::Command;
 
 use checkout::{checkout, names_in, run, write};
+use codegen::compat::digest::tokens::digests;
 use serde_json::{Value, json};
 
 const SOURCE: [&str; 2] = ["--source", "schemas"];
@@ -348,4 +349,50 @@ fn waiting_run_prints_a_message() {
     lock.unlock().unwrap();
     assert!(lines.next().unwrap().unwrap().starts_with("generated: "));
     assert!(waiting.wait().unwrap().success());
+}
+
+#[test]
+fn u17_every_command_locates_a_malformed_schema() {
+    let checkout = checkout();
+    assert!(run(checkout.path(), &["export", "schema", "-o", "base.json", SOURCE[0], SOURCE[1]]).0);
+    for (text, cause) in [
+        ("{\"typeName\": \"AWS::Bad::Thing\",\n}", "trailing comma at line 2 column 1"),
+        ("{\n// note\n}", "at line 2 column 1"),
+    ] {
+        write(&checkout.path().join("schemas/bad.json"), text.as_bytes());
+        for (command, succeeds) in [
+            (&["show", "AWS::Bad::Thing"][..], false),
+            (&["explain", "AWS::Bad::Thing"], false),
+            (&["export", "schema"], true),
+            (&["report", "--against", "base.json"], true),
+        ] {
+            let (success, _, error) = run(checkout.path(), &[command, &SOURCE].concat());
+            let last = error.lines().last().unwrap();
+            assert!(success == succeeds && last.contains("bad.json: ") && last.contains(cause), "{command:?}: {error}");
+        }
+    }
+}
+
+#[test]
+fn plugin_download_url_is_optional() {
+    let checkout = checkout();
+    let generate = |variable: &str, flags: &[&str]| {
+        let mut command = Command::new(crate::checkout::PROGRAM);
+        command.arg("generate").args(SOURCE).args(flags).env("PLUGIN_DOWNLOAD_URL", variable);
+        assert!(command.current_dir(checkout.path()).output().unwrap().status.success());
+        let file = fs::File::open(checkout.path().join("generated/schema.json.zst")).unwrap();
+        serde_json::from_slice::<Value>(&zstd::decode_all(file).unwrap()).unwrap()
+    };
+    let (plain, hosted) = (generate("", &[]), generate("https://example.com/v${VERSION}", &[]));
+    assert_eq!(plain.get("pluginDownloadURL"), None);
+    assert_eq!(hosted["pluginDownloadURL"], "https://example.com/v${VERSION}");
+    assert_eq!(digests(&plain), digests(&hosted));
+
+    let flags = ["--plugin-download-url", "github://example.com/owner"];
+    let (_, exported, _) = run(checkout.path(), &[["export", "schema"], SOURCE, flags].concat());
+    let exported: Value = serde_json::from_str(&exported).unwrap();
+    assert_eq!(exported["pluginDownloadURL"], flags[1]);
+    assert_eq!(generate("https://example.com", &flags), exported);
+    let (success, _, error) = run(checkout.path(), &["generate", flags[0], "example.com"]);
+    assert!(!success && error.contains("expected an https, http, github or gitlab URL"), "{error}");
 }

@@ -23,6 +23,8 @@ mod json_schemas;
 mod name_lock;
 mod one_change;
 mod property_types;
+#[cfg(unix)]
+mod refresh;
 mod released_paths;
 mod repeated;
 mod report_command;

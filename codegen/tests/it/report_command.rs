@@ -168,7 +168,7 @@ fn a_name_lock_can_be_the_base() {
 }
 
 #[test]
-fn generate_leaves_the_report_of_the_last_change() {
+fn generate_reports_changes_since_accepted_state() {
     let checkout = checkout();
     let path = checkout.path();
     let report = || fs::read_to_string(path.join("generated/report/changes.md")).unwrap();
@@ -184,9 +184,9 @@ fn generate_leaves_the_report_of_the_last_change() {
     assert!(error.ends_with("\n1 breaking change; see generated/report/changes.md\n"), "{error}");
     assert_eq!(run(path, &["check"]).0, 0);
 
-    // Once nothing differs any more, what was reported can still be read.
+    // Undoing the change empties the report.
     write_schema(path, &json!({"Name": {"type": "string"}, "Size": {"type": "integer"}}));
     let (_, _, error) = run(path, &["generate"]);
-    assert!(report().contains(removed), "{error}");
+    assert_eq!(report(), "# Changes\n\nNothing changes for users.\n", "{error}");
     assert_eq!(run(path, &["check"]).0, 0);
 }

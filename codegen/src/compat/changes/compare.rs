@@ -1,7 +1,7 @@
 //! Compares two inventories.
 
 use super::renames::Renames;
-use super::{Base, Change, Changes, Kind, marks};
+use super::{Base, Change, Changes, Impact, Kind, marks, unions};
 use crate::compat::inventory::{Inventory, Members, PropertyFacts, ResourceFacts, TypeFacts, map_tokens};
 use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -183,7 +183,11 @@ impl Comparison<'_> {
                 self.renames.types.get(token).map_or_else(|| token.to_owned(), Clone::clone)
             });
             if old_type != new.ty {
-                self.record(Change::new(Kind::Retyped, token).at(new_name).with_values(&old.ty, &new.ty));
+                let mut change = Change::new(Kind::Retyped, token).at(new_name).with_values(&old.ty, &new.ty);
+                if unions::is_widened(&old_type, &new.ty) {
+                    (change.impact, change.why) = (Impact::Compatible, "It still accepts every value that it did.");
+                }
+                self.record(change);
             }
             match (old.required, new.required) {
                 (false, true) => self.record(Change::new(Kind::NewlyRequired, token).at(new_name)),

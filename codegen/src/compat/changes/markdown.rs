@@ -1,82 +1,78 @@
-//! The change report as people read it.
+//! Renders the change report as Markdown.
 
-use super::{Change, Changes, Impact, Kind};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-/// What to do about a breaking change. A name that is published stays until a major version takes it away.
-const ADVICE: &str = "Deprecate first: programs out there use what a breaking change takes away. Keep it with a correction in \
-    `cf-schemas/overlays/` for at least one release that says in its changelog what will go and what to use instead, and \
-    let it go in a major version.\n";
+use super::review::{Category, Entry};
+use super::{Changes, Impact, Kind, Review, unions};
+
+const ADVICE: &str = "Deprecate first: unless AWS's behavior really changed, undo a breaking change with an overlay in \
+                      `cf-schemas/overlays/`.\nMention the others in the changelog, then run `make accept`.";
 
 impl Changes {
-    /// The report in Markdown: a table of counts, then the changes per module, breaking ones first. One sentence when
-    /// nothing changed.
+    /// Renders the API changes like [`Review::markdown`].
     pub fn markdown(&self) -> String {
-        let mut text = "# Changes\n\n".to_owned();
+        Review::new(self.clone(), &BTreeMap::new()).markdown()
+    }
+}
+
+impl Review {
+    /// Renders the breaking changes, worst first, and then the compatible ones.
+    pub fn markdown(&self) -> String {
+        let mut text = "# Changes\n".to_owned();
         if let Some(limits) = self.limits {
-            let _ = writeln!(text, "{limits}\n");
+            let _ = writeln!(text, "\n{limits}");
         }
         if self.changes.is_empty() {
-            text.push_str("Nothing changes for users.\n");
-            return text;
+            text.push_str("\nNothing changes for users.\n");
         }
-        self.summary(&mut text);
-        if self.breaking().next().is_some() {
-            let _ = write!(text, "\n{ADVICE}");
-        }
-        let mut modules: BTreeMap<&str, Vec<&Change>> = BTreeMap::new();
-        for change in &self.changes {
-            modules.entry(&change.module).or_default().push(change);
-        }
-        for (module, changes) in modules {
-            let _ = writeln!(text, "\n## {module}");
-            for (impact, title) in [(Impact::Breaking, "Breaking"), (Impact::Compatible, "Compatible")] {
-                let changes: Vec<&&Change> = changes.iter().filter(|change| change.impact == impact).collect();
-                if changes.is_empty() {
-                    continue;
-                }
-                let _ = writeln!(text, "\n### {title}");
-                for kind in Kind::ALL {
-                    let mut of_kind = changes.iter().filter(|change| change.kind == *kind).peekable();
-                    if of_kind.peek().is_none() {
-                        continue;
-                    }
-                    let _ = writeln!(text, "\n**{}** — {}\n", capitalized(kind.label()), kind.why());
-                    of_kind.for_each(|change| item(&mut text, change));
+        for entries in self.changes.chunk_by(|one, other| one.impact == other.impact) {
+            let _ = match entries[0].impact {
+                Impact::Breaking => writeln!(text, "\n## Breaking ({})\n\n{ADVICE}", entries.len()),
+                Impact::Compatible => writeln!(text, "\n## Compatible ({})", entries.len()),
+            };
+            for group in entries.chunk_by(|one, other| one.kind == other.kind) {
+                let first = &group[0];
+                let _ = writeln!(text, "\n### {} ({})\n\n{}\n", capitalized(first.label()), group.len(), first.why);
+                match first.kind == Category::Api(Kind::TypeAdded) {
+                    true => self.added_types(&mut text, group),
+                    false => group.iter().for_each(|entry| item(&mut text, entry)),
                 }
             }
         }
         text
     }
 
-    fn summary(&self, text: &mut String) {
-        text.push_str("| change | impact | how many |\n|---|---|---:|\n");
-        for kind in Kind::ALL {
-            let count = self.changes.iter().filter(|change| change.kind == *kind).count();
-            if count > 0 {
-                let impact = match kind.impact() {
-                    Impact::Breaking => "**breaking**",
-                    Impact::Compatible => "compatible",
-                };
-                let _ = writeln!(text, "| {} | {impact} | {count} |", kind.label());
+    /// Writes one line per resource instead of one per type.
+    fn added_types(&self, text: &mut String, entries: &[Entry]) {
+        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+        for entry in entries {
+            match self.owners.get(&entry.token) {
+                Some(owner) => *counts.entry(owner).or_default() += 1,
+                None => item(text, entry),
             }
+        }
+        for (owner, count) in counts {
+            let _ = writeln!(text, "- {count} in {}", code(owner));
         }
     }
 }
 
-fn item(text: &mut String, change: &Change) {
-    let _ = write!(text, "- {}", code(&change.place()));
-    let _ = match (&change.before, &change.after) {
-        (Some(before), Some(after)) => write!(text, ": {} → {}", code(before), code(after)),
-        (Some(before), None) => write!(text, ": was {}", code(before)),
-        (None, Some(after)) => write!(text, ": {after}"),
-        (None, None) => Ok(()),
+fn item(text: &mut String, entry: &Entry) {
+    let _ = write!(text, "- {}", code(&entry.subject()));
+    let _ = match (&entry.before, &entry.after) {
+        (Some(before), Some(after)) if entry.kind == Category::Api(Kind::Retyped) => {
+            let [before, after] = unions::abbreviate(before, after);
+            writeln!(text, ": {} → {}", code(&before), code(&after))
+        }
+        (Some(before), Some(after)) => writeln!(text, ": {} → {}", code(before), code(after)),
+        (Some(before), None) => writeln!(text, ": was {}", code(before)),
+        (None, Some(after)) => writeln!(text, ": {after}"),
+        (None, None) => writeln!(text),
     };
-    text.push('\n');
 }
 
-/// Text as inline code, whatever it holds.
+/// Formats any string as inline code.
 fn code(text: &str) -> String {
     let text = text.replace(['\n', '\r'], " ");
     match text.contains('`') {

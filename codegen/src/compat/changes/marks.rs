@@ -37,7 +37,7 @@ pub(super) fn changes(
 }
 
 /// Whether a path resolves to a property or enters an untyped value.
-fn exists(inventory: &Inventory, resource: &ResourceFacts, path: &str) -> bool {
+pub(super) fn exists(inventory: &Inventory, resource: &ResourceFacts, path: &str) -> bool {
     let mut members: Option<&Members> = Some(&resource.properties);
     for segment in path.split('/').filter(|segment| *segment != "*") {
         let Some(known) = members else { return true };

@@ -65,11 +65,11 @@ fn extra_attributes(value: &Value, lines: &mut Vec<String>) {
     }
 }
 
-/// Serializes everything except resources, types, functions and descriptions.
+/// Serializes everything except resources, types, functions, descriptions and the download URL.
 fn header(package: &Value) -> String {
     let mut header = package.clone();
     if let Some(members) = header.as_object_mut() {
-        for section in ["resources", "types", "functions", "description"] {
+        for section in ["resources", "types", "functions", "description", "pluginDownloadURL"] {
             members.remove(section);
         }
     }

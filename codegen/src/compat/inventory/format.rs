@@ -29,7 +29,7 @@ use std::fmt::Write as _;
 pub const LEFT_OUT: &str = "_left-out";
 
 /// The first line of every file.
-const HEADER: &str = "# Written by `make generate`; the columns are described in codegen/src/inventory/text.rs.\n";
+const HEADER: &str = "# Written by `make accept`; see docs/dev/refreshing-schemas.md.\n";
 
 /// A malformed inventory file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

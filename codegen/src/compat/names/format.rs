@@ -31,7 +31,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
 use std::fmt::Write as _;
 
-const HEADER: &str = "# Published names and whose they are, kept by `make generate`; see docs/dev/names.md.\n";
+const HEADER: &str = "# Published names and their owners, written by `make accept`; see docs/dev/names.md.\n";
 
 /// Placeholder for an absent CloudFormation type or getter.
 const NONE: &str = "-";

@@ -1,0 +1,94 @@
+//! Detects changes to handlers and replacement behavior.
+
+use metadata::model::ReplacementStrategy;
+use serde::Serialize;
+
+use super::Impact::{self, Breaking, Compatible};
+use super::marks::exists;
+use super::review::{Category, Entry};
+use crate::compat::behavior::Behavior;
+use crate::compat::inventory::{Inventory, module_of};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum BehaviorKind {
+    ResourceRetired,
+    HandlerRemoved,
+    MayNowReplace,
+    ReplacementOrderChanged,
+    ResourceRestored,
+    HandlerAdded,
+    NoLongerMayReplace,
+}
+
+impl BehaviorKind {
+    /// Returns the impact, the label and the consequence for users.
+    pub(super) fn describe(self) -> (Impact, &'static str, &'static str) {
+        match self {
+            Self::ResourceRetired => {
+                (Breaking, "resource retired", "It stays in the SDKs, deprecated, but AWS may reject requests for it.")
+            }
+            Self::HandlerRemoved => {
+                (Breaking, "handler removed", "The operation is unsupported. Without `update`, every change replaces.")
+            }
+            Self::MayNowReplace => {
+                (Breaking, "newly conditionally create-only", "Some changes to it now need a replacement.")
+            }
+            Self::ReplacementOrderChanged => {
+                (Breaking, "replacement order changed", "Replacements may now cause downtime or name conflicts.")
+            }
+            Self::ResourceRestored => (Compatible, "resource restored", "It has a schema again."),
+            Self::HandlerAdded => (Compatible, "handler added", "The operation is supported now."),
+            Self::NoLongerMayReplace => {
+                (Compatible, "no longer conditionally create-only", "Changing it updates the resource in place.")
+            }
+        }
+    }
+
+    fn entry(self, token: &str, path: Option<&String>) -> Entry {
+        let (impact, _, why) = self.describe();
+        let (module, token, path) = (module_of(token).to_owned(), token.to_owned(), path.cloned());
+        Entry { module, impact, kind: Category::Behavior(self), token, path, before: None, after: None, why }
+    }
+}
+
+/// Compares the resources that are in both versions.
+pub(super) fn changes(
+    (old_api, old_behavior): (&Inventory, &Behavior),
+    (new_api, new_behavior): (&Inventory, &Behavior),
+) -> Vec<Entry> {
+    let mut entries = Vec::new();
+    for (token, old_facts) in &old_api.resources {
+        let Some(new_facts) = new_api.resources.get(token) else { continue };
+        let (old, new) = (old_behavior.resource(token), new_behavior.resource(token));
+        if old.retired != new.retired {
+            let kind = if new.retired { BehaviorKind::ResourceRetired } else { BehaviorKind::ResourceRestored };
+            entries.push(kind.entry(token, None));
+            continue;
+        }
+        for (from, to, api, facts, handler_kind, path_kind) in [
+            (&old, &new, old_api, old_facts, BehaviorKind::HandlerRemoved, BehaviorKind::MayNowReplace),
+            (&new, &old, new_api, new_facts, BehaviorKind::HandlerAdded, BehaviorKind::NoLongerMayReplace),
+        ] {
+            let handlers = to.missing_handlers.difference(&from.missing_handlers);
+            entries.extend(handlers.map(|name| handler_kind.entry(token, Some(name))));
+            // A move to or from the create-only list is reported as a change of that list.
+            let paths = to.conditional_create_only.difference(&from.conditional_create_only);
+            let paths = paths.filter(|path| exists(api, facts, path) && !facts.create_only.contains(*path));
+            entries.extend(paths.map(|path| path_kind.entry(token, Some(path))));
+        }
+        if old.replacement_strategy != new.replacement_strategy {
+            let [before, after] = [old, new].map(|side| Some(order(side.replacement_strategy).to_owned()));
+            entries.push(Entry { before, after, ..BehaviorKind::ReplacementOrderChanged.entry(token, None) });
+        }
+    }
+    entries
+}
+
+fn order(strategy: Option<ReplacementStrategy>) -> &'static str {
+    match strategy {
+        Some(ReplacementStrategy::DeleteThenCreate) => "delete first",
+        Some(ReplacementStrategy::CreateThenDelete) => "create first",
+        None => "unspecified",
+    }
+}
