@@ -5,7 +5,7 @@ use crate::package::{FunctionObject, PropertySpec, TypeSpec};
 use cfn::naming::{to_cfn, to_sdk};
 use std::collections::BTreeMap;
 
-pub use cfn::list_inputs::{ListHandlerSchema, ListProperty};
+pub(crate) use cfn::list_inputs::ListHandlerSchema;
 
 pub(crate) fn lower(handler: Option<&ListHandlerSchema>) -> FunctionObject {
     let mut inputs = FunctionObject { typed: true, ..FunctionObject::default() };

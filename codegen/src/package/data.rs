@@ -20,7 +20,7 @@ pub fn regions() -> Vec<Region> {
     struct File {
         regions: Vec<Region>,
     }
-    read::<File>(include_str!("../data/regions.json")).regions
+    read::<File>(include_str!("../../data/regions.json")).regions
 }
 
 /// Types that are generated although their schemas lack handlers.
@@ -29,7 +29,7 @@ pub fn supported_extras() -> BTreeSet<String> {
     struct File {
         types: BTreeMap<String, String>,
     }
-    read::<File>(include_str!("../data/supported-extras.json")).types.into_keys().collect()
+    read::<File>(include_str!("../../data/supported-extras.json")).types.into_keys().collect()
 }
 
 /// Returns the meaning of `Ref` for each CloudFormation type, in the Go provider's format.
@@ -39,7 +39,7 @@ pub(crate) fn references() -> &'static BTreeMap<String, Value> {
         types: BTreeMap<String, Value>,
     }
     static REFERENCES: OnceLock<BTreeMap<String, Value>> = OnceLock::new();
-    REFERENCES.get_or_init(|| read::<File>(include_str!("../data/ref-returns.json")).types)
+    REFERENCES.get_or_init(|| read::<File>(include_str!("../../data/ref-returns.json")).types)
 }
 
 fn read<T: for<'de> Deserialize<'de>>(text: &'static str) -> T {

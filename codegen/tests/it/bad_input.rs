@@ -22,16 +22,19 @@ fn bad_file_does_not_affect_others() {
         (
             "text",
             b"no json",
-            "skipped x.json: the schema is no JSON: expected ident at line 1 column 2; replace the file with valid UTF-8 JSON, ",
+            "skipped x.json: the schema is not valid JSON: expected ident at line 1 column 2; replace the file with valid UTF-8 JSON, ",
         ),
-        ("cut", br#"{"typeName": "AWS::Cut::Thing","#, "skipped x.json: the schema is no JSON: EOF while parsing"),
-        ("no text", b"\xff\xfe{}", "skipped x.json: the schema is no JSON: expected value at line 1 column 1; "),
-        ("empty", b"", "skipped x.json: the schema is no JSON: EOF while parsing a value at line 1 column 0; "),
+        (
+            "cut",
+            br#"{"typeName": "AWS::Cut::Thing","#,
+            "skipped x.json: the schema is not valid JSON: EOF while parsing",
+        ),
+        ("no text", b"\xff\xfe{}", "skipped x.json: the schema is not valid JSON: expected value at line 1 column 1; "),
+        ("empty", b"", "skipped x.json: the schema is not valid JSON: EOF while parsing a value at line 1 column 0; "),
         (
             "deep",
             deep.as_bytes(),
-            "skipped x.json: the schema nests deeper than 127 levels at line 1 column 128; published ones reach 13; \
-             fix it",
+            "skipped x.json: the schema nests deeper than 127 levels at line 1 column 128; fix it",
         ),
         ("huge", huge.as_bytes(), "skipped x.json: schemas/x.json is larger than 16777216 bytes "),
         (

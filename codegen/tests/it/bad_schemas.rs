@@ -18,8 +18,8 @@ fn unreadable_schemas_are_named_with_their_reason() {
         (
             "{".to_owned(),
             None,
-            "the schema is no JSON: EOF while parsing an object at line 1 column 1; replace the file with valid UTF-8 \
-             JSON, or remove it",
+            "the schema is not valid JSON: EOF while parsing an object at line 1 column 1; replace the file with \
+             valid UTF-8 JSON, or remove it",
         ),
         (
             "{}".to_owned(),
@@ -175,13 +175,13 @@ fn non_fatal_problems_are_warnings() {
     check(
         "$schema",
         json!("http://json-schema.org/draft-07/schema#"),
-        "#/$schema: \"http://json-schema.org/draft-07/schema#\" is not the language of resource types; the schema is \
-         read as one all the same; make sure that the file is a resource type schema",
+        "#/$schema: \"http://json-schema.org/draft-07/schema#\" is not the resource provider meta-schema; check that \
+         the file is a resource type schema",
     );
     check(
         "properties",
         json!({"A": {"$ref": "#/definitions/Gone"}}),
-        "#/properties/A/$ref: #/definitions/Gone leads nowhere, so any value is accepted; add the definition, or \
+        "#/properties/A/$ref: #/definitions/Gone is undefined, so any value is accepted; add the definition, or \
          correct the reference, at the schema's source or by an overlay",
     );
     check(

@@ -44,7 +44,7 @@ fn defects_are_named_and_strict_forbids_them() {
     let checkout = checkout();
     fs::write(checkout.path().join("schemas/d.json"), "{").unwrap();
     let (success, _, error) = run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
-    assert!(success && error.starts_with("skipped d.json: the schema is no JSON: "), "{error}");
+    assert!(success && error.starts_with("skipped d.json: the schema is not valid JSON: "), "{error}");
     let skipped =
         "; 2 schemas skipped (1 not managed by Cloud Control, 1 defective; see generated/report/skips.json); ";
     assert!(error.contains(skipped), "{error}");
