@@ -154,6 +154,10 @@ sdk: generate ## SDKs into sdk/ from the package schema, SDK=python|nodejs|go|al
 check-sdk: generate ## All SDKs made, within budget, compiled, type-checked and used by a program
 	@scripts/check-sdk.sh
 
+.PHONY: check-published
+check-published: generate ## Check that every input of the published Python SDK 1.84.0 is accepted
+	@scripts/check-published.sh
+
 .PHONY: check-clients
 check-clients: generate ## The AWS SDK for Go against the local Cloud Control; boto3, the AWS CLI and the SDK for Rust are part of `test`
 	@$(BUILD) --bin cloudcontrol-emulator

@@ -1,6 +1,7 @@
 //! The command line of `pulumi-gen-aws-native`.
 
 mod accepted;
+mod baseline;
 mod cache;
 mod changes;
 mod check;

@@ -3,7 +3,9 @@
 pub(crate) mod inventory;
 pub(crate) mod metadata_json;
 pub mod report;
+mod widen;
 
+use crate::compat::baseline::Baseline;
 use crate::compat::names::{Claims, NameLock, Resolver};
 use crate::docs::coverage::Coverage;
 use crate::docs::example::values::TooLarge;
@@ -12,6 +14,7 @@ use crate::docs::{self, Docs};
 use crate::generate::report::Report;
 use crate::lower::go_metadata::RuntimeResource;
 use crate::lower::resource::{self, Resource};
+use crate::lower::retired;
 use crate::lower::trace::ResourceTrace;
 use crate::package::data::Region;
 use crate::package::header;
@@ -143,6 +146,19 @@ pub struct Output {
 /// Schemas are processed in type name order, because the last one wins when two resources define the same nested type.
 /// An unusable schema is recorded in [`Output::skips`] and has no other effect.
 pub fn generate(input: Input) -> Output {
+    lower_all(input, &Baseline::default())
+}
+
+/// Like [`generate()`], but preserves the `baseline` and accepts the inputs of the published SDK.
+///
+/// To preserve whole resources too, add [`Baseline::retired_schemas`] to the sources.
+pub fn generate_compatible(input: Input, baseline: &Baseline) -> Output {
+    let mut output = lower_all(input, baseline);
+    widen::apply(&mut output.package, &mut output.resources);
+    output
+}
+
+fn lower_all(input: Input, baseline: &Baseline) -> Output {
     let mut run = Run::new(&input);
     let mut resolver = Resolver::new(input.names.as_ref());
     let mut sources = input.sources;
@@ -168,14 +184,18 @@ pub fn generate(input: Input) -> Output {
             run.skip(Some(name), file, reason);
             continue;
         }
-        docs::describe::describe(&mut schema, &input.docs, &siblings);
+        if !retired::is_retired_resource(&schema) {
+            docs::describe::describe(&mut schema, &input.docs, &siblings);
+        }
         let names = resolver.names(&schema.type_name, |names| run.owner_of_name(names).is_some());
         if let Some(first) = run.owner_of_name(&names) {
             run.skip(Some(name), file, SkipReason::NameTaken { name: names.token, first });
             continue;
         }
+        retired::add_properties(&mut schema, &names.token, baseline);
         let traced_file = input.trace.then_some(file.as_str());
-        match resource::assemble(&schema, names, &resolver, &run.package.types, &input.semantics, traced_file) {
+        match resource::assemble(&schema, names, &resolver, baseline, &run.package.types, &input.semantics, traced_file)
+        {
             Ok(mut resource) => {
                 let at = |fault: Fault| format!("{name} ({file}) at {}: {}", fault.pointer, fault.what);
                 resource.findings.warnings.extend(faults.into_iter().map(at));

@@ -13,6 +13,7 @@ mod name_pattern;
 mod pointers;
 mod provider_metadata;
 pub(crate) mod resource;
+pub(crate) mod retired;
 pub mod trace;
 mod types;
 mod unordered;

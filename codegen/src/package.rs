@@ -1,6 +1,7 @@
 //! The subset of the Pulumi package schema that this package uses. Serialization sorts keys and omits empty fields.
 
 pub mod data;
+pub(crate) mod deprecation;
 mod download_url;
 pub(crate) mod header;
 pub mod rules;
@@ -160,9 +161,7 @@ pub struct ResourceSpec {
 impl Serialize for ResourceSpec {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(None)?;
-        if let Some(description) = &self.description {
-            map.serialize_entry("description", &**description)?;
-        }
+        deprecation::serialize_description(&mut map, self.description.as_deref())?;
         if !self.inputs.is_empty() {
             map.serialize_entry("inputProperties", &AsMap(&self.inputs))?;
         }
@@ -218,9 +217,7 @@ pub struct FunctionSpec {
 impl Serialize for FunctionSpec {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(None)?;
-        if let Some(description) = &self.description {
-            map.serialize_entry("description", &**description)?;
-        }
+        deprecation::serialize_description(&mut map, self.description.as_deref())?;
         if let Some(inputs) = &self.inputs {
             map.serialize_entry("inputs", inputs)?;
         }

@@ -11,6 +11,7 @@ use codegen::compat::names::NameLock;
 use codegen::emit::{self, OutputFile, report};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
+use codegen::generate::generate_compatible;
 use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, SkipReason, Supported};
 
@@ -20,7 +21,7 @@ use super::schemas::{self, Document, Files};
 use super::selection::Selection;
 use super::timing::Stages;
 use super::workspace::{PINS, Workspace};
-use super::{InputArgs, accepted, manifest, names, unsupported_types};
+use super::{InputArgs, accepted, baseline, manifest, names, unsupported_types};
 
 /// Whether an input was cached or had to be downloaded or unpacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -182,16 +183,27 @@ fn run_stages(
     if let Some(list) = &args.supported {
         input.supported = supported(list, &schemas.documents, &mut remarks)?;
     }
+    let baseline = input.names.as_ref().map(|lock| baseline::load(workspace, lock)).transpose()?;
+    // A folder, an archive or `--supported` may omit types on purpose.
+    let has_all_types = args.supported.is_none() && (selection.is_pinned() || !selection.aws_regions().is_empty());
+    let retired = match &baseline {
+        Some(baseline) if has_all_types => baseline::add_retired(baseline, &mut input, &mut schemas.documents)?,
+        _ => BTreeSet::new(),
+    };
+    let generate = || match baseline {
+        Some(baseline) => generate_compatible(input, &baseline),
+        None => codegen::generate(input),
+    };
     let busy = console.busy("generating");
-    let output = stages.stage("derive package and metadata", || codegen::generate(input), |_| 0);
+    let output = stages.stage("derive package and metadata", generate, |_| 0);
     busy.finish_and_clear();
     // With a subset of the types, most entries are expected to be unused.
     if args.is_pinned_package() {
         remarks.extend(output.unused.iter().map(|unused| format!("warning: {unused}")));
     }
     let overlays = overlays.without_failed(&schemas.stale_overlays);
-    let retired = BTreeSet::new();
-    let behavior = Behavior::new(version, &output.resources, &retired);
+    let behavior =
+        Behavior::new(version, &output.resources, &retired).with_getter_outputs(&output.resources, &output.package);
     let failed_overlays = schemas.stale_overlays.len();
     Ok(Run { remarks, output, behavior, documents: schemas.documents, overlays, failed_overlays })
 }

@@ -1,10 +1,12 @@
-//! The part of the accepted state that SDKs do not show: handlers and replacement behavior.
+//! The part of the accepted state that the inventory lacks: handlers, replacement behavior and getter outputs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use metadata::model::{self, ReplacementStrategy};
 use serde::de::Error as _;
 use serde::{Deserialize, Serialize};
+
+use crate::package::Package;
 
 const FORMAT: u32 = 1;
 
@@ -29,6 +31,9 @@ pub(crate) struct ResourceBehavior {
     pub replacement_strategy: Option<ReplacementStrategy>,
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub conditional_create_only: BTreeSet<String>,
+    /// Properties that the getter still returns although they became create-only or write-only.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub retained_getter_outputs: BTreeSet<String>,
 }
 
 impl Behavior {
@@ -42,6 +47,25 @@ impl Behavior {
             (behavior != ResourceBehavior::default()).then(|| (resource.token.clone(), behavior))
         });
         Self { format: FORMAT, schemas, resources: resources.collect() }
+    }
+
+    /// Records the getter outputs that exist only for compatibility.
+    pub fn with_getter_outputs(mut self, resources: &[model::Resource], package: &Package) -> Self {
+        for resource in resources {
+            let Some(getter) = resource.getter.as_ref().and_then(|getter| package.functions.get(&getter.token)) else {
+                continue;
+            };
+            for name in resource.create_only.iter().chain(&resource.write_only) {
+                if getter.outputs.properties.contains_key(if name == "awsId" { "id" } else { name }) {
+                    self.resources
+                        .entry(resource.token.clone())
+                        .or_default()
+                        .retained_getter_outputs
+                        .insert(name.clone());
+                }
+            }
+        }
+        self
     }
 
     /// Parses the JSON serialization.
@@ -77,6 +101,7 @@ impl ResourceBehavior {
             missing_handlers: missing.map(|(name, _)| name.to_owned()).collect(),
             replacement_strategy: resource.replacement_strategy,
             conditional_create_only: resource.conditional_create_only.iter().cloned().collect(),
+            retained_getter_outputs: BTreeSet::new(),
         }
     }
 }
@@ -87,7 +112,7 @@ mod tests {
 
     const FORMAT_1: &str = r#"{"format": 1, "schemas": "1.0", "resources": {
         "aws-native:zoo:Cage": {"missingHandlers": ["list"], "replacementStrategy": "delete_then_create",
-                                "conditionalCreateOnly": ["size"]},
+                                "conditionalCreateOnly": ["size"], "retainedGetterOutputs": ["name"]},
         "aws-native:zoo:Pen": {"retired": true}}}"#;
 
     #[test]

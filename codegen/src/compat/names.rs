@@ -84,7 +84,7 @@ pub struct Member {
 }
 
 /// Splits a token into module and name.
-fn parts(token: &str) -> Option<(&str, &str)> {
+pub(super) fn parts(token: &str) -> Option<(&str, &str)> {
     let mut parts = token.splitn(3, ':').skip(1);
     parts.next().zip(parts.next())
 }

@@ -37,6 +37,7 @@ pub(crate) fn assemble(
     resource: &ResourceSpec,
     properties: &[TopLevel<'_>],
     types: &mut BTreeMap<Token, Registered>,
+    is_released_output: impl Fn(&str) -> bool,
 ) -> Result<FunctionSpec, NoGetter> {
     if let Some((_, reason)) = NO_GETTER.iter().find(|(name, _)| *name == schema.type_name.as_str()) {
         return Err(NoGetter::ByDecision(reason));
@@ -52,7 +53,9 @@ pub(crate) fn assemble(
     }
     let mut outputs = FunctionObject::default();
     for property in properties {
-        if listed.write_only.contains(property.cfn_name) || listed.create_only.contains(property.cfn_name) {
+        let is_omitted =
+            listed.write_only.contains(property.cfn_name) || listed.create_only.contains(property.cfn_name);
+        if is_omitted && !is_released_output(&property.sdk_name) {
             continue;
         }
         unmark_inline(&property.spec.ty, types);

@@ -16,6 +16,10 @@ pub(crate) struct TopLevel<'a> {
     pub default: Option<String>,
     pub input: bool,
     pub required_input: bool,
+    /// Whether the property was released as optional and stays so, although the schema now requires it.
+    pub newly_required: bool,
+    /// Whether SDKs declare the output as always present.
+    pub required_output: bool,
 }
 
 /// A schema's path lists, as SDK paths in the Go provider's format.

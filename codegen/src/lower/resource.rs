@@ -1,5 +1,6 @@
 //! Assembles a resource from one schema.
 
+use crate::compat::baseline::{Baseline, property_type};
 use crate::compat::names::{Claim, Claims, Resolver};
 use crate::docs;
 use crate::docs::example::values::{TooLarge, ValueGenerator};
@@ -12,9 +13,11 @@ use crate::lower::list_inputs;
 use crate::lower::model::{Listed, Paths, Registered, TagsProperty, TopLevel, find};
 use crate::lower::pointers::declaring;
 use crate::lower::provider_metadata;
+use crate::lower::retired;
 use crate::lower::trace::{Recorder, ResourceTrace, listed_paths};
 use crate::lower::types::TypeBuilder;
 use crate::lower::unordered;
+use crate::package::deprecation::{NOW_REQUIRED, READ_ONLY_INPUT};
 use crate::package::rules::Rule;
 use crate::package::tags;
 use crate::package::text;
@@ -67,14 +70,16 @@ pub(crate) fn assemble(
     schema: &ResourceSchema,
     names: Names,
     resolver: &Resolver<'_>,
+    baseline: &Baseline,
     published: &BTreeMap<Token, TypeDefinition>,
     semantics: &Semantics,
     traced_file: Option<&str>,
 ) -> Result<Resource, LowerError> {
     let (paths, listed) = (Paths::new(schema), Listed::new(schema));
-    let mut builder = TypeBuilder::new(schema, &names, resolver, published);
+    let mut builder = TypeBuilder::new(schema, &names, resolver, baseline, published);
     builder.trace = traced_file.map(|_| Recorder::new(schema));
     let (properties, tags) = top_level(schema, &names, &paths, &listed, &mut builder)?;
+    builder.restore_unreferenced_types()?;
     let TypeBuilder { registered: mut types, view: view_types, renamed, claims, substitutes, trace, .. } = builder;
 
     let mut found = unordered::find(schema, semantics)?;
@@ -89,11 +94,11 @@ pub(crate) fn assemble(
     let named = name.as_ref().map(|name| name.published.property.clone());
     for property in &properties {
         spec.properties.insert(property.sdk_name.clone(), property.spec.clone());
-        if listed.required.contains(property.cfn_name) || listed.read_only.contains(property.cfn_name) {
+        if property.required_output {
             spec.required.push(property.sdk_name.clone());
         }
         if property.input {
-            spec.inputs.insert(property.sdk_name.clone(), property.spec.clone());
+            spec.inputs.insert(property.sdk_name.clone(), input_spec(property, &paths, &listed));
             if property.required_input && named.as_deref() != Some(property.sdk_name.as_str()) {
                 spec.required_inputs.push(property.sdk_name.clone());
             }
@@ -104,7 +109,8 @@ pub(crate) fn assemble(
 
     let unmarked = create_only::mark(&paths.create_only, &mut spec.properties, &mut types);
     let paths_listed = trace.as_ref().map(|_| listed_paths(schema, &spec.properties, &types));
-    let getter = getter::assemble(schema, &listed, &spec, &properties, &mut types);
+    let is_released_output = |name: &str| baseline.getter_returns(&names.token, name);
+    let getter = getter::assemble(schema, &listed, &spec, &properties, &mut types, is_released_output);
     let getter_ids = getter.as_ref().ok().map(|_| getter::identifier_names(schema));
     let model = provider_metadata::resource(
         schema,
@@ -169,6 +175,21 @@ pub(crate) fn assemble(
     })
 }
 
+/// Returns the property as an input, with a notice if the schema no longer agrees with the released API.
+fn input_spec(property: &TopLevel<'_>, paths: &Paths, listed: &Listed<'_>) -> PropertySpec {
+    let mut spec = property.spec.clone();
+    if is_output_only(property.cfn_name, paths, listed) {
+        spec.prepend_notice(READ_ONLY_INPUT);
+    } else if property.newly_required {
+        spec.prepend_notice(NOW_REQUIRED);
+    }
+    spec
+}
+
+fn is_output_only(cfn_name: &str, paths: &Paths, listed: &Listed<'_>) -> bool {
+    listed.read_only.contains(cfn_name) && !paths.create_only.contains(&to_sdk(cfn_name))
+}
+
 /// The resource's claims on the types that it registered, by token.
 fn own_claims(names: &Names, claims: BTreeMap<Token, BTreeSet<Token>>) -> BTreeMap<String, Claims> {
     let claim = |token: &Token, wanted: &Token| Claim {
@@ -191,7 +212,9 @@ fn example(
 ) -> Result<Example, TooLarge> {
     let lookup = |token: &Token| types.get(token).map(|own| &own.definition).or_else(|| published.get(token));
     let generator = ValueGenerator::new(Some(schema), &lookup);
-    let required = properties.iter().filter(|property| spec.required_inputs.binary_search(&property.sdk_name).is_ok());
+    let required = properties
+        .iter()
+        .filter(|property| property.newly_required || spec.required_inputs.binary_search(&property.sdk_name).is_ok());
     let is_input = |name: &str| find(properties, name).is_some_and(|property| property.input);
     let wanted = groups::members(schema, &schema.rules, required.map(|property| property.cfn_name), is_input);
     let wanted = properties.iter().filter(|property| wanted.contains(property.cfn_name));
@@ -241,7 +264,9 @@ fn top_level<'a>(
         }
         let rule = if sdk_name == to_sdk(cfn_name) { Rule::PropertyName } else { Rule::AwsId };
         builder.trace_member(cfn_name, &sdk_name, rule);
-        let typed = builder.type_of(&lower_acronyms(cfn_name), node)?;
+        let released = builder.baseline.resource(&names.token).and_then(|facts| facts.properties.get(&sdk_name));
+        let released_type = released.and_then(|facts| property_type(&names.token, &sdk_name, facts));
+        let typed = builder.type_as(released_type.clone(), &lower_acronyms(cfn_name), node)?;
         let mut spec = PropertySpec::new(typed.spec);
         spec.description = Some(builder.marks.text(schema, node, node));
         if names.resource.eq_ignore_ascii_case(cfn_name) {
@@ -252,12 +277,19 @@ fn top_level<'a>(
         if let Some(tags) = tags.as_mut().filter(|tags| tags.cfn_name == cfn_name) {
             tags.style = tags::style(&spec.ty, create_only, |token| builder.lookup(token));
             spec.ty = tags::shared_type(tags.style, spec.ty);
+            // The shared tag types have the same properties, so becoming updatable is no reason to switch.
+            if tags::is_shared_list(&spec.ty) {
+                spec.ty = released_type.filter(tags::is_shared_list).unwrap_or(spec.ty);
+            }
             builder.trace_replaced(Rule::SharedTag, &spec.ty);
         }
         if spec.ty == TypeSpec::Any {
             spec.description = Some(text::with_any_note(spec.description.as_deref(), schema.type_name.as_str()));
         }
-        let input = create_only || !listed.read_only.contains(cfn_name);
+        let input = !is_output_only(cfn_name, paths, listed) || released.is_some_and(|facts| facts.input);
+        let required = listed.required.contains(cfn_name);
+        let was_optional = released.is_some_and(|facts| !facts.always);
+        let always = required || listed.read_only.contains(cfn_name) || retired::is_placeholder(node);
         properties.push(TopLevel {
             cfn_name,
             node,
@@ -266,7 +298,9 @@ fn top_level<'a>(
             view: typed.view,
             default: builder.scalar_default(node),
             input,
-            required_input: input && listed.required.contains(cfn_name),
+            required_input: input && required && !was_optional,
+            newly_required: input && required && was_optional,
+            required_output: always && !was_optional,
         });
     }
     Ok((properties, tags))

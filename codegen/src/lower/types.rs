@@ -5,8 +5,11 @@
 
 mod enums;
 mod objects;
+mod restore;
+mod stable;
 mod unions;
 
+use crate::compat::baseline::Baseline;
 use crate::compat::names::Resolver;
 use crate::docs::marks::Marks;
 use crate::lower::combine::{merge_object_union, with_members_of_alternatives};
@@ -74,6 +77,34 @@ impl Typed {
         Typed::new(TypeSpec::map(values.spec), model::Type::Map(Box::new(values.view)))
     }
 
+    fn union(arms: Vec<Typed>) -> Typed {
+        let (specs, views) = arms.into_iter().map(|arm| (arm.spec, arm.view)).unzip();
+        Typed::new(TypeSpec::Union(specs), model::Type::Union(views))
+    }
+
+    /// Adds the other JSON types that `node` lists to the runtime type. The SDK type describes only one of them.
+    fn with_listed_types(self, node: &Node) -> Typed {
+        let lowered = match self.view {
+            model::Type::Object(_) | model::Type::Map(_) => JsonType::Object,
+            model::Type::Array(_) => JsonType::Array,
+            model::Type::Enum(_) => JsonType::String,
+            _ => return self,
+        };
+        let others = node.types.iter().filter(|ty| ![lowered, JsonType::Null].contains(ty));
+        let mut arms: Vec<_> = others
+            .map(|ty| match ty {
+                JsonType::Array => Typed::array(Typed::any()).view,
+                JsonType::Object => Typed::map(Typed::any()).view,
+                scalar => Typed::of(scalar).view,
+            })
+            .collect();
+        if arms.is_empty() || !node.types.contains(lowered) {
+            return self;
+        }
+        arms.insert(0, self.view);
+        Typed::new(self.spec, model::Type::Union(arms))
+    }
+
     fn of(ty: JsonType) -> Typed {
         match ty {
             JsonType::Boolean => Typed::new(TypeSpec::Boolean, model::Type::Boolean),
@@ -90,6 +121,13 @@ pub(crate) struct TypeBuilder<'a> {
     schema: &'a ResourceSchema,
     names: &'a Names,
     resolver: &'a Resolver<'a>,
+    pub(crate) baseline: &'a Baseline,
+    /// The released type of the position being lowered.
+    released: Option<TypeSpec>,
+    /// Indices into `view` of the objects that were rebuilt from the baseline.
+    restored: HashMap<Token, u32>,
+    /// The derived name of each renamed object, by the released token that it keeps.
+    successors: HashMap<Token, String>,
     /// Annotations for descriptions.
     pub(crate) marks: Marks,
     /// Types of the resources before this one.
@@ -122,12 +160,17 @@ impl<'a> TypeBuilder<'a> {
         schema: &'a ResourceSchema,
         names: &'a Names,
         resolver: &'a Resolver<'a>,
+        baseline: &'a Baseline,
         published: &'a BTreeMap<Token, TypeDefinition>,
     ) -> TypeBuilder<'a> {
         TypeBuilder {
             schema,
             names,
             resolver,
+            baseline,
+            released: None,
+            restored: HashMap::new(),
+            successors: HashMap::new(),
             marks: Marks::new(schema),
             published,
             registered: BTreeMap::new(),
@@ -146,7 +189,7 @@ impl<'a> TypeBuilder<'a> {
     }
 
     /// Lowers a node. `parent` is the name prefix for nested types.
-    pub(crate) fn type_of(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
+    fn type_of(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         self.nodes += 1;
         if self.nodes > MAX_NODES {
             return Err(LowerError::TooLarge { pointer: self.pointer(node), limit: MAX_NODES });
@@ -156,7 +199,8 @@ impl<'a> TypeBuilder<'a> {
         }
         self.depth += 1;
         self.trace_enter(parent, node);
-        let typed = self.classify(parent, node);
+        let resolved = self.schema.resolve(node).unwrap_or(node);
+        let typed = self.classify_stable(parent, node).map(|typed| typed.with_listed_types(resolved));
         self.trace_leave(&typed);
         self.depth -= 1;
         typed
@@ -181,14 +225,14 @@ impl<'a> TypeBuilder<'a> {
         }
         if let Some(value) = node.map_value() {
             self.note(Rule::Map);
-            return Ok(Typed::map(self.type_of(&format!("{parent}Value"), value)?));
+            return Ok(Typed::map(self.element_type(&format!("{parent}Value"), value)?));
         }
         // An object-or-array without `items` is untyped.
         let is_open = types.contains(JsonType::Object) && node.items.is_empty();
         if types.contains(JsonType::Array) && !is_open {
             self.note(if node.items.is_empty() { Rule::OpenList } else { Rule::List });
             return Ok(Typed::array(match node.items.first() {
-                Some(items) => self.type_of(&format!("{parent}Item"), items)?,
+                Some(items) => self.element_type(&format!("{parent}Item"), items)?,
                 None => Typed::any(),
             }));
         }
@@ -202,8 +246,7 @@ impl<'a> TypeBuilder<'a> {
             return Ok(Typed::any());
         }
         self.note(Rule::SeveralTypes);
-        let (specs, views) = types.iter().map(Typed::of).map(|typed| (typed.spec, typed.view)).unzip();
-        Ok(Typed::new(TypeSpec::Union(specs), model::Type::Union(views)))
+        Ok(Typed::union(types.iter().map(Typed::of).collect()))
     }
 
     fn reference(&mut self, parent: &str, name: &str) -> Result<Typed, LowerError> {
@@ -239,7 +282,8 @@ impl<'a> TypeBuilder<'a> {
         let node = merged.as_ref().unwrap_or(definition);
         if let Some(value) = node.map_value() {
             self.note(Rule::MapDefinition);
-            let value = self.inline_definition(name, |builder| builder.type_of(&format!("{parent}Value"), value))?;
+            let value =
+                self.inline_definition(name, |builder| builder.element_type(&format!("{parent}Value"), value))?;
             return Ok(Typed::map(if nests_too_deep(&value.spec) {
                 self.note(Rule::DeepMap);
                 Typed::new(TypeSpec::Any, without_names(value.view))

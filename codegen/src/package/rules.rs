@@ -140,7 +140,7 @@ impl Rule {
             Rule::DefinitionPrefixed => ("definition-prefixed", "the definition's name is prefixed with the resource's", TYPES),
             Rule::InlineName => ("inline-name", "an inline type is named after its path, with the suffix Properties", OBJECTS),
             Rule::ObjectNameTaken => ("object-name-taken", "an enum has the name, so the object's ends in Object", OBJECTS),
-            Rule::NameLocked => ("name-locked", "cf-schemas/names.lock overrides the derived name or reserves it for another type", NAMES),
+            Rule::NameLocked => ("name-locked", "cf-schemas/names.lock and the inventory preserve a released name or type, or reserve the name for another type", NAMES),
             Rule::EnumException => ("enum-exception", "the table TYPE_NAMES_BY_TYPE names this enum", ENUMS),
             Rule::EnumHasPrefix => ("enum-has-prefix", "the enum's path already starts with the resource's name", ENUMS),
             Rule::EnumPrefixed => ("enum-prefixed", "the enum's path is prefixed with the resource's name", ENUMS),

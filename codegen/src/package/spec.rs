@@ -1,6 +1,6 @@
 //! Type and property specifications, serialized with sorted keys.
 
-use super::{Text, Token};
+use super::{Text, Token, deprecation};
 use serde::Serialize;
 use serde::ser::{SerializeMap, Serializer};
 use serde_json::json;
@@ -144,6 +144,12 @@ pub struct Extras {
 }
 
 impl PropertySpec {
+    /// Inserts a paragraph before the description.
+    pub(crate) fn prepend_notice(&mut self, notice: &str) {
+        let description = format!("{notice}\n\n{}", self.description.as_deref().unwrap_or_default());
+        self.description = Some(description.trim_end().into());
+    }
+
     /// Creates a property with no attributes.
     pub fn new(ty: TypeSpec) -> PropertySpec {
         PropertySpec { ty, description: None, extras: None, replace_on_changes: false, secret: false }
@@ -173,7 +179,7 @@ impl PropertySpec {
         if let Some(extras) = &self.extras {
             extras.value_fields(map)?;
         }
-        self.description.as_ref().map_or(Ok(()), |description| map.serialize_entry("description", &**description))
+        deprecation::serialize_description(map, self.description.as_deref())
     }
 
     fn flag_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {

@@ -10,6 +10,16 @@ pub(crate) const TAG: &str = "aws-native:index:Tag";
 /// The shared type of a create-only tag.
 pub(crate) const CREATE_ONLY_TAG: &str = "aws-native:index:CreateOnlyTag";
 
+/// Whether the token names one of the shared tag types.
+pub(crate) fn is_shared(token: &str) -> bool {
+    [TAG, CREATE_ONLY_TAG].contains(&token)
+}
+
+/// Whether the type is a list of a shared tag type.
+pub(crate) fn is_shared_list(spec: &TypeSpec) -> bool {
+    matches!(spec, TypeSpec::Array(items) if items.token().is_some_and(|token| is_shared(token)))
+}
+
 /// Returns the property that `tagging` names, even if it does not exist, or else `Tags`.
 pub(crate) fn property(schema: &ResourceSchema) -> Option<&str> {
     let named = schema.tagging.as_ref().and_then(|tagging| tagging.tag_property.as_deref());

@@ -23,7 +23,8 @@ impl Supported {
         Supported::Listed(names.filter(|name| !name.is_empty()).map(str::to_owned).collect())
     }
 
-    pub(crate) fn skip_reason(&self, schema: &ResourceSchema) -> Option<SkipReason> {
+    /// Returns the reason why the type is not generated, if there is one.
+    pub fn skip_reason(&self, schema: &ResourceSchema) -> Option<SkipReason> {
         let name = schema.type_name.as_str();
         match self {
             Supported::Handlers { extras } if schema.handlers.is_provisionable() || extras.contains(name) => None,

@@ -53,7 +53,7 @@ fn strict_rejects_breaking_change_and_writes_nothing() {
     let checkout = checkout();
     let path = checkout.path();
     for (properties, change) in [
-        (json!({"Name": {"type": "string"}}), "aws-native:some:Thing.size: property removed"),
+        (json!({"Name": {"type": "boolean"}}), "aws-native:some:Thing.name: type changed"),
         (json!({"Name": {"type": "string"}, "Size": {"type": "string"}}), "aws-native:some:Thing.size: type changed"),
     ] {
         pin_properties(path, &properties);
@@ -144,19 +144,19 @@ fn another_branch_can_be_the_baseline() {
     let checkout = checkout();
     let path = checkout.path();
     write(&path.join("base/some.tsv"), &fs::read(path.join(MODULE)).unwrap());
-    pin_properties(path, &json!({"Name": {"type": "string"}}));
+    pin_properties(path, &json!({"Name": {"type": "string"}, "Size": {"type": "string"}}));
     // An accepted change is part of the local baseline.
     assert_eq!(run(path, &["accept"]).0, 0);
     assert_eq!(run(path, &["generate", "--strict", "--force"]).0, 0);
     let (code, _, error) = run(path, &["report", "--against", "base", "--fail-on", "breaking"]);
-    assert!(code == 2 && error.ends_with("\n  aws-native:some:Thing.size: property removed\n"), "{error}");
+    assert!(code == 2 && error.ends_with("\n  aws-native:some:Thing.size: type changed\n"), "{error}");
 }
 
 #[test]
 fn the_gate_does_not_depend_on_the_documentation_or_the_lock() {
     let checkout = checkout();
     let path = checkout.path();
-    pin_properties(path, &json!({"Name": {"type": "string"}}));
+    pin_properties(path, &json!({"Name": {"type": "string"}, "Size": {"type": "string"}}));
     for option in ["--without-docs", "--without-lock"] {
         let (code, _, error) = run(path, &["generate", "--strict", "--force", option, "--out", "out"]);
         assert!(code == 1 && error.contains("1 breaking change, and --strict forbids that"), "{option}: {error}");
@@ -193,12 +193,33 @@ fn unrelated_files_are_preserved() {
     assert!(code == 1 && error.contains("cf-schemas/overlays/thing.yml: not an overlay"), "{error}");
 }
 
+/// Records `size` as removed, as generators did before they preserved properties.
+fn mark_size_removed(path: &Path) {
+    pin_properties(path, &json!({"Name": {"type": "string"}}));
+    for (file, from, to) in [(MODULE, "\tsize\tinteger\n", ""), (NAMES, "\tsize\n", "\tsize\tSize\tgone\n")] {
+        write(&path.join(file), fs::read_to_string(path.join(file)).unwrap().replace(from, to).as_bytes());
+    }
+}
+
+#[test]
+fn u03_types_without_schema_or_handlers_are_retained() {
+    let checkout = checkout();
+    let path = checkout.path();
+    let accepted = fs::read(path.join(MODULE)).unwrap();
+    pin(path, &[("a.json", &json!({"typeName": "AWS::Some::Thing", "properties": {}}).to_string())]);
+    for arguments in [&["accept"][..], &["generate", "--strict"], &["check"]] {
+        let (code, _, error) = run(path, arguments);
+        assert_eq!(code, 0, "{arguments:?}: {error}");
+    }
+    assert_eq!(fs::read(path.join(MODULE)).unwrap(), accepted);
+    assert!(path.join("generated/src/services/other.rs").is_file());
+}
+
 #[test]
 fn forgetting_token_forgets_its_members() {
     let checkout = checkout();
     let path = checkout.path();
-    pin_properties(path, &json!({"Name": {"type": "string"}}));
-    assert_eq!(run(path, &["accept"]).0, 0);
+    mark_size_removed(path);
     let error = run(path, &["generate", "--forget-names", "aws-native:some:Thing"]).2;
     assert!(error.ends_with("of which 1 had been removed: aws-native:some:Thing.size\n"), "{error}");
 }
@@ -210,8 +231,7 @@ fn forgetting_reports_lost_names() {
     let forget = |pattern: &str| run(path, &["generate", "--forget-names", pattern]).2;
     let message = "\n--forget-names aws-native:some:Thing.size: 1 name forgotten, none of which had been removed\n";
     assert!(forget("aws-native:some:Thing.size").ends_with(message));
-    pin_properties(path, &json!({"Name": {"type": "string"}}));
-    assert_eq!(run(path, &["accept"]).0, 0);
+    mark_size_removed(path);
     let error = forget("aws-native:some:*");
     let message = "\n--forget-names aws-native:some:*: 3 names forgotten, of which 1 had been removed: aws-native:some:Thing.size\n";
     assert!(error.ends_with(message), "{error}");

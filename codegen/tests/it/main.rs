@@ -11,6 +11,7 @@ mod change_report;
 mod checkout;
 mod commands;
 mod common;
+mod compatibility;
 mod create_only_marks;
 mod determinism;
 mod examples;

@@ -176,10 +176,10 @@ fn generate_reports_changes_since_accepted_state() {
     assert_eq!(report(), "# Changes\n\nThere was no inventory to compare with.\n");
 
     commit_inventory(path);
-    write_schema(path, &json!({"Name": {"type": "string"}}));
+    write_schema(path, &json!({"Name": {"type": "string"}, "Size": {"type": "string"}}));
     assert_eq!(run(path, &["generate"]).0, 0);
-    let removed = "- `aws-native:some:Thing.size`\n";
-    assert!(report().contains(removed), "{}", report());
+    let retyped = "- `aws-native:some:Thing.size`: `integer` → `string`\n";
+    assert!(report().contains(retyped), "{}", report());
     let (_, _, error) = run(path, &["generate", "--force"]);
     assert!(error.ends_with("\n1 breaking change; see generated/report/changes.md\n"), "{error}");
     assert_eq!(run(path, &["check"]).0, 0);

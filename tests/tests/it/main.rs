@@ -22,6 +22,7 @@ mod load;
 mod ministack;
 mod options;
 mod package_schema;
+mod published_sdk;
 mod released_paths;
 mod scale;
 mod secrets;

@@ -7,6 +7,7 @@ use metadata::model::{self, Property, Type};
 use super::cycles;
 use super::marks::Marks;
 use super::names::{self, Scope};
+use crate::compat::widened;
 use crate::docs::UNDESCRIBED;
 use crate::package::{Package, PropertySpec, TypeDefinition, TypeSpec};
 
@@ -182,12 +183,9 @@ impl<'a> Planner<'a> {
         let mut members = Vec::with_capacity(properties.len());
         for property in properties {
             let spec = spec(&property.name);
-            let site = Site {
-                owner,
-                name: format!("{name}{}", names::camel_case(&property.cfn_name)),
-                spec: spec.map(|spec| &spec.ty),
-            };
-            let ty = self.rust_type(&property.ty, &site);
+            let (ty, sdk_type) = self.without_widening(owner, property, spec.map(|spec| &spec.ty));
+            let site = Site { owner, name: format!("{name}{}", names::camel_case(&property.cfn_name)), spec: sdk_type };
+            let ty = self.rust_type(ty, &site);
             members.push(Member {
                 name: scope.claim(names::member(&property.cfn_name), "_"),
                 cfn_name: &property.cfn_name,
@@ -222,6 +220,23 @@ impl<'a> Planner<'a> {
         doc
     }
 
+    /// Returns the runtime and SDK types that a property had before it was widened, so that its Rust type is stable.
+    fn without_widening(
+        &self,
+        owner: Option<u32>,
+        property: &'a Property,
+        spec: Option<&'a TypeSpec>,
+    ) -> (&'a Type, Option<&'a TypeSpec>) {
+        let object = owner.and_then(|index| self.resource.types.get(index as usize));
+        let token = object.map_or(&self.resource.token, |object| &object.token);
+        match (&property.ty, spec) {
+            (Type::Union(arms), Some(TypeSpec::Union(specs))) if widened::find(token, &property.name).is_some() => {
+                (arms.first().unwrap_or(&property.ty), specs.first())
+            }
+            unchanged => unchanged,
+        }
+    }
+
     fn rust_type(&mut self, ty: &'a Type, site: &Site<'a>) -> RustType {
         match ty {
             Type::Any => RustType::Value,
@@ -245,7 +260,11 @@ impl<'a> Planner<'a> {
                 RustType::Map(Box::new(self.rust_type(values, &site.element("Value", spec))))
             }
             Type::Object(index) => self.object(*index, site.owner),
-            Type::Union(arms) => self.union(arms, site),
+            Type::Union(arms) => match (arms.first(), site.spec) {
+                (None, _) | (_, None | Some(TypeSpec::Union(_))) => self.union(arms, site),
+                // Only the provider accepts the other JSON types that the schema lists.
+                (Some(first), Some(_)) => self.rust_type(first, site),
+            },
         }
     }
 
@@ -270,7 +289,10 @@ impl<'a> Planner<'a> {
 
     fn enumeration(&mut self, values: &'a [String], site: &Site<'a>) -> RustType {
         // Use the package's name unless the enum belongs to another resource, which may change it independently.
-        let token = site.spec.and_then(TypeSpec::token);
+        let token = site.spec.and_then(|spec| match spec {
+            TypeSpec::Union(open_enum) => open_enum.first()?.token(),
+            other => other.token(),
+        });
         let published = token.map(|token| token.rsplit(':').next().unwrap_or_default());
         let published = published.filter(|published| published.starts_with(self.prefix));
         let wanted = published.map_or_else(|| names::type_name(&site.name), names::type_name);

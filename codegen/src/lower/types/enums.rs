@@ -3,6 +3,7 @@
 mod members;
 
 use self::members::{Locked, members, rules_with_lock};
+use super::stable::local_name;
 use super::{Registered, TypeBuilder, Typed};
 use crate::package::rules::Rule;
 use crate::package::text;
@@ -75,7 +76,8 @@ impl TypeBuilder<'_> {
             }
         }
         let description = text::shared(node.description.as_deref());
-        let token = self.register_enum(&name, token, &strings, description);
+        let released = self.released_enum(&mut strings);
+        let token = self.register_enum(&name, token, released.as_deref(), &strings, description);
         Ok(Typed::new(TypeSpec::Ref(token), model::Type::Enum(strings)))
     }
 
@@ -97,10 +99,17 @@ impl TypeBuilder<'_> {
         by_module.map_or((name, rule), |(_, _, name, _)| ((*name).to_owned(), Rule::EnumOfModule))
     }
 
-    /// Registers an enum under its locked token, else under `wanted`, else under the next free token.
-    fn register_enum(&mut self, name: &str, wanted: Token, strings: &[String], description: Option<Text>) -> Token {
+    /// Registers an enum under its released or locked token, else under `wanted`, else under the next free token.
+    fn register_enum(
+        &mut self,
+        name: &str,
+        wanted: Token,
+        released: Option<&str>,
+        strings: &[String],
+        description: Option<Text>,
+    ) -> Token {
         let first_only = publishes_first_only(&wanted);
-        let own = self.resolver.enums(self.names, name);
+        let own = released.map_or_else(|| self.resolver.enums(self.names, name), |token| vec![local_name(token)]);
         let (rules, (token, definition)) = match own.as_slice() {
             [] => {
                 let members = members(strings, first_only, &Locked::default());

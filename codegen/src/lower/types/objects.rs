@@ -1,9 +1,13 @@
 //! Lowers object types: definitions once per resource, and inline objects on every visit.
 
 use super::{Registered, TypeBuilder, Typed};
+use crate::compat::baseline::property_type;
+use crate::compat::inventory::Members;
 use crate::compat::names::NameStatus;
 use crate::lower::combine::{declaration, with_members_of_alternatives};
 use crate::lower::pointers::declaring;
+use crate::lower::retired;
+use crate::package::deprecation::NOW_REQUIRED;
 use crate::package::rules::Rule;
 use crate::package::text;
 use crate::package::{ObjectType, PropertySpec, Token, TypeDefinition, TypeSpec};
@@ -26,25 +30,28 @@ impl<'a> TypeBuilder<'a> {
         name: &str,
         node: &Node,
     ) -> Result<Typed, LowerError> {
-        if let Some((token, index)) = self.by_definition.get(definition).cloned() {
+        let released = self.renamed_object(name);
+        if let (None, Some((token, index))) = (&released, self.by_definition.get(definition).cloned()) {
             self.note(Rule::KnownDefinition);
             return Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)));
         }
         self.check_name(name, Some(definition))?;
-        let token = self.object_token(name);
+        let token = released.unwrap_or_else(|| self.object_token(name));
         // The first definition with this token wins.
         if let Some(index) = self.by_token.get(&token).copied() {
             self.note(Rule::KnownDefinition);
             return Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)));
         }
-        let index = self.reserve(&token);
-        self.by_definition.insert(definition, (token.clone(), index));
+        let index = self.restored.remove(&token).unwrap_or_else(|| self.reserve(&token));
+        if !self.successors.contains_key(&token) {
+            self.by_definition.insert(definition, (token.clone(), index));
+        }
         self.by_token.insert(token.clone(), index);
         // An object breaks inlining cycles.
         let outside = std::mem::take(&mut self.inlining);
         // The node may be a copy, and annotations are keyed by address.
         let origin = self.schema.definitions.get(definition).unwrap_or(node);
-        let object = self.object(name, node, origin);
+        let object = self.object(&token, name, node, origin, self.baseline.unshared_object(&token));
         self.inlining = outside;
         let (object, members) = object?;
         self.registered.insert(token.clone(), Registered { definition: TypeDefinition::Object(object), inline: false });
@@ -58,9 +65,9 @@ impl<'a> TypeBuilder<'a> {
         let name = format!("{parent}Properties");
         self.check_name(&name, None)?;
         self.note(Rule::InlineName);
-        let token = self.object_token(&name);
+        let token = self.renamed_object(&name).unwrap_or_else(|| self.object_token(&name));
         let index = self.reserve(&token);
-        let (object, members) = self.object(&name, node, node)?;
+        let (object, members) = self.object(&token, &name, node, node, self.baseline.unshared_object(&token))?;
         self.registered.insert(token.clone(), Registered { definition: TypeDefinition::Object(object), inline: true });
         self.trace_registered(&token);
         self.fill(index, members);
@@ -119,14 +126,19 @@ impl<'a> TypeBuilder<'a> {
         token
     }
 
-    /// Lowers the properties of `node`. `origin` is the schema node that it was derived from.
-    fn object(
+    /// Lowers the properties of `node` and the `released` ones. `origin` is the schema node that `node` was derived from.
+    pub(super) fn object(
         &mut self,
+        token: &str,
         name: &str,
         node: &Node,
         origin: &Node,
+        released: Option<&Members>,
     ) -> Result<(ObjectType, Vec<model::Property>), LowerError> {
-        let node = &*with_members_of_alternatives(node, self.schema);
+        let mut node = with_members_of_alternatives(node, self.schema);
+        for cfn_name in retired::missing_properties(released, &node.properties, to_sdk) {
+            node.to_mut().properties.insert(cfn_name, retired::placeholder());
+        }
         let mut object = ObjectType { description: text::shared(node.description.as_deref()), ..ObjectType::default() };
         let mut members = Vec::with_capacity(node.properties.len());
         let mut cfn_names = BTreeMap::new();
@@ -144,7 +156,9 @@ impl<'a> TypeBuilder<'a> {
                 });
             }
             self.trace_member(cfn_name, &sdk_name, Rule::PropertyName);
-            let typed = self.type_of(&format!("{name}{}", lower_acronyms(cfn_name)), property)?;
+            let facts = released.and_then(|released| released.get(&sdk_name));
+            let released_type = facts.and_then(|facts| property_type(token, &sdk_name, facts));
+            let typed = self.type_as(released_type, &format!("{name}{}", lower_acronyms(cfn_name)), property)?;
             let mut spec = PropertySpec::new(typed.spec);
             spec.description = Some(self.marks.text(
                 self.schema,
@@ -160,9 +174,11 @@ impl<'a> TypeBuilder<'a> {
             if to_cfn(&sdk_name) != cfn_name {
                 object.cfn_names.insert(sdk_name.clone(), cfn_name.to_owned());
             }
-            let required = all_required.contains(cfn_name);
+            let required = all_required.contains(cfn_name) && facts.is_none_or(|facts| facts.required);
             if required {
                 object.required.push(sdk_name.clone());
+            } else if all_required.contains(cfn_name) {
+                spec.prepend_notice(NOW_REQUIRED);
             }
             members.push(model::Property {
                 name: sdk_name.clone(),
@@ -190,14 +206,14 @@ impl<'a> TypeBuilder<'a> {
     }
 
     /// Reserves a slot for a runtime object type.
-    fn reserve(&mut self, token: &str) -> u32 {
+    pub(super) fn reserve(&mut self, token: &str) -> u32 {
         let index = u32::try_from(self.view.len()).unwrap_or(u32::MAX);
         self.view.push(model::ObjectType { token: token.to_owned(), properties: Vec::new() });
         self.view_by_token.entry(token.to_owned()).or_default().push(index);
         index
     }
 
-    fn fill(&mut self, index: u32, members: Vec<model::Property>) {
+    pub(super) fn fill(&mut self, index: u32, members: Vec<model::Property>) {
         if let Some(object) = self.view.get_mut(index as usize) {
             object.properties = members;
         }

@@ -1,12 +1,13 @@
 //! Lowers unions.
 
 use super::{TypeBuilder, Typed};
+use crate::compat::inventory::Members;
 use crate::lower::combine::flatten;
 use crate::package::TypeSpec;
 use crate::package::rules::Rule;
 use crate::source::error::LowerError;
 use cfn::Node;
-use metadata::model;
+use std::borrow::Cow;
 use std::collections::HashSet;
 
 impl TypeBuilder<'_> {
@@ -15,11 +16,12 @@ impl TypeBuilder<'_> {
     /// Alternatives are named by index. If only one is a named type, it is lowered again without the index. The
     /// numbered type stays registered because published SDKs have it.
     pub(super) fn union(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
-        let branches = flatten(node);
+        let mut branches = self.number_branches(parent, flatten(node));
+        branches.sort_by_key(|(number, _)| *number);
         let mut arms: Vec<Typed> = Vec::with_capacity(branches.len());
         let mut known = HashSet::with_capacity(branches.len());
-        for (number, branch) in branches.iter().enumerate() {
-            let arm = self.type_of(&format!("{parent}{number}"), branch)?;
+        for (number, branch) in &branches {
+            let arm = self.type_as(self.released_arm(branch), &format!("{parent}{number}"), branch)?;
             if known.insert(arm.spec.clone()) {
                 arms.push(arm);
             }
@@ -31,9 +33,9 @@ impl TypeBuilder<'_> {
         if let (Some((number, _)), None) = (own.next(), own.next()) {
             // The index counts distinct types but selects from all branches, so it is off after a duplicate branch.
             // Published types depend on this behavior.
-            if let Some(branch) = branches.get(number) {
+            if let Some((_, branch)) = branches.get(number) {
                 self.note(Rule::RenamedAlternative);
-                let renamed = self.type_of(parent, branch)?;
+                let renamed = self.type_as(self.released_arm(branch), parent, branch)?;
                 if let Some(arm) = arms.get_mut(number) {
                     *arm = renamed;
                 }
@@ -44,7 +46,49 @@ impl TypeBuilder<'_> {
         {
             return Ok(arm);
         }
-        let (specs, views) = arms.into_iter().map(|arm| (arm.spec, arm.view)).unzip();
-        Ok(Typed::new(TypeSpec::Union(specs), model::Type::Union(views)))
+        Ok(Typed::union(arms))
     }
+
+    /// Returns the part of the released type that a branch corresponds to. Objects are matched by number instead.
+    fn released_arm(&self, branch: &Node) -> Option<TypeSpec> {
+        let arms = match self.released.as_ref()? {
+            scalar @ (TypeSpec::Any | TypeSpec::String) => return Some(scalar.clone()),
+            TypeSpec::Union(arms) => arms.as_slice(),
+            other => std::slice::from_ref(other),
+        };
+        let branch = self.schema.resolve(branch)?;
+        let mut candidates = arms.iter().filter(|arm| match arm {
+            TypeSpec::Array(_) => !branch.items.is_empty(),
+            TypeSpec::Map(_) => branch.map_value().is_some(),
+            TypeSpec::Union(_) => branch.is_union(),
+            _ => false,
+        });
+        candidates.next().filter(|_| candidates.next().is_none()).cloned()
+    }
+
+    /// Gives each object branch the number that it was released with, and the other branches the free numbers.
+    fn number_branches<'n>(&self, parent: &str, branches: Vec<Cow<'n, Node>>) -> Vec<(usize, Cow<'n, Node>)> {
+        let released =
+            |number: usize| self.baseline.unshared_object(&self.token(&format!("{parent}{number}Properties")));
+        let candidates = (0..).take_while(|number| *number < branches.len() || released(*number).is_some());
+        let mut unmatched: Vec<_> = candidates.filter_map(|number| Some((number, released(number)?))).collect();
+        let mut numbers = vec![None; branches.len()];
+        for exact in [true, false] {
+            for (branch, number) in branches.iter().zip(&mut numbers).filter(|(_, number)| number.is_none()) {
+                *number = closest_arm(branch, &unmatched, exact).map(|index| unmatched.remove(index).0);
+            }
+        }
+        let mut free = (0..).filter(|number| released(*number).is_none());
+        numbers.into_iter().filter_map(|number| number.or_else(|| free.next())).zip(branches).collect()
+    }
+}
+
+/// Finds the first released arm with `exact`ly the branch's properties, or else the first that shares most of them.
+fn closest_arm(branch: &Node, arms: &[(usize, &Members)], exact: bool) -> Option<usize> {
+    let shared = |arm: &Members| arm.values().filter(|facts| branch.properties.contains(&facts.cfn_name)).count();
+    if exact {
+        return arms.iter().position(|(_, arm)| arm.len() == branch.properties.len() && shared(arm) == arm.len());
+    }
+    let overlaps = arms.iter().map(|(_, arm)| shared(arm)).enumerate().filter(|(_, count)| *count > 0);
+    overlaps.rev().max_by_key(|(_, count)| *count).map(|(index, _)| index)
 }

@@ -25,7 +25,8 @@ pub fn run_with_names(documents: impl IntoIterator<Item = Value>, names: NameLoc
     generate(Input { names: Some(names), ..Input::new(sources(documents)) })
 }
 
-fn sources(documents: impl IntoIterator<Item = Value>) -> Vec<Source> {
+/// Parses documents, adding handlers where a document has none.
+pub fn sources(documents: impl IntoIterator<Item = Value>) -> Vec<Source> {
     let sources = documents.into_iter().enumerate().map(|(index, mut document)| {
         if document.get("handlers").is_none() {
             document["handlers"] = json!({"create": {}, "read": {}, "delete": {}});

@@ -1,0 +1,39 @@
+//! Loads the released API and adds the resources that left the schemas.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use anyhow::Result;
+use codegen::compat::baseline::Baseline;
+use codegen::compat::names::NameLock;
+use codegen::{Input, Source};
+
+use super::schemas::Document;
+use super::workspace::{INVENTORY, Workspace};
+use super::{accepted, inventory};
+
+/// Reads the accepted inventory, limited to the names in `lock`.
+pub fn load(workspace: &Workspace, lock: &NameLock) -> Result<Baseline> {
+    let folder = workspace.inventory();
+    Ok(Baseline::new(inventory::read(&folder)?.unwrap_or_default(), accepted::behavior(&folder)?, lock))
+}
+
+/// Adds a rebuilt schema for each released type that is missing from `input` or has lost the handlers that it needs.
+/// Returns the names of those types.
+pub fn add_retired(
+    baseline: &Baseline,
+    input: &mut Input,
+    documents: &mut BTreeMap<String, Document>,
+) -> Result<BTreeSet<String>> {
+    let schemas = input.sources.iter().filter_map(|source| source.schema.as_ref().ok());
+    let unsupported = schemas.filter(|schema| input.supported.skip_reason(schema).is_some());
+    let unsupported: BTreeSet<&str> = unsupported.map(|schema| schema.type_name.as_str()).collect();
+    let mut retired = BTreeSet::new();
+    for (name, document) in baseline.retired_schemas(|name| documents.contains_key(name) && !unsupported.contains(name))
+    {
+        retired.insert(name.to_owned());
+        documents.insert(name.to_owned(), Document { text: cfn::bundle::compact(&document)? });
+        input.sources.retain(|source| !source.schema.as_ref().is_ok_and(|schema| schema.type_name.as_str() == name));
+        input.sources.push(Source::from_document(INVENTORY, document));
+    }
+    Ok(retired)
+}
