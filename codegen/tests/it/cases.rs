@@ -73,7 +73,10 @@ fn c25_free_form_values_are_known_as_free_form() {
     for name in ["assumeRolePolicyDocument", "free"] {
         assert_eq!((own_type(&output, name), output_type(&output, name).as_str()), (&Type::Any, "any"), "{name}");
     }
-    for name in ["marker", "policy", "patterns"] {
+    let Type::Union(policy) = own_type(&output, "policy") else { unreachable!("expected an object or a string") };
+    check_names(cage, &policy[0], &[]);
+    assert_eq!(policy[1..], [Type::String]);
+    for name in ["marker", "patterns"] {
         check_names(cage, own_type(&output, name), &[]);
     }
     let types: Vec<_> = cage.types.iter().flat_map(|object| &object.properties).map(|member| &member.ty).collect();
