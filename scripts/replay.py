@@ -53,6 +53,16 @@ def allowances():
             yield re.compile(pattern)
 
 
+def changed_types() -> set[str]:
+    """Returns the tokens whose schema has changed since the recording."""
+    schemas = ALLOWED.parents[2] / "cf-schemas/download/resources"
+    rows = [row.split("\t") for row in ALLOWED.with_name("recorded-schemas.tsv").read_text().splitlines() if "\t" in row]
+    changed = {token for token, file in rows if not (schemas / file).exists()}
+    if len(changed) == len(rows):
+        sys.exit("no schema matches the recording; run `make generate`, or record again")
+    return changed
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("provider")
@@ -66,6 +76,7 @@ def main():
 
     record.plain = lambda message: plain(record, message)
     wanted, rules = options.group or GROUPS, list(allowances())
+    changed = changed_types()
     verdicts, kinds, used, left = collections.defaultdict(collections.Counter), collections.Counter(), set(), []
     with gzip.open(options.facts / "reference/recorded.jsonl.gz", "rt", encoding="utf-8") as corpus:
         runner = record.Runner(options.provider, json.loads(next(corpus))["configs"])
@@ -88,6 +99,9 @@ def main():
                     text = f"{recorded['id']}: {kind}: {path}: {replay.short(theirs)} => {replay.short(ours)}"
                     rule = next((rule for rule in rules if rule.search(text)), None)
                     used.add(rule)
+                    if rule is None and kind not in ("crash", "timeout") and recorded["id"].split("/")[1] in changed:
+                        verdict = "differs with a changed schema"
+                        continue
                     kinds[group, kind, "allowed" if rule else "not allowed"] += 1
                     if rule is None:
                         left.append(text)

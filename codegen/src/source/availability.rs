@@ -142,8 +142,8 @@ mod tests {
         let some = availability(&[("b-c-1", &[]), ("a-b-1", &[])]);
         assert_eq!(some.undescribed(&table()), ["a-b-1"]);
         let complete = some.complete(table());
-        let texts: Vec<_> = complete.iter().map(|region| (&*region.name, &*region.description)).collect();
-        assert_eq!(texts, [("a-b-1", "Region a-b-1"), ("b-c-1", "B (C)")]);
+        let rows: Vec<_> = complete.iter().map(|region| (&*region.name, &*region.description)).collect();
+        assert_eq!(rows, [("a-b-1", "Region a-b-1"), ("b-c-1", "B (C)")]);
         assert_eq!(Availability::default().complete(table()), table());
     }
 

@@ -25,7 +25,7 @@ use tonic::Request;
 use value::{PropertyPath, Segment, Value};
 
 use crate::support::recording;
-use recording::records;
+use recording::{records, schema_changed};
 
 /// A recorded Diff with our response.
 struct Compared {
@@ -111,9 +111,9 @@ fn listed(file: &str) -> BTreeMap<String, String> {
 
 /// Asserts that the allowlist contains exactly these IDs.
 fn assert_listed(what: &str, found: &BTreeSet<String>, listed: &BTreeMap<String, String>) {
-    let missing: Vec<_> = found.iter().filter(|id| !listed.contains_key(*id)).collect();
+    let missing: Vec<_> = found.iter().filter(|id| !listed.contains_key(*id) && !schema_changed(id)).collect();
     assert!(missing.is_empty(), "{what}, {} times: {missing:#?}", missing.len());
-    let stale: Vec<_> = listed.keys().filter(|id| !found.contains(*id)).collect();
+    let stale: Vec<_> = listed.keys().filter(|id| !found.contains(*id) && !schema_changed(id)).collect();
     assert!(stale.is_empty(), "stale entries: {stale:#?}");
 }
 

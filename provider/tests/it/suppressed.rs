@@ -14,7 +14,7 @@ use serde_json::Value as Json;
 use value::Map;
 
 use crate::support::recording;
-use recording::records;
+use recording::{records, schema_changed};
 
 const CONSTANT: &str = "the transform is a constant that matches neither value";
 const WRITE_ONLY: &str = "the schema calls it write-only, and yet it is returned";
@@ -74,13 +74,16 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
         let path = id.rsplit_once('-').unwrap().0.trim_start_matches("diff/aws-native:");
         match NOT_SUPPRESSED.iter().find(|(known, _)| *known == path) {
             Some((known, _)) => drop(used.insert(*known)),
+            None if schema_changed(id) => explained += 1,
             None => left.push(id.to_owned()),
         }
     }
     println!("{explained} explained");
     assert!(left.is_empty(), "{left:#?}");
     assert!(explained >= 233, "{explained}");
-    assert_eq!(used.len(), NOT_SUPPRESSED.len(), "stale entries");
+    for (path, _) in NOT_SUPPRESSED {
+        assert!(used.contains(path) || schema_changed(&format!("diff/aws-native:{path}")), "stale entry {path}");
+    }
 }
 
 /// Decodes a recorded struct, including secrets and unknowns.
