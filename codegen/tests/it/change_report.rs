@@ -2,7 +2,8 @@
 
 use crate::common;
 
-use codegen::compat::changes::{Base, Changes, Impact, Kind};
+use codegen::compat::behavior::Behavior;
+use codegen::compat::changes::{Base, Changes, Impact, Kind, Review};
 use codegen::compat::inventory::{Inventory, package_schema};
 use common::run;
 use serde_json::{Value, json};
@@ -332,4 +333,23 @@ fn a_package_schema_is_compared_by_what_it_states() {
             at(Kind::NoLongerCreateOnly, "CageLock.id"),
         ]
     );
+}
+
+#[test]
+fn create_only_is_breaking_only_if_updates_were_possible() {
+    let state = |create_only: &str, updatable: bool| {
+        let [mut cage, _] = zoo();
+        cage["createOnlyProperties"] = json!([format!("/properties/{create_only}")]);
+        if updatable {
+            cage["handlers"] = json!({"create": {}, "read": {}, "update": {}, "delete": {}});
+        }
+        let output = run([cage]);
+        (Inventory::of(&output), Behavior::new(String::new(), &output.resources, &BTreeSet::new()))
+    };
+    let new = state("Lock/Id", true);
+    for (old, breaking) in [(state("Name", true), 1), (state("Name", false), 0), (state("Lock", true), 0)] {
+        let mut review = Review::new(Changes::between(Base::Inventory, &old.0, &new.0), &Default::default());
+        review.add_behavior((&old.0, &old.1), (&new.0, &new.1));
+        assert_eq!(review.lines(Impact::Breaking).len(), breaking, "{}", review.markdown());
+    }
 }

@@ -14,9 +14,11 @@ pub(super) fn changes(
     let mut changes = Vec::new();
     let mut compare = |old_paths: &BTreeSet<String>, new_paths: &BTreeSet<String>, became: Kind, ceased: Kind| {
         // Ignore paths that were added or removed together with their property.
-        let newly = new_paths.difference(old_paths).filter(|path| exists(before, old, path));
+        let newly =
+            new_paths.difference(old_paths).filter(|path| exists(before, old, path) && !is_implied(old_paths, path));
         changes.extend(newly.map(|path| Change::new(became, token).at(path)));
-        let no_longer = old_paths.difference(new_paths).filter(|path| exists(after, new, path));
+        let no_longer =
+            old_paths.difference(new_paths).filter(|path| exists(after, new, path) && !is_implied(new_paths, path));
         changes.extend(no_longer.map(|path| Change::new(ceased, token).at(path)));
     };
     match base {
@@ -34,6 +36,11 @@ pub(super) fn changes(
         Base::NameLock => {}
     }
     changes
+}
+
+/// Whether `paths` contains an ancestor of `path`.
+fn is_implied(paths: &BTreeSet<String>, path: &str) -> bool {
+    path.match_indices('/').any(|(end, _)| paths.contains(&path[..end]))
 }
 
 /// Whether a path resolves to a property or enters an untyped value.

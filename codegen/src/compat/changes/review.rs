@@ -82,6 +82,10 @@ impl Review {
     /// Adds the changes to handlers and replacement behavior.
     pub fn add_behavior(&mut self, before: (&Inventory, &Behavior), after: (&Inventory, &Behavior)) {
         self.extend(behavior::changes(before, after));
+        // Without an update handler, every change already replaced the resource.
+        let replaces = [Category::Api(Kind::NewlyCreateOnly), Category::Behavior(BehaviorKind::MayNowReplace)];
+        let was_immutable = |token: &str| before.1.resource(token).missing_handlers.contains("update");
+        self.changes.retain(|entry| !(replaces.contains(&entry.kind) && was_immutable(&entry.token)));
     }
 
     /// Returns one line per change with this impact.
