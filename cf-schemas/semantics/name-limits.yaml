@@ -22,8 +22,6 @@
 - { type: AWS::Backup::RestoreTestingSelection, property: RestoreTestingSelectionName, max: 50, separator: underscore, link: 'https://docs.aws.amazon.com/aws-backup/latest/devguide/API_RestoreTestingSelectionForCreate.html' }
 - { type: AWS::Backup::TieringConfiguration, property: TieringConfigurationName, min: 1, max: 200, separator: underscore, link: 'https://docs.aws.amazon.com/aws-backup/latest/devguide/API_TieringConfigurationInputForCreate.html' }
 - { type: AWS::Batch::ComputeEnvironment, property: ComputeEnvironmentName, max: 128, link: 'https://docs.aws.amazon.com/batch/latest/APIReference/API_CreateComputeEnvironment.html' }
-- { type: AWS::Batch::SchedulingPolicy, property: Name, max: 128, link: 'https://docs.aws.amazon.com/batch/latest/APIReference/API_CreateSchedulingPolicy.html' }
-- { type: AWS::Batch::ServiceEnvironment, property: ServiceEnvironmentName, max: 128, link: 'https://docs.aws.amazon.com/batch/latest/APIReference/API_CreateServiceEnvironment.html' }
 - { type: AWS::BedrockAgentCore::BrowserCustom, property: Name, min: 1, max: 48, separator: underscore, link: 'https://docs.aws.amazon.com/bedrock-agentcore-control/latest/APIReference/API_CreateBrowser.html' }
 - { type: AWS::BedrockAgentCore::CodeInterpreterCustom, property: Name, min: 1, max: 48, separator: underscore, link: 'https://docs.aws.amazon.com/bedrock-agentcore-control/latest/APIReference/API_CreateCodeInterpreter.html' }
 - { type: AWS::Cassandra::Type, property: TypeName, min: 1, max: 48, separator: underscore, link: 'https://docs.aws.amazon.com/keyspaces/latest/APIReference/API_CreateType.html' }
@@ -47,7 +45,7 @@
 - { type: AWS::ElastiCache::ServerlessCache, property: ServerlessCacheName, min: 1, max: 40, link: 'https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateServerlessCache.html' }
 - { type: AWS::ElasticLoadBalancing::LoadBalancer, property: LoadBalancerName, max: 32, link: 'https://docs.aws.amazon.com/elasticloadbalancing/2012-06-01/APIReference/API_CreateLoadBalancer.html' }
 - { type: AWS::ElasticLoadBalancingV2::LoadBalancer, property: Name, min: 1, max: 32, published: [lengths], link: 'https://docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_CreateLoadBalancer.html' }
-- { type: AWS::ElasticLoadBalancingV2::TargetGroup, property: Name, min: 1, max: 32, published: [lengths], link: 'https://docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_CreateTargetGroup.html' }
+- { type: AWS::ElasticLoadBalancingV2::TargetGroup, property: Name, min: 1, max: 32, published: [lengths], stated: [max], link: 'https://docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_CreateTargetGroup.html' }
 - { type: AWS::EventSchemas::Registry, property: RegistryName, max: 64, link: 'https://docs.aws.amazon.com/eventbridge/latest/schema-reference/v1-registries-name-registryname.html' }
 - { type: AWS::EventSchemas::Schema, property: SchemaName, max: 385, link: 'https://docs.aws.amazon.com/eventbridge/latest/schema-reference/v1-registries-name-registryname-schemas-name-schemaname.html' }
 - { type: AWS::Glue::Database, property: DatabaseName, min: 1, max: 255, link: 'https://docs.aws.amazon.com/glue/latest/webapi/API_DatabaseInput.html' }

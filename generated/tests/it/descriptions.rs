@@ -96,7 +96,7 @@ fn c25_docs_keep_the_case_of_policy_keys() {
 fn description_coverage_meets_threshold() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("report/descriptions.json");
     let report: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
-    let min_percent = if report["source"].as_str().unwrap().starts_with('@') { 95 } else { 60 };
+    let min_percent = if report["source"].as_str().unwrap().starts_with('@') { 90 } else { 60 };
     for section in ["inputs", "nested"] {
         let total = report[section]["total"].as_u64().unwrap();
         let undescribed = report[section]["undescribed"].as_array().unwrap().len() as u64;

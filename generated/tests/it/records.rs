@@ -63,3 +63,18 @@ fn resources_are_sorted_by_token() {
     assert!(tokens.is_sorted());
     assert_eq!(tokens.iter().collect::<BTreeSet<_>>().len(), tokens.len());
 }
+
+#[test]
+fn u04_schemas_are_as_new_as_the_published_sdk() {
+    let bundle = cfn::bundle::Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
+    for (token, input) in [
+        ("aws-native:codebuild:Project", "serviceRole"),
+        ("aws-native:route53resolver:FirewallConfig", "resourceId"),
+        ("aws-native:opensearchservice:Domain", "acceptedWarnings"),
+    ] {
+        let resource = resource(token).unwrap();
+        let property = resource.properties().get(input).unwrap();
+        let schema = cfn::ResourceSchema::from_slice(bundle.read(resource.cfn_type()).unwrap().unwrap().as_bytes());
+        assert!(property.input() && schema.unwrap().properties.contains(property.cfn_name()), "{token}.{input}");
+    }
+}
