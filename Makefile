@@ -34,7 +34,7 @@ emulator-kill: generate ## Kill the local Cloud Control COUNT times (500) under 
 .PHONY: emulator-types
 emulator-types: generate ## Every type's whole life in the local Cloud Control: counts, slowest types, figures of validation
 	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) -p emulator --test it -- every_type:: maximal:: --nocapture
-	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) -p emulator --lib figures -- --nocapture
+	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) -p emulator --lib benchmark -- --nocapture
 
 .PHONY: emulator-differential
 emulator-differential: generate ## Hold the local Cloud Control's verdicts about 9,000 models against another validator

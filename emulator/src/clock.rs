@@ -1,8 +1,9 @@
 //! Time as the emulator sees it: the system's, one that began elsewhere, or one that tests move.
 
-use serde::{Deserialize, Serialize};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant, SystemTime};
+
+use serde::{Deserialize, Serialize};
 
 /// Where the emulator reads the time. All durations, life cycles and time-to-live limits follow it. Clones are the same
 /// clock, and it never goes back, whatever the system's clock does.
@@ -79,7 +80,7 @@ impl Clock {
 
     /// What another clock must be told to go on from here.
     pub(crate) fn offset(&self) -> ClockState {
-        let now = crate::store::txn::milliseconds(self.now());
+        let now = milliseconds(self.now());
         let inner = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         ClockState { offset: inner.offset, now }
     }
@@ -87,7 +88,7 @@ impl Clock {
     /// Goes on where another clock was: ahead of the pace by as much, and not before the time it had reached.
     pub(crate) fn resume(&self, state: ClockState) {
         let mut inner = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let reached = crate::store::txn::time(state.now);
+        let reached = time(state.now);
         inner.offset = inner.offset.max(state.offset);
         inner.latest = inner.latest.max(reached);
         // A clock that began elsewhere would stand still until it comes by again.
@@ -106,6 +107,21 @@ impl Default for Clock {
     fn default() -> Clock {
         Clock::system()
     }
+}
+
+/// A duration in whole milliseconds.
+pub(crate) fn millis(duration: Duration) -> u64 {
+    u64::try_from(duration.as_millis()).unwrap_or(u64::MAX)
+}
+
+/// A time as milliseconds since 1970.
+pub(crate) fn milliseconds(time: SystemTime) -> u64 {
+    time.duration_since(SystemTime::UNIX_EPOCH).map_or(0, millis)
+}
+
+/// Milliseconds since 1970 as a time.
+pub(crate) fn time(milliseconds: u64) -> SystemTime {
+    SystemTime::UNIX_EPOCH.checked_add(Duration::from_millis(milliseconds)).unwrap_or(SystemTime::UNIX_EPOCH)
 }
 
 #[cfg(test)]

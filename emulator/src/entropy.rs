@@ -1,9 +1,11 @@
 //! Values that look random and depend on nothing but what they were made for.
 
-use crate::hex;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::Value;
 use sha2::Sha256;
+
+use crate::codec::hex;
 
 /// A deterministic source of characters: the same key gives the same sequence.
 #[derive(Debug, Clone)]
@@ -161,6 +163,12 @@ fn sha256(parts: &[&str]) -> [u8; 32] {
         hasher.update(part.as_bytes());
     }
     hasher.finalize().into()
+}
+
+/// A digest of the values of an additional identifier.
+pub(crate) fn digest_values(values: &[Value]) -> Digest {
+    let texts: Vec<String> = values.iter().map(Value::to_string).collect();
+    digest(&texts.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 #[cfg(test)]

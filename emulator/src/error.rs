@@ -1,5 +1,7 @@
 //! Why an emulator could not be started. What a running one answers to a bad call is in `api_error`.
 
+use serde::Serialize;
+use std::fmt;
 use std::path::PathBuf;
 
 /// Why an emulator could not be started.
@@ -30,7 +32,7 @@ pub enum EmulatorError {
     #[error("the schemas are not as they should be, and --strict-schemas is on: {report}")]
     Strict {
         /// What was found.
-        report: crate::SchemaReport,
+        report: SchemaReport,
     },
     /// A data file of the emulator itself is wrong. This is a defect of the emulator.
     #[error("emulator data file {file}: {reason}; please report this")]
@@ -91,4 +93,40 @@ impl EmulatorError {
             EmulatorError::Runtime { .. } => 1,
         }
     }
+}
+
+/// The outcome of reading every schema of a source.
+#[derive(Debug, Default, Clone, Serialize)]
+pub struct SchemaReport {
+    /// Types described.
+    pub types: usize,
+    /// Types that can be created, read or not.
+    pub provisionable: usize,
+    /// What is wrong, one line each: files, types, pointers and patterns.
+    pub warnings: Vec<String>,
+}
+
+impl SchemaReport {
+    /// Whether nothing is wrong.
+    pub fn is_clean(&self) -> bool {
+        self.warnings.is_empty()
+    }
+}
+
+impl fmt::Display for SchemaReport {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "{}, {} of them provisionable, {}",
+            counted(self.types, "type"),
+            self.provisionable,
+            counted(self.warnings.len(), "warning")
+        )?;
+        self.warnings.iter().try_for_each(|warning| write!(f, "\n{warning}"))
+    }
+}
+
+/// A number of things.
+fn counted(count: usize, thing: &str) -> String {
+    format!("{count} {thing}{}", if count == 1 { "" } else { "s" })
 }

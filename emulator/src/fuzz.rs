@@ -1,19 +1,24 @@
 //! What fuzzing runs: one function for each kind of input that comes from outside, each with a property beside "nothing
 //! panics and nothing takes long". Tests feed them with made-up and with recorded inputs.
 
-use crate::admin::{Admin, Size};
-use crate::core::Core;
-use crate::faults::Rule;
-use crate::model::{identifier, patch};
-use crate::operations::{self, Call, NAMES};
-use crate::options::{Options, Profile};
-use crate::schema::ResourceType;
-use crate::schema::library::SchemaSource;
-use crate::scope::Scope;
-use crate::store::Gathered;
-use serde_json::{Value, json};
 use std::cell::Cell;
 use std::sync::{Arc, LazyLock};
+
+use serde_json::{Value, json};
+
+use crate::admin::Admin;
+use crate::api::NAMES;
+use crate::api::scope::Scope;
+use crate::config::{Options, Profile};
+use crate::engine::core::Core;
+use crate::engine::store::Gathered;
+use crate::faults::Rule;
+use crate::model::synthesize::sample::Size;
+use crate::model::{identifier, patch};
+use crate::operations;
+use crate::operations::Call;
+use crate::schema::ResourceType;
+use crate::schema::library::SchemaSource;
 
 /// A type with a bit of everything.
 static SCHEMA: LazyLock<Value> = LazyLock::new(|| {
@@ -55,7 +60,7 @@ fn call(core: &Core, operation: &str, body: &Value) -> Result<Value, String> {
 /// A request body for every operation: each is answered, refusals with a text.
 pub fn request_body(text: &str) {
     let Some(core) = core(SCHEMA.to_string()) else { return };
-    let Ok(body) = crate::json::parse(text) else { return };
+    let Ok(body) = crate::codec::json::parse(text) else { return };
     for operation in NAMES {
         match call(&core, operation, &body) {
             Ok(answer) => assert!(answer.is_object(), "{operation} answers with an object"),
@@ -81,7 +86,7 @@ pub fn patch_document(text: &str) {
     match patch::apply(text, &model) {
         Err(reason) => assert!(reason.starts_with("Invalid patch update: "), "{reason}"),
         Ok(patched) => {
-            let operations = crate::json::parse(text).unwrap_or_default();
+            let operations = crate::codec::json::parse(text).unwrap_or_default();
             let is_replacement = |operation: &Value| {
                 let path = operation.get("path").and_then(Value::as_str).unwrap_or_default();
                 operation.get("op").and_then(Value::as_str) == Some("replace") && patch::steps(path).len() == 1
@@ -91,8 +96,8 @@ pub fn patch_document(text: &str) {
             }
         }
     }
-    let mut shown = crate::json::parse(text).unwrap_or_default();
-    crate::mask::document(Some(&resource()), &mut shown);
+    let mut shown = crate::codec::json::parse(text).unwrap_or_default();
+    crate::model::mask::document(Some(&resource()), &mut shown);
 }
 
 /// An identifier: it is understood or refused; the text of a model's identifier leads back to the same text.
@@ -131,7 +136,7 @@ pub fn schema_file(text: &str) {
 
 /// A log to replay: rules or a reason.
 pub fn log_file(text: &str) {
-    let entries: Vec<Value> = text.lines().filter_map(|line| crate::json::parse(line).ok()).collect();
+    let entries: Vec<Value> = text.lines().filter_map(|line| crate::codec::json::parse(line).ok()).collect();
     if let Ok(rules) = crate::faults::replay::of_log(&entries) {
         for rule in rules {
             let text = serde_json::to_string(&rule).unwrap_or_default();

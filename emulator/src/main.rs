@@ -1,12 +1,9 @@
 //! `cloudcontrol-emulator`: flags and environment in, one ready line out, then serving until SIGTERM.
 
-mod command;
-mod config_file;
-mod flags;
-mod remote;
+mod cli;
 
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    command::run()
+    cli::run()
 }

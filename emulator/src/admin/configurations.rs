@@ -1,10 +1,11 @@
 //! Configurations of private types: without one, those that need it serve no call.
 
-use super::{Admin, AdminError};
-use crate::operations::types::{is_private, needs_configuration};
-use crate::persist::Table;
-use crate::validate::Validator;
 use serde_json::Value;
+
+use super::{Admin, AdminError};
+use crate::engine::persist::Table;
+use crate::operations::types::{is_private, needs_configuration};
+use crate::schema::validate::Validator;
 
 impl Admin {
     /// Sets the configuration of a private type, or takes it away.

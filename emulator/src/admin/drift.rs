@@ -1,16 +1,19 @@
 //! Changes that nobody asked for: resources that appear, and properties that change at random.
 
-use super::{Admin, AdminError, Check, ResourceView, Size, Which};
-use crate::entropy::{Entropy, digest};
-use crate::model::{protection, read};
-use crate::operations::{complete, kept};
-use crate::schema::{InstancePath, ResourceType};
-use crate::scope::{self, Scope};
-use crate::store::Cause;
-use crate::synthesize::context::Context;
-use crate::validate::Validator;
 use serde::Serialize;
 use serde_json::{Value, json};
+
+use super::{Admin, AdminError, Check, ResourceView, Which};
+use crate::api::scope;
+use crate::api::scope::Scope;
+use crate::engine::store::Cause;
+use crate::entropy::{Entropy, digest};
+use crate::model::synthesize::context::Context;
+use crate::model::synthesize::sample::Size;
+use crate::model::{protection, read};
+use crate::operations::{complete, kept};
+use crate::schema::validate::Validator;
+use crate::schema::{InstancePath, ResourceType};
 
 /// Where a resource shall appear.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,9 +1,11 @@
 //! Sets the CloudFormation exports that ListExports returns.
 
-use super::{Admin, AdminError};
-use crate::scope::{self, Scope};
-use crate::services::exports;
 use std::collections::BTreeMap;
+
+use super::{Admin, AdminError};
+use crate::api::scope;
+use crate::api::scope::Scope;
+use crate::services::exports;
 
 impl Admin {
     /// Replaces the CloudFormation exports (name to value) of an account and region, by default those of the options.

@@ -1,13 +1,13 @@
 //! What functions do when they are invoked.
 
 use super::{Admin, AdminError};
-use crate::services::lambda::behave;
-use crate::services::lambda::rule::FunctionRule;
+use crate::config::function_rule::FunctionRule;
+use crate::services::lambda::execution;
 
 impl Admin {
     /// The rules that were set here. Those of the options hold after them.
     pub fn functions(&self) -> Vec<FunctionRule> {
-        behave::by_hand(&self.core.txn())
+        execution::by_hand(&self.core.txn())
     }
 
     /// Sets the rules, in the place of those that were set here before.
@@ -21,7 +21,7 @@ impl Admin {
             rule.check_for(own)
                 .map_err(|reason| AdminError::Invalid { reason: format!("rule {}: {reason}", number + 1) })?;
         }
-        behave::set(&mut self.core.txn(), rules);
+        execution::set(&mut self.core.txn(), rules);
         Ok(())
     }
 }

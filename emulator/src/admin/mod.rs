@@ -24,27 +24,29 @@ mod resources;
 mod rules;
 mod schemas;
 mod snapshot;
-mod sound;
+mod validate_snapshot;
 mod view;
 
-pub use drift::{Drifted, Place};
-pub use rules::{Drive, RuleView};
-pub use snapshot::Imported;
-pub use view::{CallView, Check, RequestView, ResourceView, Size, Which, WhichCalls, WhichRequests};
-
-use crate::bus::Subscription;
-use crate::core::Core;
-use crate::life::event::event;
-use crate::metrics::Gauge;
-use crate::schema::Handler;
-use crate::scope::Scope;
-use crate::store::state::CLOCK;
-use crate::store::txn::time;
-use crate::synthesize::context::Context;
-use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
+
+pub use drift::{Drifted, Place};
+pub use rules::{Drive, RuleView};
+use serde_json::Value;
+pub use snapshot::Imported;
+pub use view::{CallView, Check, RequestView, ResourceView, Which, WhichCalls, WhichRequests};
+
+use crate::api::scope::Scope;
+use crate::clock::time;
+use crate::engine::bus::Subscription;
+use crate::engine::core::Core;
+use crate::engine::lifecycle::event::event;
+use crate::engine::metrics::Gauge;
+use crate::engine::store::state::CLOCK;
+use crate::model::synthesize::context::Context;
+use crate::model::synthesize::sample::Size;
+use crate::schema::Handler;
 
 /// What a test can ask of a running emulator and do to it. Clones are the same emulator.
 #[derive(Clone)]
@@ -133,7 +135,7 @@ impl Admin {
         wanted.map(|request| self.request_view(request, txn.now())).collect()
     }
 
-    fn request_view(&self, request: &crate::store::Request, now: SystemTime) -> RequestView {
+    fn request_view(&self, request: &crate::engine::store::Request, now: SystemTime) -> RequestView {
         RequestView {
             token: request.token,
             account: request.scope.account.to_string(),
@@ -166,7 +168,7 @@ impl Admin {
         // What falls due by that happens now, so that subscribers hear of it.
         let mut txn = self.core.txn();
         let offset = self.core.options.clock.offset().offset;
-        txn.put_meta(CLOCK, crate::store::request::millis(offset).to_string());
+        txn.put_meta(CLOCK, crate::clock::millis(offset).to_string());
     }
 
     /// A desired state that the schema of a type accepts.
@@ -181,7 +183,7 @@ impl Admin {
         let scope = Scope::new(core.options.account.clone(), core.options.region.clone());
         let context =
             Context::new(&core.knowledge, &scope, type_name, (core.options.seed, &Value::Null, 0), core.now());
-        crate::synthesize::sample::sample(&resource, &core.patterns, &context, size).ok_or_else(|| {
+        crate::model::synthesize::sample::sample(&resource, &core.patterns, &context, size).ok_or_else(|| {
             AdminError::Impossible {
                 reason: format!("no desired state was found that the schema of {type_name} accepts"),
             }

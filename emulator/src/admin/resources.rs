@@ -1,11 +1,12 @@
 //! Resources as tests see them, and changes that no request asked for.
 
-use super::{Admin, AdminError, Check, ResourceView, Which};
-use crate::model::patch;
-use crate::store::txn::time;
-use crate::store::{Cause, Resource, ShelfKey, Txn};
-use crate::validate::Validator;
 use serde_json::Value;
+
+use super::{Admin, AdminError, Check, ResourceView, Which};
+use crate::clock::time;
+use crate::engine::store::{Cause, Resource, ShelfKey, Txn};
+use crate::model::patch;
+use crate::schema::validate::Validator;
 
 /// How often a change starts again because its resource changed while it was computed.
 const ATTEMPTS: usize = 3;
@@ -38,7 +39,7 @@ impl Admin {
         for _ in 0..ATTEMPTS {
             let (key, found) = find(&core.txn(), which)?;
             let resource = core.library().get(&key.type_name).ok_or_else(|| missing(which))?;
-            let current = crate::json::stored(&found.model);
+            let current = crate::codec::json::stored(&found.model);
             let model = patch::apply(&document.to_string(), &current).map_err(invalid)?;
             if check == Check::On {
                 Validator::new(&resource, &core.patterns).model(&model).map_err(invalid)?;
@@ -76,9 +77,9 @@ impl Admin {
 
     /// A resource as it is shown.
     pub(super) fn view(&self, key: &ShelfKey, resource: Resource) -> ResourceView {
-        let mut model = crate::json::stored(&resource.model);
+        let mut model = crate::codec::json::stored(&resource.model);
         if self.hides {
-            crate::mask::model(self.core.library().get(&key.type_name).as_deref(), &mut model);
+            crate::model::mask::model(self.core.library().get(&key.type_name).as_deref(), &mut model);
         }
         ResourceView {
             account: key.account.to_string(),

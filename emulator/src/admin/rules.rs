@@ -1,12 +1,13 @@
 //! Rules of misbehavior while an emulator runs, and requests driven by hand.
 
-use super::{Admin, AdminError, RequestView};
-use crate::faults::{Rule, RuleId, replay, vain};
-use crate::handler_error::HandlerErrorCode;
-use crate::life;
-use crate::store::Status;
 use serde::Serialize;
 use serde_json::Value;
+
+use super::{Admin, AdminError, RequestView};
+use crate::api::handler_error::HandlerErrorCode;
+use crate::engine::lifecycle;
+use crate::engine::store::Status;
+use crate::faults::{Rule, RuleId, replay, unreachable_rules};
 
 /// A rule in force.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -82,7 +83,7 @@ impl Admin {
         let names: Vec<String> =
             (1..).zip(rules).map(|(place, rule)| rule.id.clone().unwrap_or_else(|| format!("{place}"))).collect();
         let named = names.iter().map(String::as_str).zip(rules);
-        vain::warnings(&self.core.library(), named)
+        unreachable_rules::warnings(&self.core.library(), named)
     }
 
     /// The rules in force, in the order in which they are asked.
@@ -139,9 +140,9 @@ impl Admin {
         }
         let at = request.token;
         match how {
-            Drive::Release => life::release(&mut txn, at),
-            Drive::Complete => life::complete(&mut txn, at, None),
-            Drive::Fail(code, message) => life::complete(&mut txn, at, Some((*code, message.clone()))),
+            Drive::Release => lifecycle::release(&mut txn, at),
+            Drive::Complete => lifecycle::complete(&mut txn, at, None),
+            Drive::Fail(code, message) => lifecycle::complete(&mut txn, at, Some((*code, message.clone()))),
         }
         let request = txn.request_at(at).ok_or_else(missing)?;
         Ok(self.request_view(request, txn.now()))

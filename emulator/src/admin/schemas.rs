@@ -1,9 +1,11 @@
 //! Schemas: what is served, what is wrong with it, and reading it again.
 
-use super::Admin;
-use crate::error::EmulatorError;
-use crate::schema::report::{self, SchemaReport, TypeReport};
 use serde_json::Value;
+
+use super::Admin;
+use crate::error::{EmulatorError, SchemaReport};
+use crate::schema::report;
+use crate::schema::report::TypeReport;
 
 impl Admin {
     /// What was found in the schemas that are served. Reads all of them.

@@ -3,14 +3,16 @@
 //! The document is in a stable order: two emulators that did the same work give the same text, whatever the order in
 //! which calls arrived. Not in it: the call log, rules, and the data of companion services.
 
-use super::{Admin, AdminError, sound};
-use crate::entropy::Digest;
-use crate::scope::Scope;
-use crate::store::txn::bulk::is_within;
-use crate::store::{ClientToken, Request, Resource, ShelfKey};
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use std::collections::BTreeMap;
+
+use super::{Admin, AdminError, validate_snapshot};
+use crate::api::scope::Scope;
+use crate::engine::store::txn::bulk::is_within;
+use crate::engine::store::{ClientToken, Request, Resource, ShelfKey};
+use crate::entropy::Digest;
 
 /// The form of the document.
 const FORMAT: u32 = 1;
@@ -103,7 +105,7 @@ impl Admin {
         snapshot.resources.retain(|placed| is_within(scope, &placed.place.account, &placed.place.region));
         snapshot.requests.retain(|request| is_within(scope, &request.scope.account, &request.scope.region));
         snapshot.client_tokens.retain(|used| is_within(scope, &used.scope.account, &used.scope.region));
-        sound::check(&self.core, &mut snapshot).map_err(invalid)?;
+        validate_snapshot::check(&self.core, &mut snapshot).map_err(invalid)?;
         let imported = Imported { resources: snapshot.resources.len(), requests: snapshot.requests.len() };
         let mut txn = self.core.txn();
         for Placed { place, resource } in &snapshot.resources {

@@ -1,8 +1,10 @@
 //! What the handle shows, and how one says which.
 
-use crate::store::Token;
-use serde_json::{Value, json};
 use std::time::SystemTime;
+
+use serde_json::{Value, json};
+
+use crate::engine::store::Token;
 
 /// Which resources are meant; what is absent does not matter.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -54,18 +56,6 @@ pub enum Check {
     On,
 }
 
-/// How large a generated desired state is.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Size {
-    /// Only what is required.
-    #[default]
-    Minimal,
-    /// Everything that the schema accepts down to four levels: every property that a caller may set and that is not
-    /// deprecated, one element in each list.
-    Maximal,
-}
-
 /// A resource that exists.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ResourceView {
@@ -94,8 +84,8 @@ impl ResourceView {
             "type": self.type_name,
             "identifier": self.identifier,
             "model": self.model,
-            "created": crate::life::event::timestamp(self.created),
-            "changed": crate::life::event::timestamp(self.changed),
+            "created": crate::engine::lifecycle::event::timestamp(self.created),
+            "changed": crate::engine::lifecycle::event::timestamp(self.changed),
         })
     }
 }
@@ -124,7 +114,7 @@ impl RequestView {
             "token": self.token.to_string(),
             "account": self.account,
             "region": self.region,
-            "accepted": crate::life::event::timestamp(self.accepted),
+            "accepted": crate::engine::lifecycle::event::timestamp(self.accepted),
             "event": self.event,
         })
     }

@@ -1,9 +1,10 @@
 //! Rules that do again what a log says was done.
 
-use super::action::Action;
-use super::rule::{Operations, Per, Rule, Selector};
 use serde::Deserialize;
 use serde_json::Value;
+
+use super::action::Action;
+use super::rule::{Operations, Per, Rule, Selector};
 
 /// A decision as the log shows it.
 #[derive(Deserialize)]

@@ -1,13 +1,15 @@
 //! A rule: when it fires, and what happens then. Read from profile files and from the pages for tests.
 
-use super::action::Action;
-use super::glob::Glob;
-use super::span::Span;
-use crate::operations::NAMES;
+use std::fmt;
+
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::{Error as _, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use std::fmt;
+
+use super::action::Action;
+use super::glob::Glob;
+use super::span::Span;
+use crate::api::NAMES;
 
 /// A rule of misbehavior.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -44,9 +46,9 @@ impl Rule {
         }
         // A text that begins so can only be a list.
         if text.trim_start().starts_with(['-', '[']) {
-            return crate::yaml::read("rules", text).map_err(|error| error.to_string());
+            return crate::codec::yaml::read("rules", text).map_err(|error| error.to_string());
         }
-        crate::yaml::read::<Rule>("rule", text).map(|rule| vec![rule]).map_err(|error| error.to_string())
+        crate::codec::yaml::read::<Rule>("rule", text).map(|rule| vec![rule]).map_err(|error| error.to_string())
     }
 }
 
@@ -126,7 +128,7 @@ fn is_one(share: &f64) -> bool {
     *share >= 1.0
 }
 
-pub(super) fn share<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
+pub(crate) fn share<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
     let share = f64::deserialize(deserializer)?;
     if (0.0..=1.0).contains(&share) { Ok(share) } else { Err(D::Error::custom("a number from 0 to 1 is wanted")) }
 }

@@ -1,10 +1,11 @@
 //! Durations as people write them.
 
+use std::fmt;
+use std::time::Duration;
+
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use std::fmt;
-use std::time::Duration;
 
 /// A duration, written as a number and `ms`, `s`, `m` or `h`: `250ms`, `2s`, `1.5m`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -18,7 +19,7 @@ impl Span {
 
     /// In whole milliseconds.
     pub(crate) fn millis(self) -> u64 {
-        crate::store::request::millis(self.0)
+        crate::clock::millis(self.0)
     }
 
     /// Reads a text.

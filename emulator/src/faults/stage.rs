@@ -20,11 +20,11 @@ pub(crate) enum Stage {
 }
 
 impl Stage {
-    pub(super) const ALL: [Stage; 6] =
+    pub(crate) const ALL: [Stage; 6] =
         [Stage::Wire, Stage::Front, Stage::Handler, Stage::Plan, Stage::Reading, Stage::Readback];
 
     /// Whether an operation comes to the stage.
-    pub(super) fn is_of(self, operation: &str) -> bool {
+    pub(crate) fn is_of(self, operation: &str) -> bool {
         match self {
             Stage::Wire | Stage::Front => true,
             Stage::Handler | Stage::Reading => matches!(operation, "GetResource" | "ListResources"),
@@ -33,7 +33,7 @@ impl Stage {
         }
     }
 
-    pub(super) fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Stage::Wire => "wire",
             Stage::Front => "front",
@@ -45,7 +45,7 @@ impl Stage {
     }
 
     /// Whether several rules can act together; otherwise the first decides.
-    pub(super) fn takes_many(self) -> bool {
+    pub(crate) fn takes_many(self) -> bool {
         match self {
             Stage::Plan | Stage::Reading => true,
             Stage::Wire | Stage::Front | Stage::Handler | Stage::Readback => false,
@@ -55,7 +55,7 @@ impl Stage {
 
 impl Action {
     /// Whether the action can do something at a stage of an operation.
-    pub(super) fn acts_at(&self, stage: Stage, operation: &str) -> bool {
+    pub(crate) fn acts_at(&self, stage: Stage, operation: &str) -> bool {
         let creates = operation == "CreateResource";
         let writes = creates || operation == "UpdateResource";
         let reads = matches!(operation, "GetResource" | "ListResources");
@@ -77,7 +77,7 @@ impl Action {
     }
 
     /// Whether the action decides how a request ends; only one can.
-    pub(super) fn ends_request(&self) -> bool {
+    pub(crate) fn ends_request(&self) -> bool {
         match self {
             Action::Fail(_) | Action::AlreadyExistsLie(_) | Action::Drop(_) => true,
             Action::Hook(hook) => hook.fails(),

@@ -1,7 +1,8 @@
 //! Texts taken for numbers and booleans, and the other way around, as CloudFormation does before it calls a handler.
 
-use crate::schema::ResourceType;
 use serde_json::{Number, Value};
+
+use crate::schema::ResourceType;
 
 /// The deepest level that is looked at; recursive definitions end here at the latest.
 const DEPTH: usize = 64;
@@ -86,8 +87,9 @@ fn scalar(types: &Value, value: &Value) -> Option<Value> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn scalars_get_the_type_that_the_schema_asks_for() {

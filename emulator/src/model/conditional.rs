@@ -1,10 +1,12 @@
 //! Properties that can be changed under conditions which only the service knows (`conditionalCreateOnlyProperties`).
 
-use crate::options::Conditional;
-use crate::overrides::file::{ChangeRule, ConditionalChange};
-use crate::schema::{InstancePath, ResourceType};
-use serde_json::Value;
 use std::cmp::Ordering;
+
+use serde_json::Value;
+
+use crate::config::Conditional;
+use crate::config::service_data::file::{ChangeRule, ConditionalChange};
+use crate::schema::{InstancePath, ResourceType};
 
 /// The pointers of changes that the service would refuse.
 pub(crate) fn refused(
@@ -16,7 +18,8 @@ pub(crate) fn refused(
 ) -> Vec<String> {
     let is_changed = |path: &InstancePath| {
         let (before, after) = (path.find(current), path.find(updated));
-        before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !crate::json::equal(a, b))
+        before.len() != after.len()
+            || before.iter().zip(&after).any(|((_, a), (_, b))| !crate::codec::json::equal(a, b))
     };
     match mode {
         Conditional::Accept => Vec::new(),
@@ -58,8 +61,9 @@ fn order(before: &Value, after: &Value) -> Option<Ordering> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn changes_are_refused_by_mode_and_rule() {

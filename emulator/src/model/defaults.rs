@@ -1,9 +1,10 @@
 //! Defaults that a schema declares or that are known otherwise, put into a model as the service would.
 
-use crate::overrides::file::{DefaultRule, When};
-use crate::schema::{InstancePath, ResourceType};
-use crate::validate::Validator;
 use serde_json::{Map, Value};
+
+use crate::config::service_data::file::{DefaultRule, When};
+use crate::schema::validate::Validator;
+use crate::schema::{InstancePath, ResourceType};
 
 /// The deepest level at which defaults are looked for; recursive definitions end here at the latest.
 const DEPTH: usize = 12;
@@ -115,7 +116,7 @@ fn apply_rule(resource: &ResourceType, rule: &DefaultRule, model: &mut Value) {
 pub(crate) fn holds(when: &When, model: &Value) -> bool {
     let Some(path) = InstancePath::parse(&when.path) else { return false };
     let found = path.find(model);
-    let is_wanted = |wanted: &Value| found.iter().any(|(_, value)| crate::json::equal(value, wanted));
+    let is_wanted = |wanted: &Value| found.iter().any(|(_, value)| crate::codec::json::equal(value, wanted));
     when.is.as_ref().is_none_or(is_wanted) && (!when.present || !found.is_empty()) && (!when.absent || found.is_empty())
 }
 
@@ -123,8 +124,9 @@ pub(crate) fn holds(when: &When, model: &Value) -> bool {
 mod tests {
     #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
 
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn rules_fill_in_what_is_absent_and_fits() {

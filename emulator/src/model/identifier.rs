@@ -1,7 +1,8 @@
 //! Identifiers: how they are built from a model and understood in a request.
 
-use crate::schema::{InstancePath, ResourceType};
 use serde_json::Value;
+
+use crate::schema::{InstancePath, ResourceType};
 
 /// The most characters of an identifier, by the Cloud Control API.
 const LONGEST: usize = 1024;
@@ -90,7 +91,7 @@ pub(crate) fn parse(
     model_of: impl Fn(&str) -> Option<Value>,
 ) -> Result<Asked, String> {
     if given.trim_start().starts_with('{')
-        && let Ok(Value::Object(members)) = crate::json::parse(given)
+        && let Ok(Value::Object(members)) = crate::codec::json::parse(given)
     {
         if let Some(values) = pick(&resource.primary_identifier, &members) {
             let parts: Option<Vec<String>> = values.iter().map(text).collect();
@@ -142,8 +143,9 @@ fn text(value: &Value) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     fn route() -> ResourceType {
         let schema = json!({

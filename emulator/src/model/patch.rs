@@ -20,7 +20,7 @@ const SHIFTED: usize = 4;
 ///
 /// A text that names the operation, its path and the reason. Values are not repeated.
 pub(crate) fn apply(document: &str, model: &Value) -> Result<Value, String> {
-    let mut operations = match crate::json::parse(document) {
+    let mut operations = match crate::codec::json::parse(document) {
         Ok(Value::Array(operations)) => operations,
         Ok(_) => return Err("Invalid patch update: the patch document is not an array of operations".to_owned()),
         Err(error) => return Err(format!("Invalid patch update: the patch document is {error}")),
@@ -71,7 +71,7 @@ impl Patched {
         match &operation {
             PatchOperation::Test(test) => {
                 let found = self.model.pointer(test.path.as_str()).ok_or("failed: there is no value at the path")?;
-                let is_equal = crate::json::equal(found, &test.value);
+                let is_equal = crate::codec::json::equal(found, &test.value);
                 return if is_equal { Ok(()) } else { Err("failed: the value differs".to_owned()) };
             }
             PatchOperation::Add(add) => self.will_put(add.path.as_str(), &add.value)?,
@@ -120,8 +120,8 @@ impl Patched {
     /// Holds what an operation adds against the limits, before it is added.
     fn will_come(&mut self, path: &str, weight: &Weight) -> Result<(), String> {
         self.will_work(weight.size)?;
-        if weight.depth > 0 && steps_of(path) + weight.depth > crate::json::DEPTH_LIMIT {
-            return Err(format!("makes the model {}", crate::json::JsonError::TooDeep));
+        if weight.depth > 0 && steps_of(path) + weight.depth > crate::codec::json::DEPTH_LIMIT {
+            return Err(format!("makes the model {}", crate::codec::json::JsonError::TooDeep));
         }
         self.size += weight.size + name_size(path);
         if self.size > LARGEST_RESULT {
@@ -178,7 +178,7 @@ struct Weight {
 
 impl Weight {
     fn of(value: &Value) -> Weight {
-        Weight { size: size(value), depth: crate::json::depth(value, crate::json::DEPTH_LIMIT) }
+        Weight { size: size(value), depth: crate::codec::json::depth(value, crate::codec::json::DEPTH_LIMIT) }
     }
 }
 
@@ -202,8 +202,9 @@ fn size(value: &Value) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn patches_apply_fully_or_not_at_all() {

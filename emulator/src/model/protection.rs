@@ -1,7 +1,8 @@
 //! What an update must not touch: values that the service makes and values that can be given at creation only.
 
-use crate::schema::{InstancePath, ResourceType};
 use serde_json::Value;
+
+use crate::schema::{InstancePath, ResourceType};
 
 /// Why an update is refused.
 #[derive(Debug, PartialEq, Eq)]
@@ -50,9 +51,9 @@ fn is_touched(path: &InstancePath, current: &Value, patched: &Value) -> bool {
     let after = path.find(patched);
     let is_inside_elements = path.has_each() || before.iter().chain(&after).any(|(at, _)| has_index(at));
     if is_inside_elements {
-        return after.iter().any(|(_, value)| !before.iter().any(|(_, known)| crate::json::equal(known, value)));
+        return after.iter().any(|(_, value)| !before.iter().any(|(_, known)| crate::codec::json::equal(known, value)));
     }
-    before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !crate::json::equal(a, b))
+    before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !crate::codec::json::equal(a, b))
 }
 
 fn has_index(at: &str) -> bool {
@@ -61,8 +62,9 @@ fn has_index(at: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn updates_respect_property_classes() {

@@ -1,7 +1,8 @@
 //! What a read shows of a stored model.
 
-use crate::schema::ResourceType;
 use serde_json::Value;
+
+use crate::schema::ResourceType;
 
 /// The model without write-only values, nulls, and members that became empty by leaving those out.
 pub(crate) fn visible(resource: &ResourceType, model: &Value) -> Value {
@@ -9,14 +10,14 @@ pub(crate) fn visible(resource: &ResourceType, model: &Value) -> Value {
     for path in &resource.write_only {
         path.remove(&mut visible);
     }
-    crate::json::prune_nulls(&mut visible);
+    crate::codec::json::prune_nulls(&mut visible);
     visible
 }
 
 /// The same of a model as the store keeps it.
 pub(crate) fn visible_text(resource: &ResourceType, model: &str) -> Value {
     // The store holds what was printed here; a text that cannot be read shows nothing.
-    visible(resource, &crate::json::stored(model))
+    visible(resource, &crate::codec::json::stored(model))
 }
 
 /// The model cut down to the parts of the primary identifier, as a sparse handler shows it.
@@ -32,8 +33,9 @@ pub(crate) fn identifier_only(resource: &ResourceType, model: &Value) -> Value {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn reads_hide_what_cannot_be_read() {

@@ -1,10 +1,12 @@
 //! Arrays whose order means nothing, in another order than they were given.
 
+use std::cmp::Ordering;
+
+use serde_json::Value;
+
 use super::tags;
 use crate::entropy::digest_text;
 use crate::schema::{InstancePath, ResourceType};
-use serde_json::Value;
-use std::cmp::Ordering;
 
 /// The deepest level that is looked at; recursive definitions end here at the latest.
 const DEPTH: usize = 16;
@@ -88,8 +90,9 @@ fn by_key(left: &Value, right: &Value) -> Ordering {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn order_that_means_nothing_is_another_one_and_stays_so() {

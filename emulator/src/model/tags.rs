@@ -1,7 +1,8 @@
 //! Tags of the service itself: callers may not set them, and on demand a resource carries one.
 
-use crate::schema::{InstancePath, ResourceType};
 use serde_json::{Map, Value, json};
+
+use crate::schema::{InstancePath, ResourceType};
 
 /// What the names of tags that belong to the service begin with.
 const RESERVED: &str = "aws:";

@@ -1,23 +1,24 @@
 //! CreateResource.
 
-use super::Call;
-use super::claim::{Claim, canonical};
-use super::denied;
-use super::forms::{complete, kept};
-use super::members::Members;
+use serde_json::Value;
+
+use super::idempotency::{Claim, canonical};
+use super::stored_model::{complete, kept};
 use super::submit::{content, shown, submit};
 use super::types::resource_type;
-use crate::api_error::ApiError;
-use crate::core::Core;
-use crate::handler_error::{HandlerErrorCode, Matter};
-use crate::life::plan::{self, Effect, HandlerRefusal, Submission};
+use super::{Call, authorization};
+use crate::api::error::ApiError;
+use crate::api::handler_error::{HandlerErrorCode, Matter};
+use crate::api::members::Members;
+use crate::config::{Coerce, Nulls, OnReadOnly, Told};
+use crate::engine::core::Core;
+use crate::engine::lifecycle::plan;
+use crate::engine::lifecycle::plan::{Effect, HandlerRefusal, Submission};
+use crate::engine::store::Kind;
+use crate::model::synthesize::context::Context;
 use crate::model::{coerce, identifier, protection, tags};
-use crate::options::{Coerce, Nulls, OnReadOnly, Told};
+use crate::schema::validate::Validator;
 use crate::schema::{Handler, InstancePath, ResourceType};
-use crate::store::Kind;
-use crate::synthesize::context::Context;
-use crate::validate::Validator;
-use serde_json::Value;
 
 pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
     let core = call.core;
@@ -27,7 +28,7 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         return Ok(earlier);
     }
     let Desired { model: desired, refusal } = desired_state(core, &resource, members.text("DesiredState"))?;
-    let refusal = denied::refusal(call, members, &resource, Handler::Create).or(refusal);
+    let refusal = authorization::refusal(call, members, &resource, Handler::Create).or(refusal);
     let is_named_by_caller = resource.primary_identifier.iter().all(|path| path.get(&desired).is_some());
     let kept = kept(core, call.scope, &resource, None, &desired);
     let digest = content(call, Kind::Create, &resource.name, "", &desired.to_string());
@@ -67,12 +68,11 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
             is_named_by_caller,
             shown,
             effect: Effect::Create { resource: made, everywhere },
-            claim,
             digest,
             occurrence,
             refusal: refusal.clone(),
         };
-        return submit(call, txn, submission);
+        return submit(call, txn, submission, claim);
     }
 }
 
@@ -94,7 +94,7 @@ struct Desired {
 fn desired_state(core: &Core, resource: &ResourceType, text: &str) -> Result<Desired, ApiError> {
     let switches = &core.options.switches;
     let mut desired =
-        crate::json::parse(text).map_err(|error| ApiError::validation(format!("DesiredState is {error}")))?;
+        crate::codec::json::parse(text).map_err(|error| ApiError::validation(format!("DesiredState is {error}")))?;
     let given = protection::read_only_given(resource, &desired);
     if !given.is_empty() && switches.readonly_on_create == OnReadOnly::Reject {
         return Err(ApiError::validation(format!(
@@ -107,7 +107,7 @@ fn desired_state(core: &Core, resource: &ResourceType, text: &str) -> Result<Des
     let mut refusal = None;
     if switches.nulls != Nulls::Reject {
         let with_nulls = desired.clone();
-        crate::json::prune_nulls(&mut desired);
+        crate::codec::json::prune_nulls(&mut desired);
         if switches.nulls == Nulls::Crash && desired != with_nulls {
             refusal = Some(HandlerRefusal { code: HandlerErrorCode::InternalFailure, message: None });
         }

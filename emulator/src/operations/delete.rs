@@ -1,18 +1,18 @@
 //! DeleteResource: a resource that is not there is told by the event, not by the call.
 
-use super::Call;
-use super::claim::Claim;
-use super::denied;
+use serde_json::Value;
+
 use super::get::resolve;
-use super::members::Members;
+use super::idempotency::Claim;
 use super::submit::{content, submit};
 use super::types::resource_type;
-use crate::api_error::ApiError;
-use crate::life::plan::{Effect, Submission};
-use crate::options::Told;
+use super::{Call, authorization};
+use crate::api::error::ApiError;
+use crate::api::members::Members;
+use crate::config::Told;
+use crate::engine::lifecycle::plan::{Effect, Submission};
+use crate::engine::store::Kind;
 use crate::schema::Handler;
-use crate::store::Kind;
-use serde_json::Value;
 
 pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
     let resource = resource_type(call, members, Handler::Delete)?;
@@ -36,10 +36,9 @@ pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         is_named_by_caller: true,
         shown: None,
         effect: Effect::Delete,
-        claim,
         digest,
         occurrence: txn.occurrence(digest),
-        refusal: denied::refusal(call, members, &resource, Handler::Delete),
+        refusal: authorization::refusal(call, members, &resource, Handler::Delete),
     };
-    submit(call, txn, submission)
+    submit(call, txn, submission, claim)
 }

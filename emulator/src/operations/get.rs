@@ -1,28 +1,32 @@
 //! GetResource, and how an identifier in a request names a resource.
 
-use super::Call;
-use super::members::Members;
-use super::types::resource_type;
-use crate::api_error::ApiError;
-use crate::faults::{self, Reading, Subject};
-use crate::mask;
-use crate::model::identifier::{self, Asked};
-use crate::model::{read, record};
-use crate::schema::{Handler, ResourceType};
-use crate::store::{Resource, ShelfKey, Txn};
-use serde_json::{Value, json};
 use std::borrow::Cow;
+
+use serde_json::{Value, json};
+
+use super::Call;
+use super::types::resource_type;
+use crate::api::error::ApiError;
+use crate::api::members::Members;
+use crate::engine::injection::{Reading, Subject};
+use crate::engine::store::{Resource, ShelfKey, Txn};
+use crate::engine::{index_keys, injection};
+use crate::entropy::digest_values;
+use crate::model::identifier::{self, Asked};
+use crate::model::{mask, read};
+use crate::schema::{Handler, ResourceType};
 
 pub(super) fn get(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
     let resource = resource_type(call, members, Handler::Read)?;
     let shelf = call.core.shelf_key(call.scope, &resource.name);
     let mut txn = call.txn();
-    if let Some(error) = faults::handler(&mut txn, &call.subject(&resource.name, members.optional("Identifier"), "")) {
+    if let Some(error) = injection::handler(&mut txn, &call.subject(&resource.name, members.optional("Identifier"), ""))
+    {
         return Err(error);
     }
     let found = find(call, &txn, &resource, &shelf, members.text("Identifier"))?.clone();
     let subject = call.subject(&resource.name, Some(&found.identifier), "");
-    let reading = faults::reading(&mut txn, &subject, &found);
+    let reading = injection::reading(&mut txn, &subject, &found);
     drop(txn);
     let visible = seen(&resource, &found, &reading)
         .ok_or_else(|| ApiError::not_found(&resource.name, &found.identifier, &call.core.draw_uuid()))?;
@@ -36,7 +40,7 @@ pub(super) fn seen(resource: &ResourceType, found: &Resource, reading: &Reading)
         Reading::Missing => None,
         Reading::Text(model) => Some(read::visible_text(resource, model)),
         Reading::AsIs => Some(read::visible_text(resource, &found.model)),
-        Reading::With(forms) => Some(faults::in_form(resource, read::visible_text(resource, &found.model), forms)),
+        Reading::With(forms) => Some(injection::in_form(resource, read::visible_text(resource, &found.model), forms)),
     }
 }
 
@@ -65,11 +69,11 @@ pub(super) fn resolve(
     let hidden = if is_known { Cow::Borrowed(given) } else { mask::request::identifier(resource, given) };
     let given = &*hidden;
     // Only texts with surplus separators ask for a model.
-    let model_of = |text: &str| txn.resource(shelf, text).map(|found| crate::json::stored(&found.model));
+    let model_of = |text: &str| txn.resource(shelf, text).map(|found| crate::codec::json::stored(&found.model));
     match identifier::parse(resource, given, model_of).map_err(ApiError::validation)? {
         Asked::Primary(text) => Ok(text.into()),
         Asked::Additional(index, values) => {
-            let found = txn.find_additional(shelf, index, record::of_values(&values));
+            let found = txn.find_additional(shelf, index, digest_values(&values));
             Ok(found.map_or_else(|| given.into(), |found| found.identifier.clone()))
         }
     }

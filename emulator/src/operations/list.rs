@@ -1,19 +1,20 @@
 //! ListResources.
 
+use serde_json::{Map, Value, json};
+
 use super::Call;
 use super::get::seen;
-use super::members::Members;
-use super::page::Pages;
+use super::pagination::Pages;
 use super::types::resource_type;
-use crate::api_error::{ApiError, Code};
-use crate::core::Core;
-use crate::faults;
-use crate::model::{read, record};
+use crate::api::error::{ApiError, Code};
+use crate::api::members::Members;
+use crate::clock::milliseconds;
+use crate::engine::core::Core;
+use crate::engine::store::Resource;
+use crate::engine::{index_keys, injection};
+use crate::model::read;
+use crate::schema::validate::Validator;
 use crate::schema::{Handler, ResourceType};
-use crate::store::Resource;
-use crate::store::txn::milliseconds;
-use crate::validate::Validator;
-use serde_json::{Map, Value, json};
 
 /// How many resources are looked at in one transaction.
 const BATCH: usize = 200;
@@ -22,12 +23,12 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
     let core = call.core;
     let resource = resource_type(call, members, Handler::List)?;
     let about = call.subject(&resource.name, None, members.text("ResourceModel"));
-    if let Some(error) = faults::handler(&mut call.txn(), &about) {
+    if let Some(error) = injection::handler(&mut call.txn(), &about) {
         return Err(error);
     }
     let shelf = core.shelf_key(call.scope, &resource.name);
     let wanted = readable(&resource, inputs(core, &resource, members.optional("ResourceModel"))?);
-    let list_key = record::list_key(&resource, &wanted);
+    let list_key = index_keys::list_key(&resource, &wanted);
     let filter = Value::Object(wanted.clone()).to_string();
     let pages = Pages { operation: call.operation, type_name: &resource.name, filter: &filter };
     let now = milliseconds(core.now());
@@ -51,7 +52,7 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
             let mut batch = Vec::with_capacity(found.len());
             for found in found {
                 let subject = call.subject(&resource.name, Some(&found.identifier), "");
-                let reading = faults::reading(&mut txn, &subject, &found);
+                let reading = injection::reading(&mut txn, &subject, &found);
                 batch.push((found, reading));
             }
             (batch, is_last)
@@ -85,9 +86,8 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
 fn inputs(core: &Core, resource: &ResourceType, given: Option<&str>) -> Result<Map<String, Value>, ApiError> {
     let invalid = |reason: String| ApiError::new(Code::InvalidRequest, reason);
     let given = match given {
-        Some(text) => {
-            crate::json::parse(text).map_err(|error| ApiError::validation(format!("ResourceModel is {error}")))?
-        }
+        Some(text) => crate::codec::json::parse(text)
+            .map_err(|error| ApiError::validation(format!("ResourceModel is {error}")))?,
         None => Value::Object(Map::new()),
     };
     if let Some(schema) = resource.list_schema()
@@ -106,7 +106,7 @@ fn inputs(core: &Core, resource: &ResourceType, given: Option<&str>) -> Result<M
 
 /// Whether the list handler must be told an input, as those that lead to the parent of what it lists.
 fn is_demanded(resource: &ResourceType, name: &str) -> bool {
-    crate::json::texts(resource.list_schema().and_then(|schema| schema.get("required")))
+    crate::codec::json::texts(resource.list_schema().and_then(|schema| schema.get("required")))
         .any(|demanded| demanded == name)
 }
 
@@ -133,7 +133,7 @@ fn is_wanted(core: &Core, resource: &ResourceType, wanted: &Map<String, Value>, 
     if wanted.is_empty() {
         return true;
     }
-    let model = crate::json::stored(&found.model);
+    let model = crate::codec::json::stored(&found.model);
     let visible = read::visible(resource, &model);
     let properties = resource.schema.get("properties");
     let facts = core.knowledge.of_type(&resource.name);
@@ -141,14 +141,14 @@ fn is_wanted(core: &Core, resource: &ResourceType, wanted: &Map<String, Value>, 
         let is_property = properties.is_some_and(|properties| properties.get(name).is_some());
         if is_property {
             let shown = if is_demanded(resource, name) { &model } else { &visible };
-            return shown.get(name).is_some_and(|own| crate::json::equal(own, value));
+            return shown.get(name).is_some_and(|own| crate::codec::json::equal(own, value));
         }
         let stands_for = facts.list_inputs.get(name).map(String::as_str).or_else(|| resource.list_input(name));
         let stands_for = stands_for.filter(|property| is_demanded(resource, name) || !is_hidden(resource, property));
         let Some(own) = stands_for.map(|property| model.get(property)) else { return true };
         match value {
-            Value::Array(any) => own.is_some_and(|own| any.iter().any(|value| crate::json::equal(own, value))),
-            value => own.is_some_and(|own| crate::json::equal(own, value)),
+            Value::Array(any) => own.is_some_and(|own| any.iter().any(|value| crate::codec::json::equal(own, value))),
+            value => own.is_some_and(|own| crate::codec::json::equal(own, value)),
         }
     })
 }

@@ -18,31 +18,32 @@
 //! | [`roles`] | what a role in a request changes |
 //! | [`denied`] | what callers and handlers are kept from |
 
-pub(crate) mod claim;
+mod authorization;
 mod create;
 mod delete;
-mod denied;
-mod forms;
 mod get;
+pub(crate) mod idempotency;
 mod list;
-pub(crate) mod members;
-mod page;
+mod pagination;
 mod requests;
 mod roles;
+mod stored_model;
 mod submit;
 pub(crate) mod types;
 mod update;
 
-pub(crate) use forms::{complete, kept};
-
-use crate::api_error::{ApiError, Code};
-use crate::core::Core;
-use crate::faults::{self, Front, WireFault};
-use crate::scope::Scope;
-use crate::store::{Gathered, Txn};
-use members::Members;
-use serde_json::Value;
 use std::cell::Cell;
+
+use serde_json::Value;
+pub(crate) use stored_model::{complete, kept};
+
+use crate::api::error::{ApiError, Code};
+use crate::api::members::Members;
+use crate::api::scope::Scope;
+use crate::engine::core::Core;
+use crate::engine::injection;
+use crate::engine::injection::{Front, WireFault};
+use crate::engine::store::{Gathered, Txn};
 
 /// One call on its way.
 #[derive(Clone, Copy)]
@@ -64,18 +65,6 @@ impl<'c> Call<'c> {
         self.core.txn_of(self.gathered)
     }
 }
-
-/// The API names of all operations.
-pub(crate) const NAMES: [&str; 8] = [
-    "CreateResource",
-    "GetResource",
-    "UpdateResource",
-    "DeleteResource",
-    "ListResources",
-    "GetResourceRequestStatus",
-    "ListResourceRequests",
-    "CancelResourceRequest",
-];
 
 /// Answers one call.
 pub(crate) fn call(call: &Call<'_>, body: &Value) -> Result<Value, ApiError> {
@@ -99,7 +88,7 @@ pub(crate) fn call(call: &Call<'_>, body: &Value) -> Result<Value, ApiError> {
         let text = "The security token included in the request is invalid.";
         return Err(ApiError::new(Code::UnrecognizedClient, text));
     }
-    denied::check_call(call)?;
+    authorization::check_call(call)?;
     let acting = roles::acting_scope(call.scope, &members, call.core.options.switches.role_switches_account);
     let call = &Call { scope: acting.as_ref().unwrap_or(call.scope), ..*call };
     match misbehave(call, &members) {
@@ -127,7 +116,7 @@ fn misbehave(call: &Call<'_>, members: &Members<'_>) -> (Option<WireFault>, Fron
         None => (members.text("TypeName"), members.optional("Identifier")),
     };
     let subject = call.subject(type_name, identifier, &body.concat());
-    let wire = faults::on_the_wire(&mut txn, &subject);
+    let wire = injection::on_the_wire(&mut txn, &subject);
     call.wire.set(wire);
-    (wire, faults::front(&mut txn, &subject))
+    (wire, injection::front(&mut txn, &subject))
 }

@@ -1,13 +1,14 @@
 //! GetResourceRequestStatus, ListResourceRequests and CancelResourceRequest.
 
-use super::Call;
-use super::members::Members;
-use super::page::Pages;
-use crate::api_error::{ApiError, Code};
-use crate::life::event::{event, hooks};
-use crate::life::{cancel, look};
-use crate::store::{Request, Txn};
 use serde_json::{Value, json};
+
+use super::Call;
+use super::pagination::Pages;
+use crate::api::error::{ApiError, Code};
+use crate::api::members::Members;
+use crate::engine::lifecycle::event::{event, hooks};
+use crate::engine::lifecycle::{cancel, look};
+use crate::engine::store::{Request, Txn};
 
 /// Requests on a page when the caller does not say.
 const PAGE: usize = 20;

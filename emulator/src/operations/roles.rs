@@ -1,7 +1,7 @@
 //! What a role in a request changes: on demand the call acts in the account of the role.
 
-use super::members::Members;
-use crate::scope::Scope;
+use crate::api::members::Members;
+use crate::api::scope::Scope;
 
 /// Where a call with these members acts, when that is elsewhere than where it came from.
 pub(super) fn acting_scope(scope: &Scope, members: &Members<'_>, switches_account: bool) -> Option<Scope> {

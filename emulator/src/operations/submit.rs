@@ -1,16 +1,18 @@
 //! What create, update and delete share at their end: plan, acceptance, the first event.
 
+use serde_json::{Value, json};
+
 use super::Call;
-use crate::api_error::{ApiError, Code};
+use super::idempotency::Claim;
+use crate::api::error::{ApiError, Code};
+use crate::engine::injection;
+use crate::engine::lifecycle::event::event;
+use crate::engine::lifecycle::plan::{Submission, bound, plan};
+use crate::engine::lifecycle::{latency, queue};
+use crate::engine::store::{Kind, Request, Status, Token, Txn};
 use crate::entropy::{Digest, Entropy, digest};
-use crate::faults;
-use crate::life::event::event;
-use crate::life::plan::{Submission, bound, plan};
-use crate::life::{latency, queue};
 use crate::model::read;
 use crate::schema::ResourceType;
-use crate::store::{Kind, Request, Status, Token, Txn};
-use serde_json::{Value, json};
 
 /// The most changes that may wait to become durable before new ones are refused.
 const LONGEST_BACKLOG: u64 = 10_000;
@@ -31,7 +33,7 @@ pub(super) fn shown(call: &Call<'_>, resource: &ResourceType, model: &Value) -> 
 
 /// The same cut down to the identifier.
 fn sparse(resource: &ResourceType, shown: &str) -> Box<str> {
-    read::identifier_only(resource, &crate::json::stored(shown)).to_string().into()
+    read::identifier_only(resource, &crate::codec::json::stored(shown)).to_string().into()
 }
 
 /// Accepts a request and answers with its first event. The transaction must be the one that saw what the submission
@@ -41,13 +43,18 @@ fn sparse(resource: &ResourceType, shown: &str) -> Box<str> {
 ///
 /// ConcurrentOperationException when another request is running on the resource; ThrottlingException while too much
 /// waits to become durable.
-pub(super) fn submit(call: &Call<'_>, mut txn: Txn<'_>, submission: Submission<'_>) -> Result<Value, ApiError> {
+pub(super) fn submit(
+    call: &Call<'_>,
+    mut txn: Txn<'_>,
+    submission: Submission<'_>,
+    claim: Claim,
+) -> Result<Value, ApiError> {
     let core = call.core;
     if core.backing.backlog() > LONGEST_BACKLOG {
         return Err(ApiError::new(Code::Throttling, "Rate exceeded"));
     }
     let mut plan = plan(core, &submission);
-    let subject = faults::Subject {
+    let subject = injection::Subject {
         operation: submission.operation.call(),
         type_name: &submission.resource.name,
         scope: call.scope,
@@ -55,7 +62,7 @@ pub(super) fn submit(call: &Call<'_>, mut txn: Txn<'_>, submission: Submission<'
         digest: submission.digest,
         now: txn.now(),
     };
-    faults::shape(&mut txn, &subject, &mut plan);
+    injection::shape(&mut txn, &subject, &mut plan);
     bound(&mut plan, submission.operation, latency::limit(core, submission.resource, submission.operation));
     let token = submission.token(core.options.seed);
     let now = txn.now_ms();
@@ -92,6 +99,6 @@ pub(super) fn submit(call: &Call<'_>, mut txn: Txn<'_>, submission: Submission<'
     let first = event(&request, txn.now(), &core.options.switches);
     txn.accept(request)?;
     txn.count_occurrence(submission.digest);
-    submission.claim.keep(call, &mut txn, token);
+    claim.keep(call, &mut txn, token);
     Ok(json!({"ProgressEvent": first}))
 }

@@ -1,12 +1,14 @@
 //! Which type a call is about, and whether it can be served: version, handler, configuration.
 
-use super::members::Members;
-use super::{Call, denied};
-use crate::api_error::{ApiError, Code};
-use crate::persist::Table;
-use crate::schema::{Handler, ResourceType};
-use serde_json::Value;
 use std::sync::Arc;
+
+use serde_json::Value;
+
+use super::{Call, authorization};
+use crate::api::error::{ApiError, Code};
+use crate::api::members::Members;
+use crate::engine::persist::Table;
+use crate::schema::{Handler, ResourceType};
 
 /// The only version of a private type: that of the schema that was given.
 const VERSION: &str = "00000001";
@@ -43,7 +45,7 @@ pub(super) fn resource_type(
     }
     // What changes something is accepted and fails; what shows something fails at once.
     if matches!(handler, Handler::Read | Handler::List) {
-        denied::check_reading(call, members, &resource, handler)?;
+        authorization::check_reading(call, members, &resource, handler)?;
     }
     Ok(resource)
 }

@@ -1,27 +1,27 @@
 //! UpdateResource: the patch is applied to what a read shows, so write-only values that are not sent again are lost.
 
-use super::Call;
-use super::claim::{Claim, canonical};
-use super::denied;
-use super::forms::{complete, kept};
+use serde_json::Value;
+
 use super::get::find;
-use super::members::Members;
+use super::idempotency::{Claim, canonical};
+use super::stored_model::{complete, kept};
 use super::submit::{content, shown, submit};
 use super::types::resource_type;
-use crate::api_error::{ApiError, Code};
-use crate::core::Core;
-use crate::faults;
-use crate::handler_error::HandlerErrorCode;
-use crate::life::plan::{Effect, HandlerRefusal, Submission};
+use super::{Call, authorization};
+use crate::api::error::{ApiError, Code};
+use crate::api::handler_error::HandlerErrorCode;
+use crate::api::members::Members;
+use crate::config::service_data::file::TypeFacts;
+use crate::config::{Coerce, Conditional};
+use crate::engine::core::Core;
+use crate::engine::injection;
+use crate::engine::lifecycle::plan::{Effect, HandlerRefusal, Submission};
+use crate::engine::store::{Kind, NewResource, Resource};
 use crate::model::protection::Refusal;
+use crate::model::synthesize::context::Context;
 use crate::model::{coerce, conditional, patch, protection, read, tags};
-use crate::options::{Coerce, Conditional};
-use crate::overrides::file::TypeFacts;
+use crate::schema::validate::Validator;
 use crate::schema::{Handler, ResourceType};
-use crate::store::{Kind, NewResource, Resource};
-use crate::synthesize::context::Context;
-use crate::validate::Validator;
-use serde_json::Value;
 
 /// How often an update starts again because its resource changed while it was computed.
 const ATTEMPTS: usize = 3;
@@ -35,12 +35,12 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         return Ok(earlier);
     }
     // The first thing that an update does is to read.
-    denied::check_reading(call, members, &resource, Handler::Read)?;
+    authorization::check_reading(call, members, &resource, Handler::Read)?;
     let shelf = core.shelf_key(call.scope, &resource.name);
     for _ in 0..ATTEMPTS {
         let found = find(call, &call.txn(), &resource, &shelf, members.text("Identifier"))?.clone();
         let Patched { resource: updated, model, refusal } = patched(call, &resource, &found, members)?;
-        let refusal = denied::refusal(call, members, &resource, Handler::Update).or(refusal);
+        let refusal = authorization::refusal(call, members, &resource, Handler::Update).or(refusal);
         let txn = call.txn();
         if txn.resource(&shelf, &found.identifier).map(|resource| resource.version) != Some(found.version) {
             continue;
@@ -58,12 +58,11 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
             is_named_by_caller: true,
             shown: Some(shown(call, &resource, &model)),
             effect: Effect::Update { resource: updated, before: found.model },
-            claim,
             digest,
             occurrence: txn.occurrence(digest),
             refusal,
         };
-        return submit(call, txn, submission);
+        return submit(call, txn, submission, claim);
     }
     Err(ApiError::new(
         Code::ConcurrentOperation,
@@ -98,7 +97,7 @@ fn patched(
         Refusal::ReadOnly(text) => ApiError::validation(text),
         Refusal::CreateOnly(text) => ApiError::new(Code::NotUpdatable, text),
     })?;
-    let stored = crate::json::stored(&found.model);
+    let stored = crate::codec::json::stored(&found.model);
     if switches.writeonly_merge {
         keep_hidden(resource, &stored, &mut patched);
     }
@@ -110,7 +109,7 @@ fn patched(
     let refusal = refusal(&facts, switches.conditional, resource, &current, &patched);
     tags::keep_reserved(resource, &stored, &mut patched);
     let subject = call.subject(&resource.name, Some(&found.identifier), members.text("PatchDocument"));
-    if let Some(pointer) = faults::refuses_readback(&mut call.txn(), &subject, &patched) {
+    if let Some(pointer) = injection::refuses_readback(&mut call.txn(), &subject, &patched) {
         let place = pointer.strip_prefix("/properties").unwrap_or(&pointer);
         return Err(ApiError::validation(format!(
             "Model validation failed (#{place}: failed validation constraint for keyword [pattern])"
@@ -121,7 +120,7 @@ fn patched(
     let context =
         Context::new(&core.knowledge, call.scope, &resource.name, (core.options.seed, &identity, 0), core.now());
     complete(core, resource, &context, Some(&stored), &mut model);
-    crate::synthesize::touch(resource, &core.patterns, &context, &mut model);
+    crate::model::synthesize::touch(resource, &core.patterns, &context, &mut model);
     let updated = core.record(resource, &model).map_err(ApiError::validation)?;
     if updated.identifier != found.identifier {
         // No schema lets this through: identifier parts are read-only or create-only.
@@ -168,12 +167,13 @@ fn refusal(
 mod tests {
     #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
 
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     /// What the handler answers to a change, given what is known about the type.
     fn answer(facts: &str, mode: Conditional, before: &Value, after: &Value) -> Option<(HandlerErrorCode, String)> {
-        let facts: TypeFacts = crate::yaml::read("facts", facts).unwrap();
+        let facts: TypeFacts = crate::codec::yaml::read("facts", facts).unwrap();
         let schema = json!({
             "properties": {"Tags": {"type": "array"}, "Version": {"type": "string"}},
             "tagging": {"tagProperty": "/properties/Tags"},

@@ -3,14 +3,16 @@
 //! Loading reads texts and finds their type names; a schema is parsed when its type is first used and kept from then on.
 //! Reading the files is in [`super::roots`].
 
-use super::resource_type::ResourceType;
-use super::roots::Root;
-use crate::error::EmulatorError;
-use cfn::bundle::Bundle;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
+
+use cfn::bundle::Bundle;
+
+use super::resource_type::ResourceType;
+use super::roots::Root;
+use crate::error::EmulatorError;
 
 /// Where schemas come from.
 #[derive(Debug, Clone, Default)]
@@ -131,7 +133,7 @@ impl Library {
                 (place.clone(), Cow::Owned(text.ok_or_else(|| format!("{place}: the bundle does not hold it"))?))
             }
         };
-        let schema = crate::json::parse(&text).map_err(|error| format!("{place}: the schema is {error}"))?;
+        let schema = crate::codec::json::parse(&text).map_err(|error| format!("{place}: the schema is {error}"))?;
         if !schema.is_object() {
             return Err(format!("{place}: the schema is no object"));
         }

@@ -10,7 +10,7 @@
 //! | [`patterns`] | regular expressions, compiled once |
 //! | [`report`] | what every type of a set of schemas is, and what is wrong |
 //!
-//! Checking instances is in [`crate::validate`].
+//! Checking instances is in [`crate::schema::validate`].
 
 pub(crate) mod instance_path;
 pub(crate) mod library;
@@ -19,6 +19,8 @@ pub(crate) mod regions;
 pub(crate) mod report;
 pub(crate) mod resource_type;
 mod roots;
+pub(crate) mod transform;
+pub(crate) mod validate;
 
 pub(crate) use instance_path::InstancePath;
 pub(crate) use library::Library;

@@ -3,10 +3,11 @@
 //! What they mean is `cfn::java_pattern`'s part. The few that do not compile are skipped and can be listed, because a check
 //! that cannot be made must not refuse anything.
 
-use cfn::java_pattern::{self, Pattern};
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
+
+use cfn::java_pattern::{self, Pattern};
 
 /// The compiled expressions, `None` for those that do not compile.
 #[derive(Debug, Default)]

@@ -1,8 +1,9 @@
 //! Which regions there are, and which types each of them has.
 
-use crate::error::EmulatorError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+
+use crate::error::EmulatorError;
 
 /// What is chosen about regions. By default every region exists and has every type.
 #[derive(Debug, Default)]
@@ -38,7 +39,7 @@ fn read(path: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, EmulatorError
     };
     let text = |at: &Path| std::fs::read_to_string(at).map_err(|error| failed(at, error.to_string()));
     if !path.is_dir() {
-        let table = crate::yaml::read(&path.display().to_string(), &text(path)?);
+        let table = crate::codec::yaml::read(&path.display().to_string(), &text(path)?);
         return table.map_err(|error| EmulatorError::Options { reason: format!("--region-types: {error}") });
     }
     let mut table = BTreeMap::new();
@@ -48,7 +49,8 @@ fn read(path: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, EmulatorError
         if file.extension().is_none_or(|extension| extension != "json") {
             continue;
         }
-        let value = crate::json::parse(&text(&file)?).map_err(|error| failed(&file, format!("it is {error}")))?;
+        let value =
+            crate::codec::json::parse(&text(&file)?).map_err(|error| failed(&file, format!("it is {error}")))?;
         let names: BTreeSet<String> = match &value {
             serde_json::Value::Object(members) => members.keys().cloned().collect(),
             serde_json::Value::Array(items) => {

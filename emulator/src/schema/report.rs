@@ -1,47 +1,14 @@
 //! What was found in a set of schemas: how many types can be served, what each of them is, and what was wrong.
 
-use super::library::{Library, SchemaSource};
-use super::{Handler, InstancePath, resource_type::ResourceType};
-use crate::error::EmulatorError;
-use serde::Serialize;
-use serde_json::Value;
 use std::fmt;
 
-/// The outcome of reading every schema of a source.
-#[derive(Debug, Default, Clone, Serialize)]
-pub struct SchemaReport {
-    /// Types described.
-    pub types: usize,
-    /// Types that can be created, read or not.
-    pub provisionable: usize,
-    /// What is wrong, one line each: files, types, pointers and patterns.
-    pub warnings: Vec<String>,
-}
+use serde::Serialize;
+use serde_json::Value;
 
-impl SchemaReport {
-    /// Whether nothing is wrong.
-    pub fn is_clean(&self) -> bool {
-        self.warnings.is_empty()
-    }
-}
-
-impl fmt::Display for SchemaReport {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "{}, {} of them provisionable, {}",
-            counted(self.types, "type"),
-            self.provisionable,
-            counted(self.warnings.len(), "warning")
-        )?;
-        self.warnings.iter().try_for_each(|warning| write!(f, "\n{warning}"))
-    }
-}
-
-/// A number of things.
-fn counted(count: usize, thing: &str) -> String {
-    format!("{count} {thing}{}", if count == 1 { "" } else { "s" })
-}
+use super::library::{Library, SchemaSource};
+use super::resource_type::ResourceType;
+use super::{Handler, InstancePath};
+use crate::error::{EmulatorError, SchemaReport};
 
 /// Reads every schema of a source to the end.
 ///

@@ -1,10 +1,12 @@
 //! One resource type: identifiers, property classes and handlers, with the whole schema for validation.
 
-use super::instance_path::InstancePath;
-use crate::transform::Transforms;
-use serde_json::Value;
 use std::sync::OnceLock;
 use std::time::Duration;
+
+use serde_json::Value;
+
+use super::instance_path::InstancePath;
+use crate::schema::transform::Transforms;
 
 /// What a handler does; the name is what the service calls the action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -109,7 +111,7 @@ impl ResourceType {
 
     /// The IAM actions that a handler needs to be allowed.
     pub(crate) fn permissions(&self, handler: Handler) -> impl Iterator<Item = &str> {
-        crate::json::texts(self.handler(handler).and_then(|handler| handler.get("permissions")))
+        crate::codec::json::texts(self.handler(handler).and_then(|handler| handler.get("permissions")))
     }
 
     /// The schema of what the list handler needs to be told.

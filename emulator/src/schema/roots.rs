@@ -1,13 +1,15 @@
 //! Reading one root of schemas: a folder with folders in it, an archive, a bundle, one file, or texts.
 
-use super::library::SchemaSource;
-use crate::error::EmulatorError;
-use cfn::bundle::Bundle;
-use serde::Deserialize;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::Read;
 use std::path::{Path, PathBuf};
+
+use cfn::bundle::Bundle;
+use serde::Deserialize;
+
+use super::library::SchemaSource;
+use crate::error::EmulatorError;
 
 include!(concat!(env!("OUT_DIR"), "/embedded.rs"));
 

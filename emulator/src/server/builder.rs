@@ -1,20 +1,21 @@
 //! Saying how an emulator shall be, and starting it.
 
-use super::Emulator;
-use super::serve;
-use crate::admin::Admin;
-use crate::clock::Clock;
-use crate::core::Core;
-use crate::error::EmulatorError;
-use crate::faults::Rule;
-use crate::http::listener::Listener;
-use crate::http::tls;
-use crate::options::{AdminAccess, Auth, Options, Profile};
-use crate::schema::library::SchemaSource;
-use crate::services::lambda::rule::FunctionRule;
 use std::net::SocketAddr;
 use std::sync::Arc;
+
 use tokio::sync::oneshot;
+
+use super::{Emulator, serve};
+use crate::admin::Admin;
+use crate::clock::Clock;
+use crate::config::function_rule::FunctionRule;
+use crate::config::{AdminAccess, Auth, Options, Profile};
+use crate::engine::core::Core;
+use crate::error::EmulatorError;
+use crate::faults::Rule;
+use crate::schema::library::SchemaSource;
+use crate::server::listener::Listener;
+use crate::server::tls;
 
 /// The stack of a worker; documents and schemas may nest 128 levels deep.
 const STACK: usize = 16 << 20;

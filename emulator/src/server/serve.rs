@@ -1,13 +1,15 @@
 //! What the threads of an emulator do until it stops.
 
-use crate::core::Core;
-use crate::http;
-use crate::http::listener::{Connection, Listener};
 use std::sync::Arc;
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::time::Duration;
+
 use tokio::runtime::Runtime;
 use tokio::sync::oneshot;
+
+use crate::engine::core::Core;
+use crate::server::http;
+use crate::server::listener::{Connection, Listener};
 
 /// How long open connections may finish their answers once the emulator stops.
 const GRACE: Duration = Duration::from_secs(4);
@@ -77,10 +79,11 @@ async fn tick(core: Arc<Core>) {
 mod tests {
     #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
 
-    use super::*;
-    use crate::options::Options;
-    use crate::schema::library::SchemaSource;
     use std::io::Write;
+
+    use super::*;
+    use crate::config::Options;
+    use crate::schema::library::SchemaSource;
 
     #[test]
     fn an_order_to_stop_is_followed_while_every_worker_is_busy() {

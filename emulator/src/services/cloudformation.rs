@@ -1,11 +1,13 @@
 //! CloudFormation: the types of the loaded schemas, and exports. There are no stacks.
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE;
+
 use super::error::{Form, ServiceError};
 use super::{Service, ServiceCall, exports};
 use crate::entropy::Entropy;
-use crate::http::{Reply, xml};
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE;
+use crate::wire::response::Reply;
+use crate::wire::xml;
 
 const NAMESPACE: &str = "http://cloudformation.amazonaws.com/doc/2010-05-15/";
 

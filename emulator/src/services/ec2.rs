@@ -2,7 +2,8 @@
 
 use super::error::{Form, ServiceError};
 use super::{Service, ServiceCall};
-use crate::http::{Reply, form, xml};
+use crate::wire::response::Reply;
+use crate::wire::{form, xml};
 
 const NAMESPACE: &str = "http://ec2.amazonaws.com/doc/2016-11-15/";
 

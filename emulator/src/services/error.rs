@@ -1,10 +1,13 @@
 //! Errors of companion services, in the forms of their protocols.
 
-use crate::api_error::Code;
-use crate::http::signature::Refusal;
-use crate::http::{Answer, xml};
-use serde_json::json;
 use std::borrow::Cow;
+
+use serde_json::json;
+
+use crate::api::error::Code;
+use crate::wire::response::Answer;
+use crate::wire::signature::Refusal;
+use crate::wire::xml;
 
 /// Why a call of a service failed.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,9 +1,10 @@
 //! Storage of CloudFormation exports. The emulator has no stacks, so exports are set through the admin API.
 
-use crate::persist::Table;
-use crate::scope::Scope;
-use crate::store::Txn;
 use std::collections::BTreeMap;
+
+use crate::api::scope::Scope;
+use crate::engine::persist::Table;
+use crate::engine::store::Txn;
 
 const MAX_NAME_LENGTH: usize = 255;
 

@@ -1,11 +1,13 @@
 //! IAM, as far as programs ask it whose account they are in: users and roles, those that Cloud Control made and the
 //! caller itself.
 
+use serde_json::Value;
+
 use super::error::{Form, ServiceError};
 use super::{Service, ServiceCall};
-use crate::date;
-use crate::http::{Reply, form, xml};
-use serde_json::Value;
+use crate::codec::date;
+use crate::wire::response::Reply;
+use crate::wire::{form, xml};
 
 const NAMESPACE: &str = "https://iam.amazonaws.com/doc/2010-05-08/";
 
@@ -67,7 +69,7 @@ fn found(call: &ServiceCall<'_>, kind: &str, name: &str) -> Result<String, Servi
         let text = format!("The {} with name {name} cannot be found.", kind.to_ascii_lowercase());
         ServiceError::new(404, "NoSuchEntity", text)
     })?;
-    let model = crate::json::stored(&model);
+    let model = crate::codec::json::stored(&model);
     let text = |member: &str| match model.get(member) {
         Some(Value::String(text)) => Some(text.clone()),
         Some(value @ Value::Object(_)) => Some(value.to_string()),

@@ -22,20 +22,29 @@ pub(crate) mod exports;
 mod iam;
 pub(crate) mod lambda;
 mod s3;
-pub(crate) mod session;
 mod ssm;
 mod sts;
 
-use crate::core::Core;
-use crate::entropy::digest;
-use crate::faults::{self, Front, Subject, WireFault};
-use crate::http::{Answer, Caller, Reply, form, form_of};
-use crate::store::{Gathered, Txn};
+use std::pin::Pin;
+use std::sync::Arc;
+use std::time::Instant;
+
 use axum::http::Method;
 use axum::http::request::Parts;
 use error::{Form, ServiceError};
-use std::sync::Arc;
-use std::time::Instant;
+
+use crate::engine::core::Core;
+use crate::engine::injection;
+use crate::engine::injection::{Front, Subject, WireFault};
+use crate::engine::store::{Gathered, Txn};
+use crate::entropy::digest;
+use crate::wire::caller::Caller;
+use crate::wire::form;
+use crate::wire::form::form_of;
+use crate::wire::response::{Answer, Reply};
+
+/// Routes a request that the emulator sends to itself, without a connection.
+pub(crate) type Dispatch = fn(Arc<Core>, Parts, Vec<u8>) -> Pin<Box<dyn Future<Output = Answer> + Send>>;
 
 /// A request that a service is asked to answer.
 pub(crate) struct Asked<'r> {
@@ -44,6 +53,7 @@ pub(crate) struct Asked<'r> {
     pub(crate) caller: &'r Caller,
     /// The id of the request.
     pub(crate) id: &'r str,
+    pub(crate) dispatch: Dispatch,
 }
 
 /// One call of a service on its way.
@@ -75,7 +85,7 @@ impl<'r> ServiceCall<'r> {
 
     /// Seconds since 1970.
     fn seconds(&self) -> u64 {
-        crate::date::seconds(self.core.now())
+        crate::codec::date::seconds(self.core.now())
     }
 }
 
@@ -189,8 +199,8 @@ fn execute(call: &ServiceCall<'_>, service: &dyn Service) -> (Option<WireFault>,
         now: call.core.now(),
     };
     let mut txn = call.core.txn_of(call.gathered);
-    let wire = faults::on_the_wire(&mut txn, &subject);
-    let front = faults::front(&mut txn, &subject);
+    let wire = injection::on_the_wire(&mut txn, &subject);
+    let front = injection::front(&mut txn, &subject);
     drop(txn);
     let outcome = match (wire, front) {
         (_, Front::Error(error, status)) => {

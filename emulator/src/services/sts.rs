@@ -1,15 +1,17 @@
 //! STS: who calls, and keys for roles. The AWS Query protocol with XML answers.
 
-use super::error::{Form, ServiceError};
-use super::session::Session;
-use super::{Service, ServiceCall};
-use crate::date;
-use crate::http::caller::Principal;
-use crate::http::{Reply, form, xml};
-use crate::scope::{Scope, is_account};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::Value;
+
+use super::error::{Form, ServiceError};
+use super::{Service, ServiceCall};
+use crate::api::scope::{Scope, is_account};
+use crate::codec::date;
+use crate::wire::caller::Principal;
+use crate::wire::response::Reply;
+use crate::wire::session::Session;
+use crate::wire::{form, xml};
 
 const NAMESPACE: &str = "https://sts.amazonaws.com/doc/2011-06-15/";
 
@@ -145,7 +147,7 @@ impl Role {
         let scope = Scope::new(self.account.as_str(), call.asked.caller.scope.region.clone());
         let shelf = call.core.shelf_key(&scope, "AWS::IAM::Role");
         let model = call.txn().resource(&shelf, &self.name).map(|role| role.model.clone());
-        let model = model.map(|model| crate::json::stored(&model));
+        let model = model.map(|model| crate::codec::json::stored(&model));
         let known = model.as_ref().and_then(|model| model.get("RoleId")).and_then(Value::as_str);
         let made = || format!("AROA{}", crate::entropy::Entropy::new(&["role", &self.arn]).upper(17));
         let role_id = known.map_or_else(made, str::to_owned);
@@ -192,7 +194,7 @@ fn claims(token: &str) -> Option<Value> {
     let parts: Vec<&str> = token.split('.').collect();
     let [_, claims, _] = parts.as_slice() else { return None };
     let text = URL_SAFE_NO_PAD.decode(claims.trim_end_matches('=')).ok()?;
-    let claims = crate::json::parse(std::str::from_utf8(&text).ok()?).ok()?;
+    let claims = crate::codec::json::parse(std::str::from_utf8(&text).ok()?).ok()?;
     claims.get("sub")?.is_string().then_some(claims)
 }
 

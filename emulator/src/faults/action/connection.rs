@@ -1,8 +1,9 @@
 //! Connections that are late or break.
 
-use crate::faults::span::Span;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+
+use crate::faults::span::Span;
 
 /// A time to wait.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

@@ -1,10 +1,10 @@
 //! Requests that fail: when, with what, and what is left of them.
 
-use crate::faults::rule::share;
-use crate::handler_error::HandlerErrorCode;
-use crate::life::plan::{Left, Shown};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+
+use crate::api::handler_error::HandlerErrorCode;
+use crate::faults::rule::share;
 
 /// A failure of a handler.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -88,26 +88,6 @@ pub struct Lie {
     /// The share of the duration after which it is told.
     #[serde(default = "one", deserialize_with = "share")]
     pub at: f64,
-}
-
-impl From<Remnant> for Left {
-    fn from(remnant: Remnant) -> Left {
-        match remnant {
-            Remnant::Nothing => Left::Nothing,
-            Remnant::Everything => Left::Everything,
-            Remnant::Part(Part { fraction, status }) => Left::Part { fraction, status },
-        }
-    }
-}
-
-impl From<Named> for Shown {
-    fn from(named: Named) -> Shown {
-        match named {
-            Named::AsReal => Shown::AsReal,
-            Named::Ghost => Shown::Ghost,
-            Named::Nobody => Shown::Nobody,
-        }
-    }
 }
 
 fn half() -> f64 {

@@ -35,7 +35,7 @@ impl Default for Hook {
 
 impl Hook {
     /// Whether the request fails because of the hook.
-    pub(in crate::faults) fn fails(&self) -> bool {
+    pub(crate) fn fails(&self) -> bool {
         let failed = matches!(self.status, HookStatus::HookCompleteFailed | HookStatus::HookFailed);
         failed && self.failure_mode == FailureMode::Fail
     }

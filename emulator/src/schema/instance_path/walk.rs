@@ -60,7 +60,7 @@ pub(super) fn remove_at(value: &mut Value, segments: &[Segment]) -> bool {
             members.retain(|_, member| {
                 let removed = !rest.is_empty() && remove_at(member, rest);
                 any |= removed;
-                let is_emptied = removed && crate::json::is_empty(member);
+                let is_emptied = removed && crate::codec::json::is_empty(member);
                 !rest.is_empty() && !is_emptied
             });
             any || members.len() != before
@@ -80,7 +80,7 @@ pub(super) fn remove_at(value: &mut Value, segments: &[Segment]) -> bool {
                 };
             };
             let removed = remove_at(member, rest);
-            if removed && crate::json::is_empty(member) {
+            if removed && crate::codec::json::is_empty(member) {
                 members.remove(name);
             }
             removed

@@ -7,31 +7,29 @@
 //! | [`behave`] | following them |
 //! | [`outward`] | calls to programs on this machine, and to the emulator itself |
 
-pub(crate) mod behave;
-mod outward;
-pub(crate) mod rule;
+pub(crate) mod execution;
+mod outbound;
+
+use std::sync::Arc;
+
+use axum::http::Method;
+use execution::{Invocation, Returned};
+use serde_json::{Map, Value, json};
 
 use super::error::{Form, ServiceError};
 use super::{Asked, Service, ServiceCall};
-use crate::date;
-use crate::http::{Answer, Reply, form};
-use crate::store::Needed;
-use axum::http::Method;
-use behave::{Invocation, Returned};
-use rule::FunctionAction;
-use serde_json::{Map, Value, json};
-use std::sync::Arc;
-
-/// Before the name of a function in paths.
-const PREFIX: &str = "/2015-03-31/functions/";
+use crate::codec::date;
+use crate::config::function_rule::FunctionAction;
+use crate::config::loopback_url::PREFIX;
+use crate::engine::core::MOST_INVOCATIONS;
+use crate::engine::store::Needed;
+use crate::wire::form;
+use crate::wire::response::{Answer, Reply};
 
 const TYPE: &str = "AWS::Lambda::Function";
 
 /// The largest payload.
 const LARGEST: usize = 6 << 20;
-
-/// How many invocations may run at once, as by default for an account.
-pub(crate) const MOST_INVOCATIONS: usize = 1_000;
 
 /// Lambda.
 pub(super) struct Lambda;
@@ -86,7 +84,8 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
         );
         return Err(ServiceError::new(413, "RequestTooLargeException", text));
     }
-    let is_json = payload.is_empty() || std::str::from_utf8(payload).is_ok_and(|text| crate::json::parse(text).is_ok());
+    let is_json =
+        payload.is_empty() || std::str::from_utf8(payload).is_ok_and(|text| crate::codec::json::parse(text).is_ok());
     if !is_json {
         let text = "Could not parse request body into json: the payload is not JSON";
         return Err(ServiceError::new(400, "InvalidRequestContentException", text));
@@ -102,7 +101,7 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
         return Ok(Reply::Now(Answer::new(204, "application/json", Vec::new())));
     }
     let mut txn = call.txn();
-    let action = behave::next(&mut txn, &function.name);
+    let action = execution::next(&mut txn, &function.name);
     drop(txn);
     if action == Some(FunctionAction::NotReady) {
         let text = "The function is inactive and its VPC connection is no longer available. Wait for the VPC connection to \
@@ -110,14 +109,19 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
         return Err(ServiceError::new(502, "ResourceNotReadyException", text));
     }
     let core = Arc::clone(call.core);
-    let invocation = Invocation { arn: function.arn.clone(), id: call.asked.id.to_owned(), payload: payload.to_vec() };
+    let invocation = Invocation {
+        dispatch: call.asked.dispatch,
+        arn: function.arn.clone(),
+        id: call.asked.id.to_owned(),
+        payload: payload.to_vec(),
+    };
     let Ok(permit) = Arc::clone(&core.invocations).try_acquire_owned() else {
         let text = format!("Rate Exceeded: {MOST_INVOCATIONS} invocations run already");
         return Err(ServiceError::new(429, "TooManyRequestsException", text));
     };
     if kind == "Event" {
         tokio::spawn(async move {
-            let returned = behave::follow(&core, action, invocation).await;
+            let returned = execution::follow(&core, action, invocation).await;
             if returned.is_error {
                 let payload = String::from_utf8_lossy(&returned.payload).into_owned();
                 tracing::warn!(payload, "a function that nobody waits for ended with an error");
@@ -128,7 +132,7 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
     }
     let needed = call.gathered.needed();
     Ok(Reply::Later(Box::pin(async move {
-        let answer = returned(behave::follow(&core, action, invocation).await, needed);
+        let answer = returned(execution::follow(&core, action, invocation).await, needed);
         drop(permit);
         answer
     })))
@@ -162,12 +166,12 @@ impl Function {
         let txn = call.txn();
         let shelf = call.core.shelf_key(scope, TYPE);
         let found = txn.resource(&shelf, name).map(|found| (found.model.clone(), found.changed / 1000));
-        let is_ruled = behave::rules(&txn).iter().any(|rule| rule.is_exact() && rule.is_about(name));
+        let is_ruled = execution::rules(&txn).iter().any(|rule| rule.is_exact() && rule.is_about(name));
         drop(txn);
         let name = name.to_owned();
         match found {
             Some((model, modified)) => {
-                let model = crate::json::stored(&model).as_object().cloned().unwrap_or_default();
+                let model = crate::codec::json::stored(&model).as_object().cloned().unwrap_or_default();
                 Ok(Function { name, arn, model, modified })
             }
             None if is_ruled => Ok(Function { name, arn, model: Map::new(), modified: call.seconds() }),

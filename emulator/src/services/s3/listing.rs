@@ -1,11 +1,13 @@
 //! ListObjectsV2: keys in order, page by page, folded at a delimiter.
 
-use super::object::About;
-use crate::date;
-use crate::http::{form, xml};
+use std::collections::BTreeSet;
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE;
-use std::collections::BTreeSet;
+
+use super::object::About;
+use crate::codec::date;
+use crate::wire::{form, xml};
 
 /// What a caller wants to see.
 #[derive(Debug, Clone, Default)]

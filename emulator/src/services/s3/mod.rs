@@ -13,15 +13,17 @@
 mod chunked;
 mod listing;
 mod object;
-mod place;
+mod routing;
+
+use listing::Wish;
+use object::{About, Object};
+use routing::Place;
 
 use super::error::{Form, ServiceError};
 use super::{Asked, Service, ServiceCall};
-use crate::date;
-use crate::http::{Answer, Reply, xml};
-use listing::Wish;
-use object::{About, Object};
-use place::Place;
+use crate::codec::date;
+use crate::wire::response::{Answer, Reply};
+use crate::wire::xml;
 
 /// The largest object.
 const LARGEST: usize = 16 << 20;
@@ -56,7 +58,7 @@ impl Service for S3 {
     }
 
     fn operation(&self, asked: &Asked<'_>) -> String {
-        place::operation(asked.parts)
+        routing::operation(asked.parts)
     }
 
     fn answer(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {

@@ -1,9 +1,10 @@
 //! Objects as they are kept: what is known about one, then its bytes.
 
-use super::Place;
-use crate::persist::Table;
-use crate::store::Txn;
 use serde::{Deserialize, Serialize};
+
+use super::Place;
+use crate::engine::persist::Table;
+use crate::engine::store::Txn;
 
 /// What is known about an object.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

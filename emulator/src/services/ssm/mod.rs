@@ -3,18 +3,19 @@
 //! One version of a parameter is kept, the present one. Secure strings are not encrypted; without `WithDecryption` an
 //! opaque text stands for their value.
 
-mod found;
+mod lookup;
 mod public;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use lookup::{Parameter, TYPE};
+use serde_json::{Value, json};
 
 use super::error::{Form, ServiceError};
 use super::{Service, ServiceCall};
-use crate::http::{Answer, Reply};
-use crate::persist::Table;
-use crate::store::{Cause, Txn};
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
-use found::{Parameter, TYPE};
-use serde_json::{Value, json};
+use crate::engine::persist::Table;
+use crate::engine::store::{Cause, Txn};
+use crate::wire::response::{Answer, Reply};
 
 /// The most names of one call, and parameters of one page.
 const MOST: usize = 10;
@@ -45,7 +46,7 @@ impl Service for Ssm {
 
     fn answer(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
         let text = std::str::from_utf8(call.asked.body).map_err(|_| malformed("not UTF-8"))?;
-        let request = crate::json::parse(text).map_err(|error| malformed(&error.to_string()))?;
+        let request = crate::codec::json::parse(text).map_err(|error| malformed(&error.to_string()))?;
         let result = match call.operation {
             "GetParameter" => get(call, &request)?,
             "GetParameters" => get_many(call, &request)?,
@@ -100,7 +101,7 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
     };
     let (scope, shelf) = (&call.asked.caller.scope, call.core.shelf_key(&call.asked.caller.scope, TYPE));
     let txn = call.txn();
-    let names = found::below(&txn, scope, &shelf, path, is_set(request, "Recursive"));
+    let names = lookup::below(&txn, scope, &shelf, path, is_set(request, "Recursive"));
     let mut rest = names.into_iter().filter(|name| *name > from);
     let page: Vec<String> = rest.by_ref().take(most).collect();
     let is_decrypted = is_set(request, "WithDecryption");
@@ -132,7 +133,7 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     }
     let (scope, shelf) = (&call.asked.caller.scope, call.core.shelf_key(&call.asked.caller.scope, TYPE));
     let mut txn = call.txn();
-    let before = found::find(&txn, scope, &shelf, name);
+    let before = lookup::find(&txn, scope, &shelf, name);
     if before.is_some() && !is_set(request, "Overwrite") {
         let text =
             "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.";
@@ -153,7 +154,7 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
         modified: txn.now_ms(),
     };
     let record = serde_json::to_vec(&parameter).unwrap_or_default();
-    txn.put_blob(Table::Parameters, &found::key(scope, name), Some(record));
+    txn.put_blob(Table::Parameters, &lookup::key(scope, name), Some(record));
     Ok(json!({"Version": version, "Tier": if is_advanced { "Advanced" } else { "Standard" }}))
 }
 
@@ -161,7 +162,7 @@ fn delete(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError
     let name = member(request, "Name").ok_or_else(|| missing("name"))?;
     let (scope, shelf) = (&call.asked.caller.scope, call.core.shelf_key(&call.asked.caller.scope, TYPE));
     let mut txn = call.txn();
-    let key = found::key(scope, name);
+    let key = lookup::key(scope, name);
     let is_put = txn.blob(Table::Parameters, &key).is_some();
     // A resource goes with its parameter, behind the back of whoever made it.
     let is_made = txn.remove_resource(&shelf, name, Cause::Service).is_some();
@@ -193,8 +194,8 @@ fn look(call: &ServiceCall<'_>, txn: &Txn<'_>, asked: &str) -> Result<Named, Ser
     };
     // The slash before a bare name in an ARN is not part of the name.
     let bare = name.strip_prefix('/').filter(|_| asked.starts_with("arn:"));
-    let found = found::find(txn, scope, &shelf, &name).map(|found| (name.clone(), found));
-    let found = found.or_else(|| Some((bare?.to_owned(), found::find(txn, scope, &shelf, bare?)?)));
+    let found = lookup::find(txn, scope, &shelf, &name).map(|found| (name.clone(), found));
+    let found = found.or_else(|| Some((bare?.to_owned(), lookup::find(txn, scope, &shelf, bare?)?)));
     let (name, parameter) = found.ok_or_else(|| not_found(asked))?;
     if selector.is_some_and(|selector| selector != parameter.version.to_string()) {
         let text = format!("Systems Manager could not find version {} of {name}.", selector.unwrap_or_default());

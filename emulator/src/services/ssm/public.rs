@@ -1,12 +1,14 @@
 //! Public parameters: names that every account can read, from `data/ssm-public.yaml`.
 
-use crate::entropy::Entropy;
-use crate::overrides::regions::Regions;
-use crate::scope::Scope;
-use crate::yaml;
+use std::sync::LazyLock;
+
 use serde::Deserialize;
 use serde_json::json;
-use std::sync::LazyLock;
+
+use crate::api::scope::Scope;
+use crate::codec::yaml;
+use crate::config::service_data::regions::Regions;
+use crate::entropy::Entropy;
 
 /// Below which every region has a parameter of its name.
 const REGIONS: &str = "/aws/service/global-infrastructure/regions";
@@ -71,7 +73,7 @@ mod tests {
     #[test]
     fn public_parameters_have_values_of_their_region() {
         let scope = Scope::new("123456789012", "eu-west-1");
-        let regions = crate::overrides::Knowledge::load().map(|known| known.regions).unwrap_or_default();
+        let regions = crate::config::service_data::Knowledge::load().map(|known| known.regions).unwrap_or_default();
         let of = |name: &str| value(&regions, &scope, 1, name);
         let image = of("/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64").unwrap_or_default();
         assert!(image.starts_with("ami-") && image.len() == 21, "{image}");
