@@ -38,7 +38,7 @@ emulator-types: generate ## Every type's whole life in the local Cloud Control: 
 
 .PHONY: emulator-differential
 emulator-differential: generate ## Hold the local Cloud Control's verdicts about 9,000 models against another validator
-	@EMULATOR_CORPUS="$(abspath $(TARGET))/models.jsonl" $(CARGO) test $(QUIET) -p emulator --lib models_are_made
+	@EMULATOR_CORPUS="$(abspath $(TARGET))/models.jsonl" $(CARGO) test $(QUIET) -p emulator --lib differential_corpus
 	@test -x $(TARGET)/differential/bin/python || { python3 -m venv $(TARGET)/differential && \
 		$(TARGET)/differential/bin/pip install --quiet --require-hashes --only-binary=:all: -r scripts/emulator-differential.txt; }
 	@$(TARGET)/differential/bin/python -W ignore scripts/emulator-differential.py $(TARGET)/models.jsonl

@@ -1,7 +1,6 @@
 //! Embeds the compact resource schemas when `make generate` has written them, and the data files about services.
 //!
-//! Without them the crate still builds, so that it can be worked on with `--schemas`; what is missing is said here and
-//! again, as an error with the next step, when somebody starts an emulator without naming schemas.
+//! Without the schemas the crate builds with a warning, and the emulator then requires `--schemas`.
 
 use std::path::Path;
 

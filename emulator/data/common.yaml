@@ -1,6 +1,7 @@
-# What holds for every type.
+# Data that applies to every type.
 reason: >-
-  A value of this name belongs to a resource of another service, whose ids and ARNs have this form in that service's reference. A delete fails while a property of this name has this value, or is a list with this element.
+  `values` has the documented formats of references to other services' resources.
+  `protection` lists the property values and list elements that prevent deletion.
 protection:
   - { property: DeletionProtection, is: true }
   - { property: DeletionProtection, is: ACTIVE }

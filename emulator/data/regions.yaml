@@ -1,6 +1,6 @@
-# What differs by region. A region that is not named has three zones and is in no table.
+# Regional data. An unlisted region has three zones and no table entries.
 regions:
-  reason: "Every region that there is, which requests for regions and public parameters list."
+  reason: "The regions that DescribeRegions and the public SSM parameters list."
   link: https://docs.aws.amazon.com/global-infrastructure/latest/regions/aws-regions.html
   entries:
     - af-south-1
@@ -42,7 +42,7 @@ regions:
     - us-west-1
     - us-west-2
 zones:
-  reason: "Zones of a region by letter, with the numbers of their ids. Letters and numbers were joined by account in old regions; here they are joined in this order for every account."
+  reason: "Zone letters and the numbers in their IDs. AWS maps them per account in older regions; the emulator uses this mapping for every account."
   link: https://docs.aws.amazon.com/global-infrastructure/latest/regions/aws-availability-zones.html
   entries:
     ap-northeast-1: { letters: acd, numbers: [4, 1, 2] }
@@ -121,12 +121,12 @@ tables:
       us-west-1: Z24FKFUX50B4VW
       us-west-2: Z18D5FSROUN65G
   internal-domain:
-    reason: "Private names of instances in the oldest region have a domain of their own."
+    reason: "Private names of instances in the oldest region have a different domain."
     link: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/hostname-types.html
     entries:
       us-east-1: ec2.internal
   public-domain:
-    reason: "Public names of instances in the oldest region have a domain of their own."
+    reason: "Public names of instances in the oldest region have a different domain."
     link: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/hostname-types.html
     entries:
       us-east-1: compute-1.amazonaws.com

@@ -1,8 +1,8 @@
-# Public parameters: names under /aws/service that every account can read. `*` stands for one part of a name.
+# Public parameters: names under /aws/service that every account can read. `*` matches one path segment.
 # Names from the user guides of EC2 (find an AMI), ECS (retrieve ECS-optimized AMI metadata), EKS (retrieve recommended
 # AMI IDs), Bottlerocket and Systems Manager (calling public parameters).
 #
-# Names whose value is the id of an image.
+# Parameters whose value is an AMI ID.
 images:
   - /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-6.1-arm64
   - /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-6.1-x86_64
@@ -19,7 +19,7 @@ images:
   - /aws/service/bottlerocket/*/*/latest/image_id
   - /aws/service/canonical/ubuntu/server/*/stable/current/amd64/hvm/*/ami-id
   - /aws/service/canonical/ubuntu/server/*/stable/current/arm64/hvm/*/ami-id
-# Names under which `recommended` is a text of JSON with the id of an image, and `recommended/image_id` that id.
+# Paths under which `recommended` is a JSON document with an AMI ID, and `recommended/image_id` is that ID.
 recommended:
   - /aws/service/ecs/optimized-ami/amazon-linux-2
   - /aws/service/ecs/optimized-ami/amazon-linux-2/arm64

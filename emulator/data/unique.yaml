@@ -1,4 +1,4 @@
-# Exceptions to the rule that a create-only name is unique within its parent (src/realistic/unique.rs).
+# Exceptions to the rule that a create-only name is unique within its parent (src/config/service_data/unique_keys.rs).
 # Recordings of single resources cannot show uniqueness: this file is model-written from general knowledge of the AWS APIs
 # and has not been checked against a live account.
 

@@ -1,13 +1,13 @@
-//! Values that look random and depend on nothing but what they were made for.
+//! Deterministic pseudorandom values and content digests.
+//!
+//! The strings that callers pass as keys determine seeded output. Changing one changes generated identifiers.
 
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 use sha2::Sha256;
 
-use crate::codec::hex;
-
-/// A deterministic source of characters: the same key gives the same sequence.
+/// A pseudorandom generator. The same key produces the same sequence.
 #[derive(Debug, Clone)]
 pub(crate) struct Entropy {
     key: [u8; 32],
@@ -23,19 +23,19 @@ const HEX: &[u8] = b"0123456789abcdef";
 const DIGITS: &[u8] = b"0123456789";
 
 impl Entropy {
-    /// A source for what the parts together name.
+    /// Creates a generator keyed by `parts`.
     pub(crate) fn new(parts: &[&str]) -> Entropy {
         Entropy { key: sha256(parts), block: [0; 32], used: 32, round: 0 }
     }
 
-    /// A source for something within what this one is for.
+    /// Derives an independent generator for a sub-key.
     pub(crate) fn within(&self, path: &str) -> Entropy {
-        Entropy::new(&[&hex::encode(&self.key), path])
+        Entropy::new(&[&hex::encode(self.key), path])
     }
 
     fn byte(&mut self) -> u8 {
         if self.used >= self.block.len() {
-            self.block = sha256(&[&hex::encode(&self.key), &self.round.to_string()]);
+            self.block = sha256(&[&hex::encode(self.key), &self.round.to_string()]);
             self.round += 1;
             self.used = 0;
         }
@@ -44,7 +44,7 @@ impl Entropy {
         byte
     }
 
-    /// A number below `limit`, which may be at most 65,536; 0 when `limit` is 0.
+    /// Returns a number below `limit` (at most 65,536), or 0 if `limit` is 0.
     pub(crate) fn below(&mut self, limit: usize) -> usize {
         let wide = usize::from(self.byte()) << 8 | usize::from(self.byte());
         wide.checked_rem(limit).unwrap_or_default()
@@ -83,32 +83,32 @@ impl Entropy {
         text
     }
 
-    /// Whether something of this probability happens; never at 0 or below, always at 1 or above.
+    /// Returns true with the given probability.
     pub(crate) fn chance(&mut self, probability: f64) -> bool {
-        let drawn = (0..4).fold(0u32, |drawn, _| drawn << 8 | u32::from(self.byte()));
-        f64::from(drawn) < probability * 4_294_967_296.0
+        let sample = (0..4).fold(0u32, |sample, _| sample << 8 | u32::from(self.byte()));
+        f64::from(sample) < probability * 4_294_967_296.0
     }
 
-    /// A number between `least` and `most` (both positive) from a log-normal distribution: the median is their geometric
-    /// mean, three standard deviations reach the ends, and what lies beyond is the end itself.
-    pub(crate) fn log_normal(&mut self, least: f64, most: f64) -> f64 {
-        if least <= 0.0 || most <= least {
-            return least.max(0.0);
+    /// Samples a log-normal distribution clamped to `min..=max`. The median is their geometric mean, and the bounds are
+    /// three standard deviations away.
+    pub(crate) fn log_normal(&mut self, min: f64, max: f64) -> f64 {
+        if min <= 0.0 || max <= min {
+            return min.max(0.0);
         }
-        // The sum of twelve uniform draws has nearly a normal distribution of variance one around six.
+        // The sum of twelve uniform samples is approximately normal, with mean 6 and variance 1.
         let normal = (0..12).map(|_| self.below(65_536) as f64 / 65_536.0).sum::<f64>() - 6.0;
-        let (low, high) = (least.ln(), most.ln());
-        ((low + high) / 2.0 + normal * (high - low) / 6.0).exp().clamp(least, most)
+        let (low, high) = (min.ln(), max.ln());
+        ((low + high) / 2.0 + normal * (high - low) / 6.0).exp().clamp(min, max)
     }
 
-    /// A UUID of version 4.
+    /// A version 4 UUID.
     pub(crate) fn uuid(&mut self) -> String {
         let (a, b, c, d, e) = (self.hex(8), self.hex(4), self.hex(3), self.hex(3), self.hex(12));
         format!("{a}-{b}-4{c}-a{d}-{e}")
     }
 }
 
-/// A digest that stands for content: the key type of all indexes. Written as 32 hexadecimal digits.
+/// A 128-bit content digest, the key of all indexes. Formatted as 32 hexadecimal digits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub(crate) struct Digest(pub(crate) u128);
 
@@ -119,7 +119,6 @@ impl std::fmt::Display for Digest {
 }
 
 impl Digest {
-    /// Reads what [`Display`](std::fmt::Display) writes.
     pub(crate) fn parse(text: &str) -> Option<Digest> {
         let is_hex = text.len() == 32 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
         u128::from_str_radix(text, 16).ok().filter(|_| is_hex).map(Digest)
@@ -139,20 +138,20 @@ impl<'de> Deserialize<'de> for Digest {
     }
 }
 
-/// The first half of the SHA-256 of parts; the parts are kept apart.
+/// Returns the first half of the SHA-256 of the length-prefixed parts.
 pub(crate) fn digest(parts: &[&str]) -> Digest {
     Digest(sha256(parts).iter().take(16).fold(0, |first, byte| first << 8 | u128::from(*byte)))
 }
 
-/// A digest of parts as 64 hexadecimal digits; the parts are kept apart.
-pub(crate) fn digest_text(parts: &[&str]) -> String {
-    hex::encode(&sha256(parts))
+/// Returns the SHA-256 of the length-prefixed parts in hexadecimal.
+pub(crate) fn digest_hex(parts: &[&str]) -> String {
+    hex::encode(sha256(parts))
 }
 
-/// The SHA-256 of bytes as 64 hexadecimal digits.
+/// Returns the SHA-256 of `bytes` in hexadecimal.
 pub(crate) fn digest_bytes(bytes: &[u8]) -> String {
     use sha2::Digest as _;
-    hex::encode(&Sha256::digest(bytes))
+    hex::encode(Sha256::digest(bytes))
 }
 
 fn sha256(parts: &[&str]) -> [u8; 32] {
@@ -165,10 +164,10 @@ fn sha256(parts: &[&str]) -> [u8; 32] {
     hasher.finalize().into()
 }
 
-/// A digest of the values of an additional identifier.
+/// Returns a digest of serialized JSON values.
 pub(crate) fn digest_values(values: &[Value]) -> Digest {
-    let texts: Vec<String> = values.iter().map(Value::to_string).collect();
-    digest(&texts.iter().map(String::as_str).collect::<Vec<_>>())
+    let strings: Vec<String> = values.iter().map(Value::to_string).collect();
+    digest(&strings.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 #[cfg(test)]
@@ -188,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn digests_keep_parts_apart_and_can_be_written() {
+    fn digests_separate_parts_and_round_trip() {
         assert_ne!(digest(&["a", "b"]), digest(&["ab", ""]));
         let whole = digest(&["a"]);
         assert_eq!(Digest::parse(&whole.to_string()), Some(whole));
@@ -198,15 +197,15 @@ mod tests {
     }
 
     #[test]
-    fn draws_have_their_distributions() {
+    fn samples_follow_their_distributions() {
         let mut entropy = Entropy::new(&["draws"]);
         let hits = (0..10_000).filter(|_| entropy.chance(0.02)).count();
         assert!((100..400).contains(&hits), "{hits} of 10,000 at 0.02");
         assert!(!(0..100).any(|_| entropy.chance(0.0)) && (0..100).all(|_| entropy.chance(1.0)));
-        let mut drawn: Vec<f64> = (0..1_001).map(|_| entropy.log_normal(1.0, 100.0)).collect();
-        drawn.sort_by(f64::total_cmp);
-        assert!(drawn.iter().all(|value| (1.0..=100.0).contains(value)));
-        let median = drawn.get(500).copied().unwrap_or_default();
+        let mut sample: Vec<f64> = (0..1_001).map(|_| entropy.log_normal(1.0, 100.0)).collect();
+        sample.sort_by(f64::total_cmp);
+        assert!(sample.iter().all(|value| (1.0..=100.0).contains(value)));
+        let median = sample.get(500).copied().unwrap_or_default();
         assert!((8.0..12.5).contains(&median), "median {median}, expected about 10");
         assert_eq!(entropy.log_normal(3.0, 3.0), 3.0);
     }

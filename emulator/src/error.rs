@@ -1,85 +1,86 @@
-//! Why an emulator could not be started. What a running one answers to a bad call is in `api_error`.
+//! Start-up and shutdown errors. Errors returned to API callers are in `api::error`.
 
-use serde::Serialize;
 use std::fmt;
 use std::path::PathBuf;
 
-/// Why an emulator could not be started.
+use serde::Serialize;
+
+/// An error from starting or stopping an emulator.
 #[derive(Debug, thiserror::Error)]
 pub enum EmulatorError {
-    /// This build carries no schemas and none were named.
-    #[error("this build carries no resource schemas: run `make generate` and build again, or give --schemas DIR|ZIP")]
+    /// The build has no embedded schemas and no other source was given.
+    #[error("this build has no embedded resource schemas: run `make generate` and rebuild, or pass --schemas DIR|ZIP")]
     NoSchemas,
-    /// A schema folder, archive or bundle could not be read.
+    /// A schema directory, archive or bundle could not be read.
     #[error("--schemas {path}: {reason}", path = path.display())]
     SchemaSource {
-        /// The folder, archive or file.
+        /// The directory, archive or file.
         path: PathBuf,
-        /// What went wrong with it.
+        /// The cause.
         reason: String,
     },
-    /// Two files of one root describe the same type.
-    #[error("{type_name} is described twice in {path}: {} and {}", files[0], files[1], path = path.display())]
+    /// Two files in one source define the same type.
+    #[error("{type_name} is defined twice in {path}: {} and {}", files[0], files[1], path = path.display())]
     DuplicateType {
         /// The CloudFormation type.
         type_name: String,
-        /// The root that holds both.
+        /// The source that contains both files.
         path: PathBuf,
         /// The two files.
         files: [String; 2],
     },
-    /// Schemas give warnings, and none are to be let pass.
-    #[error("the schemas are not as they should be, and --strict-schemas is on: {report}")]
+    /// The schemas have warnings and `--strict-schemas` is on.
+    #[error("the schemas have warnings and --strict-schemas is on: {report}")]
     Strict {
-        /// What was found.
+        /// The warnings.
         report: SchemaReport,
     },
-    /// A data file of the emulator itself is wrong. This is a defect of the emulator.
+    /// An embedded data file is invalid, which is a bug in the emulator.
     #[error("emulator data file {file}: {reason}; please report this")]
     Data {
         /// The name of the file under `data/`.
         file: &'static str,
-        /// What the reader found.
+        /// The parse error.
         reason: String,
     },
-    /// Something that was chosen does not exist or does not go together.
+    /// The options are invalid or inconsistent.
     #[error("{reason}")]
     Options {
-        /// What, and what would be right.
+        /// The error message.
         reason: String,
     },
-    /// The state that was kept could not be read.
-    #[error("the state cannot be read: {reason}")]
+    /// The persisted state could not be read.
+    #[error("failed to read state: {reason}")]
     State {
-        /// What the reader found.
+        /// The cause.
         reason: String,
     },
-    /// The state folder could not be written while the emulator served; what could not be kept was answered with an error.
-    #[error("the state could not be kept: {reason}")]
+    /// A write to the state directory failed. The affected calls received an error.
+    #[error("failed to persist state: {reason}")]
     Unkept {
-        /// What the storage said.
+        /// The storage error.
         reason: String,
     },
-    /// The port could not be taken.
-    #[error("cannot listen on {address}: {source}; give another --port, or 0 for a free one")]
+    /// The port could not be bound.
+    #[error("cannot listen on {address}: {source}; choose another --port, or 0 for a free one")]
     Bind {
-        /// The address asked for.
+        /// The requested address.
         address: std::net::SocketAddr,
-        /// What the system said.
+        /// The operating system error.
         #[source]
         source: std::io::Error,
     },
     /// The server threads could not be started.
     #[error("cannot start the server: {source}")]
     Runtime {
-        /// What the system said.
+        /// The operating system error.
         #[source]
         source: std::io::Error,
     },
 }
 
 impl EmulatorError {
-    /// The exit code of the command: 2 for options, 3 for the state, 4 for the port, 5 for schemas and data, 1 for anything else.
+    /// Returns the exit code: 2 for options, 3 for state, 4 for the port, 5 for schemas and data, otherwise 1.
     pub fn exit_code(&self) -> u8 {
         match self {
             EmulatorError::Options { .. } => 2,
@@ -95,19 +96,19 @@ impl EmulatorError {
     }
 }
 
-/// The outcome of reading every schema of a source.
+/// The result of checking every schema in a source.
 #[derive(Debug, Default, Clone, Serialize)]
 pub struct SchemaReport {
-    /// Types described.
+    /// The number of types.
     pub types: usize,
-    /// Types that can be created, read or not.
+    /// The number of types with a create handler.
     pub provisionable: usize,
-    /// What is wrong, one line each: files, types, pointers and patterns.
+    /// One line for each problem with a file, type, pointer or pattern.
     pub warnings: Vec<String>,
 }
 
 impl SchemaReport {
-    /// Whether nothing is wrong.
+    /// Whether there are no warnings.
     pub fn is_clean(&self) -> bool {
         self.warnings.is_empty()
     }
@@ -126,7 +127,6 @@ impl fmt::Display for SchemaReport {
     }
 }
 
-/// A number of things.
 fn counted(count: usize, thing: &str) -> String {
     format!("{count} {thing}{}", if count == 1 { "" } else { "s" })
 }

@@ -1,5 +1,4 @@
-//! What fuzzing runs: one function for each kind of input that comes from outside, each with a property beside "nothing
-//! panics and nothing takes long". Tests feed them with made-up and with recorded inputs.
+//! Fuzz targets, one for each kind of external input. Each asserts a property in addition to not panicking or hanging.
 
 use std::cell::Cell;
 use std::sync::{Arc, LazyLock};
@@ -9,9 +8,10 @@ use serde_json::{Value, json};
 use crate::admin::Admin;
 use crate::api::NAMES;
 use crate::api::scope::Scope;
+use crate::codec::json;
 use crate::config::{Options, Profile};
 use crate::engine::core::Core;
-use crate::engine::store::Gathered;
+use crate::engine::store::CallTrace;
 use crate::faults::Rule;
 use crate::model::synthesize::sample::Size;
 use crate::model::{identifier, patch};
@@ -20,7 +20,7 @@ use crate::operations::Call;
 use crate::schema::ResourceType;
 use crate::schema::library::SchemaSource;
 
-/// A type with a bit of everything.
+/// A schema that uses every property class.
 static SCHEMA: LazyLock<Value> = LazyLock::new(|| {
     let text = json!({"type": "string", "maxLength": 64});
     json!({
@@ -44,63 +44,63 @@ fn resource() -> ResourceType {
     ResourceType::new("Test::Fuzz::Thing".to_owned(), SCHEMA.clone())
 }
 
-/// An emulator that serves one type; `None` when a schema cannot be served, which is an answer too.
+/// Creates an emulator for one schema, or returns `None` if the schema is rejected.
 fn core(schema: String) -> Option<Core> {
     Core::new(&SchemaSource::Texts(vec![schema]), Options::default()).ok()
 }
 
 fn call(core: &Core, operation: &str, body: &Value) -> Result<Value, String> {
     let scope = Scope::new("123456789012", "eu-west-1");
-    let (gathered, wire) = (Gathered::default(), Cell::new(None));
+    let (trace, fault) = (CallTrace::default(), Cell::new(None));
     let principal = "arn:aws:iam::123456789012:root";
-    let call = Call { core, scope: &scope, operation, gathered: &gathered, principal, wire: &wire };
+    let call = Call { core, scope: &scope, operation, trace: &trace, principal, fault: &fault };
     operations::call(&call, body).map_err(|error| error.to_string())
 }
 
-/// A request body for every operation: each is answered, refusals with a text.
+/// Sends a body to every operation. Each must return an object or an error message.
 pub fn request_body(text: &str) {
     let Some(core) = core(SCHEMA.to_string()) else { return };
-    let Ok(body) = crate::codec::json::parse(text) else { return };
+    let Ok(body) = json::parse(text) else { return };
     for operation in NAMES {
         match call(&core, operation, &body) {
-            Ok(answer) => assert!(answer.is_object(), "{operation} answers with an object"),
-            Err(error) => assert!(!error.is_empty(), "{operation} says why"),
+            Ok(response) => assert!(response.is_object(), "{operation} must return an object"),
+            Err(error) => assert!(!error.is_empty(), "{operation} must return an error message"),
         }
     }
-    // Whatever was made can be found again.
+    // Every created resource must be readable.
     let txn = core.txn();
-    let made: Vec<String> =
-        txn.shelves().flat_map(|(_, shelf)| shelf.map(|resource| resource.identifier.to_string())).collect();
+    let created: Vec<String> =
+        txn.tables().flat_map(|(_, table)| table.map(|resource| resource.identifier.to_string())).collect();
     drop(txn);
-    for identifier in made {
-        let asked = json!({"TypeName": "Test::Fuzz::Thing", "Identifier": identifier});
-        let found = call(&core, "GetResource", &asked);
-        // Texts that no member of a request may have are the only ones that cannot be asked for.
+    for identifier in created {
+        let request = json!({"TypeName": "Test::Fuzz::Thing", "Identifier": identifier});
+        let found = call(&core, "GetResource", &request);
+        // The only exception is an identifier that violates the request constraints.
         assert!(found.as_ref().err().is_none_or(|error| error.starts_with("ValidationException")), "{found:?}");
     }
 }
 
-/// A patch document on a model: it applies or says why not; one of replacements applied again changes nothing.
+/// Applies a patch document. It must succeed or return an error, and top-level replacements must be idempotent.
 pub fn patch_document(text: &str) {
     let model = json!({"Name": "n", "Count": 1, "List": [{"Key": "a"}, {"Key": "b"}], "Free": {"a": {"b": null}}});
     match patch::apply(text, &model) {
         Err(reason) => assert!(reason.starts_with("Invalid patch update: "), "{reason}"),
         Ok(patched) => {
-            let operations = crate::codec::json::parse(text).unwrap_or_default();
+            let operations = json::parse(text).unwrap_or_default();
             let is_replacement = |operation: &Value| {
                 let path = operation.get("path").and_then(Value::as_str).unwrap_or_default();
                 operation.get("op").and_then(Value::as_str) == Some("replace") && patch::steps(path).len() == 1
             };
             if operations.as_array().is_some_and(|operations| operations.iter().all(is_replacement)) {
-                assert_eq!(patch::apply(text, &patched).as_ref(), Ok(&patched), "replacing again changes nothing");
+                assert_eq!(patch::apply(text, &patched).as_ref(), Ok(&patched), "replacements must be idempotent");
             }
         }
     }
-    let mut shown = crate::codec::json::parse(text).unwrap_or_default();
-    crate::model::mask::document(Some(&resource()), &mut shown);
+    let mut masked = json::parse(text).unwrap_or_default();
+    crate::model::mask::document(Some(&resource()), &mut masked);
 }
 
-/// An identifier: it is understood or refused; the text of a model's identifier leads back to the same text.
+/// Parses an identifier. An identifier built from a model must round-trip.
 pub fn identifier(text: &str) {
     let resource = resource();
     let known = |_: &str| Some(json!({"Name": "n", "Part": text}));
@@ -108,10 +108,10 @@ pub fn identifier(text: &str) {
         assert!(!reason.is_empty());
     }
     let model = json!({"Name": text, "Part": text});
-    if let Some(own) = identifier::of_model(&resource, &model) {
+    if let Some(own) = identifier::from_model(&resource, &model) {
         let parsed = identifier::parse(&resource, &own, |known| (known == own).then(|| model.clone()));
-        let is_own = matches!(&parsed, Ok(identifier::Asked::Primary(found)) if *found == own);
-        // An identifier that looks like JSON or has the separator in it is ambiguous by design.
+        let is_own = matches!(&parsed, Ok(identifier::ParsedIdentifier::Primary(found)) if *found == own);
+        // An identifier that looks like JSON or contains the separator is inherently ambiguous.
         assert!(
             is_own || own.trim_start().starts_with('{') || text.contains('|') || text.is_empty(),
             "{own}: {parsed:?}"
@@ -119,7 +119,7 @@ pub fn identifier(text: &str) {
     }
 }
 
-/// A schema file: it is served or left out, and what it describes can be asked for.
+/// Loads a schema file and, if it is accepted, calls the resource operations on its type.
 pub fn schema_file(text: &str) {
     let Some(core) = core(text.to_owned()).map(Arc::new) else { return };
     let names: Vec<String> = core.library().type_names().map(str::to_owned).collect();
@@ -134,18 +134,18 @@ pub fn schema_file(text: &str) {
     }
 }
 
-/// A log to replay: rules or a reason.
+/// Converts a call log to rules, which must round-trip through JSON.
 pub fn log_file(text: &str) {
-    let entries: Vec<Value> = text.lines().filter_map(|line| crate::codec::json::parse(line).ok()).collect();
-    if let Ok(rules) = crate::faults::replay::of_log(&entries) {
+    let entries: Vec<Value> = text.lines().filter_map(|line| json::parse(line).ok()).collect();
+    if let Ok(rules) = crate::faults::replay::rules_from_log(&entries) {
         for rule in rules {
             let text = serde_json::to_string(&rule).unwrap_or_default();
-            assert_eq!(Rule::read(&text).ok(), Some(vec![rule]), "rules are read as they are written");
+            assert_eq!(Rule::read(&text).ok(), Some(vec![rule]), "rules must round-trip");
         }
     }
 }
 
-/// A profile or a rule: it is read or refused with its place; what is read is written and read again.
+/// Parses a profile or rule. Errors must have a position, and parsed rules must round-trip.
 pub fn profile_file(text: &str) {
     if let Err(error) = Profile::parse("profile", text) {
         assert!(error.to_string().starts_with("profile:"), "{error}");

@@ -1,9 +1,9 @@
-//! A local AWS Cloud Control, driven by the resource schemas.
+//! An AWS Cloud Control emulator, driven by the resource schemas.
 //!
 //! ```no_run
 //! # async fn example() -> Result<(), emulator::EmulatorError> {
 //! let emulator = emulator::Emulator::builder().seed(7).start().await?;
-//! // AWS_ENDPOINT_URL, any credentials:
+//! // Use this as AWS_ENDPOINT_URL, with any credentials.
 //! let endpoint = emulator.url();
 //! # Ok(())
 //! # }
@@ -23,6 +23,7 @@
 //! | `wire` | HTTP bodies, responses, callers and signatures |
 //! | `operations`, `services`, `admin` | Cloud Control, the companion services, the admin API |
 //! | `server`, `fuzz` | listeners and routing; fuzz targets |
+//! | `released` | aliases for renamed public items |
 //! | `cli` | the command line, part of the binary only |
 //!
 //! Type-specific Cloud Control behavior is data in `data/`, where each entry states its reason.
@@ -39,33 +40,36 @@ pub mod faults;
 pub mod fuzz;
 mod model;
 mod operations;
+mod released;
 mod schema;
 mod server;
 mod services;
 mod wire;
 
-pub use admin::{
-    Admin, AdminError, CallView, Check, Drifted, Drive, Imported, Place, RequestView, ResourceView, RuleView, Which,
-    WhichCalls, WhichRequests,
+pub use self::admin::{
+    Admin, AdminError, CallFilter, CallView, Check, DriftChange, Imported, RequestAction, RequestFilter, RequestView,
+    ResourceFilter, ResourceLocation, ResourceView, RuleView,
 };
-pub use api::error::{ApiError, Code};
-pub use api::handler_error::HandlerErrorCode;
-pub use clock::Clock;
-pub use config::function_rule::{CfnResponse, CfnStatus, FunctionAction, FunctionError, FunctionRule};
-pub use config::json_schemas::json_schemas;
-pub use config::service_data::file::Latencies;
-pub use config::{
-    AdminAccess, Auth, Coerce, Conditional, Credential, Credentials, Defaults, Denial, Detail, Durability, FirstStatus,
-    LogLimit, Nulls, OnReadOnly, Options, Profile, ProfileError, References, RetryAfter, SWITCHES, Switch, Switches,
-    Throttle, TlsFiles, Told, Unprovisionable,
+pub use self::api::error::{ApiError, Code};
+pub use self::api::handler_error::HandlerErrorCode;
+pub use self::clock::Clock;
+pub use self::config::function_rule::{CfnResponse, CfnStatus, FunctionAction, FunctionError, FunctionRule};
+pub use self::config::json_schemas::json_schemas;
+pub use self::config::service_data::file::Latencies;
+pub use self::config::{
+    AdminAccess, Auth, Coerce, Conditional, ConflictReporting, Credential, Credentials, Defaults, Denial, Detail,
+    Durability, FirstStatus, LogLimit, Nulls, OnReadOnly, Options, Profile, ProfileError, References, RetryAfter,
+    SWITCHES, Switch, Switches, Throttle, TlsFiles, Unprovisionable,
 };
-pub use engine::bus::{Change, Subscription, What};
-pub use engine::store::Cause;
-pub use engine::store::token::Token;
-pub use error::{EmulatorError, SchemaReport};
-pub use faults::action::Class;
-pub use faults::{Action, Glob, Operations, Per, Rule, RuleId, Selector, Span};
-pub use model::synthesize::sample::Size;
-pub use schema::library::SchemaSource;
-pub use schema::report::{TypeReport, check_schemas};
-pub use server::{Emulator, EmulatorBuilder};
+pub use self::engine::bus::{Change, ResourceChange, Subscription};
+pub use self::engine::store::Cause;
+pub use self::engine::store::token::Token;
+pub use self::error::{EmulatorError, SchemaReport};
+pub use self::faults::action::Class;
+pub use self::faults::{Action, Glob, Operations, Per, Rule, RuleId, Selector, Span};
+pub use self::model::synthesize::sample::Size;
+#[doc(hidden)]
+pub use self::released::*;
+pub use self::schema::library::SchemaSource;
+pub use self::schema::report::{TypeReport, check_schemas};
+pub use self::server::{Emulator, EmulatorBuilder};

@@ -1,4 +1,4 @@
-//! `cloudcontrol-emulator`: flags and environment in, one ready line out, then serving until SIGTERM.
+//! The `cloudcontrol-emulator` binary.
 
 mod cli;
 

@@ -1,12 +1,9 @@
-//! Inputs that nobody would write on purpose, made from pieces of those that somebody would. A number of them by default;
-//! `EMULATOR_FUZZ_SECONDS` makes each kind go on for that long. What ever went wrong stands in `HOSTILE` and is always
-//! run.
+//! Fuzzes each input format with mutations of plausible documents.
+//!
+//! `EMULATOR_FUZZ_SECONDS` runs each target for that long instead of a fixed number of cases. The regression inputs in
+//! `HOSTILE` always run.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::disallowed_methods,
-    reason = "a test stops at the first surprise, and only a variable reaches it"
-)]
+#![allow(clippy::unwrap_used, clippy::disallowed_methods, reason = "tests may panic")]
 
 use emulator::fuzz;
 use proptest::prelude::*;
@@ -14,11 +11,11 @@ use proptest::test_runner::{Config, TestRunner};
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
 
-/// Inputs of a kind by default.
+/// The default number of cases per target.
 const CASES: u32 = 400;
 
-/// The longest that one input may take, on a slow and busy machine.
-const LONGEST: Duration = Duration::from_secs(20);
+/// The limit for one input, generous enough for a busy machine.
+const INPUT_TIMEOUT: Duration = Duration::from_secs(20);
 
 const HOSTILE: &[&str] = &[
     "",
@@ -43,7 +40,7 @@ const HOSTILE: &[&str] = &[
     "a: &a [*a]",
 ];
 
-/// Names and texts that mean something somewhere.
+/// Generates keywords and values of the input formats.
 fn word() -> impl Strategy<Value = String> {
     let words = [
         "TypeName",
@@ -131,13 +128,13 @@ fn document() -> impl Strategy<Value = Value> {
             proptest::collection::vec(inner.clone(), 0..5).prop_map(Value::from),
             proptest::collection::vec((word(), inner.clone()), 0..6)
                 .prop_map(|pairs| Value::Object(pairs.into_iter().collect())),
-            // A document in a text, as requests have them.
+            // Requests embed documents as strings.
             inner.prop_map(|value| Value::from(value.to_string())),
         ]
     })
 }
 
-/// A document as text, now and then with something missing or added.
+/// Serializes documents, occasionally corrupting them.
 fn text(documents: impl Strategy<Value = Value>) -> impl Strategy<Value = String> {
     (documents, any::<prop::sample::Index>(), 0..8_u8, any::<char>()).prop_map(|(document, at, what, other)| {
         let mut characters: Vec<char> = document.to_string().chars().collect();
@@ -152,7 +149,7 @@ fn text(documents: impl Strategy<Value = Value>) -> impl Strategy<Value = String
     })
 }
 
-/// An object with what a kind of input needs, and whatever else.
+/// Generates objects with the required fields plus random ones.
 fn with(required: Value) -> impl Strategy<Value = Value> {
     proptest::collection::vec((word(), document()), 0..6).prop_map(move |pairs| {
         let mut object = required.clone();
@@ -165,13 +162,13 @@ fn run(body: fn(&str), inputs: impl Strategy<Value = String>) {
     let check = |text: &str| {
         let began = Instant::now();
         body(text);
-        assert!(began.elapsed() < LONGEST, "{text} takes too long");
+        assert!(began.elapsed() < INPUT_TIMEOUT, "{text} exceeds the step limit");
     };
     HOSTILE.iter().for_each(|text| check(text));
     let seconds =
         std::env::var("EMULATOR_FUZZ_SECONDS").ok().and_then(|seconds| seconds.parse().ok()).map(Duration::from_secs);
     let config = Config { cases: CASES, failure_persistence: None, ..Config::default() };
-    // The default run is the same every time; the long ones are not.
+    // Only the default run is deterministic.
     let mut runner = match seconds {
         None => TestRunner::new_with_rng(
             config,
@@ -194,24 +191,24 @@ fn run(body: fn(&str), inputs: impl Strategy<Value = String>) {
 }
 
 #[test]
-fn no_request_body_ends_the_emulator() {
+fn request_bodies_never_panic() {
     let thing = json!({"TypeName": "Test::Fuzz::Thing", "DesiredState": "{\"Name\":\"a\",\"Part\":\"b\"}", "Identifier": "a|b", "PatchDocument": "[]", "RequestToken": "t"});
     run(fuzz::request_body, text(with(thing)));
 }
 
 #[test]
-fn no_patch_ends_the_emulator() {
+fn patches_never_panic() {
     let operation = with(json!({"op": "replace", "path": "/Name", "value": 1}));
     run(fuzz::patch_document, text(proptest::collection::vec(operation, 0..6).prop_map(Value::from)));
 }
 
 #[test]
-fn no_identifier_ends_the_emulator() {
+fn identifiers_never_panic() {
     run(fuzz::identifier, prop_oneof![text(document()), "[ -~]{0,20}", "\\PC{0,20}"]);
 }
 
 #[test]
-fn no_schema_ends_the_emulator() {
+fn schemas_never_panic() {
     let schema = json!({
         "typeName": "Test::Fuzz::Thing", "properties": {"Name": {"type": "string"}}, "primaryIdentifier": ["/properties/Name"],
         "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}, "list": {}},
@@ -224,13 +221,13 @@ fn no_schema_ends_the_emulator() {
 }
 
 #[test]
-fn no_log_ends_the_emulator() {
+fn replay_logs_never_panic() {
     let decision = json!([{"rule": "r", "subject": "s", "occurrence": 1, "then": {"fail": {"code": "NotStabilized"}}}]);
     run(fuzz::log_file, text(with(json!({"operation": "CreateResource", "decisions": decision}))));
 }
 
 #[test]
-fn no_profile_ends_the_emulator() {
+fn profiles_never_panic() {
     let rule = json!({"when": {"operation": "create"}, "then": {"throttle": {}}});
     run(fuzz::profile_file, text(prop_oneof![with(rule.clone()), with(json!({"rules": [rule]}))]));
 }

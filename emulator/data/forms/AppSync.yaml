@@ -2,7 +2,7 @@
 namespace: AppSync
 types:
   GraphQLApi:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-appsync-graphqlapi.html
     defaults:
       - { path: /properties/IntrospectionConfig, value: "ENABLED" }

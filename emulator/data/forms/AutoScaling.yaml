@@ -2,7 +2,7 @@
 namespace: AutoScaling
 types:
   AutoScalingGroup:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-autoscaling-autoscalinggroup.html
     defaults:
       - { path: /properties/Cooldown, value: "300" }

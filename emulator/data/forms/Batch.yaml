@@ -2,12 +2,12 @@
 namespace: Batch
 types:
   ComputeEnvironment:
-    reason: "Reads show the form that the service keeps."
+    reason: "Reads return the normalized value."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-batch-computeenvironment.html
     normalize:
       - { path: /properties/Type, to: upper }
   JobDefinition:
-    reason: "Reads show the form that the service keeps."
+    reason: "Reads return the normalized value."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-batch-jobdefinition.html
     normalize:
       - { path: /properties/Type, to: lower }

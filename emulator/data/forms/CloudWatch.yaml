@@ -2,7 +2,7 @@
 namespace: CloudWatch
 types:
   Alarm:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudwatch-alarm.html
     defaults:
       - { path: /properties/TreatMissingData, value: "missing" }

@@ -2,7 +2,7 @@
 namespace: Cognito
 types:
   UserPool:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cognito-userpool.html
     defaults:
       - { path: /properties/UserPoolTier, value: "ESSENTIALS" }

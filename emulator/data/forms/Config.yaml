@@ -2,7 +2,7 @@
 namespace: Config
 types:
   ConfigRule:
-    reason: "Reads show the form that the service keeps."
+    reason: "Reads return the normalized value."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-config-configrule.html
     normalize:
       - { path: /properties/InputParameters, to: json-object }

@@ -2,7 +2,7 @@
 namespace: DocDB
 types:
   GlobalCluster:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-docdb-globalcluster.html
     normalize:
       - { path: /properties/GlobalClusterIdentifier, to: lower }

@@ -2,7 +2,7 @@
 namespace: DynamoDB
 types:
   Table:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-dynamodb-table.html
     defaults:
       - { path: /properties/BillingMode, value: "PROVISIONED" }

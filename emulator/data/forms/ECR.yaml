@@ -2,7 +2,7 @@
 namespace: ECR
 types:
   Repository:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-ecr-repository.html
     defaults:
       - { path: /properties/ImageTagMutability, value: "MUTABLE" }

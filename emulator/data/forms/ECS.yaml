@@ -2,7 +2,7 @@
 namespace: ECS
 types:
   TaskDefinition:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-ecs-taskdefinition.html
     defaults:
       - { path: /properties/NetworkMode, value: "bridge", when: { path: /properties/RequiresCompatibilities, absent: true } }

@@ -2,7 +2,7 @@
 namespace: EFS
 types:
   FileSystem:
-    reason: "The type's documentation states what holds when a property is left out. Keys are kept by their ARN."
+    reason: "The type's documentation states the defaults. KMS keys are stored as ARNs."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-efs-filesystem.html
     defaults:
       - { path: /properties/PerformanceMode, value: "generalPurpose" }

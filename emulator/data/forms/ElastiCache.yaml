@@ -2,12 +2,12 @@
 namespace: ElastiCache
 types:
   CacheCluster:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-elasticache-cachecluster.html
     normalize:
       - { path: /properties/ClusterName, to: lower }
   ReplicationGroup:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-elasticache-replicationgroup.html
     normalize:
       - { path: /properties/ReplicationGroupId, to: lower }

@@ -2,14 +2,14 @@
 namespace: ElasticLoadBalancingV2
 types:
   LoadBalancer:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-elasticloadbalancingv2-loadbalancer.html
     defaults:
       - { path: /properties/Type, value: "application" }
       - { path: /properties/Scheme, value: "internet-facing", when: { path: /properties/Type, is: "application" } }
       - { path: /properties/Scheme, value: "internet-facing", when: { path: /properties/Type, is: "network" } }
   TargetGroup:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-elasticloadbalancingv2-targetgroup.html
     defaults:
       - { path: /properties/TargetType, value: "instance" }

@@ -2,12 +2,12 @@
 namespace: Events
 types:
   ApiDestination:
-    reason: "Reads show a rate of 300 that nobody sent."
+    reason: "Reads return a default rate of 300."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-events-apidestination.html
     defaults:
       - { path: /properties/InvocationRateLimitPerSecond, value: 300 }
   Rule:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-events-rule.html
     defaults:
       - { path: /properties/EventBusName, value: "default" }

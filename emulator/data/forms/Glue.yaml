@@ -2,7 +2,7 @@
 namespace: Glue
 types:
   Job:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-glue-job.html
     defaults:
       - { path: /properties/Timeout, value: 2880, when: { path: /properties/Command/Name, is: "glueetl" } }

@@ -2,7 +2,7 @@
 namespace: GuardDuty
 types:
   Detector:
-    reason: "Reads show a frequency that nobody sent."
+    reason: "Reads return a default frequency."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-guardduty-detector.html
     defaults:
       - { path: /properties/FindingPublishingFrequency, value: "SIX_HOURS" }

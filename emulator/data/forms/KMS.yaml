@@ -2,7 +2,7 @@
 namespace: KMS
 types:
   Key:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-kms-key.html
     defaults:
       - { path: /properties/Enabled, value: true }

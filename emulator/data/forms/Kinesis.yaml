@@ -2,7 +2,7 @@
 namespace: Kinesis
 types:
   Stream:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-kinesis-stream.html
     defaults:
       - { path: /properties/RetentionPeriodHours, value: 24 }

@@ -2,7 +2,7 @@
 namespace: RDS
 types:
   DBCluster:
-    reason: "The service keeps names in lower case, as reads show. The type's documentation states what holds when a property is left out. Keys are kept by their ARN."
+    reason: "The service stores names in lowercase, as reads show. The type's documentation states the defaults. KMS keys are stored as ARNs."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-dbcluster.html
     defaults:
       - { path: /properties/DeletionProtection, value: false }
@@ -14,12 +14,12 @@ types:
       - { path: /properties/DBClusterIdentifier, to: lower }
       - { path: /properties/KmsKeyId, to: key-arn }
   DBClusterParameterGroup:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-dbclusterparametergroup.html
     normalize:
       - { path: /properties/DBClusterParameterGroupName, to: lower }
   DBInstance:
-    reason: "The service keeps names in lower case, as reads show. The type's documentation states what holds when a property is left out. Keys are kept by their ARN."
+    reason: "The service stores names in lowercase, as reads show. The type's documentation states the defaults. KMS keys are stored as ARNs."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-dbinstance.html
     defaults:
       - { path: /properties/BackupRetentionPeriod, value: 1, when: { path: /properties/DBClusterIdentifier, absent: true } }
@@ -46,42 +46,42 @@ types:
       - { path: /properties/DBInstanceIdentifier, to: lower }
       - { path: /properties/KmsKeyId, to: key-arn }
   DBParameterGroup:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-dbparametergroup.html
     normalize:
       - { path: /properties/DBParameterGroupName, to: lower }
   DBProxy:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-dbproxy.html
     normalize:
       - { path: /properties/DBProxyName, to: lower }
   DBProxyEndpoint:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-dbproxyendpoint.html
     normalize:
       - { path: /properties/DBProxyEndpointName, to: lower }
   DBShardGroup:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-dbshardgroup.html
     normalize:
       - { path: /properties/DBShardGroupIdentifier, to: lower }
   DBSubnetGroup:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-dbsubnetgroup.html
     normalize:
       - { path: /properties/DBSubnetGroupName, to: lower }
   EventSubscription:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-eventsubscription.html
     normalize:
       - { path: /properties/SubscriptionName, to: lower }
   GlobalCluster:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-globalcluster.html
     normalize:
       - { path: /properties/GlobalClusterIdentifier, to: lower }
   OptionGroup:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-rds-optiongroup.html
     normalize:
       - { path: /properties/OptionGroupName, to: lower }

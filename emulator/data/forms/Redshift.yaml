@@ -2,12 +2,12 @@
 namespace: Redshift
 types:
   Cluster:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-redshift-cluster.html
     normalize:
       - { path: /properties/ClusterIdentifier, to: lower }
   ClusterParameterGroup:
-    reason: "The service keeps names in lower case, as reads show."
+    reason: "The service stores names in lowercase, as reads show."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-redshift-clusterparametergroup.html
     normalize:
       - { path: /properties/ParameterGroupName, to: lower }

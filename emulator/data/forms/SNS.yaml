@@ -2,7 +2,7 @@
 namespace: SNS
 types:
   Topic:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-sns-topic.html
     defaults:
       - { path: /properties/TracingConfig, value: "PassThrough" }

@@ -2,7 +2,7 @@
 namespace: SQS
 types:
   Queue:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-sqs-queue.html
     defaults:
       - { path: /properties/DelaySeconds, value: 0 }

@@ -2,7 +2,7 @@
 namespace: Scheduler
 types:
   Schedule:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-scheduler-schedule.html
     defaults:
       - { path: /properties/GroupName, value: "default" }

@@ -2,7 +2,7 @@
 namespace: StepFunctions
 types:
   StateMachine:
-    reason: "The type's documentation states what holds when a property is left out."
+    reason: "The type's documentation states the defaults."
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-stepfunctions-statemachine.html
     defaults:
       - { path: /properties/StateMachineType, value: "STANDARD" }

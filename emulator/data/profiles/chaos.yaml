@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../docs/emulator/schemas/profile.schema.json
-# Everything goes wrong now and then, by seed and content: the same program meets the same trouble.
+# Occasional faults, determined by the seed and call content, so that runs are reproducible.
 extends: fast
 switches: { system-tags: on }
 rules:
@@ -15,7 +15,7 @@ rules:
   - id: chaos-service-error
     when: { operation: [create, update, delete], probability: 0.01 }
     then: { fail: { code: ServiceInternalError, service: true } }
-  # Of the emulator's time, which is not scaled: clients meet it although operations are fast.
+  # This duration is not scaled, so clients observe it although operations are fast.
   - id: chaos-not-found
     when: { operation: create, probability: 0.03 }
     then: { not-found-after-create: { for: 2s } }

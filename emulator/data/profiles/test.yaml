@@ -1,4 +1,4 @@
 # yaml-language-server: $schema=../../../docs/emulator/schemas/profile.schema.json
-# No waiting: the first look at a request shows it running, the second finished.
+# No waiting: a request is in progress on the first poll and finished on the second.
 time-scale: 0
 looks: 2

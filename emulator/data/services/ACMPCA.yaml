@@ -1,5 +1,5 @@
 namespace: ACMPCA
 arn: acm-pca
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   CertificateAuthority: "arn:{partition}:acm-pca:{region}:{account}:certificate-authority/{CertificateAuthorityId}"

@@ -1,6 +1,6 @@
 namespace: ApiGateway
 arn: apigateway
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Account: "arn:{partition}:apigateway:{region}::/account/{ApiGatewayAccountId}"
   ApiKey: "arn:{partition}:apigateway:{region}::/apikeys/{ApiKeyId}"
@@ -12,23 +12,23 @@ arns: # the service authorization reference
   VpcLink: "arn:{partition}:apigateway:{region}::/vpclinks/{VpcLinkId}"
 types:
   ApiKey:
-    reason: "Key ids have ten lower-case letters and digits (API Gateway API reference)."
+    reason: "Key ids have ten lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/APIKeyId: "{lower:10}"
   Authorizer:
-    reason: "Ids of parts of an API have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/AuthorizerId: "{lower:6}"
   ClientCertificate:
-    reason: "Certificate ids have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Certificate ids have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/ClientCertificateId: "{lower:6}"
   Deployment:
-    reason: "Ids of parts of an API have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/DeploymentId: "{lower:6}"
   DocumentationPart:
-    reason: "Ids of parts of an API have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/DocumentationPartId: "{lower:6}"
   DomainName:
@@ -46,23 +46,23 @@ types:
         - { value: "Z2FDTNDATAQYW2", when: { path: /properties/EndpointConfiguration/Types, is: [[EDGE]] } }
         - { value: "Z2FDTNDATAQYW2", when: { path: /properties/EndpointConfiguration, absent: true } }
   RequestValidator:
-    reason: "Ids of parts of an API have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/RequestValidatorId: "{lower:6}"
   Resource:
-    reason: "Ids of parts of an API have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/ResourceId: "{lower:6}"
   RestApi:
-    reason: "API ids have ten lower-case letters and digits."
+    reason: "API ids have ten lowercase letters and digits."
     values:
       /properties/RestApiId: "{lower:10}"
       /properties/RootResourceId: "{lower:10}"
   UsagePlan:
-    reason: "Plan ids have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Plan ids have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/Id: "{lower:6}"
   VpcLink:
-    reason: "Link ids have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Link ids have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/VpcLinkId: "{lower:6}"

@@ -1,6 +1,6 @@
 namespace: ApiGatewayV2
 arn: apigateway
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Api: "arn:{partition}:apigateway:{region}::/apis/{ApiId}"
   DomainName: "arn:{partition}:apigateway:{region}::/domainnames/{DomainName}"
@@ -8,7 +8,7 @@ arns: # the service authorization reference
   VpcLink: "arn:{partition}:apigateway:{region}::/vpclinks/{VpcLinkId}"
 types:
   Api:
-    reason: "API ids have ten lower-case letters and digits; endpoints of web socket APIs begin with wss."
+    reason: "API ids have ten lowercase letters and digits; endpoints of web socket APIs begin with wss."
     values:
       /properties/ApiId: "{lower:10}"
       /properties/ApiEndpoint:
@@ -16,11 +16,11 @@ types:
         - { value: "https://{ApiId}.execute-api.{region}.{suffix}" }
       /properties/ExecuteApiArn: "arn:{partition}:execute-api:{region}:{account}:{ApiId}"
   Authorizer:
-    reason: "Ids of parts of an API have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/AuthorizerId: "{lower:6}"
   Deployment:
-    reason: "Ids of parts of an API have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/DeploymentId: "{lower:6}"
   DomainName:
@@ -29,14 +29,14 @@ types:
       /properties/RegionalDomainName: "d-{lower:10}.execute-api.{region}.{suffix}"
       /properties/RegionalHostedZoneId: "Z{shared:upper:13}"
   Integration:
-    reason: "Integration and route ids have seven lower-case letters and digits (API Gateway API reference)."
+    reason: "Integration and route ids have seven lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/IntegrationId: "{lower:7}"
   Route:
-    reason: "Integration and route ids have seven lower-case letters and digits (API Gateway API reference)."
+    reason: "Integration and route ids have seven lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/RouteId: "{lower:7}"
   VpcLink:
-    reason: "Link ids have six lower-case letters and digits (API Gateway API reference)."
+    reason: "Link ids have six lowercase letters and digits (API Gateway API reference)."
     values:
       /properties/VpcLinkId: "{lower:6}"

@@ -5,7 +5,7 @@ arns: # the service authorization reference
   GraphQLApi: "arn:{partition}:appsync:{region}:{account}:apis/{GraphQLAPIId}"
 types:
   Api:
-    reason: "API ids and the hosts of endpoints have twenty-six lower-case letters and digits (AppSync developer guide)."
+    reason: "API ids and the hosts of endpoints have twenty-six lowercase letters and digits (AppSync developer guide)."
     values:
       /properties/ApiId: "{lower:26}"
       /properties/ApiArn: "arn:{partition}:appsync:{region}:{account}:apis/{ApiId}"
@@ -22,7 +22,7 @@ types:
     values:
       /properties/DataSourceArn: "arn:{partition}:appsync:{region}:{account}:apis/{ApiId}/datasources/{Name}"
   DomainName:
-    reason: "Custom domains stand before a distribution, whose hosted zone is the same everywhere."
+    reason: "Custom domains are served by a CloudFront distribution, whose hosted zone is the same everywhere."
     values:
       /properties/AppSyncDomainName: "d{lower:13}.cloudfront.net"
       /properties/HostedZoneId: "Z2FDTNDATAQYW2"
@@ -32,7 +32,7 @@ types:
       /properties/FunctionId: "{lower:26}"
       /properties/FunctionArn: "arn:{partition}:appsync:{region}:{account}:apis/{ApiId}/functions/{FunctionId}"
   GraphQLApi:
-    reason: "Endpoints share one host of twenty-six lower-case letters and digits (AppSync developer guide)."
+    reason: "Endpoints share one host of twenty-six lowercase letters and digits (AppSync developer guide)."
     link: https://docs.aws.amazon.com/appsync/latest/devguide/real-time-websocket-client.html
     values:
       /properties/ApiId: "{lower:26}"

@@ -1,3 +1,3 @@
 namespace: ApplicationInsights
 arn: applicationinsights
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."

@@ -1,5 +1,5 @@
 namespace: ApplicationSignals
 arn: application-signals
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   ServiceLevelObjective: "arn:{partition}:application-signals:{region}:{account}:slo/{SloName}"

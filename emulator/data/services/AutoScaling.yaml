@@ -1,11 +1,11 @@
 namespace: AutoScaling
 types:
   AutoScalingGroup:
-    reason: "ARNs are a UUID and the name (service authorization reference)."
+    reason: "ARNs contain a UUID and the name (service authorization reference)."
     values:
       /properties/AutoScalingGroupARN: "arn:{partition}:autoscaling:{region}:{account}:autoScalingGroup:{uuid}:autoScalingGroupName/{AutoScalingGroupName}"
   ScalingPolicy:
-    reason: "ARNs are a UUID and the names of group and policy (Auto Scaling API reference)."
+    reason: "ARNs contain a UUID and the group and policy names (Auto Scaling API reference)."
     values:
       /properties/PolicyName: "ScalingPolicy-{lower:12}"
       /properties/Arn: "arn:{partition}:autoscaling:{region}:{account}:scalingPolicy:{uuid}:autoScalingGroupName/{AutoScalingGroupName}:policyName/{PolicyName}"

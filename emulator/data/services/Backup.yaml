@@ -1,6 +1,6 @@
 namespace: Backup
 arn: backup
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   BackupPlan: "arn:{partition}:backup:{region}:{account}:backup-plan:{BackupPlanId}"
   BackupVault: "arn:{partition}:backup:{region}:{account}:backup-vault:{BackupVaultName}"

@@ -1,5 +1,5 @@
 namespace: BackupGateway
 arn: backup-gateway
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Hypervisor: "arn:{partition}:backup-gateway:{region}:{account}:hypervisor/{HypervisorId}"

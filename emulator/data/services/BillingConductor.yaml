@@ -1,6 +1,6 @@
 namespace: BillingConductor
 arn: billingconductor
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   BillingGroup: "arn:{partition}:billingconductor::{account}:billinggroup/{BillingGroupId}"
   CustomLineItem: "arn:{partition}:billingconductor::{account}:customlineitem/{CustomLineItemId}"

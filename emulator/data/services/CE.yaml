@@ -1,6 +1,6 @@
 namespace: CE
 arn: ce
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   AnomalyMonitor: "arn:{partition}:ce::{account}:anomalymonitor/{Identifier}"
   AnomalySubscription: "arn:{partition}:ce::{account}:anomalysubscription/{Identifier}"

@@ -1,5 +1,5 @@
 namespace: CUR
 arn: cur
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   ReportDefinition: "arn:{partition}:cur:{region}:{account}:definition/{ReportName}"

@@ -1,6 +1,6 @@
 namespace: CloudFront
 global: true
-reason: "ARNs carry no region and resources exist once per account."
+reason: "Resources are global and their ARNs have no region."
 arns: # the service authorization reference
   AnycastIpList: "arn:{partition}:cloudfront::{account}:anycast-ip-list/{Id}"
   CachePolicy: "arn:{partition}:cloudfront::{account}:cache-policy/{Id}"

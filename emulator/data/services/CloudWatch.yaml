@@ -8,6 +8,6 @@ arns: # the service authorization reference
   MetricStream: "arn:{partition}:cloudwatch:{region}:{account}:metric-stream/{MetricStreamName}"
 types:
   MetricStream:
-    reason: "A stream runs once it is made (CloudWatch API reference)."
+    reason: "A stream runs once it is created (CloudWatch API reference)."
     values:
       /properties/State: "running"

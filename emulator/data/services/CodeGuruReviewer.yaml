@@ -1,5 +1,5 @@
 namespace: CodeGuruReviewer
 arn: codeguru-reviewer
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   RepositoryAssociation: "arn:{partition}:codeguru-reviewer:{region}:{account}:association:{ResourceId}"

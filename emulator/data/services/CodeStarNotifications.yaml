@@ -1,5 +1,5 @@
 namespace: CodeStarNotifications
 arn: codestar-notifications
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   NotificationRule: "arn:{partition}:codestar-notifications:{region}:{account}:notificationrule/{NotificationRuleId}"

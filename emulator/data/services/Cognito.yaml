@@ -1,6 +1,6 @@
 namespace: Cognito
 arn: cognito-idp
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   IdentityPool: "arn:{partition}:cognito-identity:{region}:{account}:identitypool/{IdentityPoolId}"
   UserPool: "arn:{partition}:cognito-idp:{region}:{account}:userpool/{UserPoolId}"
@@ -18,13 +18,13 @@ types:
       /properties/ProviderName: "cognito-idp.{region}.{suffix}/{UserPoolId}"
       /properties/ProviderURL: "https://cognito-idp.{region}.{suffix}/{UserPoolId}"
   UserPoolClient:
-    reason: "Client ids have twenty-six lower-case letters and digits; a secret exists only where one was asked for (Cognito developer guide)."
+    reason: "Client ids have twenty-six lowercase letters and digits; a secret exists only if requested (Cognito developer guide)."
     values:
       /properties/ClientId: "{lower:26}"
       /properties/Name: [{ value: "{ClientName}" }, { value: "UserPoolClient-{lower:12}" }]
       /properties/ClientSecret:
         - { value: "{lower:51}", when: { path: /properties/GenerateSecret, is: true } }
   UserPoolDomain:
-    reason: "Custom domains stand before a distribution (Cognito developer guide)."
+    reason: "Custom domains are served by a CloudFront distribution (Cognito developer guide)."
     values:
       /properties/CloudFrontDistribution: "d{lower:13}.cloudfront.net"

@@ -1,6 +1,6 @@
 namespace: Connect
 arn: connect
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Instance: "arn:{partition}:connect:{region}:{account}:instance/{InstanceId}"
   PhoneNumber: "arn:{partition}:connect:{region}:{account}:phone-number/{PhoneNumberId}"

@@ -1,5 +1,5 @@
 namespace: ConnectCampaignsV2
 arn: connect-campaigns
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Campaign: "arn:{partition}:connect-campaigns:{region}:{account}:campaign/{CampaignId}"

@@ -1,5 +1,5 @@
 namespace: CustomerProfiles
 arn: profile
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Domain: "arn:{partition}:profile:{region}:{account}:domains/{DomainName}"

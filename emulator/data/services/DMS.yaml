@@ -1,6 +1,6 @@
 namespace: DMS
 names: lower
-reason: "The service keeps names in lower case."
+reason: "The service stores names in lowercase."
 arns: # the service authorization reference
   Certificate: "arn:{partition}:dms:{region}:{account}:cert:{CertificateId}"
   DataMigration: "arn:{partition}:dms:{region}:{account}:data-migration:{ResourceId}"

@@ -1,7 +1,7 @@
 namespace: DocDB
 arn: rds
 names: lower
-reason: "The service segment of ARNs is that of the service authorization reference; the service keeps names in lower case."
+reason: "The service segment of ARNs comes from the service authorization reference; the service stores names in lowercase."
 arns: # the service authorization reference
   DBCluster: "arn:{partition}:rds:{region}:{account}:cluster:{DbClusterInstanceName}"
   DBClusterParameterGroup: "arn:{partition}:rds:{region}:{account}:cluster-pg:{ClusterParameterGroupName}"

@@ -4,13 +4,13 @@ arns: # the service authorization reference
   Table: "arn:{partition}:dynamodb:{region}:{account}:table/{TableName}"
 types:
   GlobalTable:
-    reason: "A stream exists only where one was asked for; its ARN names the moment at which it began."
+    reason: "A stream exists only if it is enabled; its ARN contains its start time."
     values:
       /properties/Arn: "arn:{partition}:dynamodb:{region}:{account}:table/{TableName}"
       /properties/StreamArn: "{?StreamSpecification}arn:{partition}:dynamodb:{region}:{account}:table/{TableName}/stream/{label}"
       /properties/TableId: "{uuid}"
   Table:
-    reason: "A stream exists only where one was asked for; its ARN names the moment at which it began."
+    reason: "A stream exists only if it is enabled; its ARN contains its start time."
     values:
       /properties/Arn: "arn:{partition}:dynamodb:{region}:{account}:table/{TableName}"
       /properties/StreamArn: "{?StreamSpecification}arn:{partition}:dynamodb:{region}:{account}:table/{TableName}/stream/{label}"

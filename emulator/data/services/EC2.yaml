@@ -261,7 +261,7 @@ types:
     values:
       /properties/IpamPoolAllocationId: "ipam-pool-alloc-{hex:33}"
   IPAMPool:
-    reason: "A pool that can be used has state create-complete (EC2 API reference)."
+    reason: "A ready pool has state create-complete (EC2 API reference)."
     values:
       /properties/State: "create-complete"
   Instance:
@@ -284,7 +284,7 @@ types:
       /properties/State: "create-complete"
       /properties/OwnerId: "{account}"
   KeyPair:
-    reason: "Fingerprints of RSA keys that EC2 makes are twenty bytes (EC2 user guide)."
+    reason: "Fingerprints of RSA keys that EC2 generates are twenty bytes (EC2 user guide)."
     values:
       /properties/KeyPairId: "key-{hex:17}"
       /properties/KeyFingerprint: "{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}:{hex:2}"
@@ -298,12 +298,12 @@ types:
     values:
       /properties/EniId: "eni-{hex:17}"
   NetworkInterface:
-    reason: "The primary address is the one that was asked for (EC2 API reference)."
+    reason: "The primary address is the requested one (EC2 API reference)."
     values:
       /properties/PrimaryPrivateIpAddress: [{ value: "{PrivateIpAddress}" }, { value: "10.0.{byte}.{byte}" }]
       /properties/VpcId: "vpc-{hex:17}"
   Route:
-    reason: "The destination is the one that was asked for (return values of the type)."
+    reason: "The destination is the requested one (return values of the type)."
     values:
       /properties/CidrBlock:
         - { value: "{DestinationCidrBlock}" }
@@ -315,7 +315,7 @@ types:
       /properties/GroupId: "sg-{hex:17}"
       /properties/Id: "{GroupId}"
   Subnet:
-    reason: "A subnet is in one zone of the region, which EC2 chooses where nobody does (VPC user guide)."
+    reason: "A subnet is in one zone of the region, which EC2 chooses if it is omitted (VPC user guide)."
     values:
       /properties/AvailabilityZone: "{zone}"
       /properties/AvailabilityZoneId: "{zone-id:AvailabilityZone}"

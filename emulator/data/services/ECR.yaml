@@ -1,20 +1,20 @@
 namespace: ECR
 names: lower
-reason: "The service keeps names in lower case."
+reason: "The service stores names in lowercase."
 arns: # the service authorization reference
   PublicRepository: "arn:{partition}:ecr-public::{account}:repository/{RepositoryName}"
   Repository: "arn:{partition}:ecr:{region}:{account}:repository/{RepositoryName}"
 types:
   RegistryPolicy:
-    reason: "An account has one private registry, which has its number (ECR user guide)."
+    reason: "An account has one private registry, identified by the account ID (ECR user guide)."
     values:
       /properties/RegistryId: "{account}"
   RegistryScanningConfiguration:
-    reason: "An account has one private registry, which has its number (ECR user guide)."
+    reason: "An account has one private registry, identified by the account ID (ECR user guide)."
     values:
       /properties/RegistryId: "{account}"
   ReplicationConfiguration:
-    reason: "An account has one private registry, which has its number (ECR user guide)."
+    reason: "An account has one private registry, identified by the account ID (ECR user guide)."
     values:
       /properties/RegistryId: "{account}"
   Repository:

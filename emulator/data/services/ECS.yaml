@@ -8,7 +8,7 @@ types:
     values:
       /properties/Arn: "arn:{partition}:ecs:{region}:{account}:cluster/{ClusterName}"
   Service:
-    reason: "ARNs name the cluster, which is default unless chosen (ECS developer guide)."
+    reason: "ARNs name the cluster, which is default unless specified (ECS developer guide)."
     values:
       /properties/Name: [{ value: "{ServiceName}" }, { value: "Service-{lower:12}" }]
       /properties/ServiceArn: "arn:{partition}:ecs:{region}:{account}:service/{last:Cluster|default}/{Name}"

@@ -1,6 +1,6 @@
 namespace: EFS
 arn: elasticfilesystem
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   AccessPoint: "arn:{partition}:elasticfilesystem:{region}:{account}:access-point/{AccessPointId}"
   FileSystem: "arn:{partition}:elasticfilesystem:{region}:{account}:file-system/{FileSystemId}"

@@ -1,6 +1,6 @@
 namespace: EMRContainers
 arn: emr-containers
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   SecurityConfiguration: "arn:{partition}:emr-containers:{region}:{account}:/securityconfigurations/{SecurityConfigurationId}"
   VirtualCluster: "arn:{partition}:emr-containers:{region}:{account}:/virtualclusters/{VirtualClusterId}"

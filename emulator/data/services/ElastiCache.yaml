@@ -1,6 +1,6 @@
 namespace: ElastiCache
 names: lower
-reason: "The service keeps names in lower case."
+reason: "The service stores names in lowercase."
 arns: # the service authorization reference
   CacheCluster: "arn:{partition}:elasticache:{region}:{account}:cluster:{CacheClusterId}"
   GlobalReplicationGroup: "arn:{partition}:elasticache::{account}:globalreplicationgroup:{GlobalReplicationGroupId}"
@@ -45,10 +45,10 @@ types:
         - { value: "6380", when: { path: /properties/Engine, is: [redis, valkey] } }
       /properties/Status: "available"
   User:
-    reason: "Users that can be used are active (ElastiCache API reference)."
+    reason: "Users are active once ready (ElastiCache API reference)."
     values:
       /properties/Status: "active"
   UserGroup:
-    reason: "Groups that can be used are active (ElastiCache API reference)."
+    reason: "Groups are active once ready (ElastiCache API reference)."
     values:
       /properties/Status: "active"

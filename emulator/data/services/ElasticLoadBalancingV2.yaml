@@ -1,6 +1,6 @@
 namespace: ElasticLoadBalancingV2
 arn: elasticloadbalancing
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 types:
   Listener:
     reason: "The ARN repeats the full name of the load balancer (service authorization reference)."

@@ -1,6 +1,6 @@
 namespace: EntityResolution
 arn: entityresolution
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   IdMappingWorkflow: "arn:{partition}:entityresolution:{region}:{account}:idmappingworkflow/{WorkflowName}"
   IdNamespace: "arn:{partition}:entityresolution:{region}:{account}:idnamespace/{IdNamespaceName}"

@@ -1,6 +1,6 @@
 namespace: Events
 arn: events
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   ApiDestination: "arn:{partition}:events:{region}:{account}:api-destination/{ApiDestinationName}"
   Archive: "arn:{partition}:events:{region}:{account}:archive/{ArchiveName}"

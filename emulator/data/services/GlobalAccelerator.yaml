@@ -1,6 +1,6 @@
 namespace: GlobalAccelerator
 global: true
-reason: "ARNs carry no region and resources exist once per account."
+reason: "Resources are global and their ARNs have no region."
 arns: # the service authorization reference
   Accelerator: "arn:{partition}:globalaccelerator::{account}:accelerator/{AcceleratorId}"
   CrossAccountAttachment: "arn:{partition}:globalaccelerator::{account}:attachment/{ResourceId}"
@@ -13,10 +13,10 @@ types:
       /properties/DnsName: "a{hex:16}.awsglobalaccelerator.com"
       /properties/Ipv4Addresses: "[\"75.2.{byte}.{byte}\",\"99.83.{byte}.{byte}\"]"
   EndpointGroup:
-    reason: "ARNs of endpoint groups are that of the listener and twelve digits (service authorization reference)."
+    reason: "ARNs of endpoint groups consist of the ARN of the listener and twelve digits (service authorization reference)."
     values:
       /properties/EndpointGroupArn: "{ListenerArn}/endpoint-group/{hex:12}"
   Listener:
-    reason: "ARNs of listeners are that of the accelerator and eight digits (service authorization reference)."
+    reason: "ARNs of listeners consist of the ARN of the accelerator and eight digits (service authorization reference)."
     values:
       /properties/ListenerArn: "{AcceleratorArn}/listener/{hex:8}"

@@ -1,5 +1,5 @@
 namespace: GreengrassV2
 arn: greengrass
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Deployment: "arn:{partition}:greengrass:{region}:{account}:deployments:{DeploymentId}"

@@ -1,6 +1,6 @@
 namespace: GroundStation
 arn: groundstation
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   DataflowEndpointGroup: "arn:{partition}:groundstation:{region}:{account}:dataflow-endpoint-group/{DataflowEndpointGroupId}"
   DataflowEndpointGroupV2: "arn:{partition}:groundstation:{region}:{account}:dataflow-endpoint-group/{DataflowEndpointGroupId}"

@@ -1,5 +1,5 @@
 namespace: HealthImaging
 arn: medical-imaging
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Datastore: "arn:{partition}:medical-imaging:{region}:{account}:datastore/{DatastoreId}"

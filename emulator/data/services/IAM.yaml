@@ -1,6 +1,6 @@
 namespace: IAM
 global: true
-reason: "ARNs carry no region and resources exist once per account."
+reason: "Resources are global and their ARNs have no region."
 arns: # the service authorization reference
   Group: "arn:{partition}:iam::{account}:group/{GroupNameWithPath}"
   InstanceProfile: "arn:{partition}:iam::{account}:instance-profile/{InstanceProfileNameWithPath}"

@@ -1,5 +1,5 @@
 namespace: InternetMonitor
 arn: internetmonitor
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Monitor: "arn:{partition}:internetmonitor:{region}:{account}:monitor/{MonitorName}"

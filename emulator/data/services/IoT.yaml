@@ -36,7 +36,7 @@ types:
       /properties/Id: "{hex:64}"
       /properties/Arn: "arn:{partition}:iot:{region}:{account}:cert/{Id}"
   Policy:
-    reason: "A policy is known by its name (return values of the type)."
+    reason: "A policy is identified by its name (return values of the type)."
     values:
       /properties/PolicyName: "Policy-{lower:12}"
       /properties/Id: "{PolicyName}"

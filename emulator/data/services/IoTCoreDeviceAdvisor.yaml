@@ -1,5 +1,5 @@
 namespace: IoTCoreDeviceAdvisor
 arn: iotdeviceadvisor
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   SuiteDefinition: "arn:{partition}:iotdeviceadvisor:{region}:{account}:suitedefinition/{SuiteDefinitionId}"

@@ -8,7 +8,7 @@ types:
     values:
       /properties/Arn: "arn:{partition}:kinesis:{region}:{account}:stream/{Name}"
   StreamConsumer:
-    reason: "ARNs are that of the stream, the name and the moment of creation (Kinesis API reference)."
+    reason: "ARNs consist of the ARN of the stream, the name and the creation time (Kinesis API reference)."
     values:
       /properties/ConsumerARN: "{StreamARN}/consumer/{ConsumerName}:{epoch}"
       /properties/ConsumerStatus: "ACTIVE"

@@ -1,5 +1,5 @@
 namespace: KinesisFirehose
 arn: firehose
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   DeliveryStream: "arn:{partition}:firehose:{region}:{account}:deliverystream/{DeliveryStreamName}"

@@ -22,7 +22,7 @@ types:
       /properties/Id: "{uuid}"
       /properties/EventSourceMappingArn: "arn:{partition}:lambda:{region}:{account}:event-source-mapping:{Id}"
   Function:
-    reason: "Function ARNs separate the name with a colon; SnapStart is answered with what was asked for."
+    reason: "Function ARNs separate the name with a colon; SnapStart echoes the input."
     values:
       /properties/Arn: "arn:{partition}:lambda:{region}:{account}:function:{FunctionName}"
       /properties/SnapStartResponse/ApplyOn: "{ref:SnapStart/ApplyOn|None}"
@@ -32,7 +32,7 @@ types:
     values:
       /properties/LayerVersionArn: "arn:{partition}:lambda:{region}:{account}:layer:{LayerName|layer}:{digits:6}"
   Url:
-    reason: "Function URLs have thirty-two lower-case letters and digits (Lambda developer guide)."
+    reason: "Function URLs have thirty-two lowercase letters and digits (Lambda developer guide)."
     link: https://docs.aws.amazon.com/lambda/latest/dg/urls-configuration.html
     values:
       /properties/FunctionUrl: "https://{lower:32}.lambda-url.{region}.on.aws/"

@@ -1,6 +1,6 @@
 namespace: LicenseManager
 arn: license-manager
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Grant: "arn:{partition}:license-manager::{account}:grant:{GrantId}"
   License: "arn:{partition}:license-manager::{account}:license:{LicenseId}"

@@ -1,6 +1,6 @@
 namespace: Location
 arn: geo
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   APIKey: "arn:{partition}:geo:{region}:{account}:api-key/{KeyName}"
   GeofenceCollection: "arn:{partition}:geo:{region}:{account}:geofence-collection/{CollectionName}"

@@ -1,5 +1,5 @@
 namespace: MWAA
 arn: airflow
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Environment: "arn:{partition}:airflow:{region}:{account}:environment/{EnvironmentName}"

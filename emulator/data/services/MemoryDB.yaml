@@ -1,6 +1,6 @@
 namespace: MemoryDB
 names: lower
-reason: "The service keeps names in lower case."
+reason: "The service stores names in lowercase."
 arns: # the service authorization reference
   ACL: "arn:{partition}:memorydb:{region}:{account}:acl/{AclName}"
   Cluster: "arn:{partition}:memorydb:{region}:{account}:cluster/{ClusterName}"
@@ -11,7 +11,7 @@ arns: # the service authorization reference
   User: "arn:{partition}:memorydb:{region}:{account}:user/{UserName}"
 types:
   ACL:
-    reason: "Access control lists that can be used are active (MemoryDB API reference)."
+    reason: "Access control lists are active once ready (MemoryDB API reference)."
     values:
       /properties/Status: "active"
   Cluster:
@@ -22,6 +22,6 @@ types:
       /properties/Status: "available"
       /properties/ParameterGroupStatus: "in-sync"
   User:
-    reason: "Users that can be used are active (MemoryDB API reference)."
+    reason: "Users are active once ready (MemoryDB API reference)."
     values:
       /properties/Status: "active"

@@ -1,7 +1,7 @@
 namespace: Neptune
 arn: rds
 names: lower
-reason: "The service segment of ARNs is that of the service authorization reference; the service keeps names in lower case."
+reason: "The service segment of ARNs comes from the service authorization reference; the service stores names in lowercase."
 arns: # the service authorization reference
   DBCluster: "arn:{partition}:rds:{region}:{account}:cluster:{DBClusterId}"
   DBClusterParameterGroup: "arn:{partition}:rds:{region}:{account}:cluster-pg:{ClusterPGName}"
@@ -11,7 +11,7 @@ arns: # the service authorization reference
   EventSubscription: "arn:{partition}:rds:{region}:{account}:es:{SubscriptionName}"
 types:
   DBCluster:
-    reason: "Endpoints are like those of RDS with neptune for rds; the port is 8182 unless chosen (Neptune user guide)."
+    reason: "Endpoints are like those of RDS with neptune for rds; the port is 8182 unless specified (Neptune user guide)."
     link: https://docs.aws.amazon.com/neptune/latest/userguide/feature-overview-endpoints.html
     values:
       /properties/Endpoint: "{DBClusterIdentifier}.cluster-c{shared:lower:11}.{region}.neptune.{suffix}"

@@ -1,6 +1,6 @@
 namespace: NeptuneGraph
 arn: neptune-graph
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Graph: "arn:{partition}:neptune-graph:{region}:{account}:graph/{ResourceId}"
   GraphSnapshot: "arn:{partition}:neptune-graph:{region}:{account}:graph-snapshot/{ResourceId}"

@@ -1,6 +1,6 @@
 namespace: NetworkFirewall
 arn: network-firewall
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   ContainerAssociation: "arn:{partition}:network-firewall:{region}:{account}:container-association/{Name}"
   Firewall: "arn:{partition}:network-firewall:{region}:{account}:firewall/{Name}"

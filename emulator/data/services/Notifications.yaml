@@ -3,5 +3,5 @@ arns: # the service authorization reference
   NotificationConfiguration: "arn:{partition}:notifications::{account}:configuration/{NotificationConfigurationId}"
 types:
   ManagedNotificationAdditionalChannelAssociation:
-    reason: "The list input has the name of the property but for a prefix, and is the only other one that is an ARN of a configuration."
+    reason: "The list input matches the property name except for a prefix, and no other property is a configuration ARN."
     list-inputs: { NotificationConfigurationArn: ManagedNotificationConfigurationArn }

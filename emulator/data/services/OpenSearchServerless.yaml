@@ -1,6 +1,6 @@
 namespace: OpenSearchServerless
 arn: aoss
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Collection: "arn:{partition}:aoss:{region}:{account}:collection/{CollectionId}"
   CollectionGroup: "arn:{partition}:aoss:{region}:{account}:collection-group/{CollectionGroupId}"

@@ -1,7 +1,7 @@
 namespace: OpenSearchService
 arn: es
 names: lower
-reason: "The service segment of ARNs is that of the service authorization reference; the service keeps names in lower case."
+reason: "The service segment of ARNs comes from the service authorization reference; the service stores names in lowercase."
 arns: # the service authorization reference
   Domain: "arn:{partition}:es:{region}:{account}:domain/{DomainName}"
 types:

@@ -1,3 +1,3 @@
 namespace: Organizations
 global: true
-reason: "ARNs carry no region and resources exist once per account."
+reason: "Resources are global and their ARNs have no region."

@@ -1,5 +1,5 @@
 namespace: PCAConnectorSCEP
 arn: pca-connector-scep
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Connector: "arn:{partition}:pca-connector-scep:{region}:{account}:connector/{ConnectorId}"

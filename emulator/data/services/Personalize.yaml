@@ -1,6 +1,6 @@
 namespace: Personalize
 arn: personalize
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Dataset: "arn:{partition}:personalize:{region}:{account}:dataset/{ResourceId}"
   DatasetGroup: "arn:{partition}:personalize:{region}:{account}:dataset-group/{ResourceId}"

@@ -1,6 +1,6 @@
 namespace: Pinpoint
 arn: mobiletargeting
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   App: "arn:{partition}:mobiletargeting:{region}:{account}:apps/{AppId}"
   EmailTemplate: "arn:{partition}:mobiletargeting:{region}:{account}:templates/{TemplateName}/EMAIL"

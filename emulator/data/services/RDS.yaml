@@ -1,6 +1,6 @@
 namespace: RDS
 names: lower
-reason: "The service keeps names in lower case."
+reason: "The service stores names in lowercase."
 arns: # the service authorization reference
   ClusterSnapshot: "arn:{partition}:rds:{region}:{account}:cluster-snapshot:{ClusterSnapshotName}"
   DBCluster: "arn:{partition}:rds:{region}:{account}:cluster:{DbClusterInstanceName}"
@@ -53,7 +53,7 @@ types:
       /properties/Endpoint/HostedZoneId: "Z{shared:upper:13}"
       /properties/DbiResourceId: "db-{upper:26}"
       /properties/DBInstanceStatus: "available"
-      # What only a resource in the middle of something has.
+      # Present only while an operation is in progress.
       /properties/AutomaticRestartTime: []
       /properties/PercentProgress: []
       /properties/ResumeFullAutomationModeTime: []

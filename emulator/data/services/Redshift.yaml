@@ -1,6 +1,6 @@
 namespace: Redshift
 names: lower
-reason: "The service keeps names in lower case."
+reason: "The service stores names in lowercase."
 arns: # the service authorization reference
   Cluster: "arn:{partition}:redshift:{region}:{account}:cluster:{ClusterName}"
   ClusterParameterGroup: "arn:{partition}:redshift:{region}:{account}:parametergroup:{ParameterGroupName}"
@@ -15,7 +15,7 @@ arns: # the service authorization reference
   UsageLimit: "arn:{partition}:redshift:{region}:{account}:usagelimit:{UsageLimitId}"
 types:
   Cluster:
-    reason: "Endpoints are like those of RDS with redshift for rds; the port is 5439 unless chosen (Redshift management guide)."
+    reason: "Endpoints are like those of RDS with redshift for rds; the port is 5439 unless specified (Redshift management guide)."
     link: https://docs.aws.amazon.com/redshift/latest/mgmt/connecting-to-cluster.html
     values:
       /properties/Endpoint/Address: "{ClusterIdentifier}.c{shared:lower:11}.{region}.redshift.{suffix}"
@@ -24,7 +24,7 @@ types:
       /properties/MasterPasswordSecretArn:
         - { value: "arn:{partition}:secretsmanager:{region}:{account}:secret:redshift!{ClusterIdentifier}-{MasterUsername}-{lower:6}", when: { path: /properties/ManageMasterPassword, is: true } }
   EndpointAccess:
-    reason: "Endpoints of clusters listen on 5439 unless chosen; those that can be used are active (Redshift API reference)."
+    reason: "Endpoints of clusters listen on 5439 unless specified; those are active once ready (Redshift API reference)."
     values:
       /properties/Port: "5439"
       /properties/EndpointStatus: "active"

@@ -1,5 +1,5 @@
 namespace: ResourceExplorer2
 arn: resource-explorer-2
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Index: "arn:{partition}:resource-explorer-2:{region}:{account}:index/{IndexUuid}"

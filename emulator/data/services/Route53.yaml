@@ -1,6 +1,6 @@
 namespace: Route53
 global: true
-reason: "ARNs carry no region and resources exist once per account."
+reason: "Resources are global and their ARNs have no region."
 arns: # the service authorization reference
   CidrCollection: "arn:{partition}:route53:::cidrcollection/{Id}"
   HealthCheck: "arn:{partition}:route53:::healthcheck/{Id}"

@@ -1,6 +1,6 @@
 namespace: S3
 names: lower
-reason: "The service keeps names in lower case."
+reason: "The service stores names in lowercase."
 arns: # the service authorization reference
   AccessGrant: "arn:{partition}:s3:{region}:{account}:access-grants/default/grant/{Token}"
   AccessGrantsLocation: "arn:{partition}:s3:{region}:{account}:access-grants/default/location/{Token}"

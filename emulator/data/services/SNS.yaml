@@ -3,7 +3,7 @@ arns: # the service authorization reference
   Topic: "arn:{partition}:sns:{region}:{account}:{TopicName}"
 types:
   Subscription:
-    reason: "ARNs are that of the topic and a UUID (SNS API reference)."
+    reason: "ARNs consist of the ARN of the topic and a UUID (SNS API reference)."
     values:
       /properties/Arn: "{TopicArn}:{uuid}"
   Topic:

@@ -1,6 +1,6 @@
 namespace: SecurityHub
 arn: securityhub
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   AggregatorV2: "arn:{partition}:securityhub:{region}:{account}:aggregatorv2/{AggregatorV2Id}"
   AutomationRule: "arn:{partition}:securityhub:{region}:{account}:automation-rule/{AutomationRuleId}"

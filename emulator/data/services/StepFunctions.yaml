@@ -1,6 +1,6 @@
 namespace: StepFunctions
 arn: states
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   Activity: "arn:{partition}:states:{region}:{account}:activity:{ActivityName}"
   StateMachine: "arn:{partition}:states:{region}:{account}:stateMachine:{StateMachineName}"
@@ -13,6 +13,6 @@ types:
       /properties/Name: "{StateMachineName}"
       /properties/StateMachineRevisionId: "INITIAL"
   StateMachineVersion:
-    reason: "ARNs are that of the state machine and a number (Step Functions developer guide)."
+    reason: "ARNs consist of the ARN of the state machine and a number (Step Functions developer guide)."
     values:
       /properties/Arn: "{StateMachineArn}:{digits:6}"

@@ -1,6 +1,6 @@
 namespace: VpcLattice
 arn: vpc-lattice
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   AccessLogSubscription: "arn:{partition}:vpc-lattice:{region}:{account}:accesslogsubscription/{AccessLogSubscriptionId}"
   DomainVerification: "arn:{partition}:vpc-lattice:{region}:{account}:domainverification/{DomainVerificationId}"

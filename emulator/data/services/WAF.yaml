@@ -1,6 +1,6 @@
 namespace: WAF
 arn: waf
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   ByteMatchSet: "arn:{partition}:waf::{account}:bytematchset/{Id}"
   IPSet: "arn:{partition}:waf::{account}:ipset/{Id}"

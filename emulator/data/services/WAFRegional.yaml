@@ -1,6 +1,6 @@
 namespace: WAFRegional
 arn: waf-regional
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   ByteMatchSet: "arn:{partition}:waf-regional:{region}:{account}:bytematchset/{Id}"
   GeoMatchSet: "arn:{partition}:waf-regional:{region}:{account}:geomatchset/{Id}"

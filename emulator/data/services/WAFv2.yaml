@@ -1,23 +1,23 @@
 namespace: WAFv2
 arn: wafv2
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 types:
   IPSet:
-    reason: "ARNs say regional, or global for CloudFront (service authorization reference)."
+    reason: "ARNs contain regional, or global for CloudFront (service authorization reference)."
     values:
       /properties/Id: "{uuid}"
       /properties/Arn:
         - { value: "arn:{partition}:wafv2:{region}:{account}:global/ipset/{Name}/{Id}", when: { path: /properties/Scope, is: CLOUDFRONT } }
         - { value: "arn:{partition}:wafv2:{region}:{account}:regional/ipset/{Name}/{Id}" }
   RegexPatternSet:
-    reason: "ARNs say regional, or global for CloudFront (service authorization reference)."
+    reason: "ARNs contain regional, or global for CloudFront (service authorization reference)."
     values:
       /properties/Id: "{uuid}"
       /properties/Arn:
         - { value: "arn:{partition}:wafv2:{region}:{account}:global/regexpatternset/{Name}/{Id}", when: { path: /properties/Scope, is: CLOUDFRONT } }
         - { value: "arn:{partition}:wafv2:{region}:{account}:regional/regexpatternset/{Name}/{Id}" }
   RuleGroup:
-    reason: "ARNs say regional, or global for CloudFront; label namespaces are the account and the name (WAF developer guide)."
+    reason: "ARNs contain regional, or global for CloudFront; label namespaces are the account and the name (WAF developer guide)."
     link: https://docs.aws.amazon.com/waf/latest/developerguide/waf-rule-label-requirements.html
     values:
       /properties/Id: "{uuid}"
@@ -26,7 +26,7 @@ types:
         - { value: "arn:{partition}:wafv2:{region}:{account}:global/rulegroup/{Name}/{Id}", when: { path: /properties/Scope, is: CLOUDFRONT } }
         - { value: "arn:{partition}:wafv2:{region}:{account}:regional/rulegroup/{Name}/{Id}" }
   WebACL:
-    reason: "ARNs say regional, or global for CloudFront; label namespaces are the account and the name (WAF developer guide)."
+    reason: "ARNs contain regional, or global for CloudFront; label namespaces are the account and the name (WAF developer guide)."
     link: https://docs.aws.amazon.com/waf/latest/developerguide/waf-rule-label-requirements.html
     values:
       /properties/Id: "{uuid}"

@@ -1,6 +1,6 @@
 namespace: WorkSpacesWeb
 arn: workspaces-web
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   BrowserSettings: "arn:{partition}:workspaces-web:{region}:{account}:browserSettings/{BrowserSettingsId}"
   DataProtectionSettings: "arn:{partition}:workspaces-web:{region}:{account}:dataProtectionSettings/{DataProtectionSettingsId}"

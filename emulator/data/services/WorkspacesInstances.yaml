@@ -1,5 +1,5 @@
 namespace: WorkspacesInstances
 arn: workspaces-instances
-reason: "The service segment of ARNs is that of the service authorization reference."
+reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   WorkspaceInstance: "arn:{partition}:workspaces-instances:{region}:{account}:workspaceinstance/{WorkspaceInstanceId}"

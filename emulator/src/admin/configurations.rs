@@ -1,4 +1,4 @@
-//! Configurations of private types: without one, those that need it serve no call.
+//! Type configurations. A private type that needs one rejects every call until it is set.
 
 use serde_json::Value;
 
@@ -8,12 +8,12 @@ use crate::operations::types::{is_private, needs_configuration};
 use crate::schema::validate::Validator;
 
 impl Admin {
-    /// Sets the configuration of a private type, or takes it away.
+    /// Sets or removes the configuration of a private type.
     ///
     /// # Errors
     ///
-    /// [`AdminError::NotFound`] for an unknown type, [`AdminError::Invalid`] when the type takes no configuration or the
-    /// schema of the type refuses this one.
+    /// [`AdminError::NotFound`] for an unknown type; [`AdminError::Invalid`] if the type takes no configuration or its
+    /// schema rejects this one.
     pub fn configure_type(&self, type_name: &str, configuration: Option<&Value>) -> Result<(), AdminError> {
         let core = &self.core;
         let unknown = || AdminError::NotFound { what: format!("type {type_name}") };
@@ -25,7 +25,7 @@ impl Admin {
             && let Some(problems) = Validator::new(&resource, &core.patterns).against(schema, configuration)
         {
             return Err(AdminError::Invalid {
-                reason: format!("the type configuration of {type_name} is wrong: {problems}"),
+                reason: format!("the type configuration of {type_name} is invalid: {problems}"),
             });
         }
         let mut txn = core.txn();

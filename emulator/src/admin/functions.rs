@@ -1,20 +1,20 @@
-//! What functions do when they are invoked.
+//! Gets and sets Lambda function rules.
 
 use super::{Admin, AdminError};
 use crate::config::function_rule::FunctionRule;
 use crate::services::lambda::execution;
 
 impl Admin {
-    /// The rules that were set here. Those of the options hold after them.
+    /// Returns the function rules set through this API. They take precedence over those in the options.
     pub fn functions(&self) -> Vec<FunctionRule> {
-        execution::by_hand(&self.core.txn())
+        execution::admin_rules(&self.core.txn())
     }
 
-    /// Sets the rules, in the place of those that were set here before.
+    /// Replaces the function rules set through this API.
     ///
     /// # Errors
     ///
-    /// [`AdminError::Invalid`] for a rule that cannot be followed; then nothing has changed.
+    /// [`AdminError::Invalid`] for an invalid rule; nothing is changed in that case.
     pub fn set_functions(&self, rules: &[FunctionRule]) -> Result<(), AdminError> {
         for (number, rule) in rules.iter().enumerate() {
             let own = self.core.port();

@@ -1,20 +1,6 @@
-//! The handle of tests: what exists, what was sent, and changes behind the owners' backs, without HTTP.
+//! The in-process admin API, with which tests inspect state, introduce drift and inject faults.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | the handle and its errors |
-//! | [`view`] | what it shows, and how one says which |
-//! | [`configurations`] | configurations of private types |
-//! | [`exports`] | CloudFormation exports |
-//! | [`functions`] | what functions of Lambda do |
-//! | [`resources`] | resources: listing, changing, removing |
-//! | [`drift`] | resources that appear, and changes at random |
-//! | [`rules`] | rules of misbehavior, and requests driven by hand |
-//! | [`schemas`] | what is served, and reading it again |
-//! | [`snapshot`] | everything as one document and back |
-//! | [`sound`] | whether such a document holds what can be |
-//!
-//! The pages under `/_emu` call the same methods.
+//! The HTTP endpoints under `/_emu` call the same methods.
 
 mod configurations;
 mod drift;
@@ -31,14 +17,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
-pub use drift::{Drifted, Place};
-pub use rules::{Drive, RuleView};
 use serde_json::Value;
-pub use snapshot::Imported;
-pub use view::{CallView, Check, RequestView, ResourceView, Which, WhichCalls, WhichRequests};
 
+pub use self::drift::{DriftChange, ResourceLocation};
+pub use self::rules::{RequestAction, RuleView};
+pub use self::snapshot::Imported;
+pub use self::view::{CallFilter, CallView, Check, RequestFilter, RequestView, ResourceFilter, ResourceView};
 use crate::api::scope::Scope;
-use crate::clock::time;
+use crate::clock::from_unix_millis;
 use crate::engine::bus::Subscription;
 use crate::engine::core::Core;
 use crate::engine::lifecycle::event::event;
@@ -46,14 +32,13 @@ use crate::engine::metrics::Gauge;
 use crate::engine::store::state::CLOCK;
 use crate::model::synthesize::context::Context;
 use crate::model::synthesize::sample::Size;
-use crate::schema::Handler;
 
-/// What a test can ask of a running emulator and do to it. Clones are the same emulator.
+/// A handle for inspecting and modifying a running emulator. Clones refer to the same emulator.
 #[derive(Clone)]
 pub struct Admin {
     core: Arc<Core>,
-    /// Whether write-only values are hidden in what it shows.
-    hides: bool,
+    /// Whether write-only values are masked in results.
+    masks_secrets: bool,
 }
 
 impl std::fmt::Debug for Admin {
@@ -62,43 +47,43 @@ impl std::fmt::Debug for Admin {
     }
 }
 
-/// Why the handle could not do something.
+/// An error from the admin API.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum AdminError {
-    /// There is nothing of that name.
-    #[error("there is no {what}")]
+    /// The requested item does not exist.
+    #[error("{what} not found")]
     NotFound {
-        /// What was asked for.
+        /// A description of the item.
         what: String,
     },
-    /// What was given cannot be used.
+    /// The input is invalid.
     #[error("{reason}")]
     Invalid {
-        /// Why not.
+        /// The error message.
         reason: String,
     },
-    /// It changed again and again while the change was computed.
-    #[error("{what} changed while it was being changed; try again")]
+    /// Every attempt lost a race with a concurrent change.
+    #[error("{what} was modified concurrently; try again")]
     Conflict {
-        /// What did.
+        /// A description of the item.
         what: String,
     },
-    /// There is something of that name already.
+    /// The name or identifier is already in use.
     #[error("{reason}")]
     Taken {
-        /// What there is.
+        /// The error message.
         reason: String,
     },
-    /// It is understood, and there is no way to do it.
+    /// The input is valid, but the operation cannot be performed.
     #[error("{reason}")]
     Impossible {
-        /// Why there is none.
+        /// The error message.
         reason: String,
     },
 }
 
 impl AdminError {
-    /// The HTTP status of a page that fails with this.
+    /// Returns the HTTP status that admin endpoints use for this error.
     pub fn status(&self) -> u16 {
         match self {
             AdminError::NotFound { .. } => 404,
@@ -111,28 +96,27 @@ impl AdminError {
 
 impl Admin {
     pub(crate) fn new(core: Arc<Core>) -> Admin {
-        Admin { core, hides: false }
+        Admin { core, masks_secrets: false }
     }
 
-    /// The same for what leaves the process: it hides write-only values unless the options show them.
-    pub(crate) fn for_pages(core: Arc<Core>) -> Admin {
-        Admin { hides: !core.options.secrets_shown, core }
+    /// Creates a handle for the HTTP endpoints, which masks write-only values unless `--show-secrets` is set.
+    pub(crate) fn for_http(core: Arc<Core>) -> Admin {
+        Admin { masks_secrets: !core.options.secrets_shown, core }
     }
 
-    /// The same with everything to be seen.
-    fn whole(&self) -> Admin {
-        Admin { core: Arc::clone(&self.core), hides: false }
+    fn unmasked(&self) -> Admin {
+        Admin { core: Arc::clone(&self.core), masks_secrets: false }
     }
 
-    /// The requests that were accepted, oldest first.
-    pub fn requests(&self, which: &WhichRequests) -> Vec<RequestView> {
+    /// Returns the matching accepted requests, oldest first.
+    pub fn requests(&self, filter: &RequestFilter) -> Vec<RequestView> {
         let txn = self.core.txn();
-        let is_meant = |status: &str, type_name: &str| {
-            which.status.as_ref().is_none_or(|wanted| wanted == status)
-                && which.type_name.as_ref().is_none_or(|wanted| wanted == type_name)
+        let is_selected = |status: &str, type_name: &str| {
+            filter.status.as_ref().is_none_or(|expected| expected == status)
+                && filter.type_name.as_ref().is_none_or(|expected| expected == type_name)
         };
-        let wanted = txn.requests().filter(|request| is_meant(request.status.name(), &request.shelf.type_name));
-        wanted.map(|request| self.request_view(request, txn.now())).collect()
+        let expected = txn.requests().filter(|request| is_selected(request.status.name(), &request.table.type_name));
+        expected.map(|request| self.request_view(request, txn.now())).collect()
     }
 
     fn request_view(&self, request: &crate::engine::store::Request, now: SystemTime) -> RequestView {
@@ -140,71 +124,66 @@ impl Admin {
             token: request.token,
             account: request.scope.account.to_string(),
             region: request.scope.region.to_string(),
-            accepted: time(request.accepted),
+            accepted: from_unix_millis(request.accepted),
             event: event(request, now, &self.core.options.switches),
             plan: serde_json::to_value(&request.plan).unwrap_or_default(),
         }
     }
 
-    /// The calls so far, oldest first.
-    pub fn log(&self, which: &WhichCalls) -> Vec<CallView> {
-        let entries = self.core.log.since(which.since).into_iter().filter(|entry| {
-            which.operation.as_ref().is_none_or(|operation| **operation == *entry.operation)
-                && which.type_name.as_ref().is_none_or(|wanted| entry.type_name().as_ref() == Some(wanted))
+    /// Returns the matching entries of the call log, oldest first.
+    pub fn log(&self, filter: &CallFilter) -> Vec<CallView> {
+        let entries = self.core.log.since(filter.since).into_iter().filter(|entry| {
+            filter.operation.as_ref().is_none_or(|operation| **operation == *entry.operation)
+                && filter.type_name.as_ref().is_none_or(|expected| entry.type_name().as_ref() == Some(expected))
         });
         let library = self.core.library();
-        let library = self.hides.then_some(&*library);
-        entries.map(|entry| CallView { id: entry.id, status: entry.status, entry: entry.shown(library) }).collect()
+        let library = self.masks_secrets.then_some(&*library);
+        entries.map(|entry| CallView { id: entry.id, status: entry.status, entry: entry.to_json(library) }).collect()
     }
 
-    /// Forgets the calls so far.
-    pub fn forget_log(&self) {
+    /// Clears the call log.
+    pub fn clear_log(&self) {
         self.core.log.clear();
     }
 
-    /// Moves the clock ahead.
+    /// Advances the clock.
     pub fn advance(&self, by: Duration) {
         self.core.options.clock.advance(by);
-        // What falls due by that happens now, so that subscribers hear of it.
+        // Opening a transaction processes the requests that are now due, which notifies subscribers.
         let mut txn = self.core.txn();
         let offset = self.core.options.clock.offset().offset;
         txn.put_meta(CLOCK, crate::clock::millis(offset).to_string());
     }
 
-    /// A desired state that the schema of a type accepts.
+    /// Generates a valid desired state for a type.
     ///
     /// # Errors
     ///
-    /// [`AdminError::NotFound`] for unknown types, [`AdminError::Impossible`] when none is found.
+    /// [`AdminError::NotFound`] for an unknown type; [`AdminError::Impossible`] if no valid state is found.
     pub fn generate(&self, type_name: &str, size: Size) -> Result<Value, AdminError> {
         let core = &self.core;
         let resource =
             core.library().get(type_name).ok_or_else(|| AdminError::NotFound { what: format!("type {type_name}") })?;
         let scope = Scope::new(core.options.account.clone(), core.options.region.clone());
         let context =
-            Context::new(&core.knowledge, &scope, type_name, (core.options.seed, &Value::Null, 0), core.now());
+            Context::new(&core.service_data, &scope, type_name, (core.options.seed, &Value::Null, 0), core.now());
         crate::model::synthesize::sample::sample(&resource, &core.patterns, &context, size).ok_or_else(|| {
-            AdminError::Impossible {
-                reason: format!("no desired state was found that the schema of {type_name} accepts"),
-            }
+            AdminError::Impossible { reason: format!("failed to generate a valid desired state for {type_name}") }
         })
     }
 
-    /// The handlers of a type, as the service names them; empty for unknown types.
+    /// Returns the handler names of a type, such as `CREATE`; empty for an unknown type.
     pub fn handlers(&self, type_name: &str) -> Vec<&'static str> {
-        let all = [Handler::Create, Handler::Read, Handler::Update, Handler::Delete, Handler::List];
-        let resource = self.core.library().get(type_name);
-        let has = |handler: &Handler| resource.as_ref().is_some_and(|resource| resource.has(*handler));
-        all.into_iter().filter(has).map(Handler::action).collect()
+        self.core.library().get(type_name).map(|resource| resource.handler_names()).unwrap_or_default()
     }
 
-    /// Counters and durations in the text format of Prometheus.
+    /// Returns the metrics in the Prometheus text format.
     pub fn metrics(&self) -> String {
         let (mut requests, mut resources) = (BTreeMap::<&str, u64>::new(), 0);
         {
             let txn = self.core.txn();
             txn.requests().for_each(|request| *requests.entry(request.status.name()).or_default() += 1);
-            resources += txn.shelves().map(|(_, shelf)| shelf.count()).sum::<usize>();
+            resources += txn.tables().map(|(_, table)| table.count()).sum::<usize>();
         }
         let patterns = &self.core.patterns;
         let mut gauges: Vec<Gauge<'_>> = requests
@@ -214,16 +193,16 @@ impl Admin {
         gauges.push(("emulator_resources", Vec::new(), resources as f64));
         gauges.push(("emulator_log_bytes", Vec::new(), self.core.log.bytes() as f64));
         gauges.push(("emulator_patterns_skipped", Vec::new(), patterns.skipped().len() as f64));
-        let (commits, took) = self.core.backing.commits();
+        let (commits, took) = self.core.backend.commits();
         let counters: [Gauge<'_>; 3] = [
-            ("emulator_patterns_aborted_total", Vec::new(), patterns.given_up() as f64),
+            ("emulator_patterns_aborted_total", Vec::new(), patterns.aborted() as f64),
             ("emulator_commits_total", Vec::new(), commits as f64),
             ("emulator_commit_seconds_total", Vec::new(), took.as_secs_f64()),
         ];
-        self.core.metrics.text_with(&gauges, &counters)
+        self.core.metrics.render(&gauges, &counters)
     }
 
-    /// Every change from now on.
+    /// Subscribes to all future changes.
     pub fn subscribe(&self) -> Subscription {
         self.core.bus.subscribe()
     }

@@ -1,4 +1,4 @@
-//! Rules of misbehavior while an emulator runs, and requests driven by hand.
+//! Manages fault rules at run time and controls requests manually.
 
 use serde::Serialize;
 use serde_json::Value;
@@ -9,49 +9,49 @@ use crate::engine::lifecycle;
 use crate::engine::store::Status;
 use crate::faults::{Rule, RuleId, replay, unreachable_rules};
 
-/// A rule in force.
+/// An active fault rule with its counters.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct RuleView {
-    /// What logs call it.
+    /// The rule's name in logs.
     pub id: RuleId,
     /// The rule.
     #[serde(flatten)]
     pub rule: Rule,
-    /// Whether it came with the profile or the options.
+    /// Whether the rule comes from the profile or the options.
     #[serde(rename = "ofProfile")]
     pub is_of_profile: bool,
-    /// How many calls it was about, chance and turn aside.
+    /// The number of calls that matched, before probability and count conditions.
     pub matched: u64,
-    /// How often it fired.
+    /// The number of times the rule fired.
     pub fired: u64,
 }
 
-/// How a request goes on.
+/// A manual action on an unfinished request.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Drive {
-    /// It ends well, now.
+pub enum RequestAction {
+    /// Completes the request successfully.
     Complete,
-    /// It fails, now, with this code and text; the default text of the code without one.
+    /// Fails the request with this code and message. Without a message, the code's default is used.
     Fail(HandlerErrorCode, Option<String>),
-    /// It is not stuck any more and goes on as planned.
+    /// Lets a stuck request continue as planned.
     Release,
 }
 
 impl Admin {
-    /// Puts a rule in force, after the others.
+    /// Appends a fault rule.
     ///
     /// # Errors
     ///
-    /// [`AdminError::Taken`] when there is one of its name; [`AdminError::Invalid`] when it cannot be followed.
+    /// [`AdminError::Taken`] if its id is in use; [`AdminError::Invalid`] if it is invalid.
     pub fn add_rule(&self, rule: Rule) -> Result<RuleId, AdminError> {
         self.add_rules(vec![rule]).map(|ids| ids.into_iter().next().unwrap_or_else(|| RuleId::new("")))
     }
 
-    /// Puts rules in force; all of them or, when one cannot be, none.
+    /// Appends fault rules atomically.
     ///
     /// # Errors
     ///
-    /// As [`Admin::add_rule`].
+    /// See [`Admin::add_rule`].
     pub fn add_rules(&self, rules: Vec<Rule>) -> Result<Vec<RuleId>, AdminError> {
         for (index, rule) in rules.iter().enumerate() {
             let name = || rule.id.clone().unwrap_or_else(|| format!("number {}", index + 1));
@@ -71,22 +71,22 @@ impl Admin {
                 }
             }
         }
-        txn.keep_rules();
-        // Whatever an earlier rule of the same name has counted is over.
-        added.iter().for_each(|id| txn.count_rule(id));
+        txn.persist_rules();
+        // Overwrite the persisted counters of any earlier rule with the same id.
+        added.iter().for_each(|id| txn.persist_rule_counters(id));
         Ok(added)
     }
 
-    /// Why rules could never fire on what is served, for those that could not: a type that is not there, or an action that
-    /// means nothing for its operations. One without a name is called by its place, counted from 1.
-    pub fn vain_rules(&self, rules: &[Rule]) -> Vec<String> {
+    /// Returns a warning for each rule that can never fire, because no type matches or its action does not apply to its
+    /// operations. A rule without an id is identified by its 1-based position.
+    pub fn unreachable_rules(&self, rules: &[Rule]) -> Vec<String> {
         let names: Vec<String> =
-            (1..).zip(rules).map(|(place, rule)| rule.id.clone().unwrap_or_else(|| format!("{place}"))).collect();
+            (1..).zip(rules).map(|(location, rule)| rule.id.clone().unwrap_or_else(|| format!("{location}"))).collect();
         let named = names.iter().map(String::as_str).zip(rules);
         unreachable_rules::warnings(&self.core.library(), named)
     }
 
-    /// The rules in force, in the order in which they are asked.
+    /// Returns the active rules in evaluation order.
     pub fn rules(&self) -> Vec<RuleView> {
         let mut txn = self.core.txn();
         let all = txn.rules().all().iter().map(|active| RuleView {
@@ -99,34 +99,34 @@ impl Admin {
         all.collect()
     }
 
-    /// Takes a rule away, or all, and says how many went.
+    /// Removes one rule, or all rules if `id` is `None`. Returns the number removed.
     pub fn remove_rules(&self, id: Option<&RuleId>) -> usize {
         let mut txn = self.core.txn();
         let before: Vec<RuleId> = txn.rules().all().iter().map(|active| active.id.clone()).collect();
         let removed = txn.rules().remove(id);
         if removed > 0 {
-            txn.keep_rules();
-            before.iter().for_each(|id| txn.count_rule(id));
+            txn.persist_rules();
+            before.iter().for_each(|id| txn.persist_rule_counters(id));
         }
         removed
     }
 
-    /// Puts rules in force that fire exactly what entries of a call log say was decided.
+    /// Adds rules that reproduce the faults recorded in call log entries.
     ///
     /// # Errors
     ///
-    /// [`AdminError::Invalid`] for entries that cannot be read; else as [`Admin::add_rules`].
+    /// [`AdminError::Invalid`] for a malformed entry; otherwise see [`Admin::add_rules`].
     pub fn replay(&self, entries: &[Value]) -> Result<Vec<RuleId>, AdminError> {
-        let rules = replay::of_log(entries).map_err(|reason| AdminError::Invalid { reason })?;
+        let rules = replay::rules_from_log(entries).map_err(|reason| AdminError::Invalid { reason })?;
         self.add_rules(rules)
     }
 
-    /// Lets a request that has not ended go on by hand.
+    /// Completes, fails or releases an unfinished request.
     ///
     /// # Errors
     ///
-    /// [`AdminError::NotFound`], and [`AdminError::Impossible`] for a request that has ended.
-    pub fn drive(&self, token: &str, how: &Drive) -> Result<RequestView, AdminError> {
+    /// [`AdminError::NotFound`] for an unknown token; [`AdminError::Impossible`] if the request has finished.
+    pub fn drive(&self, token: &str, action: &RequestAction) -> Result<RequestView, AdminError> {
         let mut txn = self.core.txn();
         let missing = || AdminError::NotFound { what: format!("request {token}") };
         let request = txn.request(token).ok_or_else(missing)?;
@@ -134,15 +134,15 @@ impl Admin {
             let reason = format!("request {token} has ended with {}", request.status.name());
             return Err(AdminError::Impossible { reason });
         }
-        if let (Status::CancelInProgress, Drive::Fail(..)) = (request.status, how) {
-            let reason = format!("request {token} is being cancelled, which can be completed and cannot fail");
+        if let (Status::CancelInProgress, RequestAction::Fail(..)) = (request.status, action) {
+            let reason = format!("request {token} is being cancelled; it can be completed but not failed");
             return Err(AdminError::Impossible { reason });
         }
         let at = request.token;
-        match how {
-            Drive::Release => lifecycle::release(&mut txn, at),
-            Drive::Complete => lifecycle::complete(&mut txn, at, None),
-            Drive::Fail(code, message) => lifecycle::complete(&mut txn, at, Some((*code, message.clone()))),
+        match action {
+            RequestAction::Release => lifecycle::release(&mut txn, at),
+            RequestAction::Complete => lifecycle::complete(&mut txn, at, None),
+            RequestAction::Fail(code, message) => lifecycle::complete(&mut txn, at, Some((*code, message.clone()))),
         }
         let request = txn.request_at(at).ok_or_else(missing)?;
         Ok(self.request_view(request, txn.now()))

@@ -1,4 +1,4 @@
-//! What the handle shows, and how one says which.
+//! Filters and result types of the admin API.
 
 use std::time::SystemTime;
 
@@ -6,78 +6,81 @@ use serde_json::{Value, json};
 
 use crate::engine::store::Token;
 
-/// Which resources are meant; what is absent does not matter.
+/// Selects resources. A field that is `None` matches everything.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Which {
+pub struct ResourceFilter {
     /// The account.
     pub account: Option<String>,
-    /// The region; any, or `-`, is that of types that exist once per account.
+    /// The region. Global resources match any value.
     pub region: Option<String>,
     /// The CloudFormation type.
     pub type_name: Option<String>,
-    /// The text of the primary identifier.
+    /// The primary identifier.
     pub identifier: Option<String>,
 }
 
-impl Which {
-    /// The resource of a type and identifier, in whatever account and region it is.
-    pub fn one(type_name: impl Into<String>, identifier: impl Into<String>) -> Which {
-        Which { type_name: Some(type_name.into()), identifier: Some(identifier.into()), ..Which::default() }
+impl ResourceFilter {
+    /// Selects a resource by type and identifier in any account and region.
+    pub fn one(type_name: impl Into<String>, identifier: impl Into<String>) -> ResourceFilter {
+        ResourceFilter {
+            type_name: Some(type_name.into()),
+            identifier: Some(identifier.into()),
+            ..ResourceFilter::default()
+        }
     }
 }
 
-/// Which requests are meant.
+/// Selects requests.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct WhichRequests {
-    /// The status as events name it.
+pub struct RequestFilter {
+    /// The operation status, such as `IN_PROGRESS`.
     pub status: Option<String>,
     /// The CloudFormation type.
     pub type_name: Option<String>,
 }
 
-/// Which calls are meant.
+/// Selects entries of the call log.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct WhichCalls {
+pub struct CallFilter {
     /// The API name of the operation.
     pub operation: Option<String>,
-    /// The type that the request names.
+    /// The `TypeName` of the request.
     pub type_name: Option<String>,
-    /// Only calls after the one of this number.
+    /// Matches only calls with a greater id.
     pub since: u64,
 }
 
-/// Whether a change from outside is held against the schema.
+/// Whether an out-of-band change is validated against the schema.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Check {
-    /// Anything goes, as with drift in the field.
+    /// No validation, as with real drift.
     #[default]
     Off,
     /// The changed model must be valid.
     On,
 }
 
-/// A resource that exists.
+/// A stored resource.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ResourceView {
     /// The account.
     pub account: String,
-    /// The region; empty for types that exist once per account.
+    /// The region; empty for global types.
     pub region: String,
     /// The CloudFormation type.
     pub type_name: String,
-    /// The text of the primary identifier.
+    /// The primary identifier.
     pub identifier: String,
-    /// The whole model, write-only values included.
+    /// The full model, including write-only values.
     pub model: Value,
-    /// When it was made, by the emulator's clock.
+    /// The creation time on the emulator's clock.
     pub created: SystemTime,
-    /// When it was last changed.
+    /// The time of the last change.
     pub changed: SystemTime,
 }
 
 impl ResourceView {
-    /// As a page shows it.
-    pub(crate) fn shown(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         json!({
             "account": self.account,
             "region": self.region,
@@ -90,26 +93,25 @@ impl ResourceView {
     }
 }
 
-/// A request that was accepted.
+/// An accepted request.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RequestView {
-    /// Its token.
+    /// The request token.
     pub token: Token,
     /// The account.
     pub account: String,
     /// The region of the call.
     pub region: String,
-    /// When it was accepted, by the emulator's clock.
+    /// The acceptance time on the emulator's clock.
     pub accepted: SystemTime,
-    /// What GetResourceRequestStatus shows of it, without counting as a look.
+    /// The current ProgressEvent. Reading it here does not count as a poll.
     pub event: Value,
-    /// What was decided about it when it was accepted.
+    /// The timing and outcome planned at acceptance.
     pub plan: Value,
 }
 
 impl RequestView {
-    /// As a page shows it.
-    pub(crate) fn shown(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         json!({
             "token": self.token.to_string(),
             "account": self.account,
@@ -120,13 +122,13 @@ impl RequestView {
     }
 }
 
-/// A call and what became of it.
+/// An entry of the call log.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CallView {
-    /// The number of the call; the first is 1.
+    /// The sequence number of the call, starting at 1.
     pub id: u64,
     /// The HTTP status.
     pub status: u16,
-    /// The whole entry: operation, account, region, the members of the request, `outcome`, `result`, `rules`, `retry`.
+    /// The full entry: operation, account, region, request members, `outcome`, `result`, `rules` and `retry`.
     pub entry: Value,
 }

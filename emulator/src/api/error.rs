@@ -1,15 +1,15 @@
-//! The errors that a call is answered with: code, HTTP status and text.
+//! API errors: code, HTTP status and message.
 //!
-//! Codes and statuses are those of the public service model, with the unmodelled ones that clients meet in practice
-//! (`ValidationException` above all) and three of the emulator's own. Failures of an accepted operation are no errors of
-//! a call; they are events with a [`HandlerErrorCode`](crate::api::handler_error::HandlerErrorCode).
+//! Codes and statuses follow the public service model, plus unmodeled errors that clients see in practice (mainly
+//! `ValidationException`) and three that are specific to the emulator. An accepted request that fails later is reported
+//! by an event with a [`HandlerErrorCode`](super::handler_error::HandlerErrorCode) instead.
 
 use std::fmt;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::handler_error::{HandlerErrorCode, Matter};
+use crate::api::handler_error::{HandlerErrorCode, MessageContext};
 
 macro_rules! codes {
     ($(($code:ident, $name:literal, $status:literal)),* $(,)?) => {
@@ -25,7 +25,7 @@ macro_rules! codes {
         }
 
         impl Code {
-            /// Every code, in order of name.
+            /// All codes, sorted by name.
             pub const ALL: &[Code] = &[$(Code::$code),*];
 
             /// The name on the wire, without namespace.
@@ -84,7 +84,7 @@ codes![
 ];
 
 impl Code {
-    /// The code of this name, with or without a namespace before `#`.
+    /// Parses a code name, ignoring any namespace before `#`.
     pub fn parse(name: &str) -> Option<Code> {
         let name = name.rsplit('#').next().unwrap_or_default();
         Code::ALL.iter().copied().find(|code| code.name() == name)
@@ -99,22 +99,21 @@ impl Code {
     }
 }
 
-/// The answer to a call that failed.
+/// An error response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ApiError {
-    /// What went wrong.
+    /// The error code.
     pub code: Code,
-    /// Why, in at most 2,048 characters.
+    /// The message, at most 2,048 characters long.
     pub message: String,
-    /// The HTTP status; that of the code unless a fault says otherwise.
+    /// The HTTP status: the code's status unless a fault rule overrides it.
     pub status: u16,
 }
 
-/// The most characters a message may have, by the service model.
+/// The service model's limit on message length, in characters.
 pub(crate) const MESSAGE_LIMIT: usize = 2048;
 
-/// Cuts a message at the limit of the service model.
-pub(crate) fn cut(mut message: String) -> String {
+pub(crate) fn truncate_message(mut message: String) -> String {
     if let Some((at, _)) = message.char_indices().nth(MESSAGE_LIMIT) {
         message.truncate(at);
     }
@@ -122,12 +121,11 @@ pub(crate) fn cut(mut message: String) -> String {
 }
 
 impl ApiError {
-    /// An error with the status of its code; a message that is too long is cut.
+    /// Creates an error with the code's status, truncating an overlong message.
     pub fn new(code: Code, message: impl Into<String>) -> ApiError {
-        ApiError { code, message: cut(message.into()), status: code.status() }
+        ApiError { code, message: truncate_message(message.into()), status: code.status() }
     }
 
-    /// The same error with another HTTP status.
     pub(crate) fn with_status(self, status: u16) -> ApiError {
         ApiError { status, ..self }
     }
@@ -136,8 +134,8 @@ impl ApiError {
         ApiError::new(Code::Validation, message)
     }
 
-    /// What a handler that answers at once failed with, in the service's wrapping. `request_token` is any UUID.
-    pub(crate) fn of_handler(code: HandlerErrorCode, type_name: &str, reason: &str, request_token: &str) -> ApiError {
+    /// Wraps the failure of a synchronous handler as Cloud Control does. `request_token` can be any UUID.
+    pub(crate) fn from_handler(code: HandlerErrorCode, type_name: &str, reason: &str, request_token: &str) -> ApiError {
         ApiError::new(
             code.exception(),
             format!(
@@ -147,10 +145,13 @@ impl ApiError {
         )
     }
 
-    /// The answer for a resource that a synchronous handler did not find.
     pub(crate) fn not_found(type_name: &str, identifier: &str, request_token: &str) -> ApiError {
-        let reason = HandlerErrorCode::NotFound.text(&Matter { type_name, identifier, action: "READ" }, "");
-        ApiError::of_handler(HandlerErrorCode::NotFound, type_name, &reason, request_token)
+        let reason = HandlerErrorCode::NotFound.text(&MessageContext { type_name, identifier, action: "READ" }, "");
+        ApiError::from_handler(HandlerErrorCode::NotFound, type_name, &reason, request_token)
+    }
+
+    pub(crate) fn type_not_found(type_name: &str) -> ApiError {
+        ApiError::new(Code::TypeNotFound, format!("The type '{type_name}' cannot be found."))
     }
 
     pub(crate) fn unsupported_action(type_name: &str, action: &str) -> ApiError {
@@ -166,12 +167,12 @@ impl fmt::Display for ApiError {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
     #[test]
-    fn codes_are_those_of_the_vectors() {
+    fn codes_match_the_vectors() {
         let table = include_str!("../../../tests/vectors/errors.tsv");
         let mut seen = Vec::new();
         for line in table.lines().filter(|line| !line.starts_with('#')).skip(1) {
@@ -187,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_are_cut_at_a_character() {
+    fn messages_are_truncated_at_a_character_boundary() {
         assert_eq!(ApiError::validation("é".repeat(3_000)).message.chars().count(), MESSAGE_LIMIT);
     }
 }

@@ -1,15 +1,15 @@
-//! Why an accepted operation failed: the codes of FAILED events, their classes and default texts.
+//! Handler error codes of FAILED events, with their retryability and default messages.
 //!
-//! The texts are those of the public handler contract; `tests/vectors/handler-codes.tsv` holds them independently.
+//! The messages follow the public handler contract and are checked against `tests/vectors/handler-codes.tsv`.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::error::Code;
 
-/// What a failure is about.
+/// The values for the placeholders of a default message.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Matter<'m> {
+pub(crate) struct MessageContext<'m> {
     pub(crate) type_name: &'m str,
     pub(crate) identifier: &'m str,
     /// CREATE, READ, UPDATE, DELETE or LIST.
@@ -45,7 +45,7 @@ macro_rules! handler_codes {
                 }
             }
 
-            /// What a call is answered with when its handler fails before it returns.
+            /// Returns the API error for a synchronous handler that fails with this code.
             pub fn exception(self) -> Code {
                 match self {
                     $(HandlerErrorCode::$code => Code::$exception,)*
@@ -61,7 +61,6 @@ macro_rules! handler_codes {
     };
 }
 
-/// Whether trying again may help.
 enum Class {
     Terminal,
     Retriable,
@@ -147,22 +146,22 @@ handler_codes![
 ];
 
 impl HandlerErrorCode {
-    /// The code of this name.
+    /// Parses a code name.
     pub fn parse(name: &str) -> Option<HandlerErrorCode> {
         HandlerErrorCode::ALL.iter().copied().find(|code| code.name() == name)
     }
 
-    /// The default text; `detail` is the reason, where the text has a place for one.
-    pub(crate) fn text(self, matter: &Matter<'_>, detail: &str) -> String {
+    /// Formats the default message. `detail` is used only by messages that include a reason.
+    pub(crate) fn text(self, message_context: &MessageContext<'_>, detail: &str) -> String {
         let mut text = String::new();
         let mut rest = self.template();
         while let Some((before, after)) = rest.split_once('{') {
             let (placeholder, after) = after.split_once('}').unwrap_or((after, ""));
             text.push_str(before);
             text.push_str(match placeholder {
-                "type" => matter.type_name,
-                "identifier" => matter.identifier,
-                "action" => matter.action,
+                "type" => message_context.type_name,
+                "identifier" => message_context.identifier,
+                "action" => message_context.action,
                 _ => detail,
             });
             rest = after;
@@ -174,12 +173,12 @@ impl HandlerErrorCode {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
     #[test]
-    fn codes_are_those_of_the_vectors() {
+    fn codes_match_the_vectors() {
         let table = include_str!("../../../tests/vectors/handler-codes.tsv");
         let mut count = 0;
         for line in table.lines().filter(|line| !line.starts_with('#')).skip(1) {
@@ -194,8 +193,8 @@ mod tests {
                 .replace("provided: {detail}", "provided: why")
                 .replace("operation '{action}'", "operation 'CREATE'")
                 .replace("Operation '{action}'", "Operation 'CREATE'");
-            let matter = Matter { type_name: "A::B::{action}", identifier: "i", action: "CREATE" };
-            assert_eq!(code.text(&matter, "why"), expected);
+            let message_context = MessageContext { type_name: "A::B::{action}", identifier: "i", action: "CREATE" };
+            assert_eq!(code.text(&message_context, "why"), expected);
             count += 1;
         }
         assert_eq!(count, HandlerErrorCode::ALL.len());

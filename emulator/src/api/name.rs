@@ -1,4 +1,4 @@
-//! Short texts that many records share: accounts, regions, type names.
+//! Shared strings for accounts, regions and type names.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A shared text; a clone costs a counter. The store keeps one copy of each (`State::intern`).
+/// A reference-counted string, interned by the store.
 #[derive(Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub(crate) struct Name(Arc<str>);
 

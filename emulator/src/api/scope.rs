@@ -1,10 +1,10 @@
-//! Where a call acts: account and region, and what follows from the region.
+//! Accounts, regions and partitions.
 
 use serde::{Deserialize, Serialize};
 
 use crate::api::name::Name;
 
-/// An account and region, with what follows from the region.
+/// An account and region.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Scope {
     pub(crate) account: Name,
@@ -21,7 +21,7 @@ impl Scope {
         self.partition_and_suffix().0
     }
 
-    /// The domain that the endpoints of the partition end with.
+    /// The partition's DNS suffix.
     pub(crate) fn suffix(&self) -> &'static str {
         self.partition_and_suffix().1
     }
@@ -41,29 +41,27 @@ impl Scope {
     }
 }
 
-/// Whether a text is the number of an account.
+/// Whether a string is a well-formed account ID.
 pub(crate) fn is_account(text: &str) -> bool {
     text.len() == 12 && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Whether a text has the form of a region's name: lower-case letters, digits and dashes.
+/// Whether a string is a well-formed region name.
 pub(crate) fn is_region(text: &str) -> bool {
     !text.is_empty()
         && text.len() <= 32
         && text.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
 }
 
-/// Whether something may exist in an account and region.
-///
-/// # Errors
-///
-/// Which of the two has no form that a call could name.
+/// Checks that an account ID and a region name are well formed.
 pub(crate) fn check(account: &str, region: &str) -> Result<(), String> {
     if !is_account(account) {
-        return Err(format!("{account:?} is no account: twelve digits are wanted"));
+        return Err(format!("{account:?} is not a valid account ID: expected 12 digits"));
     }
     if !is_region(region) {
-        return Err(format!("{region:?} is no region: lower-case letters, digits and dashes are wanted, at most 32"));
+        return Err(format!(
+            "{region:?} is not a valid region: expected up to 32 lowercase letters, digits and hyphens"
+        ));
     }
     Ok(())
 }
@@ -73,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn regions_have_a_form() {
+    fn region_names_are_validated() {
         for (text, expected) in [("eu-west-1", true), ("local", true), ("", false), ("EU WEST", false), ("a_b", false)]
         {
             assert_eq!(is_region(text), expected, "{text}");
@@ -81,15 +79,15 @@ mod tests {
     }
 
     #[test]
-    fn places_have_the_form_that_calls_can_name() {
+    fn malformed_scopes_are_rejected() {
         for (account, region, expected) in [
             ("123456789012", "eu-west-1", None),
-            ("12345678901", "eu-west-1", Some("\"12345678901\" is no account")),
-            ("x\0y", "eu-west-1", Some("\"x\\0y\" is no account")),
-            ("", "", Some("\"\" is no account")),
-            ("123456789012", "", Some("\"\" is no region")),
-            ("123456789012", "EU WEST", Some("\"EU WEST\" is no region")),
-            ("123456789012", "eu\0", Some("\"eu\\0\" is no region")),
+            ("12345678901", "eu-west-1", Some("\"12345678901\" is not a valid account ID")),
+            ("x\0y", "eu-west-1", Some("\"x\\0y\" is not a valid account ID")),
+            ("", "", Some("\"\" is not a valid account ID")),
+            ("123456789012", "", Some("\"\" is not a valid region")),
+            ("123456789012", "EU WEST", Some("\"EU WEST\" is not a valid region")),
+            ("123456789012", "eu\0", Some("\"eu\\0\" is not a valid region")),
         ] {
             let reason = check(account, region).err();
             assert_eq!(reason.is_some(), expected.is_some(), "{account:?} {region:?}");

@@ -1,4 +1,4 @@
-//! The configuration file: flags written down in YAML. An entry takes the place of a default, so that flags and variables win.
+//! Reads the `--config` file. Its entries become clap defaults, so flags and environment variables override them.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -9,10 +9,10 @@ use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_saphyr::{Spanned, UserMessageFormatter};
 
-/// The flag that names the file; it cannot stand in one.
-const OWN: &str = "config";
+/// The only flag that the file cannot set.
+const CONFIG_FLAG: &str = "config";
 
-/// What is written behind a key, as it would follow its flag; several values for flags that take several.
+/// The value of one entry.
 #[derive(Debug)]
 enum Values {
     Number,
@@ -22,12 +22,12 @@ enum Values {
 
 impl<'de> Deserialize<'de> for Values {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Values, D::Error> {
-        struct Written;
-        impl<'de> Visitor<'de> for Written {
+        struct ValuesVisitor;
+        impl<'de> Visitor<'de> for ValuesVisitor {
             type Value = Values;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a value as after the flag, or a list of such values")
+                f.write_str("a flag value or a list of flag values")
             }
 
             fn visit_str<E>(self, text: &str) -> Result<Values, E> {
@@ -51,54 +51,49 @@ impl<'de> Deserialize<'de> for Values {
             }
 
             fn visit_seq<A: SeqAccess<'de>>(self, mut elements: A) -> Result<Values, A::Error> {
-                let mut texts = Vec::new();
+                let mut strings = Vec::new();
                 while let Some(text) = elements.next_element::<String>()? {
-                    texts.push(text);
+                    strings.push(text);
                 }
-                Ok(Values::Several(texts))
+                Ok(Values::Several(strings))
             }
 
             fn visit_map<A: MapAccess<'de>>(self, _: A) -> Result<Values, A::Error> {
-                Err(A::Error::custom("a value as after the flag is wanted, like throttle: 30/60, not a mapping"))
+                Err(A::Error::custom("expected a flag value such as throttle: 30/60, not a mapping"))
             }
         }
-        deserializer.deserialize_any(Written)
+        deserializer.deserialize_any(ValuesVisitor)
     }
 }
 
-/// The command with the entries of a file as defaults.
-///
-/// # Errors
-///
-/// What cannot be read or is no flag's value, with file, line and column.
+/// Sets the file's entries as the command's defaults. Errors include file, line and column.
 pub(crate) fn with_defaults(mut command: clap::Command, file: &Path) -> Result<clap::Command, String> {
     let text = std::fs::read_to_string(file).map_err(|error| format!("--config {}: {error}", file.display()))?;
-    for (name, values, place) in entries(&text).map_err(|problem| format!("{}:{problem}", file.display()))? {
-        let wrong = |reason: &str| format!("{}:{place}: {name}: {reason}", file.display());
-        let known = command.get_arguments().find(|argument| argument.get_long() == Some(&name) && name != OWN);
-        let argument = known.ok_or_else(|| wrong("there is no such flag; --help names all"))?;
-        // A flag whose value is a list with commas takes a list as well.
+    for (name, values, position) in entries(&text).map_err(|problem| format!("{}:{problem}", file.display()))? {
+        let invalid = |reason: &str| format!("{}:{position}: {name}: {reason}", file.display());
+        let known = command.get_arguments().find(|argument| argument.get_long() == Some(&name) && name != CONFIG_FLAG);
+        let argument = known.ok_or_else(|| invalid("unknown flag; see --help"))?;
+        // A comma-separated flag also accepts a YAML list.
         let value_names = argument.get_value_names().unwrap_or_default();
         let has_commas = value_names.iter().any(|name| name.contains(','));
         let values = match argument.get_action() {
             ArgAction::Append => values,
             _ if has_commas => vec![values.join(",")],
-            _ if values.len() > 1 => return Err(wrong("one value is wanted, not a list")),
+            _ if values.len() > 1 => return Err(invalid("expected one value, not a list")),
             _ => values,
         };
-        // clap wants texts that live as long as the process, and the command is made once.
+        // clap needs static strings, and the command is built only once.
         let values: Vec<&'static str> = values.into_iter().map(|value| &*value.leak()).collect();
-        try_alone(argument, name.clone().leak(), &values).map_err(|reason| wrong(&reason))?;
+        validate_flag(argument, name.clone().leak(), &values).map_err(|reason| invalid(&reason))?;
         let id = argument.get_id().clone();
         command = command.mut_arg(id, |argument| argument.default_values(values));
     }
     Ok(command)
 }
 
-/// Every flag with its values and where it stands, as LINE:COLUMN.
+/// Returns the name, values and `LINE:COLUMN` of each entry.
 fn entries(text: &str) -> Result<Vec<(String, Vec<String>, String)>, String> {
     let options = serde_saphyr::options! { with_snippet: false, strict_booleans: true };
-    // An empty file says nothing.
     if text.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#')) {
         return Ok(Vec::new());
     }
@@ -112,8 +107,8 @@ fn entries(text: &str) -> Result<Vec<(String, Vec<String>, String)>, String> {
     let entry = |(name, spanned): (String, Spanned<Values>)| {
         let (line, column) = (spanned.referenced.line(), spanned.referenced.column());
         let values = match spanned.value {
-            // An account may begin with zeros, and a seed may be larger than what YAML readers take for a number.
-            Values::Number => vec![as_written(text, line, column)],
+            // Use the source text: an account ID may have leading zeros, and a large seed may lose precision.
+            Values::Number => vec![source_token(text, line, column)],
             Values::One(value) => vec![value],
             Values::Several(values) => values,
         };
@@ -122,16 +117,16 @@ fn entries(text: &str) -> Result<Vec<(String, Vec<String>, String)>, String> {
     Ok(entries.into_iter().map(entry).collect())
 }
 
-/// The word at a place of a text.
-fn as_written(text: &str, line: u64, column: u64) -> String {
-    let before = |place: u64| usize::try_from(place.saturating_sub(1)).unwrap_or(usize::MAX);
+/// Returns the source token at a position.
+fn source_token(text: &str, line: u64, column: u64) -> String {
+    let before = |position: u64| usize::try_from(position.saturating_sub(1)).unwrap_or(usize::MAX);
     let line = text.lines().nth(before(line)).unwrap_or_default();
     let word: String = line.chars().skip(before(column)).take_while(|character| !character.is_whitespace()).collect();
     word.trim_end_matches([',', '}']).to_owned()
 }
 
-/// Holds values against their flag as if nothing else were given.
-fn try_alone(argument: &Arg, name: &'static str, values: &[&'static str]) -> Result<(), String> {
+/// Validates the values of one flag in isolation.
+fn validate_flag(argument: &Arg, name: &'static str, values: &[&'static str]) -> Result<(), String> {
     let action = if matches!(argument.get_action(), ArgAction::Append) { ArgAction::Append } else { ArgAction::Set };
     let parser = match argument.get_action() {
         ArgAction::SetTrue => clap::value_parser!(bool),
@@ -142,7 +137,7 @@ fn try_alone(argument: &Arg, name: &'static str, values: &[&'static str]) -> Res
     let given = values.iter().map(|value| format!("--{name}={value}"));
     command.try_get_matches_from(given).map(drop).map_err(|error| {
         let text = error.to_string();
-        // What clap adds after an empty line speaks of the command line.
+        // Drop clap's usage hint, which refers to the command line.
         let reason = text.strip_prefix("error: ").unwrap_or(&text).split("\n\n").next().unwrap_or_default();
         reason.split('\n').map(str::trim).collect::<Vec<_>>().join(" ")
     })
@@ -150,7 +145,7 @@ fn try_alone(argument: &Arg, name: &'static str, values: &[&'static str]) -> Res
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
@@ -175,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_are_defaults_that_flags_win_over() {
+    fn flags_override_file_entries() {
         assert_eq!(read("", &[]).unwrap(), "0 false []");
         assert_eq!(read("# nothing\n", &[]).unwrap(), "0 false []");
         assert_eq!(read("port: 80\njson: true\nschemas: [a, b]\n", &[]).unwrap(), "80 true [\"a\", \"b\"]");
@@ -195,10 +190,10 @@ mod tests {
     }
 
     #[test]
-    fn faults_are_told_with_their_places() {
+    fn errors_include_their_position() {
         for (text, expected) in [
-            ("ports: 80\n", "emulator.yaml:1:8: ports: there is no such flag; --help names all"),
-            ("config: other.yaml\n", "emulator.yaml:1:9: config: there is no such flag; --help names all"),
+            ("ports: 80\n", "emulator.yaml:1:8: ports: unknown flag; see --help"),
+            ("config: other.yaml\n", "emulator.yaml:1:9: config: unknown flag; see --help"),
             (
                 "\nport: many\n",
                 "emulator.yaml:2:7: port: invalid value 'many' for '--port <port>': invalid digit found in string",
@@ -207,7 +202,7 @@ mod tests {
                 "json: maybe\n",
                 "emulator.yaml:1:7: json: invalid value 'maybe' for '--json <json>' [possible values: true, false]",
             ),
-            ("port: [1, 2]\n", "emulator.yaml:1:7: port: one value is wanted, not a list"),
+            ("port: [1, 2]\n", "emulator.yaml:1:7: port: expected one value, not a list"),
             ("port: { a: 1 }\n", "emulator.yaml:1:7: "),
             ("- port\n", "emulator.yaml:1:1: "),
             ("port: 1\nport: 2\n", "emulator.yaml:2:1: "),

@@ -1,10 +1,10 @@
-//! Switches as flags and variables: one of each for every entry of `emulator::SWITCHES`.
+//! Generates a flag and an environment variable for each entry of `emulator::SWITCHES`.
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Arg, ArgMatches, Args, Command, Error, FromArgMatches};
 use emulator::{SWITCHES, Switch, Switches};
 
-/// The switches that were given, by name.
+/// The names and values of the switches that were set.
 #[derive(Debug, Default)]
 pub(crate) struct SwitchFlags(pub(crate) Vec<(String, String)>);
 
@@ -36,7 +36,7 @@ fn argument(switch: &'static Switch) -> Arg {
         .long(switch.name)
         .value_name(switch.value_name)
         .help(format!("{} [default: {}]", switch.help, (switch.get)(&Switches::default())))
-        // clap wants names that live as long as the process, and the command is made once.
+        // clap needs static strings, and the command is built only once.
         .env(&*variable.leak())
         .hide_env_values(true);
     if switch.values.is_empty() {

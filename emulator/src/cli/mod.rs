@@ -1,11 +1,4 @@
-//! The command: what can be said to it and how it answers. Everything it does is in the library.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | the verbs, and how they end |
-//! | [`arguments`] | what can be chosen about serving |
-//! | [`serve`](mod@serve) | serving until a signal comes |
-//! | [`signals`] | the signals |
+//! The command line: argument parsing, subcommands and exit codes.
 
 mod arguments;
 mod config_file;
@@ -18,57 +11,56 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use arguments::Serve;
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use emulator::{EmulatorError, SchemaSource};
-use serve::serve;
 
+use self::arguments::Serve;
+use self::serve::serve;
 
-/// Wrong flags or values.
+/// The exit code for invalid arguments.
 const USAGE: u8 = 2;
 
-/// A local AWS Cloud Control, driven by the CloudFormation resource schemas.
+/// An AWS Cloud Control emulator, driven by the CloudFormation resource schemas.
 ///
-/// Point any client at the printed URL with AWS_ENDPOINT_URL and any credentials. State is in memory unless --state names
-/// a folder. Every flag is also a variable CLOUDCONTROL_EMULATOR_NAME and a key of the --config file. Exit codes: 0 stopped
-/// by SIGTERM or SIGINT, 2 usage, 3 state, 4 port, 5 schemas.
+/// Set AWS_ENDPOINT_URL to the printed URL and use any credentials. State is in memory unless --state is given. Every
+/// flag can also be set as an environment variable CLOUDCONTROL_EMULATOR_NAME or in the --config file. Exit codes: 0
+/// stopped by SIGTERM or SIGINT, 2 usage, 3 state, 4 port, 5 schemas.
 #[derive(Debug, Parser)]
 #[command(name = "cloudcontrol-emulator", version, args_conflicts_with_subcommands = true)]
 struct Command {
     #[command(subcommand)]
-    verb: Option<Verb>,
+    subcommand: Option<Action>,
     #[command(flatten)]
     serve: Serve,
 }
 
 #[derive(Debug, Subcommand)]
-enum Verb {
-    /// Reads the schemas, says what was found, and exits: 0 for all well, 1 for warnings, 5 for no usable schemas.
+enum Action {
+    /// Checks the schemas. Exits with 0 if they are clean, 1 on warnings and 5 if none are usable.
     Check {
-        /// A folder or .zip archive of schema files, a .json file or a bundle; several in order, later ones replace types of
-        /// earlier ones; `embedded`, the default, is what this build carries.
+        /// Schema sources: a directory, .zip archive, .json file, bundle or `embedded` (the default). Types in later
+        /// sources override earlier ones.
         #[arg(long, value_name = "DIR|ZIP", env = "CLOUDCONTROL_EMULATOR_SCHEMAS", value_delimiter = ',')]
         schemas: Vec<PathBuf>,
     },
-    /// Changes resources of a running emulator behind their owners' backs.
+    /// Changes the resources of a running emulator out of band.
     #[command(subcommand)]
     Drift(remote::Drift),
-    /// Makes a running emulator misbehave.
+    /// Manages the fault rules of a running emulator.
     #[command(subcommand)]
     Rules(remote::Rules),
-    /// Writes the JSON schemas of profile files.
+    /// Writes the JSON schemas of profiles and data files.
     #[command(hide = true)]
     JsonSchemas {
-        /// Where to.
+        /// The output directory.
         folder: PathBuf,
     },
 }
 
-/// Runs the command and says how it ended.
 pub(crate) fn run() -> ExitCode {
     let parsed = Command::try_parse().and_then(|command| match command.serve.config.clone() {
-        Some(file) if command.verb.is_none() => {
+        Some(file) if command.subcommand.is_none() => {
             let with_defaults = crate::cli::config_file::with_defaults(Command::command(), &file)
                 .map_err(|reason| Command::command().error(ErrorKind::InvalidValue, reason))?;
             with_defaults.try_get_matches().and_then(|found| Command::from_arg_matches(&found))
@@ -78,26 +70,26 @@ pub(crate) fn run() -> ExitCode {
     let command = match parsed {
         Ok(command) => command,
         Err(error) => {
-            let is_answer = matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion);
-            // Without a terminal to print to there is nobody to tell.
+            let is_help = matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion);
+            // A failure to print cannot be reported.
             let _ = error.print();
-            return if is_answer { ExitCode::SUCCESS } else { ExitCode::from(USAGE) };
+            return if is_help { ExitCode::SUCCESS } else { ExitCode::from(USAGE) };
         }
     };
-    match command.verb {
-        Some(Verb::Check { schemas }) => check(SchemaSource::of_paths(schemas)),
-        Some(Verb::JsonSchemas { folder }) => json_schemas(&folder),
-        Some(Verb::Drift(verb)) => told(remote::drift(verb)),
-        Some(Verb::Rules(verb)) => told(remote::rules(verb)),
+    match command.subcommand {
+        Some(Action::Check { schemas }) => check(SchemaSource::of_paths(schemas)),
+        Some(Action::JsonSchemas { folder }) => json_schemas(&folder),
+        Some(Action::Drift(subcommand)) => print_result(remote::drift(subcommand)),
+        Some(Action::Rules(subcommand)) => print_result(remote::rules(subcommand)),
         None => serve(command.serve),
     }
 }
 
-/// Prints what a running emulator answered.
-fn told(answer: Result<String, String>) -> ExitCode {
-    match answer {
+/// Prints the response of a running emulator.
+fn print_result(response: Result<String, String>) -> ExitCode {
+    match response {
         Ok(text) => {
-            say(&text);
+            print_line(&text);
             ExitCode::SUCCESS
         }
         Err(reason) => {
@@ -109,9 +101,9 @@ fn told(answer: Result<String, String>) -> ExitCode {
 
 fn json_schemas(folder: &Path) -> ExitCode {
     for (name, text) in emulator::json_schemas() {
-        if let Err(source) = write_whole(&folder.join(name), text.trim_end()) {
+        if let Err(source) = write_atomically(&folder.join(name), text.trim_end()) {
             return fail(&EmulatorError::Options {
-                reason: format!("{name} cannot be written to {}: {source}", folder.display()),
+                reason: format!("failed to write {name} to {}: {source}", folder.display()),
             });
         }
     }
@@ -123,12 +115,11 @@ fn check(source: SchemaSource) -> ExitCode {
         Ok(report) => report,
         Err(error) => return fail(&error),
     };
-    say(&format!("{report}"));
+    print_line(&format!("{report}"));
     if report.is_clean() { ExitCode::SUCCESS } else { ExitCode::from(1) }
 }
 
-/// Writes a file so that nobody ever sees a part of it.
-fn write_whole(file: &Path, line: &str) -> std::io::Result<()> {
+fn write_atomically(file: &Path, line: &str) -> std::io::Result<()> {
     let mut name = file.file_name().unwrap_or_default().to_owned();
     name.push(format!(".{}", std::process::id()));
     let temporary = file.with_file_name(name);
@@ -138,9 +129,9 @@ fn write_whole(file: &Path, line: &str) -> std::io::Result<()> {
     })
 }
 
-fn say(line: &str) {
+fn print_line(line: &str) {
     let mut out = std::io::stdout().lock();
-    // A reader that is gone is no reason to stop serving.
+    // Keep serving even if stdout is closed.
     let _ = writeln!(out, "{line}").and_then(|()| out.flush());
 }
 

@@ -1,4 +1,4 @@
-//! Serving until a signal comes.
+//! Runs the server until it receives a stop signal.
 
 use std::io::{IsTerminal, Write};
 use std::process::ExitCode;
@@ -8,9 +8,9 @@ use tracing_subscriber::EnvFilter;
 
 use super::arguments::Serve;
 use super::signals::StopSignals;
-use super::{USAGE, fail, say, write_whole};
+use super::{USAGE, fail, print_line, write_atomically};
 
-/// Starts an emulator, says that it is ready, and returns once it has stopped.
+/// Starts an emulator, prints the ready line and returns after shutdown.
 pub(super) fn serve(serve: Serve) -> ExitCode {
     tracing_subscriber::fmt().with_env_filter(EnvFilter::from(serve.log)).with_writer(std::io::stderr).init();
     let mut profile = serve.profile;
@@ -24,15 +24,15 @@ pub(super) fn serve(serve: Serve) -> ExitCode {
         Ok(credentials) => credentials.unwrap_or_default(),
         Err(reason) => return fail(&EmulatorError::Options { reason: format!("--credentials {reason}") }),
     };
-    // Each may come from another place, so that only the two together tell whether one is missing.
+    // Checked here rather than by clap, because either value may come from the configuration file.
     let tls = match (serve.tls_cert, serve.tls_key) {
         (Some(certificate), Some(key)) => Some(TlsFiles { certificate, key }),
         (None, None) => None,
         (Some(_), None) => {
-            return fail(&EmulatorError::Options { reason: "--tls-cert needs --tls-key too".to_owned() });
+            return fail(&EmulatorError::Options { reason: "--tls-cert requires --tls-key".to_owned() });
         }
         (None, Some(_)) => {
-            return fail(&EmulatorError::Options { reason: "--tls-key needs --tls-cert too".to_owned() });
+            return fail(&EmulatorError::Options { reason: "--tls-key requires --tls-cert".to_owned() });
         }
     };
     let options = Options {
@@ -58,7 +58,7 @@ pub(super) fn serve(serve: Serve) -> ExitCode {
         Err(source) => return fail(&EmulatorError::Runtime { source }),
     };
     runtime.block_on(async {
-        // Signals are caught before the ready line, so that whoever reads it may send one at once.
+        // Install the handlers first: a caller may send a signal as soon as it reads the ready line.
         let stop = match StopSignals::new() {
             Ok(stop) => stop,
             Err(source) => return fail(&EmulatorError::Runtime { source }),
@@ -74,15 +74,15 @@ pub(super) fn serve(serve: Serve) -> ExitCode {
             Err(error) => return fail(&error),
         };
         if let Some(file) = &serve.ready_file
-            && let Err(source) = write_whole(file, &ready_line(&emulator, true))
+            && let Err(source) = write_atomically(file, &ready_line(&emulator, true))
         {
             emulator.stop();
             return fail(&EmulatorError::Options { reason: format!("--ready-file {}: {source}", file.display()) });
         }
-        say(&ready_line(&emulator, serve.json || !std::io::stdout().is_terminal()));
+        print_line(&ready_line(&emulator, serve.json || !std::io::stdout().is_terminal()));
         stop.received().await;
         if let Some(file) = &serve.ready_file {
-            // Whoever removed it first wanted the same.
+            // The file may already have been removed.
             let _ = std::fs::remove_file(file);
         }
         match emulator.close() {

@@ -1,6 +1,6 @@
-//! The signals that stop the command, and the one that must not.
+//! Signal handling.
 
-/// SIGXFSZ, by which Linux and macOS end a process that writes a file beyond `ulimit -f`.
+/// SIGXFSZ, which by default kills a process that exceeds `ulimit -f`.
 #[cfg(any(target_os = "linux", target_os = "macos"))]
 const FILE_TOO_LARGE: i32 = 25;
 
@@ -16,7 +16,7 @@ impl StopSignals {
     #[cfg(unix)]
     pub(super) fn new() -> std::io::Result<StopSignals> {
         use tokio::signal::unix::{SignalKind, signal};
-        // Once somebody has asked for a signal it ends the process no more: the write fails as on a full disk.
+        // With a handler installed, the write fails as on a full disk and the process survives.
         #[cfg(any(target_os = "linux", target_os = "macos"))]
         drop(signal(SignalKind::from_raw(FILE_TOO_LARGE))?);
         Ok(StopSignals { terminate: signal(SignalKind::terminate())?, interrupt: signal(SignalKind::interrupt())? })
@@ -37,7 +37,7 @@ impl StopSignals {
 
     #[cfg(not(unix))]
     pub(super) async fn received(self) {
-        // Without a way to hear of Ctrl-C the process can only be ended from outside.
+        // If the handler cannot be installed, run until killed.
         if tokio::signal::ctrl_c().await.is_err() {
             std::future::pending::<()>().await;
         }

@@ -1,17 +1,26 @@
-//! JSON text and values under the limits of a server: depth, numbers, absent members.
+//! Depth-limited JSON parsing and helpers for JSON values.
 
 use serde_json::Value;
 
-/// The deepest nesting that a document may have.
+/// The maximum nesting depth of an input document.
 pub(crate) const DEPTH_LIMIT: usize = 128;
 
-/// Why a text is no usable document.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum JsonError {
     /// Nested deeper than [`DEPTH_LIMIT`].
     TooDeep,
-    /// No JSON; where the reader stopped. The text itself is not repeated, it may hold secrets.
+    /// A syntax error. The input is not quoted because it may contain secrets.
     Syntax { line: usize, column: usize },
+}
+
+impl JsonError {
+    /// Sets the line number, for a document that is one line of a larger input.
+    pub(crate) fn on_line(self, line: usize) -> JsonError {
+        match self {
+            JsonError::Syntax { column, .. } => JsonError::Syntax { line, column },
+            JsonError::TooDeep => JsonError::TooDeep,
+        }
+    }
 }
 
 impl std::fmt::Display for JsonError {
@@ -23,11 +32,11 @@ impl std::fmt::Display for JsonError {
     }
 }
 
-/// Reads a document; of duplicate keys the last wins.
+/// Parses a document. The last of duplicate keys wins.
 ///
-/// The depth is counted on the text first, so that no input can exhaust the stack of the reader or of what comes after.
+/// Depth is checked first, so no input can overflow the stack here or in later recursion.
 pub(crate) fn parse(text: &str) -> Result<Value, JsonError> {
-    if text_depth(text) > DEPTH_LIMIT {
+    if !is_within_depth_limit(text) {
         return Err(JsonError::TooDeep);
     }
     let mut reader = serde_json::Deserializer::from_str(text);
@@ -38,12 +47,12 @@ pub(crate) fn parse(text: &str) -> Result<Value, JsonError> {
     Ok(value)
 }
 
-/// How deep a kept document may nest; what a service fills in may lie deeper than what it was given.
+/// The depth limit for stored models, which defaults can make deeper than the input.
 const STORED_LIMIT: usize = 2 * DEPTH_LIMIT;
 
-/// Reads a document that this process printed itself. `Null` for anything else.
+/// Parses JSON that the emulator serialized itself. Returns `Null` if it is invalid.
 pub(crate) fn stored(text: &str) -> Value {
-    if text_depth(text) > STORED_LIMIT {
+    if cfn::json::depth(text.as_bytes()) > STORED_LIMIT {
         return Value::Null;
     }
     let mut reader = serde_json::Deserializer::from_str(text);
@@ -51,37 +60,12 @@ pub(crate) fn stored(text: &str) -> Value {
     serde::Deserialize::deserialize(&mut reader).unwrap_or_default()
 }
 
-/// The texts of a list; none when there is no list.
-pub(crate) fn texts(list: Option<&Value>) -> impl Iterator<Item = &str> {
+/// Iterates over the strings in an optional array.
+pub(crate) fn strings(list: Option<&Value>) -> impl Iterator<Item = &str> {
     list.and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str)
 }
 
-fn text_depth(text: &str) -> usize {
-    let (mut depth, mut deepest, mut in_string, mut escaped) = (0usize, 0usize, false, false);
-    for byte in text.bytes() {
-        if in_string {
-            match byte {
-                _ if escaped => escaped = false,
-                b'\\' => escaped = true,
-                b'"' => in_string = false,
-                _ => {}
-            }
-            continue;
-        }
-        match byte {
-            b'"' => in_string = true,
-            b'{' | b'[' => {
-                depth += 1;
-                deepest = deepest.max(depth);
-            }
-            b'}' | b']' => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-    }
-    deepest
-}
-
-/// How deep a value nests, counted no further than `limit + 1`.
+/// Returns the nesting depth of a value, capped at `limit + 1`.
 pub(crate) fn depth(value: &Value, limit: usize) -> usize {
     let deepest = match value {
         Value::Array(items) if limit > 0 => items.iter().map(|item| depth(item, limit - 1)).max(),
@@ -92,7 +76,7 @@ pub(crate) fn depth(value: &Value, limit: usize) -> usize {
     deepest.unwrap_or(0) + 1
 }
 
-/// Equality of documents with numbers compared by value, `1` and `1.0` being equal (RFC 6902, section 4.6).
+/// Compares documents, treating `1` and `1.0` as equal (RFC 6902, section 4.6).
 pub(crate) fn equal(left: &Value, right: &Value) -> bool {
     match (left, right) {
         (Value::Number(a), Value::Number(b)) => a == b || (a.is_f64() != b.is_f64() && a.as_f64() == b.as_f64()),
@@ -104,7 +88,7 @@ pub(crate) fn equal(left: &Value, right: &Value) -> bool {
     }
 }
 
-/// Removes null members at any depth, and members that became empty by that.
+/// Recursively removes null properties and any properties that become empty as a result.
 pub(crate) fn prune_nulls(value: &mut Value) {
     match value {
         Value::Object(members) => members.retain(|_, member| {
@@ -117,13 +101,17 @@ pub(crate) fn prune_nulls(value: &mut Value) {
     }
 }
 
-/// Whether a value is an object or array without content.
+/// Whether a value is an empty object or array.
 pub(crate) fn is_empty(value: &Value) -> bool {
     match value {
         Value::Object(members) => members.is_empty(),
         Value::Array(items) => items.is_empty(),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => false,
     }
+}
+
+pub(super) fn is_within_depth_limit(text: &str) -> bool {
+    cfn::json::depth(text.as_bytes()) <= DEPTH_LIMIT
 }
 
 #[cfg(test)]
@@ -155,15 +143,15 @@ mod tests {
     }
 
     #[test]
-    fn nulls_go_and_take_emptied_parents_along() {
+    fn pruning_removes_nulls_and_emptied_parents() {
         let mut value = json!({"a": null, "b": {"c": null}, "d": {}, "e": [{"f": null}]});
         prune_nulls(&mut value);
         assert_eq!(value, json!({"d": {}, "e": [{}]}));
     }
 
     #[test]
-    fn members_are_printed_in_order_of_name() {
-        // A dependency that makes maps keep the order of insertion would change every text of the emulator.
+    fn object_keys_are_serialized_in_sorted_order() {
+        // Enabling serde_json's `preserve_order` anywhere would change all of the emulator's output.
         assert_eq!(json!({"b": 1, "a": 2}).to_string(), r#"{"a":2,"b":1}"#);
     }
 }

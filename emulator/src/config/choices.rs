@@ -1,4 +1,4 @@
-//! The values of switches that are more than on and off.
+//! Enumerated switch values.
 
 macro_rules! choice {
     ($(#[$about:meta])* $name:ident { $($(#[$doc:meta])* $variant:ident = $text:literal),+ $(,)? }) => {
@@ -12,7 +12,7 @@ macro_rules! choice {
             /// The names of all values, the default first.
             pub const NAMES: &[&str] = &[$($text),+];
 
-            /// The value of this name.
+            /// Parses a value's name.
             pub fn parse(text: &str) -> Option<$name> {
                 match text {
                     $($text => Some($name::$variant),)+
@@ -32,7 +32,7 @@ macro_rules! choice {
             fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<$name, D::Error> {
                 let text = <String as serde::Deserialize>::deserialize(deserializer)?;
                 $name::parse(&text).ok_or_else(|| {
-                    serde::de::Error::custom(format!("one of {} is wanted", $name::NAMES.join(", ")))
+                    serde::de::Error::custom(format!("expected one of {}", $name::NAMES.join(", ")))
                 })
             }
         }
@@ -46,63 +46,63 @@ macro_rules! choice {
 }
 
 choice! {
-    /// What becomes of types whose `provisioningType` is NON_PROVISIONABLE.
+    /// Handling of types whose `provisioningType` is NON_PROVISIONABLE.
     Unprovisionable {
-        /// They have no operations.
+        /// Rejects all operations.
         Reject = "reject",
-        /// They are served by their handlers.
+        /// Allows the operations that have handlers.
         Allow = "allow",
     }
 }
 
 choice! {
-    /// What becomes of scalars of the wrong JSON type.
+    /// Handling of scalars with the wrong JSON type.
     Coerce {
-        /// They are violations.
+        /// Fails validation.
         Off = "off",
-        /// Texts are taken for numbers and booleans, and the other way around, as CloudFormation does.
+        /// Converts between strings, numbers and booleans, as CloudFormation does.
         Cfn = "cfn",
     }
 }
 
 choice! {
-    /// What becomes of nulls in a desired state.
+    /// Handling of nulls in a desired state.
     Nulls {
-        /// They are violations.
+        /// Fails validation.
         Reject = "reject",
-        /// They are left out.
+        /// Removes them.
         Strip = "strip",
-        /// The operation fails with an internal failure.
+        /// Fails the request with InternalFailure.
         Crash = "crash",
     }
 }
 
 choice! {
-    /// What becomes of read-only properties in a desired state.
+    /// Handling of read-only properties in a desired state.
     OnReadOnly {
-        /// The create is refused.
+        /// Rejects the create.
         Reject = "reject",
-        /// They are dropped.
+        /// Removes them.
         Ignore = "ignore",
     }
 }
 
 choice! {
-    /// How a conflict with what exists is told.
-    Told {
-        /// By a FAILED event.
+    /// The way a duplicate or missing resource is reported.
+    ConflictReporting {
+        /// As a FAILED event.
         Async = "async",
-        /// By an error of the call.
+        /// As an API error.
         Sync = "sync",
     }
 }
 
 choice! {
-    /// Which defaults reads show.
+    /// The defaults that reads return.
     Defaults {
-        /// Those in the schemas, and those that services document.
+        /// Schema defaults and documented service defaults.
         Full = "full",
-        /// Those in the schemas.
+        /// Schema defaults only.
         Schema = "schema",
         /// None.
         Off = "off",
@@ -110,35 +110,35 @@ choice! {
 }
 
 choice! {
-    /// How much of a model a list or an event shows.
+    /// The level of detail of models in lists and events.
     Detail {
-        /// One or the other by type, as in the field.
+        /// Depends on the type, as on AWS.
         Mixed = "mixed",
-        /// Everything that a read shows.
+        /// All readable properties.
         Full = "full",
-        /// The parts of the identifier only.
+        /// Identifier properties only.
         Identifier = "identifier",
     }
 }
 
 choice! {
-    /// What becomes of changes to conditionally create-only properties.
+    /// Handling of changes to conditionally create-only properties.
     Conditional {
-        /// They are accepted.
+        /// The change is accepted.
         Accept = "accept",
         /// The request fails.
         Reject = "reject",
-        /// What is known about the property decides.
+        /// The property's rule in the service data decides.
         Rule = "rule",
     }
 }
 
 choice! {
-    /// What becomes of deleting a resource that another one names.
+    /// Handling of deletes of a resource that another resource references.
     References {
-        /// It is deleted.
+        /// References are not checked.
         Off = "off",
-        /// It is deleted, and the log names both.
+        /// The delete succeeds and a warning is logged.
         Warn = "warn",
         /// The request fails.
         Enforce = "enforce",
@@ -148,54 +148,54 @@ choice! {
 choice! {
     /// The status of the first event.
     FirstStatus {
-        /// The handler has begun.
+        /// The handler has started.
         InProgress = "IN_PROGRESS",
-        /// It has not.
+        /// The handler has not started.
         Pending = "PENDING",
-        /// One or the other, by content.
+        /// Either status, depending on the request's content.
         Mixed = "mixed",
     }
 }
 
 choice! {
-    /// Whether events say when to ask again.
+    /// The `RetryAfter` field of events.
     RetryAfter {
-        /// They do.
+        /// A time in the future.
         On = "on",
-        /// They do not.
+        /// Omitted.
         Off = "off",
-        /// They name a time that has passed.
+        /// A time in the past.
         Past = "past",
     }
 }
 
 choice! {
-    /// What signatures are held to.
+    /// The level of signature checking.
     Auth {
-        /// Nothing: any call is served.
+        /// Signatures are ignored.
         Accept = "accept",
-        /// There must be one.
+        /// A well-formed signature is required.
         Require = "require",
-        /// It must be right.
+        /// A valid signature is required.
         Verify = "verify",
     }
 }
 
 choice! {
-    /// What survives what.
+    /// The failures that acknowledged writes survive.
     Durability {
-        /// The end of the process, however it comes.
+        /// Process crashes.
         Os = "os",
-        /// A power cut too.
+        /// Process crashes and power loss.
         Fsync = "fsync",
-        /// An orderly stop only.
+        /// None: only a clean shutdown preserves all writes.
         None = "none",
     }
 }
 
 impl Detail {
-    /// Whether a type shows full models. Of `Mixed`, what is known about the type decides; else one type in `sparse_of` does
-    /// not.
+    /// Whether a type returns full models. For `Mixed`, service data decides; without any, one type in `sparse_of` is
+    /// sparse.
     pub(crate) fn is_full(self, type_name: &str, known: Option<Detail>, sparse_of: u32) -> bool {
         let hash = type_name.bytes().fold(0u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
         match if self == Detail::Mixed { known.unwrap_or(self) } else { self } {
@@ -211,16 +211,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_known_of_a_type_decides_only_where_both_are_possible() {
-        for (chosen, known, expected) in [
+    fn service_data_applies_only_in_mixed_mode() {
+        for (selected, known, expected) in [
             (Detail::Mixed, Some(Detail::Full), true),
             (Detail::Mixed, Some(Detail::Identifier), false),
             (Detail::Full, Some(Detail::Identifier), true),
             (Detail::Identifier, Some(Detail::Full), false),
         ] {
-            assert_eq!(chosen.is_full("A::B::C", known, 1), expected, "{chosen:?} {known:?}");
+            assert_eq!(selected.is_full("A::B::C", known, 1), expected, "{selected:?} {known:?}");
         }
-        // Without knowledge a share of the types does not.
+        // Without service data, a fraction of the types is sparse.
         let types: Vec<String> = (0..300).map(|number| format!("A::B::C{number}")).collect();
         let sparse = types.iter().filter(|name| !Detail::Mixed.is_full(name, None, 3)).count();
         assert!((80..120).contains(&sparse), "{sparse}");

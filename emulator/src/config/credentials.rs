@@ -1,4 +1,4 @@
-//! Access keys that are known from the start: whose they are, and the secrets that signatures are held against.
+//! Preconfigured access keys.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -8,17 +8,17 @@ use serde::Deserialize;
 
 use crate::api::scope::is_account;
 
-/// What is known about access keys, by key id.
+/// Credentials by access key ID.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 pub struct Credentials(BTreeMap<String, Credential>);
 
-/// What is known about one access key.
+/// The account and secret of an access key.
 #[derive(Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub struct Credential {
-    /// The account that calls with the key act in; the default account without it.
+    /// The key's account. If omitted, the default account is used.
     pub account: Option<String>,
-    /// What signatures are made with. Without it no signature of the key is right.
+    /// The secret access key. If omitted, signature verification always fails.
     pub secret: Option<String>,
 }
 
@@ -30,17 +30,17 @@ impl fmt::Debug for Credential {
 }
 
 impl Credentials {
-    /// Adds a key, or replaces what was known about it.
+    /// Adds or replaces a key.
     pub fn with(mut self, key: impl Into<String>, credential: Credential) -> Credentials {
         self.0.insert(key.into(), credential);
         self
     }
 
-    /// Reads a YAML file: `KEY: { account: "111111111111", secret: … }` for each key, both members optional.
+    /// Reads a YAML file with entries like `KEY: { account: "111111111111", secret: … }`. Both fields are optional.
     ///
     /// # Errors
     ///
-    /// What is wrong with the file and where.
+    /// Returns the cause and position if the file is unreadable or invalid.
     pub fn read(path: &Path) -> Result<Credentials, String> {
         let name = path.display().to_string();
         let text = std::fs::read_to_string(path).map_err(|error| format!("{name}: {error}"))?;
@@ -49,9 +49,9 @@ impl Credentials {
 
     fn parse(name: &str, text: &str) -> Result<Credentials, String> {
         let credentials: Credentials = crate::codec::yaml::read(name, text).map_err(|error| error.to_string())?;
-        let wrong = credentials.0.iter().find(|(_, known)| !known.account.as_deref().is_none_or(is_account));
-        match wrong {
-            Some((key, _)) => Err(format!("{name}: the account of {key} has not twelve digits")),
+        let invalid = credentials.0.iter().find(|(_, known)| !known.account.as_deref().is_none_or(is_account));
+        match invalid {
+            Some((key, _)) => Err(format!("{name}: the account of {key} must have 12 digits")),
             None => Ok(credentials),
         }
     }
@@ -80,7 +80,7 @@ mod tests {
         assert_eq!(read.as_ref(), Ok(&expected));
         assert!(!format!("{read:?}").contains("hidden"));
         for (text, expected) in [
-            ("AKID: { account: \"1\" }", "keys.yaml: the account of AKID has not twelve digits"),
+            ("AKID: { account: \"1\" }", "keys.yaml: the account of AKID must have 12 digits"),
             ("AKID: { key: x }", "keys.yaml:1:9: "),
             ("[]", "keys.yaml:1:1: "),
         ] {

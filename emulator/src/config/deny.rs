@@ -1,35 +1,33 @@
-//! Who may not do what: a list instead of policies, for tests of what becomes of a refusal.
+//! A deny list, used instead of IAM policies to test authorization failures.
 
 use std::fmt;
 
-/// An action that nobody, or nobody of a kind, may take. `*` stands for any characters.
+/// Denies an action to a principal. `*` is a wildcard in both.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Denial {
-    /// `cloudformation:CreateResource` for a call, `sqs:CreateQueue` for what a handler needs to be allowed.
+    /// An API action such as `cloudformation:CreateResource`, or a handler permission such as `sqs:CreateQueue`.
     pub action: String,
-    /// The ARN of the caller, or of the role that a handler acts with. Default `*`.
+    /// The ARN of the caller or of the handler's role. Defaults to `*`.
     pub principal: String,
 }
 
 impl Denial {
-    /// Reads `ACTION[@PRINCIPAL]`, several of them separated by commas.
+    /// Parses a comma-separated list of `ACTION[@PRINCIPAL]`.
     pub(super) fn parse_list(text: &str) -> Result<Vec<Denial>, String> {
         let entries = text.split(',').map(str::trim).filter(|entry| !entry.is_empty());
         let denial = |entry: &str| {
             let (action, principal) = entry.split_once('@').unwrap_or((entry, "*"));
-            // `*` alone is an action too.
             let is_action = action == "*" || action.split_once(':').is_some_and(|(service, _)| !service.is_empty());
             if is_action && !principal.is_empty() {
                 Ok(Denial { action: action.to_owned(), principal: principal.to_owned() })
             } else {
-                Err(format!("SERVICE:ACTION[@PRINCIPAL] is wanted, not {entry:?}"))
+                Err(format!("expected SERVICE:ACTION[@PRINCIPAL], found {entry:?}"))
             }
         };
         entries.map(denial).collect()
     }
 
-    /// Whether a principal is kept from an action.
-    pub(crate) fn is_about(&self, action: &str, principal: &str) -> bool {
+    pub(crate) fn applies_to(&self, action: &str, principal: &str) -> bool {
         matches(&self.action, action) && matches(&self.principal, principal)
     }
 }
@@ -43,7 +41,7 @@ impl fmt::Display for Denial {
     }
 }
 
-/// Whether a text is one that a pattern stands for: the pieces between the stars are in it, in order.
+/// Matches a pattern whose only wildcard is `*`.
 fn matches(pattern: &str, text: &str) -> bool {
     let Some((first, rest)) = pattern.split_once('*') else { return pattern == text };
     let Some(mut text) = text.strip_prefix(first) else { return false };
@@ -58,12 +56,12 @@ fn matches(pattern: &str, text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
     #[test]
-    fn stars_stand_for_anything() {
+    fn stars_match_any_characters() {
         for (pattern, text, expected) in [
             ("sqs:CreateQueue", "sqs:CreateQueue", true),
             ("sqs:CreateQueue", "sqs:CreateQueues", false),
@@ -81,15 +79,15 @@ mod tests {
     }
 
     #[test]
-    fn lists_are_read_and_shown() {
+    fn deny_lists_round_trip() {
         let text = "cloudformation:CreateResource@arn:aws:iam::*:user/*,sqs:*";
         let read = Denial::parse_list(text).unwrap();
         assert_eq!(read.iter().map(Denial::to_string).collect::<Vec<_>>().join(","), text);
-        assert!(read[0].is_about("cloudformation:CreateResource", "arn:aws:iam::1:user/x"));
-        assert!(!read[0].is_about("cloudformation:CreateResource", "arn:aws:iam::1:role/x"));
+        assert!(read[0].applies_to("cloudformation:CreateResource", "arn:aws:iam::1:user/x"));
+        assert!(!read[0].applies_to("cloudformation:CreateResource", "arn:aws:iam::1:role/x"));
         assert!(Denial::parse_list("").unwrap().is_empty());
-        for wrong in ["CreateQueue", ":x", "sqs:x@"] {
-            assert!(Denial::parse_list(wrong).unwrap_err().contains(wrong), "{wrong}");
+        for invalid in ["CreateQueue", ":x", "sqs:x@"] {
+            assert!(Denial::parse_list(invalid).unwrap_err().contains(invalid), "{invalid}");
         }
     }
 }

@@ -1,51 +1,50 @@
-//! What functions do when they are invoked: rules by name, from a profile or the page `PUT /_emu/functions`.
+//! Lambda function rules, as written in profiles and in `PUT /_emu/functions`.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::loopback_url::{LOOP, Place};
+use super::loopback_url::{FORWARD_LOOP_MESSAGE, LoopbackUrl};
+use crate::faults::Glob;
 
-/// What the functions of some name do. Of several rules the first that fits is meant.
+/// Defines the behavior of Lambda functions. The first matching rule applies.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct FunctionRule {
-    /// The name of the function; `*` stands for any text and `?` for one character. A name without them makes a function
-    /// of that name exist.
+    /// The function name, with optional `*` and `?` wildcards. A name without wildcards also defines the function.
     pub name: String,
-    /// What it does.
+    /// The function's behavior.
     pub then: FunctionAction,
-    /// How often the rule holds; afterwards the next one that fits does. Without it, always.
+    /// The number of invocations after which the next matching rule applies. Unlimited by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub times: Option<u64>,
 }
 
-/// What a function does.
+/// The behavior of a Lambda function.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum FunctionAction {
-    /// It returns this value.
+    /// Returns this value.
     Payload(Value),
-    /// It ends with an error, which the caller gets as an answer with `X-Amz-Function-Error`.
+    /// Returns an error, marked by the `X-Amz-Function-Error` header.
     Error(FunctionError),
-    /// What it gets is sent on to a program on this machine by POST, `http://127.0.0.1:PORT/PATH`; the body of the answer
-    /// is what it returns.
+    /// Posts the payload to `http://127.0.0.1:PORT/PATH` and returns the response body.
     Forward(String),
-    /// It is the handler of a custom resource: it sends this to the `ResponseURL` of its event.
+    /// Acts as a custom resource handler and sends this response to the event's `ResponseURL`.
     CfnResponse(CfnResponse),
-    /// It cannot be invoked yet: the caller gets `ResourceNotReadyException`.
+    /// Rejects the invocation with `ResourceNotReadyException`.
     NotReady,
 }
 
-/// An error of a function.
+/// An error returned by a function.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct FunctionError {
-    /// The name of the error.
+    /// The error type.
     #[serde(default = "error_type")]
     pub r#type: String,
-    /// What went wrong.
+    /// The error message.
     pub message: String,
 }
 
@@ -53,17 +52,17 @@ fn error_type() -> String {
     "Error".to_owned()
 }
 
-/// The answer of a custom resource.
+/// A custom resource response.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct CfnResponse {
     /// `SUCCESS` or `FAILED`.
     #[serde(default)]
     pub status: CfnStatus,
-    /// Why it failed.
+    /// The reason for a failure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// The id of the resource. Without it the one of the event, and for a create one made from its logical id.
+    /// The physical ID. Defaults to the event's, or to one derived from the logical ID for a create.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub physical_resource_id: Option<String>,
     /// Whether the data is secret.
@@ -74,14 +73,14 @@ pub struct CfnResponse {
     pub data: Map<String, Value>,
 }
 
-/// How a custom resource ended.
+/// The status of a custom resource response.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum CfnStatus {
-    /// It is as it shall be.
+    /// The operation succeeded.
     #[default]
     #[serde(rename = "SUCCESS")]
     Success,
-    /// It is not.
+    /// The operation failed.
     #[serde(rename = "FAILED")]
     Failed,
 }
@@ -96,69 +95,40 @@ impl CfnStatus {
 }
 
 impl FunctionRule {
-    /// Whether the rule can be followed.
+    /// Validates the rule.
     ///
     /// # Errors
     ///
-    /// What is wrong with it.
+    /// Fails on an invalid name or forwarding URL.
     pub fn check(&self) -> Result<(), String> {
         if self.name.is_empty() || self.name.len() > 140 {
-            return Err("name: a function has a name of at most 140 characters".to_owned());
+            return Err("name: expected 1 to 140 characters".to_owned());
         }
         match &self.then {
-            FunctionAction::Forward(url) => Place::parse(url).map(|_| ()),
+            FunctionAction::Forward(url) => LoopbackUrl::parse(url).map(|_| ()),
             _ => Ok(()),
         }
     }
 
-    /// Whether the rule can be followed by an emulator on this port.
-    ///
-    /// # Errors
-    ///
-    /// As for [`FunctionRule::check`], and where it would lead back to the emulator's own functions.
+    /// Like [`FunctionRule::check`], but also rejects forwarding to the emulator's own functions.
     pub(crate) fn check_for(&self, own: Option<u16>) -> Result<(), String> {
         self.check()?;
         match &self.then {
-            FunctionAction::Forward(url) if Place::parse(url)?.is_function_of(own) => Err(LOOP.to_owned()),
+            FunctionAction::Forward(url) if LoopbackUrl::parse(url)?.is_function_of(own) => {
+                Err(FORWARD_LOOP_MESSAGE.to_owned())
+            }
             _ => Ok(()),
         }
     }
 
-    /// Whether the rule is about a function.
-    pub(crate) fn is_about(&self, name: &str) -> bool {
-        is_like(name.as_bytes(), self.name.as_bytes())
+    pub(crate) fn applies_to(&self, name: &str) -> bool {
+        Glob::new(&self.name).matches(name)
     }
 
-    /// Whether the rule alone makes a function of its name exist.
+    /// Whether the name has no wildcards.
     pub(crate) fn is_exact(&self) -> bool {
         !self.name.contains(['*', '?'])
     }
-}
-
-/// Whether a text is of a form; the time is bounded by the product of the lengths.
-fn is_like(text: &[u8], form: &[u8]) -> bool {
-    let (mut at, mut on) = (0, 0);
-    let mut star: Option<(usize, usize)> = None;
-    while at < text.len() {
-        match form.get(on) {
-            Some(b'*') => {
-                star = Some((on, at));
-                on += 1;
-            }
-            Some(sign) if *sign == b'?' || text.get(at) == Some(sign) => {
-                at += 1;
-                on += 1;
-            }
-            _ => match &mut star {
-                Some((place, from)) => {
-                    *from += 1;
-                    (at, on) = (*from, *place + 1);
-                }
-                None => return false,
-            },
-        }
-    }
-    form.get(on..).unwrap_or_default().iter().all(|sign| *sign == b'*')
 }
 
 #[cfg(test)]
@@ -166,7 +136,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_fit_their_forms() {
+    fn function_names_match_wildcards() {
         for (name, form, expected) in [
             ("orders", "orders", true),
             ("orders", "order", false),
@@ -177,7 +147,7 @@ mod tests {
             ("", "*", true),
             ("abcabd", "*ab?", true),
         ] {
-            assert_eq!(is_like(name.as_bytes(), form.as_bytes()), expected, "{name} {form}");
+            assert_eq!(Glob::new(form).matches(name), expected, "{name} {form}");
         }
     }
 
@@ -192,7 +162,7 @@ mod tests {
         assert_eq!(rules.len(), 5);
         assert!(rules.iter().all(|rule| rule.check().is_ok()));
         let back = serde_json::to_value(&rules).and_then(serde_json::from_value::<Vec<FunctionRule>>);
-        assert_eq!(back.ok(), Some(rules), "they are kept as they were read");
+        assert_eq!(back.ok(), Some(rules), "rules must round-trip");
         for (text, expected) in [
             ("- { name: a, then: { payload: 1 }, x: 1 }", "rules.yaml:1:"),
             ("- { name: a, then: { cfn-response: { state: SUCCESS } } }", "rules.yaml:1:"),

@@ -1,4 +1,4 @@
-//! JSON schemas of the files that people write for the emulator, for their editors.
+//! Generates JSON schemas of profiles and data files, for use in editors.
 
 use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, SchemaGenerator};
@@ -7,7 +7,7 @@ use crate::config::ProfileFile;
 use crate::config::service_data::file::ServiceFacts;
 use crate::config::service_data::forms::ServiceForms;
 
-/// Every schema: file name and text. They are committed under `docs/emulator/schemas/`.
+/// Returns the file name and content of each schema in `docs/emulator/schemas/`.
 pub fn json_schemas() -> Vec<(&'static str, String)> {
     vec![
         ("forms.schema.json", text::<ServiceForms>()),
@@ -16,9 +16,8 @@ pub fn json_schemas() -> Vec<(&'static str, String)> {
     ]
 }
 
-/// The schema in draft 7, which editors know best.
+/// Uses draft 7, which has the best editor support.
 fn text<T: JsonSchema>() -> String {
     let schema = SchemaGenerator::new(SchemaSettings::draft07()).into_root_schema_for::<T>();
-    // The alternate form is indented.
     format!("{:#}\n", schema.to_value())
 }

@@ -1,12 +1,4 @@
-//! How an emulator behaves where the service leaves room, is slow, or changes with the weather.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | everything that is chosen when an emulator starts |
-//! | [`switches`], [`choices`], [`deny`], [`values`] | switches of behavior, by name |
-//! | [`profile`], [`profile_file`] | what several of them make together, and files that say so |
-//! | [`credentials`] | access keys that are known |
-//! | [`TlsFiles`] | certificate and key of a server with TLS |
+//! Configuration: start-up options, switches, profiles and per-service data.
 
 mod choices;
 mod credentials;
@@ -24,90 +16,87 @@ mod values;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
 
-pub use choices::{
-    Auth, Coerce, Conditional, Defaults, Detail, Durability, FirstStatus, Nulls, OnReadOnly, References, RetryAfter,
-    Told, Unprovisionable,
+pub use self::choices::{
+    Auth, Coerce, Conditional, ConflictReporting, Defaults, Detail, Durability, FirstStatus, Nulls, OnReadOnly,
+    References, RetryAfter, Unprovisionable,
 };
-pub use credentials::{Credential, Credentials};
-pub use deny::Denial;
-pub use profile::Profile;
-pub use profile_file::ProfileError;
-pub(crate) use profile_file::ProfileFile;
-pub use switches::{SWITCHES, Switch, Switches};
-pub use values::Throttle;
-
+pub use self::credentials::{Credential, Credentials};
+pub use self::deny::Denial;
+pub use self::profile::Profile;
+pub use self::profile_file::ProfileError;
+pub(crate) use self::profile_file::ProfileFile;
+pub use self::switches::{SWITCHES, Switch, Switches};
+pub use self::values::Throttle;
 use crate::clock::Clock;
 use crate::config::function_rule::FunctionRule;
 use crate::faults::{Action, Rule, RuleId, Throttling};
 
-/// Everything that can be chosen about an emulator.
+/// The start-up options of an emulator.
 #[derive(Debug, Clone)]
 pub struct Options {
-    /// Decides every generated value. Default 1.
+    /// The seed for generated values. Defaults to 1.
     pub seed: u64,
-    /// Whether a state folder that was made with another seed goes on with that one. Default true; false once a seed is
-    /// asked for.
+    /// Whether a seed stored in the state directory overrides `seed`. True unless a seed was set explicitly.
     pub is_seed_kept: bool,
-    /// How long operations take. Default [`Profile::test`].
+    /// Latency and fault settings. Defaults to [`Profile::test`].
     pub profile: Profile,
-    /// Multiplies durations, instead of what the profile says; 0 is no waiting.
+    /// Overrides the profile's duration multiplier; 0 disables waiting.
     pub time_scale: Option<f64>,
-    /// What is switched. Default [`Switches::default`]; what the profile sets is set already.
+    /// The behavior switches, with the profile's values already applied.
     pub switches: Switches,
-    /// The account of calls whose access key says nothing. Default 123456789012.
+    /// The account for access keys that do not identify one. Defaults to 123456789012.
     pub account: String,
-    /// The region of calls that are not signed. Default us-east-1.
+    /// The region for unsigned calls. Defaults to us-east-1.
     pub region: String,
-    /// Where the time comes from. Default the system.
+    /// The time source. Defaults to the system clock.
     pub clock: Clock,
-    /// The folder that keeps the state; in memory only without it. A folder is refused until there is a backing.
+    /// The state directory. If `None`, state is in memory only.
     pub state: Option<PathBuf>,
-    /// What goes wrong, beside what the profile says.
+    /// Fault rules in addition to the profile's.
     pub rules: Vec<Rule>,
-    /// How much of the call log is kept.
+    /// The size limits of the call log.
     pub log_limit: LogLimit,
-    /// Where the pages for tests are.
+    /// The location of the admin endpoints.
     pub admin: AdminAccess,
-    /// Access keys that are known, with their accounts and secrets. Default none.
+    /// Preconfigured access keys.
     pub credentials: Credentials,
-    /// What functions of Lambda do. Default nothing: they return null.
+    /// Lambda function rules. A function without a rule returns null.
     pub functions: Vec<FunctionRule>,
-    /// Certificate and key; plain HTTP without them.
+    /// The TLS certificate and key. If `None`, the emulator serves plain HTTP.
     pub tls: Option<TlsFiles>,
-    /// What whoever uses the pages must present as a bearer token. Default none: on the loopback interface anybody may.
+    /// The bearer token that admin endpoints require, if any.
     pub admin_token: Option<String>,
-    /// Whether pages show write-only values and the call log as they were sent. Default false. What stays in the process, as
-    /// the handle of the library, shows everything.
+    /// Whether admin endpoints return write-only values unmasked. The in-process API always does.
     pub secrets_shown: bool,
-    /// The address to listen on. Default 127.0.0.1; any other needs a token for the pages, or that they are off.
+    /// The address to listen on. Defaults to 127.0.0.1. A non-loopback address requires an admin token or disabled
+    /// admin endpoints.
     pub listen: IpAddr,
 }
 
-/// The files of a server with TLS, both PEM.
+/// The PEM files for serving TLS.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TlsFiles {
-    /// The certificate, and those that it rests on.
+    /// The certificate chain.
     pub certificate: PathBuf,
-    /// Its private key.
+    /// The private key.
     pub key: PathBuf,
 }
 
 impl Options {
-    /// Reads the name of a region.
+    /// Parses a region name.
     ///
     /// # Errors
     ///
-    /// That it has not the form of one.
+    /// Fails if the name is malformed.
     pub fn read_region(text: &str) -> Result<String, String> {
         values::region(text)
     }
 
-    /// What durations are multiplied with.
     pub(crate) fn time_scale(&self) -> f64 {
         self.time_scale.unwrap_or(self.profile.time_scale)
     }
 
-    /// The rules that are in force from the start: those of the profile, and the throttle that is switched on.
+    /// Returns the initial fault rules from the profile, the options and the `throttle` switch.
     pub(crate) fn rules(&self) -> Vec<(RuleId, Rule)> {
         let name = |(index, rule): (usize, &Rule)| {
             let id = rule.id.clone().unwrap_or_else(|| format!("{}-{}", self.profile.name, index + 1));
@@ -126,7 +115,6 @@ impl Options {
         rules
     }
 
-    /// What the state folder survives.
     pub(crate) fn durability(&self) -> Durability {
         let of_profile = if self.profile.name == "test" { Durability::Os } else { Durability::Fsync };
         self.switches.durability.unwrap_or(of_profile)
@@ -158,12 +146,12 @@ impl Default for Options {
     }
 }
 
-/// How much of the call log is kept; the oldest entries go first.
+/// The size limits of the call log. The oldest entries are dropped first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LogLimit {
-    /// Entries. Default 100,000.
+    /// The maximum number of entries. Defaults to 100,000.
     pub entries: usize,
-    /// Bytes of all entries together. Default 64 MiB.
+    /// The maximum total size. Defaults to 64 MiB.
     pub bytes: usize,
 }
 
@@ -173,15 +161,15 @@ impl Default for LogLimit {
     }
 }
 
-/// Where the emulator's own pages are.
+/// The location of the admin endpoints.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub enum AdminAccess {
-    /// On the port of everything else.
+    /// On the main port.
     #[default]
     SamePort,
-    /// On a port of their own; 0 picks a free one.
+    /// On a separate port; 0 picks a free one.
     Port(u16),
-    /// Nowhere.
+    /// Disabled.
     Off,
 }

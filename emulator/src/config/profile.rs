@@ -1,4 +1,4 @@
-//! Profiles: how an emulator behaves as a whole. Files of them are read in [`profile_file`](super::profile_file).
+//! Profiles. Their file format is in [`profile_file`](super::profile_file).
 
 use std::path::Path;
 use std::sync::Arc;
@@ -10,25 +10,25 @@ use crate::config::recorded_facts::ModelFacts;
 use crate::config::service_data::file::Latencies;
 use crate::faults::{Glob, Rule};
 
-/// How long operations take, what goes wrong, and everything else that is not as by default.
+/// A named set of latencies, fault rules and switches.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub struct Profile {
-    /// What the profile is called.
+    /// The profile's name.
     pub name: String,
-    /// Decides every generated value, unless a seed is asked for.
+    /// The seed, unless one is set explicitly.
     pub seed: Option<u64>,
-    /// What durations are multiplied with.
+    /// The duration multiplier.
     pub time_scale: f64,
-    /// How many looks a request needs before it may be finished.
+    /// The number of polls required before a request can finish.
     pub looks: u32,
-    /// Switches that the profile sets, by name; the last wins.
+    /// Switch names and values. Later entries win.
     pub switches: Vec<(String, String)>,
-    /// How long operations of types take, whatever is known about them; the longest glob wins.
+    /// Latency classes by type, overriding service data. The longest matching pattern wins.
     pub latency: Vec<(Glob, Latencies)>,
-    /// What goes wrong, in the order in which rules are asked.
+    /// Fault rules in evaluation order.
     pub rules: Vec<Rule>,
-    /// What functions of Lambda do, in the order in which rules are asked; after those of the options.
+    /// Lambda function rules, evaluated after those in the options.
     pub functions: Vec<FunctionRule>,
     /// Recorded service behavior. Its presence also enables the general rules and unique names.
     pub(crate) model_facts: Option<Arc<ModelFacts>>,
@@ -38,7 +38,7 @@ impl Profile {
     /// The names of the built-in profiles, the default first.
     pub const NAMES: &[&str] = &["test", "fast", "realistic", "chaos"];
 
-    /// No waiting: the first look at a request shows it running, the second finished.
+    /// No waiting: a request is in progress on the first poll and finished on the second.
     pub fn test() -> Profile {
         Profile::named("test").unwrap_or_default()
     }
@@ -48,26 +48,26 @@ impl Profile {
         Profile::named("fast").unwrap_or_default()
     }
 
-    /// Durations as in the field, mostly one to five seconds, and models as real AWS returns them.
+    /// Realistic durations, mostly one to five seconds, and models as AWS returns them.
     pub fn realistic() -> Profile {
         Profile::named("realistic").unwrap_or_default()
     }
 
-    /// Fast, and everything goes wrong now and then.
+    /// Short durations with occasional faults of many kinds.
     pub fn chaos() -> Profile {
         Profile::named("chaos").unwrap_or_default()
     }
 
-    /// The built-in profile of this name.
+    /// Looks up a built-in profile.
     pub fn named(name: &str) -> Option<Profile> {
         profile_file::built_in(name)
     }
 
-    /// Reads what durations are multiplied with.
+    /// Parses a duration multiplier.
     ///
     /// # Errors
     ///
-    /// That it is no number from 0 to 1000.
+    /// Fails unless it is a number from 0 to 1000.
     pub fn read_time_scale(text: &str) -> Result<f64, String> {
         values::time_scale(text)
     }
@@ -76,37 +76,35 @@ impl Profile {
     ///
     /// # Errors
     ///
-    /// [`ProfileError`], with line and column where there is one.
+    /// [`ProfileError`], with line and column if available.
     pub fn read(path: &Path) -> Result<Profile, ProfileError> {
         profile_file::read(path)
     }
 
-    /// Reads a profile from YAML. What it extends must be built in.
+    /// Parses a profile from YAML. It can extend only built-in profiles.
     ///
     /// # Errors
     ///
-    /// As for [`Profile::read`].
+    /// See [`Profile::read`].
     pub fn parse(name: &str, text: &str) -> Result<Profile, ProfileError> {
         profile_file::parse(name, text, None)
     }
 
-    /// Sets what the profile says about switches.
+    /// Applies the profile's switch values.
     ///
     /// # Errors
     ///
-    /// The first switch that does not exist or does not take the value.
+    /// Fails on the first unknown switch or invalid value.
     pub fn apply(&self, switches: &mut Switches) -> Result<(), String> {
         self.switches.iter().try_for_each(|(name, text)| switches.set(name, text))
     }
 
-    /// What the profile says about how long operations of a type take.
     pub(crate) fn latency(&self, type_name: &str) -> Option<Latencies> {
-        let fitting = self.latency.iter().filter(|(glob, _)| glob.matches(type_name));
-        fitting.max_by_key(|(glob, _)| glob.as_str().len()).map(|(_, latencies)| *latencies)
+        let matching = self.latency.iter().filter(|(glob, _)| glob.matches(type_name));
+        matching.max_by_key(|(glob, _)| glob.as_str().len()).map(|(_, latencies)| *latencies)
     }
 }
 
-/// What every profile starts from.
 impl Default for Profile {
     fn default() -> Profile {
         Profile {

@@ -1,4 +1,4 @@
-//! The form of profile files, and how one extends another.
+//! Parses profile files and resolves `extends`.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -20,10 +20,9 @@ use crate::config::recorded_facts::ModelFacts;
 use crate::config::service_data::file::Latencies;
 use crate::faults::{Glob, Rule, Throttling};
 
-/// How many files may extend one another.
-const DEEPEST: usize = 8;
+/// The maximum length of an `extends` chain.
+const MAX_EXTENDS_DEPTH: usize = 8;
 
-/// The built-in profiles.
 const BUILT_IN: [(&str, &str); 4] = [
     ("test", include_str!("../../data/profiles/test.yaml")),
     ("fast", include_str!("../../data/profiles/fast.yaml")),
@@ -31,7 +30,7 @@ const BUILT_IN: [(&str, &str); 4] = [
     ("chaos", include_str!("../../data/profiles/chaos.yaml")),
 ];
 
-/// Why a profile cannot be used.
+/// An error from loading a profile.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ProfileError {
     /// The file cannot be read.
@@ -39,18 +38,18 @@ pub enum ProfileError {
     Unreadable {
         /// The file.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system error.
         reason: String,
     },
-    /// The text is not a profile; the message begins with file, line and column.
+    /// The profile is invalid. The message starts with file, line and column.
     #[error("{0}")]
     Invalid(String),
-    /// It extends something that is neither built in nor a file, or in a circle.
+    /// The base profile is unknown, or the `extends` chain is cyclic or too long.
     #[error("{file}: {reason}")]
     Extends {
-        /// The profile that extends.
+        /// The extending profile.
         file: String,
-        /// What is wrong.
+        /// The cause.
         reason: String,
     },
 }
@@ -61,49 +60,49 @@ impl From<YamlError> for ProfileError {
     }
 }
 
-/// A profile as people write it. Everything is optional.
+/// An emulator profile. All fields are optional.
 #[derive(Debug, Default, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub(crate) struct ProfileFile {
-    /// What it starts from: test, fast, realistic, chaos, or a file beside this one. Default test.
+    /// The base profile: test (the default), fast, realistic, chaos, or a path relative to this file.
     extends: Option<String>,
-    /// Decides every generated value and everything that goes wrong by chance. The flag wins.
+    /// The seed for generated values and random faults. `--seed` overrides it.
     seed: Option<u64>,
-    /// What durations are multiplied with; 0 is no waiting.
+    /// The duration multiplier; 0 disables waiting.
     #[schemars(range(min = 0.0, max = 1000.0))]
     time_scale: Option<f64>,
-    /// How many looks a request needs before it may be finished.
+    /// The number of polls required before a request can finish.
     looks: Option<u32>,
-    /// Switches by their names, as for flags.
+    /// Switch values, keyed by flag name.
     switches: Settings,
-    /// How long operations take: by type, with wildcards, a class for each operation. The longest name that fits wins.
+    /// Latency classes by type pattern and operation. The longest matching pattern wins.
     latency: BTreeMap<Glob, Latencies>,
-    /// How many calls each operation of an account and region serves.
-    throttle: Option<Bucket>,
-    /// What goes wrong, in the order in which rules are asked; before those of what the profile extends.
+    /// The rate limit for each operation, account and region.
+    throttle: Option<RateLimit>,
+    /// Fault rules, evaluated in order before those of the base profile.
     rules: Vec<Rule>,
-    /// What functions of Lambda do; before those of what the profile extends.
+    /// Lambda function rules, evaluated before those of the base profile.
     functions: Vec<FunctionRule>,
-    /// Makes models behave as recorded on real AWS: embedded, off, or a table of facts beside this file.
+    /// Model behavior recorded from AWS: embedded, off, or the path of a facts table relative to this file.
     model_facts: Option<String>,
 }
 
-/// How many calls are served.
+/// A rate limit.
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Bucket {
-    /// Calls a second, on average.
+struct RateLimit {
+    /// Average calls per second.
     rate: f64,
-    /// Calls at once. Default the rate.
+    /// The burst size. Defaults to the rate.
     #[serde(default)]
     burst: Option<f64>,
 }
 
-/// Switches that exist with values that they take.
+/// Validated switch names and values.
 #[derive(Debug, Default)]
 struct Settings(Vec<(String, String)>);
 
-/// A scalar as its text.
+/// Any scalar, converted to a string.
 struct Text(String);
 
 impl<'de> Deserialize<'de> for Text {
@@ -113,7 +112,7 @@ impl<'de> Deserialize<'de> for Text {
             type Value = Text;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a text or a number")
+                f.write_str("a string or a number")
             }
 
             fn visit_str<E>(self, text: &str) -> Result<Text, E> {
@@ -185,7 +184,7 @@ impl JsonSchema for Settings {
 
 pub(super) fn built_in(name: &str) -> Option<Profile> {
     let (name, text) = BUILT_IN.iter().find(|(known, _)| *known == name)?;
-    // A test reads each of them.
+    // A test ensures that every built-in profile parses.
     parse(name, text, None).ok()
 }
 
@@ -193,7 +192,7 @@ pub(super) fn read(path: &Path) -> Result<Profile, ProfileError> {
     read_at(path, 1)
 }
 
-#[allow(clippy::disallowed_methods, reason = "profiles are files that people write")]
+#[allow(clippy::disallowed_methods, reason = "profiles are read from user files")]
 fn read_file(path: &Path) -> Result<String, ProfileError> {
     std::fs::read_to_string(path)
         .map_err(|error| ProfileError::Unreadable { path: path.to_owned(), reason: error.to_string() })
@@ -205,29 +204,29 @@ fn read_at(path: &Path, depth: usize) -> Result<Profile, ProfileError> {
     parse(&path.display().to_string(), &text, Some((folder, depth)))
 }
 
-/// Reads a profile; `place` is the folder of its file, and how many files have extended one another so far.
-pub(super) fn parse(name: &str, text: &str, place: Option<(&Path, usize)>) -> Result<Profile, ProfileError> {
+/// Parses a profile. `origin` is its directory and its depth in the `extends` chain.
+pub(super) fn parse(name: &str, text: &str, origin: Option<(&Path, usize)>) -> Result<Profile, ProfileError> {
     let file: ProfileFile = yaml::read(name, text)?;
-    let fails = |reason: String| ProfileError::Extends { file: name.to_owned(), reason };
-    let is_built_in = place.is_none() && BUILT_IN.iter().any(|(known, _)| *known == name);
+    let error = |reason: String| ProfileError::Extends { file: name.to_owned(), reason };
+    let is_built_in = origin.is_none() && BUILT_IN.iter().any(|(known, _)| *known == name);
     let mut base = match file.extends.as_deref() {
         None if is_built_in => Profile { looks: 0, ..Profile::default() },
         None => Profile::test(),
-        Some(base) => match (built_in(base), place) {
+        Some(base) => match (built_in(base), origin) {
             (Some(profile), _) => profile,
-            (None, Some((_, depth))) if depth >= DEEPEST => {
-                return Err(fails(format!("more than {DEEPEST} profiles extend one another")));
+            (None, Some((_, depth))) if depth >= MAX_EXTENDS_DEPTH => {
+                return Err(error(format!("more than {MAX_EXTENDS_DEPTH} profiles extend one another")));
             }
             (None, Some((folder, depth))) => read_at(&folder.join(base), depth + 1)?,
             (None, None) => {
-                return Err(fails(format!("there is no profile {base}; there are {}", Profile::NAMES.join(", "))));
+                return Err(error(format!("unknown profile {base}; expected one of {}", Profile::NAMES.join(", "))));
             }
         },
     };
     if let Some(source) = &file.model_facts {
-        base.model_facts = read_facts(source, place.map_or(Path::new(""), |(folder, _)| folder))?.map(Arc::new);
+        base.model_facts = read_facts(source, origin.map_or(Path::new(""), |(folder, _)| folder))?.map(Arc::new);
     }
-    Ok(file.over(base, name))
+    Ok(file.apply_to(base, name))
 }
 
 fn read_facts(source: &str, folder: &Path) -> Result<Option<ModelFacts>, ProfileError> {
@@ -240,17 +239,17 @@ fn read_facts(source: &str, folder: &Path) -> Result<Option<ModelFacts>, Profile
 }
 
 impl ProfileFile {
-    fn over(self, base: Profile, name: &str) -> Profile {
+    fn apply_to(self, base: Profile, name: &str) -> Profile {
         let mut profile = base;
         profile.name = name.to_owned();
         profile.seed = self.seed.or(profile.seed);
         profile.time_scale = self.time_scale.unwrap_or(profile.time_scale).max(0.0);
         profile.looks = self.looks.unwrap_or(profile.looks);
         profile.switches.extend(self.switches.0);
-        if let Some(Bucket { rate, burst }) = self.throttle {
+        if let Some(RateLimit { rate, burst }) = self.throttle {
             profile.switches.push((
                 "throttle".to_owned(),
-                format!("{rate}/{}", burst.unwrap_or_else(|| Throttling::usual_burst(rate))),
+                format!("{rate}/{}", burst.unwrap_or_else(|| Throttling::default_burst(rate))),
             ));
         }
         profile.latency.extend(self.latency);
@@ -262,7 +261,7 @@ impl ProfileFile {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
     use crate::faults::action::Class;
@@ -277,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn a_profile_stands_over_what_it_extends() {
+    fn profile_overrides_its_base() {
         let text = "extends: chaos\nseed: 7\ntime-scale: 0.5\nswitches: { system-tags: off, page-size: 3 }\nthrottle: { rate: 5 }\nlatency: { 'AWS::*': { create: slow }, 'AWS::RDS::*': { create: glacial } }\nrules: [{ id: own, then: twice }]\nfunctions: [{ name: f, then: not-ready }]\n";
         let profile = Profile::parse("mine", text).unwrap();
         assert_eq!((profile.name.as_str(), profile.seed, profile.time_scale), ("mine", Some(7), 0.5));
@@ -293,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn files_extend_files_and_no_circle() {
+    fn files_extend_files_and_cycles_are_rejected() {
         let folder = tempfile::tempdir().unwrap();
         let write = |name: &str, text: &str| std::fs::write(folder.path().join(name), text).unwrap();
         write("base.yaml", "looks: 5");
@@ -301,26 +300,26 @@ mod tests {
         write("circle.yaml", "extends: circle.yaml");
         let profile = Profile::read(&folder.path().join("mine.yaml")).unwrap();
         assert_eq!((profile.looks, profile.seed), (5, Some(3)));
-        let said = Profile::read(&folder.path().join("circle.yaml")).unwrap_err().to_string();
-        assert!(said.ends_with("more than 8 profiles extend one another"), "{said}");
-        let said = Profile::read(&folder.path().join("none.yaml")).unwrap_err().to_string();
-        assert!(said.contains("none.yaml: "), "{said}");
+        let message = Profile::read(&folder.path().join("circle.yaml")).unwrap_err().to_string();
+        assert!(message.ends_with("more than 8 profiles extend one another"), "{message}");
+        let message = Profile::read(&folder.path().join("none.yaml")).unwrap_err().to_string();
+        assert!(message.contains("none.yaml: "), "{message}");
     }
 
     #[test]
-    fn what_is_wrong_is_said_with_its_line() {
+    fn profile_errors_include_their_line() {
         for (text, expected) in [
             ("looks: 1\nlook: 2\n", "p.yaml:2:1: "),
             ("looks: 1\nrules:\n  - id: x\n    then: { fail: { cod: x } }\n", "p.yaml:4:"),
             ("looks: 1\nrules:\n  - id: x\n    then: { fail: { code: Nothing } }\n", "p.yaml:4:"),
             ("looks: 1\nrules:\n  - when: { operation: creat }\n    then: twice\n", "p.yaml:3:"),
             ("switches:\n  page-size: 3\n  coerce: much\n", "p.yaml:"),
-            ("switches:\n  none: 3\n", "there is no switch none"),
+            ("switches:\n  none: 3\n", "unknown switch none"),
             ("latency: { 'AWS::*': { create: slowly } }\n", "p.yaml:1:"),
-            ("extends: none\n", "p.yaml: there is no profile none; there are test, fast, realistic, chaos"),
+            ("extends: none\n", "p.yaml: unknown profile none; expected one of test, fast, realistic, chaos"),
         ] {
-            let said = Profile::parse("p.yaml", text).unwrap_err().to_string();
-            assert!(said.contains(expected), "{text}: {said}");
+            let message = Profile::parse("p.yaml", text).unwrap_err().to_string();
+            assert!(message.contains(expected), "{text}: {message}");
         }
     }
 }

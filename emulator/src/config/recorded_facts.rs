@@ -6,7 +6,7 @@ use std::fmt;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::config::service_data::file::{Form, Normalize, When};
+use crate::config::service_data::file::{Conversion, Normalize, When};
 use crate::schema::InstancePath;
 
 /// The table that is built in.
@@ -74,7 +74,7 @@ impl ModelFacts {
         Ok(facts)
     }
 
-    pub(crate) fn of_type(&self, type_name: &str) -> Option<&Behavior> {
+    pub(crate) fn for_type(&self, type_name: &str) -> Option<&Behavior> {
         self.0.get(type_name)
     }
 
@@ -93,7 +93,7 @@ impl ModelFacts {
             "omits" => behavior.covered.extend(serde_json::from_str::<Vec<String>>(cell(0))?),
             "unordered" => behavior.unordered.push(parse_path()?),
             "rewrite" => {
-                let to: Form = serde_json::from_str(cell(0))?;
+                let to: Conversion = serde_json::from_str(cell(0))?;
                 behavior.rewrites.push(Normalize { path: parse_path()?.pointer().to_owned(), to });
             }
             _ => {

@@ -1,4 +1,4 @@
-//! How texts become the values of switches.
+//! Parsers for switch values.
 
 use std::fmt;
 use std::time::Duration;
@@ -6,27 +6,27 @@ use std::time::Duration;
 use crate::api::scope::is_region;
 use crate::faults::Throttling;
 
-/// How many calls are served.
+/// A rate limit.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Throttle {
-    /// Calls a second, on average.
+    /// Average calls per second.
     pub rate: f64,
-    /// Calls at once.
+    /// The burst size.
     pub burst: f64,
 }
 
 impl Throttle {
-    /// Reads `RATE[/BURST]`; the burst is the rate, and at least 1, when it is not given. `off` is none.
+    /// Parses `RATE[/BURST]` or `off`. The burst defaults to the rate, but at least 1.
     pub(super) fn parse(text: &str) -> Result<Option<Throttle>, String> {
         if text == "off" {
             return Ok(None);
         }
         let (rate, burst) = text.split_once('/').map_or((text, None), |(rate, burst)| (rate, Some(burst)));
         let number = |text: &str| text.parse::<f64>().ok().filter(|number| number.is_finite() && *number > 0.0);
-        let burst = burst.map_or_else(|| number(rate).map(Throttling::usual_burst), number);
+        let burst = burst.map_or_else(|| number(rate).map(Throttling::default_burst), number);
         match (number(rate), burst.filter(|burst| *burst >= 1.0)) {
             (Some(rate), Some(burst)) => Ok(Some(Throttle { rate, burst })),
-            _ => Err("off or RATE[/BURST] is wanted, a number above 0 and one from 1".to_owned()),
+            _ => Err("expected off or RATE[/BURST] with a positive rate and a burst of at least 1".to_owned()),
         }
     }
 }
@@ -37,14 +37,13 @@ impl fmt::Display for Throttle {
     }
 }
 
-/// Reads what durations are multiplied with.
 pub(super) fn time_scale(text: &str) -> Result<f64, String> {
     let is_scale = |scale: &f64| (0.0..=1000.0).contains(scale);
-    text.parse().ok().filter(is_scale).ok_or_else(|| "a number from 0 to 1000 is wanted".to_owned())
+    text.parse().ok().filter(is_scale).ok_or_else(|| "expected a number from 0 to 1000".to_owned())
 }
 
 pub(super) fn one_of(names: &[&str]) -> String {
-    format!("one of {} is wanted", names.join(", "))
+    format!("expected one of {}", names.join(", "))
 }
 
 pub(super) fn on_off(text: &str) -> Result<bool, String> {
@@ -56,23 +55,23 @@ pub(super) fn on_off(text: &str) -> Result<bool, String> {
 }
 
 pub(super) fn minutes(text: &str) -> Result<Duration, String> {
-    let minutes: u64 = text.parse().map_err(|_| "a whole number of minutes is wanted".to_owned())?;
+    let minutes: u64 = text.parse().map_err(|_| "expected an integer number of minutes".to_owned())?;
     Ok(Duration::from_secs(minutes.saturating_mul(60)))
 }
 
 pub(super) fn count(text: &str) -> Result<usize, String> {
-    text.parse().ok().filter(|count| *count > 0).ok_or_else(|| "a whole number above 0 is wanted".to_owned())
+    text.parse().ok().filter(|count| *count > 0).ok_or_else(|| "expected a positive integer".to_owned())
 }
 
-pub(super) fn share(text: &str) -> Result<f64, String> {
-    let is_share = |share: &f64| (0.0..=1.0).contains(share);
-    text.parse().ok().filter(is_share).ok_or_else(|| "a number from 0 to 1 is wanted".to_owned())
+pub(super) fn fraction(text: &str) -> Result<f64, String> {
+    let is_fraction = |fraction: &f64| (0.0..=1.0).contains(fraction);
+    text.parse().ok().filter(is_fraction).ok_or_else(|| "expected a number from 0 to 1".to_owned())
 }
 
 pub(super) fn region(text: &str) -> Result<String, String> {
-    let wrong =
-        || format!("{text:?} is no region: a name of small letters, digits and dashes is wanted, like eu-west-1");
-    if is_region(text) { Ok(text.to_owned()) } else { Err(wrong()) }
+    let invalid =
+        || format!("{text:?} is not a valid region: expected lowercase letters, digits and hyphens, like eu-west-1");
+    if is_region(text) { Ok(text.to_owned()) } else { Err(invalid()) }
 }
 
 pub(super) fn regions(text: &str) -> Result<Vec<String>, String> {
@@ -88,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn throttles_serve_something() {
+    fn throttles_allow_at_least_one_call() {
         for (text, expected) in [
             ("off", Ok(None)),
             ("5", Ok(Some((5.0, 5.0)))),
@@ -109,6 +108,6 @@ mod tests {
     fn regions_are_listed_with_commas() {
         assert_eq!(regions("eu-west-1, us-east-1"), Ok(vec!["eu-west-1".to_owned(), "us-east-1".to_owned()]));
         assert_eq!(regions(""), Ok(Vec::new()));
-        assert!(regions("a b").is_err_and(|said| said.starts_with("\"a b\" is no region: ")));
+        assert!(regions("a b").is_err_and(|message| message.starts_with("\"a b\" is not a valid region: ")));
     }
 }

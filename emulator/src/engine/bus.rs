@@ -1,4 +1,4 @@
-//! Subscriptions: whoever wants to know hears of every change, in order, without slowing anything down.
+//! Publishes state changes to subscribers, in order and without blocking.
 
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -10,56 +10,56 @@ use tokio::sync::Notify;
 use crate::engine::store::{Cause, Token};
 use crate::faults::RuleId;
 
-/// The most changes that wait for a slow reader; after that the oldest are lost.
-const LONGEST: usize = 10_000;
+/// Changes buffered per subscriber before the oldest are dropped.
+const MAX_QUEUED_CHANGES: usize = 10_000;
 
-/// What happened to a resource.
+/// The kind of change to a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum What {
-    /// It began to exist.
+pub enum ResourceChange {
+    /// The resource was created.
     Created,
-    /// Its model changed.
+    /// The resource's model changed.
     Updated,
-    /// It ceased to exist.
+    /// The resource was deleted.
     Deleted,
 }
 
-/// Something that changed in an emulator.
+/// An event delivered to subscribers.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub enum Change {
-    /// A resource was made, changed or removed.
+    /// A resource was created, updated or deleted.
     Resource {
-        /// When, by the emulator's clock.
+        /// The time on the emulator's clock.
         at: SystemTime,
-        /// The order of creation.
+        /// The position in creation order.
         sequence: u64,
-        /// Who did it.
+        /// The source of the change.
         cause: Cause,
-        /// What was done.
-        what: What,
+        /// The kind of change.
+        what: ResourceChange,
         /// The account.
         account: String,
-        /// The region, empty for types that exist once per account.
+        /// The region; empty for global types.
         region: String,
         /// The CloudFormation type.
         type_name: String,
-        /// The text of the primary identifier.
+        /// The primary identifier.
         identifier: String,
-        /// The whole model as JSON text, write-only values included.
+        /// The full model as JSON, including write-only values.
         model: String,
     },
-    /// A request was accepted or reached another status.
+    /// A request was accepted or changed status.
     Request {
-        /// When, by the emulator's clock.
+        /// The time on the emulator's clock.
         at: SystemTime,
-        /// The order of acceptance.
+        /// The position in acceptance order.
         sequence: u64,
-        /// The request.
+        /// The request token.
         token: Token,
         /// CREATE, UPDATE or DELETE.
         operation: &'static str,
-        /// The status as events name it.
+        /// The operation status, such as `IN_PROGRESS`.
         status: &'static str,
         /// The account.
         account: String,
@@ -67,47 +67,47 @@ pub enum Change {
         region: String,
         /// The CloudFormation type.
         type_name: String,
-        /// The text of the primary identifier.
+        /// The primary identifier.
         identifier: String,
     },
-    /// A rule of misbehavior fired.
+    /// A fault rule fired.
     Rule {
         /// The rule.
         id: RuleId,
-        /// The call it fired on, as text.
+        /// A description of the affected call.
         subject: String,
     },
-    /// A call was answered; its entry of the log as JSON text.
+    /// A call was handled.
     Call {
-        /// The number of the entry.
+        /// The id of its log entry.
         id: u64,
         /// The API name of the operation.
         operation: String,
         /// The HTTP status.
         status: u16,
     },
-    /// Everything was forgotten, in one scope or in all.
+    /// The state was reset.
     Reset {
         /// Account and region, `None` for all.
         scope: Option<(String, String)>,
     },
 }
 
-/// A bounded queue of changes: a slow reader loses the oldest and is told how many.
+/// A bounded queue of changes. A slow reader loses the oldest; see [`Subscription::lost`].
 #[derive(Debug)]
 pub struct Subscription {
     queue: Arc<Queue>,
 }
 
 impl Subscription {
-    /// The next change, waiting for one at most `wait` of real time.
+    /// Returns the next change, blocking for at most `wait` of real time.
     pub fn next(&mut self, wait: Duration) -> Option<Change> {
         let waiting = self.queue.waiting.lock().unwrap_or_else(PoisonError::into_inner);
         let arrived = self.queue.arrived.wait_timeout_while(waiting, wait, |waiting| waiting.changes.is_empty());
         arrived.unwrap_or_else(PoisonError::into_inner).0.changes.pop_front()
     }
 
-    /// The next change; `None` when the emulator is gone.
+    /// Waits for the next change. Returns `None` once the emulator has been dropped.
     pub async fn recv(&mut self) -> Option<Change> {
         loop {
             let notified = self.queue.notify.notified();
@@ -124,7 +124,7 @@ impl Subscription {
         }
     }
 
-    /// How many changes were lost because nobody read them in time.
+    /// Returns the number of changes dropped because the queue was full.
     pub fn lost(&self) -> u64 {
         self.queue.waiting.lock().unwrap_or_else(PoisonError::into_inner).lost
     }
@@ -144,7 +144,7 @@ struct Waiting {
     is_closed: bool,
 }
 
-/// Everybody who listens.
+/// The set of subscribers.
 #[derive(Debug, Default)]
 pub(crate) struct Bus {
     queues: Mutex<Vec<Weak<Queue>>>,
@@ -152,7 +152,6 @@ pub(crate) struct Bus {
 }
 
 impl Bus {
-    /// A subscription to everything from now on.
     pub(crate) fn subscribe(&self) -> Subscription {
         let queue = Arc::new(Queue::default());
         self.queues.lock().unwrap_or_else(PoisonError::into_inner).push(Arc::downgrade(&queue));
@@ -160,7 +159,6 @@ impl Bus {
         Subscription { queue }
     }
 
-    /// Whether changes have to be told at all.
     pub(crate) fn has_listeners(&self) -> bool {
         self.has_listeners.load(Ordering::Acquire)
     }
@@ -195,7 +193,7 @@ impl Queue {
     fn push(&self, changes: &[Change]) {
         let mut waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
         waiting.changes.extend(changes.iter().cloned());
-        while waiting.changes.len() > LONGEST {
+        while waiting.changes.len() > MAX_QUEUED_CHANGES {
             waiting.changes.pop_front();
             waiting.lost += 1;
         }
@@ -213,11 +211,11 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_reader_loses_the_oldest_and_is_told() {
+    fn slow_subscriber_loses_oldest_changes_and_sees_the_count() {
         let bus = Bus::default();
         bus.publish(vec![change(0)]);
         let mut subscription = bus.subscribe();
-        bus.publish((1..=LONGEST as u64 + 3).map(change).collect());
+        bus.publish((1..=MAX_QUEUED_CHANGES as u64 + 3).map(change).collect());
         assert_eq!(subscription.lost(), 3);
         assert_eq!(subscription.next(Duration::ZERO), Some(change(4)));
     }
@@ -235,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_listens_after_the_last_is_gone() {
+    fn dropped_subscribers_are_removed() {
         let bus = Bus::default();
         drop(bus.subscribe());
         bus.publish(vec![change(1)]);

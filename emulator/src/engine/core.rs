@@ -1,4 +1,4 @@
-//! What all operations share: schemas, data, state, log, clock.
+//! The context that all operations share: schemas, service data, state, call log and options.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError, RwLock};
@@ -7,18 +7,18 @@ use std::time::SystemTime;
 use serde_json::Value;
 use tokio::sync::Semaphore;
 
-use crate::api::error::{ApiError, Code};
+use crate::api::error::ApiError;
 use crate::api::scope::Scope;
-use crate::config::service_data::Knowledge;
+use crate::config::service_data::ServiceData;
 use crate::config::{Options, Unprovisionable};
 use crate::engine::bus::Bus;
 use crate::engine::index_keys;
 use crate::engine::injection::Rules;
 use crate::engine::log::Log;
 use crate::engine::metrics::Metrics;
-use crate::engine::persist::{Backing, Kept, Memory};
+use crate::engine::persist::{Backend, DiskBackend, MemoryBackend};
 use crate::engine::store::state::SEED;
-use crate::engine::store::{Gathered, NewResource, ShelfKey, State, Txn};
+use crate::engine::store::{CallTrace, NewResource, State, TableKey, Txn};
 use crate::entropy::Entropy;
 use crate::error::EmulatorError;
 use crate::faults::unreachable_rules;
@@ -27,8 +27,8 @@ use crate::schema::patterns::Patterns;
 use crate::schema::regions::Regions;
 use crate::schema::{Handler, Library, ResourceType, report};
 
-/// How many invocations may run at once, as by default for an account.
-pub(crate) const MOST_INVOCATIONS: usize = 1_000;
+/// Lambda's default concurrency limit per account.
+pub(crate) const MAX_CONCURRENT_INVOCATIONS: usize = 1_000;
 
 /// An emulator without its server.
 pub(crate) struct Core {
@@ -36,54 +36,54 @@ pub(crate) struct Core {
     source: SchemaSource,
     pub(crate) regions: Regions,
     pub(crate) patterns: Patterns,
-    pub(crate) knowledge: Knowledge,
+    pub(crate) service_data: ServiceData,
     pub(crate) options: Options,
     pub(crate) log: Log,
     pub(crate) metrics: Metrics,
     pub(crate) bus: Bus,
-    pub(crate) backing: Box<dyn Backing>,
+    pub(crate) backend: Box<dyn Backend>,
     state: Mutex<State>,
-    drawn: AtomicU64,
-    /// Becomes true when the emulator stops, for whoever waits for nothing.
+    request_ids: AtomicU64,
+    /// Set on shutdown, to wake delayed and hanging calls.
     pub(crate) stopping: tokio::sync::watch::Sender<bool>,
-    /// Invocations of functions that run.
+    /// Limits concurrent Lambda invocations.
     pub(crate) invocations: Arc<Semaphore>,
     port: OnceLock<u16>,
 }
 
 impl Core {
-    /// An emulator whose state is in the folder that the options name, else in memory only.
+    /// Creates a core backed by the state directory in the options, or by memory.
     pub(crate) fn new(source: &SchemaSource, options: Options) -> Result<Core, EmulatorError> {
-        let backing: Box<dyn Backing> = match &options.state {
-            None => Box::new(Memory::default()),
+        let backend: Box<dyn Backend> = match &options.state {
+            None => Box::new(MemoryBackend::default()),
             Some(folder) => {
-                let kept = Kept::open(folder, options.durability());
-                Box::new(kept.map_err(|error| EmulatorError::State { reason: error.to_string() })?)
+                let disk = DiskBackend::open(folder, options.durability());
+                Box::new(disk.map_err(|error| EmulatorError::State { reason: error.to_string() })?)
             }
         };
-        Core::with_backing(source, options, backing)
+        Core::with_backend(source, options, backend)
     }
 
-    /// An emulator that goes on with the state that a backing holds.
-    pub(crate) fn with_backing(
+    /// Creates a core and restores its state from a backend.
+    pub(crate) fn with_backend(
         source: &SchemaSource,
         mut options: Options,
-        backing: Box<dyn Backing>,
+        backend: Box<dyn Backend>,
     ) -> Result<Core, EmulatorError> {
-        let knowledge = Knowledge::load()?;
+        let service_data = ServiceData::load()?;
         let mut state = State::default();
-        let is_everywhere = |type_name: &str| knowledge.is_unique_everywhere(type_name);
-        backing
-            .load(&mut |table, key, value| state.restore(table, key, value, &is_everywhere))
+        let is_globally_unique = |type_name: &str| service_data.is_globally_unique(type_name);
+        backend
+            .load(&mut |table, key, value| state.restore(table, key, value, &is_globally_unique))
             .map_err(|error| EmulatorError::State { reason: error.to_string() })?;
         if let Some(clock) = state.clock() {
             options.clock.resume(clock);
         }
-        let kept_seed = state.seed().filter(|seed| *seed != options.seed);
-        if let Some(seed) = kept_seed.filter(|_| options.is_seed_kept) {
+        let stored_seed = state.seed().filter(|seed| *seed != options.seed);
+        if let Some(seed) = stored_seed.filter(|_| options.is_seed_kept) {
             options.seed = seed;
-        } else if let Some(seed) = kept_seed {
-            tracing::warn!(before = seed, now = options.seed, "the state was made with another seed");
+        } else if let Some(seed) = stored_seed {
+            tracing::warn!(before = seed, now = options.seed, "the state was created with a different seed");
         }
         let library = load(source, &options)?;
         let core = Core {
@@ -91,34 +91,34 @@ impl Core {
             source: source.clone(),
             regions: Regions::load(&options.switches.regions, options.switches.region_types.as_deref())?,
             patterns: Patterns::default(),
-            knowledge,
+            service_data,
             log: Log::new(options.log_limit),
             metrics: Metrics::default(),
             options,
             bus: Bus::default(),
-            backing,
+            backend,
             state: Mutex::new(state),
-            drawn: AtomicU64::new(0),
+            request_ids: AtomicU64::new(0),
             stopping: tokio::sync::watch::Sender::new(false),
-            invocations: Arc::new(Semaphore::new(MOST_INVOCATIONS)),
+            invocations: Arc::new(Semaphore::new(MAX_CONCURRENT_INVOCATIONS)),
             port: OnceLock::new(),
         };
-        core.keep_seed();
-        core.settle_rules();
+        core.persist_seed();
+        core.install_rules();
         Ok(core)
     }
 
-    /// Makes the seed last, so that a restart makes the same values.
-    fn keep_seed(&self) {
+    /// Persists the seed, so that generated values stay the same after a restart.
+    fn persist_seed(&self) {
         let seed = self.options.seed.to_string();
         let mut txn = self.txn();
-        if self.backing.wants_writes() && txn.meta(SEED) != Some(&seed) {
+        if self.backend.wants_writes() && txn.meta(SEED) != Some(&seed) {
             txn.put_meta(SEED, seed);
         }
     }
 
-    /// Puts the rules of the profile in force, unless they were kept as they are.
-    fn settle_rules(&self) {
+    /// Installs the configured fault rules. Rules that were persisted unchanged keep their counters.
+    fn install_rules(&self) {
         let wanted = self.options.rules();
         let mut txn = self.txn();
         let now = txn.now_ms();
@@ -127,35 +127,34 @@ impl Core {
         {
             tracing::warn!("{warning}");
         }
-        txn.rules().settle(wanted, now);
+        txn.rules().set_profile_rules(wanted, now);
         if *txn.rules() != before {
-            txn.keep_rules();
-            // Those that went leave no counters behind, those that came begin without.
+            txn.persist_rules();
+            // Delete the counters of removed rules and initialize those of new ones.
             let ids = |rules: &Rules| rules.all().iter().map(|active| active.id.clone()).collect::<Vec<_>>();
-            let concerned = [ids(&before), ids(txn.rules())].concat();
-            concerned.iter().for_each(|id| txn.count_rule(id));
+            let matching = [ids(&before), ids(txn.rules())].concat();
+            matching.iter().for_each(|id| txn.persist_rule_counters(id));
         }
     }
 
-    /// The types that are served now. Who holds a type goes on with it, whatever is loaded meanwhile.
+    /// Returns the current schemas. A later reload does not affect the returned value.
     pub(crate) fn library(&self) -> Arc<Library> {
         Arc::clone(&self.library.read().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Reads the schemas again; what was served stays when they cannot be read.
+    /// Reloads the schemas, keeping the previous ones on failure.
     pub(crate) fn reload(&self) -> Result<Arc<Library>, EmulatorError> {
         let library = Arc::new(load(&self.source, &self.options)?);
         *self.library.write().unwrap_or_else(PoisonError::into_inner) = Arc::clone(&library);
         Ok(library)
     }
 
-    /// Says on which port this emulator serves.
-    pub(crate) fn serves_on(&self, port: u16) {
-        // The first server is the one that others know of.
+    pub(crate) fn set_port(&self, port: u16) {
+        // Only the first port is recorded.
         let _ = self.port.set(port);
     }
 
-    /// The port, once there is one.
+    /// Returns the listening port, once it is bound.
     pub(crate) fn port(&self) -> Option<u16> {
         self.port.get().copied()
     }
@@ -164,34 +163,31 @@ impl Core {
         self.options.clock.now()
     }
 
-    /// The state, with everything done that has fallen due.
+    /// Opens a transaction, first processing all requests that are due.
     pub(crate) fn txn(&self) -> Txn<'_> {
         self.begin(None)
     }
 
-    /// The same for a call, whose answer waits for what it saw.
-    pub(crate) fn txn_of<'s>(&'s self, gathered: &'s Gathered) -> Txn<'s> {
-        self.begin(Some(gathered))
+    /// Opens a transaction whose reads, writes and faults are recorded for a call.
+    pub(crate) fn txn_for<'s>(&'s self, trace: &'s CallTrace) -> Txn<'s> {
+        self.begin(Some(trace))
     }
 
-    fn begin<'s>(&'s self, gathered: Option<&'s Gathered>) -> Txn<'s> {
-        // A panic while the lock was held answered its call with a failure; the state is still the best truth there is.
+    fn begin<'s>(&'s self, trace: Option<&'s CallTrace>) -> Txn<'s> {
+        // Ignore poisoning: the call that panicked has already failed, and there is no better state to use.
         let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        Txn::begin(self, state, gathered)
+        Txn::begin(self, state, trace)
     }
 
-    /// A new request id, reproducible for a sequence of calls.
-    pub(crate) fn draw_uuid(&self) -> String {
-        let number = self.drawn.fetch_add(1, Ordering::Relaxed);
+    /// Returns a new request ID, reproducible for a given sequence of calls.
+    pub(crate) fn next_request_id(&self) -> String {
+        let number = self.request_ids.fetch_add(1, Ordering::Relaxed);
         Entropy::new(&["uuid", &self.options.seed.to_string(), &number.to_string()]).uuid()
     }
 
-    /// A type that has the handler.
+    /// Looks up a type and checks that it supports the handler.
     pub(crate) fn resource_type(&self, type_name: &str, handler: Handler) -> Result<Arc<ResourceType>, ApiError> {
-        let resource = self
-            .library()
-            .get(type_name)
-            .ok_or_else(|| ApiError::new(Code::TypeNotFound, format!("The type '{type_name}' cannot be found.")))?;
+        let resource = self.library().get(type_name).ok_or_else(|| ApiError::type_not_found(type_name))?;
         let is_served = self.options.switches.unprovisionable == Unprovisionable::Allow || resource.is_provisionable();
         if is_served && resource.has(handler) && !resource.primary_identifier.is_empty() {
             Ok(resource)
@@ -202,39 +198,39 @@ impl Core {
 
     /// Builds the stored record of a model. With model facts, its unique key is indexed as a last additional identifier.
     pub(crate) fn record(&self, resource: &ResourceType, model: &Value) -> Result<NewResource, String> {
-        let mut record = index_keys::of_model(resource, model)?;
+        let mut record = index_keys::from_model(resource, model)?;
         if self.options.profile.model_facts.is_some()
-            && let Some(key) = self.knowledge.unique_keys.digest(resource, model)
+            && let Some(key) = self.service_data.unique_keys.digest(resource, model)
         {
             record.additional = record.additional.iter().copied().chain([Some(key)]).collect();
         }
         Ok(record)
     }
 
-    /// The shelf of a type as seen from a scope.
-    pub(crate) fn shelf_key(&self, scope: &Scope, type_name: &str) -> ShelfKey {
-        let region = if self.knowledge.is_global(type_name) { "".into() } else { scope.region.clone() };
-        ShelfKey { account: scope.account.clone(), region, type_name: type_name.into() }
+    /// Returns the key of a type's resource table in a scope.
+    pub(crate) fn table_key(&self, scope: &Scope, type_name: &str) -> TableKey {
+        let region = if self.service_data.is_global(type_name) { "".into() } else { scope.region.clone() };
+        TableKey { account: scope.account.clone(), region, type_name: type_name.into() }
     }
 }
 
-/// Says which files of the schemas are left out; after the first of them how many more there are.
+/// Logs the first few skipped schema files and the number of remaining ones.
 fn warn_of_skipped(library: &Library) {
-    const SHOWN: usize = 10;
-    for (file, reason) in library.skipped().iter().take(SHOWN) {
-        tracing::warn!("{file} is left out, it is no resource schema: {reason}");
+    const MAX_WARNINGS: usize = 10;
+    for (file, reason) in library.skipped().iter().take(MAX_WARNINGS) {
+        tracing::warn!("{file} was skipped because it is not a resource schema: {reason}");
     }
-    let more = library.skipped().len().saturating_sub(SHOWN);
+    let more = library.skipped().len().saturating_sub(MAX_WARNINGS);
     if more > 0 {
-        tracing::warn!("{more} more schema files are left out; `check --schemas` and /_emu/schemas name all");
+        tracing::warn!("{more} more schema files were skipped; `check --schemas` and /_emu/schemas list them");
     }
 }
 
-/// Reads the schemas as the options want them.
+/// Loads the schemas, applying the `linter-keywords` and `strict-schemas` switches.
 fn load(source: &SchemaSource, options: &Options) -> Result<Library, EmulatorError> {
     let library = Library::load(source)?.linted(options.switches.linter_keywords);
     if options.switches.strict_schemas {
-        let report = report::of_library(&library);
+        let report = report::for_library(&library);
         if !report.is_clean() {
             return Err(EmulatorError::Strict { report });
         }

@@ -1,44 +1,45 @@
-//! The call log: every Cloud Control call in order, for tests that ask what a client sent.
+//! The call log, which lets tests inspect the Cloud Control calls that a client sent.
 //!
-//! Entries keep what was received as it came and are read when somebody asks. The log is bounded by entries and bytes;
-//! the oldest go first. Pages show it without write-only values; it is never printed.
+//! Entries store the raw request and are parsed on demand. The log is bounded by count and size, and is never printed.
 
 use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};
 
 use serde_json::{Map, Value, json};
 
+use crate::api::members::lower_first;
 use crate::api::name::Name;
+use crate::codec::json;
 use crate::config::LogLimit;
 use crate::engine::injection::rules::Decision;
 use crate::faults::RuleId;
-use crate::model::mask::request::{DOCUMENTS, Shown};
+use crate::model::mask::request::{CallContext, DOCUMENTS};
 use crate::schema::Library;
 
-/// One call and what became of it.
+/// One call and its result.
 #[derive(Debug, Clone)]
 pub(crate) struct Entry {
-    /// Set when the entry is added; the first is 1.
+    /// Assigned on insertion, starting at 1.
     pub(crate) id: u64,
-    /// Milliseconds of the emulator's clock.
+    /// Unix milliseconds on the emulator's clock.
     pub(crate) time: u64,
     /// The API name.
     pub(crate) operation: Box<str>,
     pub(crate) account: Name,
     pub(crate) region: Name,
-    /// The body as it came; empty when it was no JSON.
+    /// The raw body; empty if it was not JSON.
     pub(crate) request: Box<str>,
     /// The HTTP status.
     pub(crate) status: u16,
-    /// The event or error of the answer as JSON text; empty for answers that have neither.
+    /// The event or error as JSON; empty if the response has neither.
     pub(crate) result: Box<str>,
-    /// The rules behind what the call met.
+    /// The fault rules that affected the call.
     pub(crate) rules: Vec<RuleId>,
-    /// What those decided that fired on it.
+    /// The decisions of the rules that fired.
     pub(crate) decisions: Vec<Decision>,
-    /// Whether the client token stood for a request already.
+    /// Whether the client token matched an earlier request.
     pub(crate) is_retry: bool,
-    /// How long the call took, in milliseconds of real time.
+    /// The duration of the call in real time.
     pub(crate) millis: f64,
 }
 
@@ -48,9 +49,8 @@ impl Entry {
         size_of::<Entry>() + self.operation.len() + self.request.len() + self.result.len() + rules
     }
 
-    /// The entry as a page shows it: members of the request with documents as JSON, and what became of it. With schemas,
-    /// write-only values are hidden, and whatever could be one in the wrong place.
-    pub(crate) fn shown(&self, library: Option<&Library>) -> Value {
+    /// Formats the entry with embedded documents parsed. If `library` is given, possible secrets are masked.
+    pub(crate) fn to_json(&self, library: Option<&Library>) -> Value {
         let mut entry = Map::new();
         let mut set = |name: &str, value: Value| entry.insert(name.to_owned(), value);
         set("id", json!(self.id));
@@ -58,20 +58,20 @@ impl Entry {
         set("operation", json!(self.operation));
         set("account", json!(&*self.account));
         set("region", json!(&*self.region));
-        if let Ok(Value::Object(members)) = crate::codec::json::parse(&self.request) {
+        if let Ok(Value::Object(members)) = json::parse(&self.request) {
             let resource = library.and_then(|library| library.get(&self.type_name()?));
-            let is_refused = self.status >= 400;
-            let call = Shown { operation: &self.operation, resource: resource.as_deref(), is_refused };
+            let is_rejected = self.status >= 400;
+            let call = CallContext { operation: &self.operation, resource: resource.as_deref(), is_rejected };
             for (name, member) in members {
                 let text = member.as_str().filter(|_| DOCUMENTS.contains(&name.as_str()));
-                let member = text.and_then(|text| crate::codec::json::parse(text).ok()).unwrap_or(member);
-                let shown = if library.is_some() { call.member(&name, member) } else { member };
-                set(&lower_first(&name), shown);
+                let member = text.and_then(|text| json::parse(text).ok()).unwrap_or(member);
+                let masked = if library.is_some() { call.member(&name, member) } else { member };
+                set(&lower_first(&name), masked);
             }
         }
         set("status", json!(self.status));
         set("outcome", json!(if self.status < 400 { "ok" } else { "error" }));
-        set("result", if self.result.is_empty() { json!({}) } else { crate::codec::json::stored(&self.result) });
+        set("result", if self.result.is_empty() { json!({}) } else { json::stored(&self.result) });
         set("rules", Value::Array(self.rules.iter().map(|rule| json!(rule.to_string())).collect()));
         if !self.decisions.is_empty() {
             set("decisions", serde_json::to_value(&self.decisions).unwrap_or_default());
@@ -81,31 +81,20 @@ impl Entry {
         Value::Object(entry)
     }
 
-    /// The type that the request names, if it names one.
     pub(crate) fn type_name(&self) -> Option<String> {
-        let request = crate::codec::json::parse(&self.request).ok()?;
+        let request = json::parse(&self.request).ok()?;
         request.get("TypeName")?.as_str().map(str::to_owned)
     }
 }
 
-/// Members of requests are spelled as in programs.
-fn lower_first(name: &str) -> String {
-    let mut name = name.to_owned();
-    if let Some(first) = name.get_mut(0..1) {
-        first.make_ascii_lowercase();
-    }
-    name
-}
-
-/// The calls so far.
 #[derive(Debug)]
 pub(crate) struct Log {
     limit: LogLimit,
-    kept: Mutex<Kept>,
+    buffer: Mutex<Buffer>,
 }
 
 #[derive(Debug, Default)]
-struct Kept {
+struct Buffer {
     entries: VecDeque<Entry>,
     bytes: usize,
     last: u64,
@@ -113,39 +102,38 @@ struct Kept {
 
 impl Log {
     pub(crate) fn new(limit: LogLimit) -> Log {
-        Log { limit, kept: Mutex::default() }
+        Log { limit, buffer: Mutex::default() }
     }
 
-    /// Adds an entry and gives its number.
+    /// Appends an entry and returns its id.
     pub(crate) fn add(&self, mut entry: Entry) -> u64 {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        kept.last += 1;
-        entry.id = kept.last;
-        kept.bytes += entry.size();
-        kept.entries.push_back(entry);
-        while kept.entries.len() > self.limit.entries || kept.bytes > self.limit.bytes {
-            let Some(oldest) = kept.entries.pop_front() else { break };
-            kept.bytes -= oldest.size();
+        let mut buffer = self.buffer.lock().unwrap_or_else(PoisonError::into_inner);
+        buffer.last += 1;
+        entry.id = buffer.last;
+        buffer.bytes += entry.size();
+        buffer.entries.push_back(entry);
+        while buffer.entries.len() > self.limit.entries || buffer.bytes > self.limit.bytes {
+            let Some(oldest) = buffer.entries.pop_front() else { break };
+            buffer.bytes -= oldest.size();
         }
-        kept.last
+        buffer.last
     }
 
-    /// The entries after the one of this number, oldest first.
+    /// Returns the entries after `id`, oldest first.
     pub(crate) fn since(&self, id: u64) -> Vec<Entry> {
-        let kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        kept.entries.iter().filter(|entry| entry.id > id).cloned().collect()
+        let buffer = self.buffer.lock().unwrap_or_else(PoisonError::into_inner);
+        buffer.entries.iter().filter(|entry| entry.id > id).cloned().collect()
     }
 
-    /// Forgets every entry; numbers go on.
+    /// Removes all entries. Ids are not reused.
     pub(crate) fn clear(&self) {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        kept.entries.clear();
-        kept.bytes = 0;
+        let mut buffer = self.buffer.lock().unwrap_or_else(PoisonError::into_inner);
+        buffer.entries.clear();
+        buffer.bytes = 0;
     }
 
-    /// The bytes of all entries.
     pub(crate) fn bytes(&self) -> usize {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner).bytes
+        self.buffer.lock().unwrap_or_else(PoisonError::into_inner).bytes
     }
 }
 
@@ -190,13 +178,13 @@ mod tests {
 
     #[test]
     fn entries_show_documents_as_json() {
-        let shown = entry(r#"{"TypeName":"A::B::C","DesiredState":"{\"N\":1}","ClientToken":"t"}"#).shown(None);
+        let masked = entry(r#"{"TypeName":"A::B::C","DesiredState":"{\"N\":1}","ClientToken":"t"}"#).to_json(None);
         let expected = json!({
             "id": 0, "time": 1.5, "operation": "CreateResource", "account": "123456789012", "region": "eu-west-1",
             "typeName": "A::B::C", "desiredState": {"N": 1}, "clientToken": "t", "status": 200, "outcome": "ok",
             "result": {}, "rules": ["rule-1"], "retry": false, "millis": 0.25,
         });
-        assert_eq!(shown, expected);
-        assert_eq!(entry("no json").shown(None).get("typeName"), None);
+        assert_eq!(masked, expected);
+        assert_eq!(entry("no json").to_json(None).get("typeName"), None);
     }
 }

@@ -1,31 +1,31 @@
-//! Whether a rule can be followed. Rules that were kept are not asked: they were taken once, and a state stays readable.
+//! Validates fault rules. Persisted rules are not validated again, so older state stays readable.
 
 use super::Rule;
 use super::action::{Action, Throttling};
 use crate::schema::InstancePath;
 
-/// The statuses of answers that are errors.
+/// HTTP error statuses.
 const STATUSES: std::ops::RangeInclusive<u16> = 400..=599;
 
-/// What durations may be multiplied with.
+/// Allowed duration multipliers.
 const FACTORS: std::ops::RangeInclusive<f64> = 0.0..=1000.0;
 
 impl Rule {
-    /// Whether the rule can be followed.
+    /// Validates the rule.
     ///
     /// # Errors
     ///
-    /// What is wrong with it, after the name of the setting.
+    /// Returns a message that starts with the name of the invalid setting.
     pub fn check(&self) -> Result<(), String> {
         let when = &self.when;
-        wanted(when.nth != Some(0), "nth: a turn is counted from 1")?;
-        wanted(when.every != Some(0), "every: a number from 1 is wanted")?;
-        wanted(when.nth.is_none_or(|nth| nth > when.after), "nth: the turn is one of those that after leaves out")?;
-        wanted(!when.operation.is_empty(), "operation: at least one is wanted; without the setting all are meant")?;
+        ensure(when.nth != Some(0), "nth: must be at least 1")?;
+        ensure(when.every != Some(0), "every: must be at least 1")?;
+        ensure(when.nth.is_none_or(|nth| nth > when.after), "nth: must be greater than `after`")?;
+        ensure(!when.operation.is_empty(), "operation: must not be empty; omit it to match all operations")?;
         if let (Some(from), Some(until)) = (when.from, when.until) {
-            wanted(from < until, &format!("until: {until} is not after from, {from}"))?;
+            ensure(from < until, &format!("until: {until} must be later than `from`, which is {from}"))?;
         }
-        wanted((0.0..=1.0).contains(&when.probability), "probability: a number from 0 to 1 is wanted")?;
+        ensure((0.0..=1.0).contains(&when.probability), "probability: expected a number from 0 to 1")?;
         self.then.check()
     }
 }
@@ -37,7 +37,7 @@ impl Action {
             Action::Error(error) => check_status("error", error.status),
             Action::PollError(error) => check_status("poll-error", error.status),
             Action::Slow(slow) => {
-                wanted(FACTORS.contains(&slow.factor), "slow: factor: a number from 0 to 1000 is wanted")
+                ensure(FACTORS.contains(&slow.factor), "slow: factor: expected a number from 0 to 1000")
             }
             Action::Drop(discarded) => check_paths("drop", &discarded.paths),
             Action::RejectReadback(readback) => check_paths("reject-readback", std::slice::from_ref(&readback.path)),
@@ -61,63 +61,63 @@ impl Action {
 
 fn check_throttling(throttling: &Throttling) -> Result<(), String> {
     let is_rate = |rate: f64| rate.is_finite() && rate > 0.0;
-    let text = "throttle: rate: a number above 0 is wanted; without the setting every call is refused";
-    wanted(throttling.rate.is_none_or(is_rate), text)?;
-    // A bucket that holds less than one call never serves any.
+    let text = "throttle: rate: must be positive; omit it to reject every call";
+    ensure(throttling.rate.is_none_or(is_rate), text)?;
+    // A burst below 1 would reject every call.
     let is_burst = |burst: f64| burst.is_finite() && burst >= 1.0;
-    wanted(throttling.burst.is_none_or(is_burst), "throttle: burst: a number from 1 is wanted")?;
+    ensure(throttling.burst.is_none_or(is_burst), "throttle: burst: must be at least 1")?;
     let is_useless = throttling.burst.is_some() && throttling.rate.is_none();
-    wanted(!is_useless, "throttle: burst: it goes with a rate")
+    ensure(!is_useless, "throttle: burst: requires a rate")
 }
 
 fn check_status(action: &str, status: Option<u16>) -> Result<(), String> {
     let is_error = status.is_none_or(|status| STATUSES.contains(&status));
-    wanted(is_error, &format!("{action}: status: that of an error is wanted, from 400 to 599"))
+    ensure(is_error, &format!("{action}: status: expected an error status from 400 to 599"))
 }
 
 fn check_paths(action: &str, paths: &[String]) -> Result<(), String> {
-    wanted(!paths.is_empty(), &format!("{action}: paths: at least one is wanted"))?;
+    ensure(!paths.is_empty(), &format!("{action}: paths: must not be empty"))?;
     match paths.iter().find(|path| InstancePath::parse(path).is_none()) {
-        Some(path) => Err(format!("{action}: {path:?} leads to no property; one is written like /properties/Name")),
+        Some(path) => Err(format!("{action}: {path:?} is not a property path like /properties/Name")),
         None => Ok(()),
     }
 }
 
-fn wanted(holds: bool, text: &str) -> Result<(), String> {
-    if holds { Ok(()) } else { Err(text.to_owned()) }
+fn ensure(condition: bool, text: &str) -> Result<(), String> {
+    if condition { Ok(()) } else { Err(text.to_owned()) }
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
     #[test]
-    fn rules_that_cannot_be_followed_are_told() {
+    fn invalid_rules_are_rejected() {
         for (text, expected) in [
             ("then: twice", ""),
             ("{ when: { nth: 1, every: 1, from: 1s, until: 2s }, then: { slow: { factor: 1000 } } }", ""),
             ("then: { throttle: {} }", ""),
             ("then: { throttle: { rate: 0.5 } }", ""),
-            ("{ when: { nth: 0 }, then: twice }", "nth: a turn"),
-            ("{ when: { nth: 2, after: 2 }, then: twice }", "nth: the turn is one"),
+            ("{ when: { nth: 0 }, then: twice }", "nth: must be at least 1"),
+            ("{ when: { nth: 2, after: 2 }, then: twice }", "nth: must be greater"),
             ("{ when: { every: 0 }, then: twice }", "every: "),
-            ("{ when: { operation: [] }, then: twice }", "operation: at least one"),
-            ("{ when: { from: 5m, until: 1s }, then: twice }", "until: 1s is not after from, 300s"),
+            ("{ when: { operation: [] }, then: twice }", "operation: must not be empty"),
+            ("{ when: { from: 5m, until: 1s }, then: twice }", "until: 1s must be later than `from`, which is 300s"),
             ("{ when: { from: 1s, until: 1s }, then: twice }", "until: "),
             ("then: { throttle: { rate: 0 } }", "throttle: rate: "),
             ("then: { throttle: { rate: -1 } }", "throttle: rate: "),
             ("then: { throttle: { rate: .nan } }", "throttle: rate: "),
             ("then: { throttle: { rate: .inf } }", "throttle: rate: "),
-            ("then: { throttle: { rate: 2, burst: 0.5 } }", "throttle: burst: a number"),
-            ("then: { throttle: { burst: 2 } }", "throttle: burst: it goes"),
+            ("then: { throttle: { rate: 2, burst: 0.5 } }", "throttle: burst: must be at least 1"),
+            ("then: { throttle: { burst: 2 } }", "throttle: burst: requires"),
             ("then: { slow: { factor: -1 } }", "slow: factor: "),
             ("then: { slow: { factor: .nan } }", "slow: factor: "),
             ("then: { slow: { factor: 1001 } }", "slow: factor: "),
             ("then: { drop: { paths: [] } }", "drop: paths: "),
-            ("then: { reject-readback: { path: '' } }", "reject-readback: \"\" leads"),
-            ("then: { recase: { paths: [/properties/A, ''], to: upper } }", "recase: \"\" leads"),
+            ("then: { reject-readback: { path: '' } }", "reject-readback: \"\" is not a property path"),
+            ("then: { recase: { paths: [/properties/A, ''], to: upper } }", "recase: \"\" is not a property path"),
         ] {
             check(text, expected);
         }
@@ -132,7 +132,7 @@ mod tests {
     #[track_caller]
     fn check(text: &str, expected: &str) {
         let rules = Rule::read(text).unwrap();
-        let said = rules.iter().map(Rule::check).find_map(Result::err).unwrap_or_default();
-        assert!(said.starts_with(expected) && said.is_empty() == expected.is_empty(), "{text}: {said}");
+        let message = rules.iter().map(Rule::check).find_map(Result::err).unwrap_or_default();
+        assert!(message.starts_with(expected) && message.is_empty() == expected.is_empty(), "{text}: {message}");
     }
 }

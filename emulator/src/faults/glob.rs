@@ -1,30 +1,30 @@
-//! Texts with wildcards.
+//! Wildcard patterns.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A text in which `*` stands for any characters, none included, and `?` for one.
+/// A pattern in which `*` matches zero or more characters and `?` matches one.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct Glob(String);
 
 impl Glob {
-    /// A text with wildcards.
+    /// Creates a pattern.
     pub fn new(text: impl Into<String>) -> Glob {
         Glob(text.into())
     }
 
-    /// The text.
+    /// Returns the pattern's source.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// Whether a whole text is meant. Takes time in proportion to the product of the lengths.
+    /// Whether the pattern matches all of `text`. The cost is at most proportional to the product of their lengths.
     pub fn matches(&self, text: &str) -> bool {
         let pattern: Vec<char> = self.0.chars().collect();
         let text: Vec<char> = text.chars().collect();
         let (mut at, mut seen) = (0, 0);
-        // Where the last star stood, and how much of the text it has taken so far.
+        // The backtracking point: the position of the last `*` and the end of its match.
         let mut star: Option<(usize, usize)> = None;
         while seen < text.len() {
             match pattern.get(at) {
@@ -32,14 +32,14 @@ impl Glob {
                     star = Some((at, seen));
                     at += 1;
                 }
-                Some(wanted) if *wanted == '?' || text.get(seen) == Some(wanted) => {
+                Some(expected) if *expected == '?' || text.get(seen) == Some(expected) => {
                     at += 1;
                     seen += 1;
                 }
                 Some(_) | None => {
-                    let Some((place, taken)) = star else { return false };
-                    star = Some((place, taken + 1));
-                    at = place + 1;
+                    let Some((position, taken)) = star else { return false };
+                    star = Some((position, taken + 1));
+                    at = position + 1;
                     seen = taken + 1;
                 }
             }
@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn wildcards_stand_for_characters() {
+    fn wildcards_match_characters() {
         for (glob, text, expected) in [
             ("*", "", true),
             ("*", "anything", true),

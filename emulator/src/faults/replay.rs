@@ -1,12 +1,13 @@
-//! Rules that do again what a log says was done.
+//! Converts a call log into rules that reproduce its faults.
 
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::action::Action;
 use super::rule::{Operations, Per, Rule, Selector};
+use crate::codec::typed;
 
-/// A decision as the log shows it.
+/// A fault decision in a log entry.
 #[derive(Deserialize)]
 struct Logged {
     rule: String,
@@ -15,17 +16,14 @@ struct Logged {
     then: Action,
 }
 
-/// Rules that fire exactly the decisions of some entries of a call log, on an emulator of the same seed that sees the same calls from its
-/// start on, in whatever order.
-///
-/// # Errors
-///
-/// The first entry that cannot be read.
-pub(crate) fn of_log(entries: &[Value]) -> Result<Vec<Rule>, String> {
+/// Builds rules that repeat the logged decisions on a fresh emulator that has the same seed and receives the same
+/// calls, in any order.
+pub(crate) fn rules_from_log(entries: &[Value]) -> Result<Vec<Rule>, String> {
     let mut rules: Vec<Rule> = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
         let Some(decisions) = entry.get("decisions") else { continue };
-        let decisions = Vec::<Logged>::deserialize(decisions).map_err(|error| format!("entry {index}: {error}"))?;
+        let decisions: Vec<Logged> =
+            typed::deserialize(decisions).map_err(|error| format!("entry {index}: decisions: {error}"))?;
         let operation = entry.get("operation").and_then(Value::as_str).unwrap_or_default();
         let operation = Operations::of(&[operation]).map_err(|reason| format!("entry {index}: {reason}"))?;
         for Logged { rule, subject, occurrence, then } in decisions {

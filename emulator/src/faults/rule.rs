@@ -1,4 +1,4 @@
-//! A rule: when it fires, and what happens then. Read from profile files and from the pages for tests.
+//! Fault rules and their selectors, as written in profiles and admin requests.
 
 use std::fmt;
 
@@ -10,91 +10,90 @@ use super::action::Action;
 use super::glob::Glob;
 use super::span::Span;
 use crate::api::NAMES;
+use crate::codec::{json, typed, yaml};
 
-/// A rule of misbehavior.
+/// A fault injection rule.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Rule {
-    /// What it is called in logs; `rule-N` without it.
+    /// The rule's name in logs. Defaults to `rule-N`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
-    /// The calls that it is about; all without it.
+    /// The calls to match. Defaults to all calls.
     #[serde(default)]
     pub when: Selector,
-    /// What happens.
+    /// The fault to inject.
     pub then: Action,
 }
 
 impl Rule {
-    /// A rule that fires whenever its action can.
+    /// Creates a rule that fires on every call to which its action applies.
     pub fn new(then: Action) -> Rule {
         Rule { id: None, when: Selector::default(), then }
     }
 
-    /// Reads one rule, or a list of them, from YAML or JSON.
+    /// Parses one rule or a list of rules from YAML or JSON.
     ///
     /// # Errors
     ///
-    /// What is wrong, with line and column.
+    /// Returns the parse error with its line and column.
     pub fn read(text: &str) -> Result<Vec<Rule>, String> {
-        // YAML lacks some characters that JSON has; what is JSON is read as such.
-        if let Ok(rules) = serde_json::from_str(text) {
-            return Ok(rules);
+        let text = text.trim_start_matches('\u{feff}');
+        let is_list = text.trim_start().starts_with(['-', '[']);
+        let from_yaml =
+            || if is_list { yaml::read("rules", text) } else { yaml::read("rule", text).map(|rule| vec![rule]) };
+        if json::parse(text).is_err() {
+            return from_yaml().map_err(|error| error.to_string());
         }
-        if let Ok(rule) = serde_json::from_str(text) {
-            return Ok(vec![rule]);
-        }
-        // A text that begins so can only be a list.
-        if text.trim_start().starts_with(['-', '[']) {
-            return crate::codec::yaml::read("rules", text).map_err(|error| error.to_string());
-        }
-        crate::codec::yaml::read::<Rule>("rule", text).map(|rule| vec![rule]).map_err(|error| error.to_string())
+        // JSON allows some characters that YAML does not, while the YAML parser converts more scalars.
+        let from_json = if is_list { typed::from_str(text) } else { typed::from_str(text).map(|rule| vec![rule]) };
+        from_json.or_else(|error| from_yaml().map_err(|_| error))
     }
 }
 
-/// Which calls a rule is about. Everything that is given must hold.
+/// Selects the calls on which a rule fires. All given conditions must hold.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub struct Selector {
     /// An operation or a list of them: an API name, or create, update, delete, read, list, poll, any.
     pub operation: Operations,
-    /// The type, with wildcards. Polls are about the type of their request.
+    /// A wildcard pattern for the type name. A poll has the type of its request.
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     pub type_name: Option<Glob>,
-    /// The identifier, with wildcards. That of a create is known once it is accepted.
+    /// A wildcard pattern for the identifier. A create has an identifier only once it is accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub identifier: Option<Glob>,
-    /// The account, with wildcards.
+    /// A wildcard pattern for the account.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub account: Option<Glob>,
-    /// The region, with wildcards.
+    /// A wildcard pattern for the region.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<Glob>,
-    /// The content of the call, as the log shows it; what replayed rules have.
+    /// The digest of the call's content, as shown in the log. Used by replayed rules.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
-    /// Only this match, counted from 1.
+    /// Fires only on the Nth match, starting at 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nth: Option<u64>,
-    /// Only every so many matches.
+    /// Fires on every Nth match.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub every: Option<u64>,
-    /// Not the first so many matches.
+    /// Skips the first N matches.
     #[serde(skip_serializing_if = "is_zero")]
     pub after: u64,
-    /// At most so often.
+    /// Fires at most N times.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub times: Option<u64>,
-    /// How probably, from 0 to 1; drawn from the seed and the content of the call.
-    #[serde(deserialize_with = "share", skip_serializing_if = "is_one")]
+    /// The probability of firing, from 0 to 1. The seed and the call's content determine the result.
+    #[serde(deserialize_with = "fraction", skip_serializing_if = "is_one")]
     pub probability: f64,
-    /// What nth, every, after and times count.
+    /// The counter used by `nth`, `every`, `after` and `times`.
     #[serde(skip_serializing_if = "Per::is_rule")]
     pub per: Per,
-    /// Not before this much of the emulator's time since the rule was added.
+    /// Starts matching this long after the rule was added, in emulator time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<Span>,
-    /// Not from this much of the emulator's time on.
+    /// Stops matching this long after the rule was added, in emulator time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<Span>,
 }
@@ -124,23 +123,23 @@ fn is_zero(count: &u64) -> bool {
     *count == 0
 }
 
-fn is_one(share: &f64) -> bool {
-    *share >= 1.0
+fn is_one(fraction: &f64) -> bool {
+    *fraction >= 1.0
 }
 
-pub(crate) fn share<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
-    let share = f64::deserialize(deserializer)?;
-    if (0.0..=1.0).contains(&share) { Ok(share) } else { Err(D::Error::custom("a number from 0 to 1 is wanted")) }
+pub(crate) fn fraction<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
+    let fraction = f64::deserialize(deserializer)?;
+    if (0.0..=1.0).contains(&fraction) { Ok(fraction) } else { Err(D::Error::custom("expected a number from 0 to 1")) }
 }
 
-/// What a rule counts.
+/// The scope of a rule's match counter.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Per {
-    /// Its matches, in the order in which calls come.
+    /// One counter for the rule, incremented in call order.
     #[default]
     Rule,
-    /// How often the same content was seen, whatever comes in between.
+    /// One counter for each distinct call content, independent of other calls.
     Subject,
 }
 
@@ -155,7 +154,7 @@ impl Per {
 pub struct Operations(Vec<Glob>);
 
 /// Short names of operations.
-const SHORT: [(&str, &str); 7] = [
+const SHORT_NAMES: [(&str, &str); 7] = [
     ("create", "CreateResource"),
     ("update", "UpdateResource"),
     ("delete", "DeleteResource"),
@@ -166,11 +165,11 @@ const SHORT: [(&str, &str); 7] = [
 ];
 
 impl Operations {
-    /// The operations of these names, API names or short ones.
+    /// Creates a set from API names or short names.
     ///
     /// # Errors
     ///
-    /// The first name that is none.
+    /// Fails on the first unknown name.
     pub fn of(names: &[&str]) -> Result<Operations, String> {
         names.iter().map(|name| operation(name)).collect::<Result<Vec<Glob>, String>>().map(Operations)
     }
@@ -180,7 +179,7 @@ impl Operations {
     }
 
     pub(crate) fn contains(&self, name: &str) -> bool {
-        self.0.iter().any(|wanted| wanted.matches(name))
+        self.0.iter().any(|expected| expected.matches(name))
     }
 }
 
@@ -191,25 +190,23 @@ impl Default for Operations {
 }
 
 fn operation(name: &str) -> Result<Glob, String> {
-    let full = SHORT.iter().find(|(short, _)| *short == name).map_or(name, |(_, full)| *full);
+    let full = SHORT_NAMES.iter().find(|(short, _)| *short == name).map_or(name, |(_, full)| *full);
     if full == "*" || NAMES.contains(&full) {
         return Ok(Glob::new(full));
     }
-    let short: Vec<&str> = SHORT.iter().map(|(short, _)| *short).collect();
-    Err(format!("there is no operation {name}; there are {}, and {}", short.join(", "), NAMES.join(", ")))
+    let short: Vec<&str> = SHORT_NAMES.iter().map(|(short, _)| *short).collect();
+    Err(format!("unknown operation {name}; expected one of {}, {}", short.join(", "), NAMES.join(", ")))
 }
 
-/// The API name that a short name stands for, in small or capital letters; any other text is itself.
+/// Expands a short name, ignoring case. Other names are returned unchanged.
 pub(crate) fn full_name(name: &str) -> &str {
-    SHORT.iter().find(|(short, _)| short.eq_ignore_ascii_case(name)).map_or(name, |(_, full)| *full)
+    SHORT_NAMES.iter().find(|(short, _)| short.eq_ignore_ascii_case(name)).map_or(name, |(_, full)| *full)
 }
 
-/// The short name of an operation, where it has one.
 pub(crate) fn short_name(full: &str) -> Option<&'static str> {
-    SHORT.iter().find(|(_, name)| *name == full).map(|(short, _)| *short)
+    SHORT_NAMES.iter().find(|(_, name)| *name == full).map(|(short, _)| *short)
 }
 
-/// As rules are written.
 fn short(glob: &Glob) -> &str {
     short_name(glob.as_str()).unwrap_or(glob.as_str())
 }
@@ -255,19 +252,19 @@ impl JsonSchema for Operations {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        let names: Vec<&str> = SHORT.iter().map(|(short, _)| *short).chain(NAMES).collect();
+        let names: Vec<&str> = SHORT_NAMES.iter().map(|(short, _)| *short).chain(NAMES).collect();
         json_schema!({"anyOf": [{"enum": names}, {"type": "array", "items": {"enum": names}}]})
     }
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
     #[test]
-    fn rules_are_read_from_yaml_and_json_and_written_back() {
+    fn rules_round_trip_through_yaml_and_json() {
         let yaml = "id: x\nwhen: { operation: [create, DeleteResource], type: \"AWS::SQS::*\", probability: 0.5, from: 10s }\nthen: { fail: { code: NotStabilized } }";
         let rules = Rule::read(yaml).unwrap();
         let json = serde_json::to_string(&rules).unwrap();
@@ -280,18 +277,18 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_with_a_rule_is_said_with_its_place() {
+    fn rule_errors_include_their_position() {
         for (text, expected) in [
             ("then: { fail: { code: Nope } }", "rule:1:"),
-            ("when: { operation: creat }\nthen: twice", "there is no operation creat; there are create, update"),
-            ("when: { probability: 2 }\nthen: twice", "a number from 0 to 1 is wanted"),
+            ("when: { operation: creat }\nthen: twice", "unknown operation creat; expected one of create, update"),
+            ("when: { probability: 2 }\nthen: twice", "expected a number from 0 to 1"),
             ("when: { kind: x }\nthen: twice", "kind"),
-            ("when: { from: 10 }\nthen: twice", "is no duration like 250ms"),
+            ("when: { from: 10 }\nthen: twice", "is not a duration like 250ms"),
             ("- then: explode", "rules:1:"),
             ("{}", "then"),
         ] {
-            let said = Rule::read(text).unwrap_err();
-            assert!(said.contains(expected), "{text}: {said}");
+            let message = Rule::read(text).unwrap_err();
+            assert!(message.contains(expected), "{text}: {message}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Durations as people write them.
+//! Durations with a unit suffix.
 
 use std::fmt;
 use std::time::Duration;
@@ -12,17 +12,15 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub struct Span(pub Duration);
 
 impl Span {
-    /// So many seconds.
+    /// Creates a duration from seconds.
     pub const fn seconds(seconds: u64) -> Span {
         Span(Duration::from_secs(seconds))
     }
 
-    /// In whole milliseconds.
     pub(crate) fn millis(self) -> u64 {
         crate::clock::millis(self.0)
     }
 
-    /// Reads a text.
     fn parse(text: &str) -> Option<Span> {
         let digits = text.find(|character: char| !character.is_ascii_digit() && character != '.')?;
         let (number, unit) = text.split_at(digits);
@@ -55,7 +53,8 @@ impl Serialize for Span {
 impl<'de> Deserialize<'de> for Span {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Span, D::Error> {
         let text = String::deserialize(deserializer)?;
-        Span::parse(&text).ok_or_else(|| D::Error::custom(format!("{text:?} is no duration like 250ms, 2s, 5m or 1h")))
+        Span::parse(&text)
+            .ok_or_else(|| D::Error::custom(format!("{text:?} is not a duration like 250ms, 2s, 5m or 1h")))
     }
 }
 
@@ -74,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn durations_are_read_and_written() {
+    fn durations_are_parsed_and_formatted() {
         for (text, millis, shown) in [
             ("250ms", Some(250), "250ms"),
             ("2s", Some(2_000), "2s"),

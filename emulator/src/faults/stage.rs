@@ -1,33 +1,33 @@
-//! When rules are asked, and which actions can do something then.
+//! The stages of a call at which rules are evaluated, and the actions that apply at each.
 
 use super::action::Action;
 
-/// When rules are asked.
+/// A point at which rules are evaluated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Stage {
-    /// What becomes of the connection.
-    Wire,
-    /// Before anything of a call is looked at.
-    Front,
+    /// When connection faults are chosen.
+    Connection,
+    /// Before the call executes.
+    Admission,
     /// In the handler of a read or a list.
     Handler,
     /// When a request is accepted.
     Plan,
-    /// For a resource that is read or listed.
-    Reading,
-    /// For a model that an update has patched.
+    /// For each resource that is read or listed.
+    Read,
+    /// After an update has patched the model.
     Readback,
 }
 
 impl Stage {
     pub(crate) const ALL: [Stage; 6] =
-        [Stage::Wire, Stage::Front, Stage::Handler, Stage::Plan, Stage::Reading, Stage::Readback];
+        [Stage::Connection, Stage::Admission, Stage::Handler, Stage::Plan, Stage::Read, Stage::Readback];
 
-    /// Whether an operation comes to the stage.
-    pub(crate) fn is_of(self, operation: &str) -> bool {
+    /// Whether an operation passes through this stage.
+    pub(crate) fn applies_to(self, operation: &str) -> bool {
         match self {
-            Stage::Wire | Stage::Front => true,
-            Stage::Handler | Stage::Reading => matches!(operation, "GetResource" | "ListResources"),
+            Stage::Connection | Stage::Admission => true,
+            Stage::Handler | Stage::Read => matches!(operation, "GetResource" | "ListResources"),
             Stage::Plan => matches!(operation, "CreateResource" | "UpdateResource" | "DeleteResource"),
             Stage::Readback => operation == "UpdateResource",
         }
@@ -35,48 +35,48 @@ impl Stage {
 
     pub(crate) fn name(self) -> &'static str {
         match self {
-            Stage::Wire => "wire",
-            Stage::Front => "front",
+            Stage::Connection => "wire",
+            Stage::Admission => "front",
             Stage::Handler => "handler",
             Stage::Plan => "plan",
-            Stage::Reading => "reading",
+            Stage::Read => "reading",
             Stage::Readback => "readback",
         }
     }
 
-    /// Whether several rules can act together; otherwise the first decides.
-    pub(crate) fn takes_many(self) -> bool {
+    /// Whether several rules can fire together. Otherwise the first one wins.
+    pub(crate) fn allows_multiple(self) -> bool {
         match self {
-            Stage::Plan | Stage::Reading => true,
-            Stage::Wire | Stage::Front | Stage::Handler | Stage::Readback => false,
+            Stage::Plan | Stage::Read => true,
+            Stage::Connection | Stage::Admission | Stage::Handler | Stage::Readback => false,
         }
     }
 }
 
 impl Action {
-    /// Whether the action can do something at a stage of an operation.
-    pub(crate) fn acts_at(&self, stage: Stage, operation: &str) -> bool {
+    /// Whether the action applies at a stage of an operation.
+    pub(crate) fn applies_at(&self, stage: Stage, operation: &str) -> bool {
         let creates = operation == "CreateResource";
         let writes = creates || operation == "UpdateResource";
         let reads = matches!(operation, "GetResource" | "ListResources");
         match self {
-            Action::Throttle(_) | Action::Error(_) => stage == Stage::Front,
-            Action::PollError(_) => stage == Stage::Front && operation == "GetResourceRequestStatus",
+            Action::Throttle(_) | Action::Error(_) => stage == Stage::Admission,
+            Action::PollError(_) => stage == Stage::Admission && operation == "GetResourceRequestStatus",
             Action::Fail(_) => stage == if reads { Stage::Handler } else { Stage::Plan },
             Action::AlreadyExistsLie(_) | Action::NotFoundAfterCreate(_) => stage == Stage::Plan && creates,
             Action::StaleRead(_) => stage == Stage::Plan && operation == "UpdateResource",
             Action::Drop(_) => stage == Stage::Plan && writes,
             Action::Stuck(_) | Action::Hook(_) | Action::Slow(_) => stage == Stage::Plan,
             Action::RejectReadback(_) => stage == Stage::Readback,
-            Action::Sparse => stage == Stage::Reading || (stage == Stage::Plan && writes),
-            Action::Reorder | Action::Recase(_) => stage == Stage::Reading,
+            Action::Sparse => stage == Stage::Read || (stage == Stage::Plan && writes),
+            Action::Reorder | Action::Recase(_) => stage == Stage::Read,
             Action::Delay(_) | Action::Hang(_) | Action::Reset(_) | Action::Truncate(_) | Action::Twice => {
-                stage == Stage::Wire
+                stage == Stage::Connection
             }
         }
     }
 
-    /// Whether the action decides how a request ends; only one can.
+    /// Whether the action determines a request's outcome. At most one such action fires.
     pub(crate) fn ends_request(&self) -> bool {
         match self {
             Action::Fail(_) | Action::AlreadyExistsLie(_) | Action::Drop(_) => true,

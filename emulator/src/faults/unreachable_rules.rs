@@ -1,11 +1,11 @@
-//! Rules that can never fire: about types that are not served, or with actions that mean nothing for their operations.
+//! Detects rules that can never fire because no type matches or the action does not apply to their operations.
 
 use super::Rule;
 use super::stage::Stage;
 use crate::api::NAMES;
 use crate::schema::Library;
 
-/// Why rules cannot fire, for those that cannot; each by its name.
+/// Returns one warning for each unreachable rule.
 pub(crate) fn warnings<'r>(library: &Library, rules: impl Iterator<Item = (&'r str, &'r Rule)>) -> Vec<String> {
     rules.filter_map(|(name, rule)| Some(format!("rule {name} never fires: {}", reason(library, rule)?))).collect()
 }
@@ -14,51 +14,47 @@ fn reason(library: &Library, rule: &Rule) -> Option<String> {
     if let Some(glob) = &rule.when.type_name
         && !library.type_names().any(|type_name| glob.matches(type_name))
     {
-        return Some(format!("no type that is served is called {}", glob.as_str()));
+        return Some(format!("no resource type matches {}", glob.as_str()));
     }
     let acts = |operation: &&str| {
-        Stage::ALL.into_iter().any(|stage| stage.is_of(operation) && rule.then.acts_at(stage, operation))
+        Stage::ALL.into_iter().any(|stage| stage.applies_to(operation) && rule.then.applies_at(stage, operation))
     };
     let useful: Vec<&str> = NAMES.into_iter().filter(acts).collect();
     if useful.iter().any(|operation| rule.when.operation.contains(operation)) {
         return None;
     }
-    Some(format!("its action does something for {} only", useful.join(", ")))
+    Some(format!("its action applies only to {}", useful.join(", ")))
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
     use crate::schema::library::SchemaSource;
 
     #[test]
-    fn rules_that_never_fire_are_named_with_the_reason() {
+    fn unreachable_rules_are_reported_with_a_reason() {
         let library = Library::load(&SchemaSource::Texts(vec![r#"{"typeName":"A::B::C"}"#.to_owned()])).unwrap();
-        let writes =
-            "rule r never fires: its action does something for CreateResource, UpdateResource, DeleteResource only";
+        let writes = "rule r never fires: its action applies only to CreateResource, UpdateResource, DeleteResource";
         for (text, expected) in [
             ("then: twice", ""),
             ("{ when: { type: 'A::*' }, then: twice }", ""),
-            (
-                "{ when: { type: 'A::X::*' }, then: twice }",
-                "rule r never fires: no type that is served is called A::X::*",
-            ),
+            ("{ when: { type: 'A::X::*' }, then: twice }", "rule r never fires: no resource type matches A::X::*"),
             ("{ when: { operation: read }, then: { fail: { code: NotFound } } }", ""),
             ("{ when: { operation: [read, update] }, then: { stuck: {} } }", ""),
             ("{ when: { operation: read }, then: { stuck: {} } }", writes),
             (
                 "{ when: { operation: poll }, then: { stale-read: {} } }",
-                "rule r never fires: its action does something for UpdateResource only",
+                "rule r never fires: its action applies only to UpdateResource",
             ),
             (
                 "{ when: { operation: create }, then: { poll-error: {} } }",
-                "rule r never fires: its action does something for GetResourceRequestStatus only",
+                "rule r never fires: its action applies only to GetResourceRequestStatus",
             ),
             (
                 "{ when: { operation: poll }, then: { fail: { code: NotFound } } }",
-                "rule r never fires: its action does something for CreateResource, GetResource, UpdateResource, DeleteResource, ListResources only",
+                "rule r never fires: its action applies only to CreateResource, GetResource, UpdateResource, DeleteResource, ListResources",
             ),
         ] {
             let rules = Rule::read(text).unwrap();

@@ -1,27 +1,26 @@
-//! Texts taken for numbers and booleans, and the other way around, as CloudFormation does before it calls a handler.
+//! Coerces between strings, numbers and booleans, as CloudFormation does before it calls a handler.
 
 use serde_json::{Number, Value};
 
 use crate::schema::ResourceType;
 
-/// The deepest level that is looked at; recursive definitions end here at the latest.
-const DEPTH: usize = 64;
+/// Bounds the traversal of recursive definitions.
+const MAX_DEPTH: usize = 64;
 
-/// Gives scalars of a model the type that the schema asks for, where their text allows it. What does not fit is left for
-/// the validation to name.
+/// Converts scalars to their schema types where possible. Validation reports the rest.
 pub(crate) fn apply(resource: &ResourceType, model: &mut Value) {
     at(resource, &resource.schema, model, 0);
 }
 
 fn at(resource: &ResourceType, node: &Value, value: &mut Value, depth: usize) {
-    if depth > DEPTH {
+    if depth > MAX_DEPTH {
         return;
     }
     match value {
-        Value::Object(members) => {
-            for (name, member) in members {
+        Value::Object(fields) => {
+            for (name, field) in fields {
                 if let Some(node) = resource.child(node, Some(name)).or_else(|| entry(resource, node)) {
-                    at(resource, node, member, depth + 1);
+                    at(resource, node, field, depth + 1);
                 }
             }
         }
@@ -41,14 +40,14 @@ fn at(resource: &ResourceType, node: &Value, value: &mut Value, depth: usize) {
     }
 }
 
-/// The node of every entry of a map.
+/// Returns the schema of a map's values.
 fn entry<'n>(resource: &'n ResourceType, node: &'n Value) -> Option<&'n Value> {
     let patterns = resource.keyword(node, "patternProperties").and_then(Value::as_object);
     let by_pattern = patterns.and_then(|patterns| patterns.values().next());
     by_pattern.or_else(|| resource.keyword(node, "additionalProperties").filter(|node| node.is_object()))
 }
 
-/// A scalar as another type of the list, if it has none of the list itself.
+/// Converts a scalar to one of `types`, unless it already has one of them.
 fn scalar(types: &Value, value: &Value) -> Option<Value> {
     let types: Vec<&str> = match types {
         Value::String(name) => vec![name.as_str()],
@@ -64,7 +63,7 @@ fn scalar(types: &Value, value: &Value) -> Option<Value> {
         return None;
     }
     types.iter().find_map(|name| match (*name, value) {
-        ("string", Value::Bool(flag)) => Some(Value::from(flag.to_string())),
+        ("string", Value::Bool(boolean)) => Some(Value::from(boolean.to_string())),
         ("string", Value::Number(number)) => Some(Value::from(number.to_string())),
         ("boolean", Value::String(text)) => match text.as_str() {
             "true" => Some(Value::Bool(true)),
@@ -73,7 +72,7 @@ fn scalar(types: &Value, value: &Value) -> Option<Value> {
         },
         ("integer", Value::String(text)) => text.parse::<i64>().ok().map(Value::from),
         ("integer", Value::Number(number)) => {
-            // Every whole number below 2^53 is exact as a float.
+            // Integers below 2^53 are exact as floats.
             let float = number.as_f64().filter(|float| float.fract() == 0.0 && float.abs() < 9e15)?;
             Some(Value::from(float as i64))
         }
@@ -92,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn scalars_get_the_type_that_the_schema_asks_for() {
+    fn scalars_are_coerced_to_their_schema_type() {
         let schema = json!({
             "properties": {
                 "Count": {"type": "integer"},

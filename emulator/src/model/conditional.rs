@@ -1,15 +1,16 @@
-//! Properties that can be changed under conditions which only the service knows (`conditionalCreateOnlyProperties`).
+//! Checks updates to `conditionalCreateOnlyProperties`.
 
 use std::cmp::Ordering;
 
 use serde_json::Value;
 
+use crate::codec::json;
 use crate::config::Conditional;
 use crate::config::service_data::file::{ChangeRule, ConditionalChange};
 use crate::schema::{InstancePath, ResourceType};
 
-/// The pointers of changes that the service would refuse.
-pub(crate) fn refused(
+/// Returns the pointers of the changes that the service would reject.
+pub(crate) fn rejected(
     resource: &ResourceType,
     rules: &[ConditionalChange],
     mode: Conditional,
@@ -18,8 +19,7 @@ pub(crate) fn refused(
 ) -> Vec<String> {
     let is_changed = |path: &InstancePath| {
         let (before, after) = (path.find(current), path.find(updated));
-        before.len() != after.len()
-            || before.iter().zip(&after).any(|((_, a), (_, b))| !crate::codec::json::equal(a, b))
+        before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !json::equal(a, b))
     };
     match mode {
         Conditional::Accept => Vec::new(),
@@ -28,7 +28,7 @@ pub(crate) fn refused(
             paths.iter().filter(|path| is_changed(path)).map(|path| path.pointer().to_owned()).collect()
         }
         Conditional::Rule => {
-            let refuses = |rule: &&ConditionalChange| {
+            let rejects = |rule: &&ConditionalChange| {
                 let Some(path) = InstancePath::parse(&rule.path) else { return false };
                 let order = || order(path.get(current)?, path.get(updated)?);
                 is_changed(&path)
@@ -38,12 +38,12 @@ pub(crate) fn refused(
                         ChangeRule::NeverIncreases => order() == Some(Ordering::Less),
                     }
             };
-            rules.iter().filter(refuses).map(|rule| rule.path.clone()).collect()
+            rules.iter().filter(rejects).map(|rule| rule.path.clone()).collect()
         }
     }
 }
 
-/// How two values compare: as numbers, else as versions, part by part.
+/// Compares two values as numbers or as version strings.
 fn order(before: &Value, after: &Value) -> Option<Ordering> {
     if let (Some(before), Some(after)) = (before.as_f64(), after.as_f64()) {
         return before.partial_cmp(&after);
@@ -53,7 +53,7 @@ fn order(before: &Value, after: &Value) -> Option<Ordering> {
     };
     let (before, after) = (parts(before.as_str()?), parts(after.as_str()?));
     let by_part = before.iter().zip(&after).map(|(before, after)| {
-        // A number counts by its value, and any other part as text.
+        // Compare numeric parts by value and other parts lexically.
         if before.1 == after.1 { Ordering::Equal } else { before.0.cmp(&after.0).then_with(|| before.1.cmp(&after.1)) }
     });
     Some(by_part.fold(Ordering::Equal, Ordering::then))
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn changes_are_refused_by_mode_and_rule() {
+    fn changes_are_rejected_by_mode_and_rule() {
         let schema = json!({"conditionalCreateOnlyProperties": ["/properties/Engine", "/properties/Size"]});
         let resource = ResourceType::new("T::T::T".to_owned(), schema);
         let rule = |path: &str, rule| ConditionalChange { path: path.to_owned(), rule };
@@ -84,7 +84,7 @@ mod tests {
             (Conditional::Rule, json!({"Engine": "8.10", "Size": 6}), vec!["/properties/Size"]),
             (Conditional::Rule, json!({"Engine": "8.4.10"}), vec![]),
         ] {
-            assert_eq!(refused(&resource, &rules, mode, &current, &updated), expected, "{mode:?} {updated}");
+            assert_eq!(rejected(&resource, &rules, mode, &current, &updated), expected, "{mode:?} {updated}");
         }
     }
 }

@@ -1,39 +1,40 @@
-//! Defaults that a schema declares or that are known otherwise, put into a model as the service would.
+//! Adds default values from schemas and service data to a model.
 
 use serde_json::{Map, Value};
 
+use crate::codec::json;
 use crate::config::service_data::file::{DefaultRule, When};
 use crate::schema::validate::Validator;
 use crate::schema::{InstancePath, ResourceType};
 
-/// The deepest level at which defaults are looked for; recursive definitions end here at the latest.
-const DEPTH: usize = 12;
+/// Bounds the traversal of recursive definitions.
+const MAX_DEPTH: usize = 12;
 
-/// Adds the declared default of every absent member of every object that is there.
+/// Adds schema defaults for the missing properties of existing objects.
 ///
-/// Write-only and read-only members get none: the first could not be seen, the second are not the caller's.
-/// Branches of combinations are not entered, since which branch applies is the caller's choice.
+/// Write-only and read-only properties are skipped. So are `oneOf` and similar branches, since the caller chooses among
+/// them.
 pub(crate) fn apply(resource: &ResourceType, model: &mut Value) {
-    let mut place = Vec::new();
-    apply_at(resource, &resource.schema, model, &mut place);
+    let mut location = Vec::new();
+    apply_at(resource, &resource.schema, model, &mut location);
 }
 
-fn apply_at(resource: &ResourceType, node: &Value, value: &mut Value, place: &mut Vec<String>) {
-    if place.len() > DEPTH {
+fn apply_at(resource: &ResourceType, node: &Value, value: &mut Value, location: &mut Vec<String>) {
+    if location.len() > MAX_DEPTH {
         return;
     }
     match value {
-        Value::Object(members) => {
+        Value::Object(fields) => {
             if let Some(properties) = resource.keyword(node, "properties").and_then(Value::as_object) {
-                apply_to_members(resource, properties, members, place);
+                apply_to_members(resource, properties, fields, location);
             }
         }
         Value::Array(items) => {
             if let Some(each) = resource.keyword(node, "items") {
                 for (index, item) in items.iter_mut().enumerate() {
-                    place.push(index.to_string());
-                    apply_at(resource, each, item, place);
-                    place.pop();
+                    location.push(index.to_string());
+                    apply_at(resource, each, item, location);
+                    location.pop();
                 }
             }
         }
@@ -44,30 +45,30 @@ fn apply_at(resource: &ResourceType, node: &Value, value: &mut Value, place: &mu
 fn apply_to_members(
     resource: &ResourceType,
     properties: &Map<String, Value>,
-    members: &mut Map<String, Value>,
-    place: &mut Vec<String>,
+    fields: &mut Map<String, Value>,
+    location: &mut Vec<String>,
 ) {
     for (name, node) in properties {
-        place.push(name.clone());
-        match members.get_mut(name) {
-            Some(member) => apply_at(resource, node, member, place),
+        location.push(name.clone());
+        match fields.get_mut(name) {
+            Some(field) => apply_at(resource, node, field, location),
             None => {
                 let is_hidden =
-                    || resource.read_only.iter().chain(&resource.write_only).any(|path| path.matches(place));
+                    || resource.read_only.iter().chain(&resource.write_only).any(|path| path.matches(location));
                 if let Some(default) = resource.keyword(node, "default")
                     && !default.is_null()
                     && !is_hidden()
                 {
-                    members.insert(name.clone(), default.clone());
+                    fields.insert(name.clone(), default.clone());
                 }
             }
         }
-        place.pop();
+        location.pop();
     }
 }
 
-/// Adds what the rules say where nothing stands, never to what the service makes or does not show, and never so that the
-/// schema would refuse the model.
+/// Adds defaults from service data. Skips identifiers, read-only and write-only properties, and defaults that would
+/// invalidate the model.
 pub(crate) fn apply_rules<'r>(
     resource: &ResourceType,
     validator: &Validator<'_>,
@@ -80,7 +81,7 @@ pub(crate) fn apply_rules<'r>(
         *model = complete;
         return;
     }
-    // One of them does not go with what the caller chose; the others still hold.
+    // Some default conflicts with the caller's input, so apply them one at a time.
     for rule in rules {
         let mut with = model.clone();
         apply_rule(resource, rule, &mut with);
@@ -92,22 +93,22 @@ pub(crate) fn apply_rules<'r>(
 
 fn apply_rule(resource: &ResourceType, rule: &DefaultRule, model: &mut Value) {
     let Some(path) = InstancePath::parse(&rule.path) else { return };
-    let identifiers = resource.primary_identifier.iter().chain(resource.additional_identifiers.iter().flatten());
+    let identifiers = resource.identifier_paths();
     let mut others = identifiers.chain(&resource.read_only).chain(&resource.write_only);
     let is_other = others
         .any(|other| other.segments().starts_with(path.segments()) || path.segments().starts_with(other.segments()));
     if is_other || rule.when.as_ref().is_some_and(|when| !holds(when, model)) {
         return;
     }
-    let places: Vec<String> = path
-        .parent_places(model)
+    let locations: Vec<String> = path
+        .parent_objects(model)
         .into_iter()
-        .filter(|(_, members)| !members.contains_key(path.short_name()))
+        .filter(|(_, fields)| !fields.contains_key(path.short_name()))
         .map(|(pointer, _)| pointer)
         .collect();
-    for pointer in places {
-        if let Some(Value::Object(members)) = model.pointer_mut(&pointer) {
-            members.insert(path.short_name().to_owned(), rule.value.clone());
+    for pointer in locations {
+        if let Some(Value::Object(fields)) = model.pointer_mut(&pointer) {
+            fields.insert(path.short_name().to_owned(), rule.value.clone());
         }
     }
 }
@@ -116,20 +117,20 @@ fn apply_rule(resource: &ResourceType, rule: &DefaultRule, model: &mut Value) {
 pub(crate) fn holds(when: &When, model: &Value) -> bool {
     let Some(path) = InstancePath::parse(&when.path) else { return false };
     let found = path.find(model);
-    let is_wanted = |wanted: &Value| found.iter().any(|(_, value)| crate::codec::json::equal(value, wanted));
+    let is_wanted = |wanted: &Value| found.iter().any(|(_, value)| json::equal(value, wanted));
     when.is.as_ref().is_none_or(is_wanted) && (!when.present || !found.is_empty()) && (!when.absent || found.is_empty())
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use serde_json::json;
 
     use super::*;
 
     #[test]
-    fn rules_fill_in_what_is_absent_and_fits() {
+    fn rules_add_only_missing_and_valid_defaults() {
         let schema = json!({
             "properties": {
                 "Id": {"type": "string"}, "Engine": {"type": "string"}, "Port": {"type": "integer", "minimum": 100}, "Secret": {"type": "string"},
@@ -175,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn absent_members_get_their_default() {
+    fn missing_properties_get_their_default() {
         let resource = ResourceType::new(
             "T::T::T".to_owned(),
             json!({

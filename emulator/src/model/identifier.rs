@@ -1,34 +1,29 @@
-//! Identifiers: how they are built from a model and understood in a request.
+//! Builds identifiers from models and parses them from requests.
 
 use serde_json::Value;
 
+use crate::codec::json;
 use crate::schema::{InstancePath, ResourceType};
 
-/// The most characters of an identifier, by the Cloud Control API.
-const LONGEST: usize = 1024;
+/// The Cloud Control limit on identifier length, in characters.
+const MAX_IDENTIFIER_LENGTH: usize = 1024;
 
-/// What no identifier may hold: the API's pattern is `.+`.
+/// Characters excluded by the API's pattern `.+`.
 const LINE_ENDS: [char; 5] = ['\n', '\r', '\u{85}', '\u{2028}', '\u{2029}'];
 
-/// What an identifier in a request asks for.
+/// A parsed identifier.
 #[derive(Debug, PartialEq)]
-pub(crate) enum Asked {
-    /// The primary identifier as its text.
+pub(crate) enum ParsedIdentifier {
     Primary(String),
     /// Values of the additional identifier at this index.
     Additional(usize, Vec<Value>),
 }
 
-/// Takes empty parts of the primary identifier out of a desired state that the schema accepts.
+/// Removes empty optional parts of the primary identifier and rejects empty required ones.
 ///
-/// An identifier has at least one character, by the Cloud Control API, so an empty part names nothing. Where the schema
-/// does not ask for the part it counts as not given, and the service makes a name: patterns such as that of
-/// `BucketName` allow the empty text for that purpose.
-///
-/// # Errors
-///
-/// The text of the service when the schema asks for the part.
-pub(crate) fn settle_empty_parts(resource: &ResourceType, desired: &mut Value) -> Result<(), String> {
+/// Cloud Control identifiers cannot be empty. Patterns such as that of `BucketName` allow an empty string to request a
+/// generated name.
+pub(crate) fn remove_empty_parts(resource: &ResourceType, desired: &mut Value) -> Result<(), String> {
     for path in &resource.primary_identifier {
         if path.get(desired).and_then(Value::as_str) != Some("") {
             continue;
@@ -42,8 +37,8 @@ pub(crate) fn settle_empty_parts(resource: &ResourceType, desired: &mut Value) -
     Ok(())
 }
 
-/// The text of the primary identifier: parts in schema order, joined with `|`; `None` while a part is missing or empty.
-pub(crate) fn of_model(resource: &ResourceType, model: &Value) -> Option<String> {
+/// Joins the parts of the primary identifier with `|`. Returns `None` if a part is missing or empty.
+pub(crate) fn from_model(resource: &ResourceType, model: &Value) -> Option<String> {
     if resource.primary_identifier.is_empty() {
         return None;
     }
@@ -55,79 +50,72 @@ fn parts_of(resource: &ResourceType, model: &Value) -> Option<Vec<String>> {
     resource.primary_identifier.iter().map(|path| text(path.get(model)?)).collect()
 }
 
-/// Whether the API can name a resource of this identifier.
-///
-/// # Errors
-///
-/// The text of the service for an identifier that no request may hold.
+/// Checks that an identifier satisfies the API's constraints.
 pub(crate) fn check(identifier: &str) -> Result<(), String> {
     let length = identifier.chars().count();
-    if length > LONGEST {
-        return Err(format!("the primary identifier has {length} characters; at most {LONGEST} are allowed"));
+    if length > MAX_IDENTIFIER_LENGTH {
+        return Err(format!(
+            "the primary identifier has {length} characters; at most {MAX_IDENTIFIER_LENGTH} are allowed"
+        ));
     }
     if identifier.contains(LINE_ENDS) {
-        return Err("the primary identifier has a line end in it, which no identifier may have".to_owned());
+        return Err("the primary identifier must not contain a line break".to_owned());
     }
     Ok(())
 }
 
-/// The values of an additional identifier, `None` while one is missing.
-pub(crate) fn additional_of_model(paths: &[InstancePath], model: &Value) -> Option<Vec<Value>> {
+/// Returns the values of an additional identifier, or `None` if one is missing.
+pub(crate) fn additional_from_model(paths: &[InstancePath], model: &Value) -> Option<Vec<Value>> {
     paths.iter().map(|path| path.get(model).cloned()).collect()
 }
 
-/// Understands the identifier of a request.
+/// Parses the identifier of a request. Fails if it has the wrong number of parts.
 ///
-/// `model_of` gives the model of the resource with that text, if one exists: values may themselves contain `|`, so a text
-/// with surplus separators is right when it names something, and parts that are named one by one must be those of the
-/// model. What names nothing stays as it was given.
-///
-/// # Errors
-///
-/// The text of the service when the number of parts is wrong.
+/// Parts may themselves contain `|`. `model_of` resolves this ambiguity: extra separators are accepted if the resource
+/// exists, and the parts of a JSON identifier must match its model.
 pub(crate) fn parse(
     resource: &ResourceType,
     given: &str,
     model_of: impl Fn(&str) -> Option<Value>,
-) -> Result<Asked, String> {
+) -> Result<ParsedIdentifier, String> {
     if given.trim_start().starts_with('{')
-        && let Ok(Value::Object(members)) = crate::codec::json::parse(given)
+        && let Ok(Value::Object(fields)) = json::parse(given)
     {
-        if let Some(values) = pick(&resource.primary_identifier, &members) {
+        if let Some(values) = pick(&resource.primary_identifier, &fields) {
             let parts: Option<Vec<String>> = values.iter().map(text).collect();
             if let Some(parts) = parts {
                 let joined = parts.join("|");
                 let is_ambiguous = joined.split('|').count() > parts.len();
                 let is_other =
                     is_ambiguous && model_of(&joined).is_some_and(|model| parts_of(resource, &model) != Some(parts));
-                return Ok(Asked::Primary(if is_other { given.to_owned() } else { joined }));
+                return Ok(ParsedIdentifier::Primary(if is_other { given.to_owned() } else { joined }));
             }
         }
         for (index, paths) in resource.additional_identifiers.iter().enumerate() {
-            if let Some(values) = pick(paths, &members) {
-                return Ok(Asked::Additional(index, values));
+            if let Some(values) = pick(paths, &fields) {
+                return Ok(ParsedIdentifier::Additional(index, values));
             }
         }
     }
     let wanted = resource.primary_identifier.len();
     let parts = if wanted == 1 { 1 } else { given.split('|').count() };
     if parts == wanted || (parts > wanted && model_of(given).is_some()) {
-        return Ok(Asked::Primary(given.to_owned()));
+        return Ok(ParsedIdentifier::Primary(given.to_owned()));
     }
     let pointers: Vec<&str> = resource.primary_identifier.iter().map(InstancePath::pointer).collect();
     Err(format!("Identifier {given} is not valid for identifier [{}]", pointers.join(", ")))
 }
 
-/// The values for all paths when the members are exactly those, by short name or by pointer.
-fn pick(paths: &[InstancePath], members: &serde_json::Map<String, Value>) -> Option<Vec<Value>> {
-    if paths.is_empty() || members.len() != paths.len() {
+/// Returns the values for `paths` if the object has exactly those keys, as short names or pointers.
+fn pick(paths: &[InstancePath], fields: &serde_json::Map<String, Value>) -> Option<Vec<Value>> {
+    if paths.is_empty() || fields.len() != paths.len() {
         return None;
     }
-    let value = |path: &InstancePath| members.get(path.short_name()).or_else(|| members.get(path.pointer())).cloned();
+    let value = |path: &InstancePath| fields.get(path.short_name()).or_else(|| fields.get(path.pointer())).cloned();
     paths.iter().map(value).collect()
 }
 
-/// A part as text; numbers in their shortest form.
+/// Formats an identifier part. Integral numbers have no fraction.
 fn text(value: &Value) -> Option<String> {
     match value {
         Value::String(text) if text.is_empty() => None,
@@ -136,7 +124,7 @@ fn text(value: &Value) -> Option<String> {
             Some(float) if number.is_f64() && float.fract() == 0.0 => Some(format!("{float:.0}")),
             _ => Some(number.to_string()),
         },
-        Value::Bool(flag) => Some(flag.to_string()),
+        Value::Bool(boolean) => Some(boolean.to_string()),
         Value::Null | Value::Array(_) | Value::Object(_) => None,
     }
 }
@@ -169,17 +157,17 @@ mod tests {
             (&number, json!({"Version": 2.5}), Some("2.5")),
             (&number, json!({"Version": []}), None),
         ] {
-            assert_eq!(of_model(resource, &model).as_deref(), expected, "{model}");
+            assert_eq!(from_model(resource, &model).as_deref(), expected, "{model}");
         }
     }
 
     #[test]
-    fn identifiers_that_no_request_may_hold_are_refused() {
+    fn identifiers_violating_api_constraints_are_rejected() {
         for (identifier, expected) in [
             ("é".repeat(1024), None),
             ("é".repeat(1025), Some("the primary identifier has 1025 characters; at most 1024 are allowed")),
-            ("a\nb".to_owned(), Some("the primary identifier has a line end in it, which no identifier may have")),
-            ("a\u{2028}".to_owned(), Some("the primary identifier has a line end in it, which no identifier may have")),
+            ("a\nb".to_owned(), Some("the primary identifier must not contain a line break")),
+            ("a\u{2028}".to_owned(), Some("the primary identifier must not contain a line break")),
             ("a\tb".to_owned(), None),
         ] {
             assert_eq!(check(&identifier).err().as_deref(), expected, "{identifier:?}");
@@ -187,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn empty_parts_are_refused_where_required_and_absent_otherwise() {
+    fn empty_parts_are_rejected_if_required_and_otherwise_removed() {
         let device = json!({"properties": {"Name": {"type": "string"}}, "required": ["Name"]});
         let schema = json!({
             "properties": {"Id": {"type": "string"}, "Device": {"$ref": "#/definitions/Device"}},
@@ -195,21 +183,21 @@ mod tests {
             "primaryIdentifier": ["/properties/Id", "/properties/Device/Name"],
         });
         let resource = ResourceType::new("A::B::C".to_owned(), schema);
-        let refused = "Model validation failed (#/Device/Name: expected minLength: 1, actual: 0)";
+        let rejected = "Model validation failed (#/Device/Name: expected minLength: 1, actual: 0)";
         for (desired, expected) in [
             (json!({"Id": "i", "Device": {"Name": "n"}}), Ok(json!({"Id": "i", "Device": {"Name": "n"}}))),
             (json!({"Id": "", "Device": {"Name": "n"}}), Ok(json!({"Device": {"Name": "n"}}))),
-            (json!({"Id": "i", "Device": {"Name": ""}}), Err(refused.to_owned())),
+            (json!({"Id": "i", "Device": {"Name": ""}}), Err(rejected.to_owned())),
             (json!({"Other": ""}), Ok(json!({"Other": ""}))),
         ] {
-            let mut settled = desired.clone();
-            assert_eq!(settle_empty_parts(&resource, &mut settled).map(|()| settled), expected, "{desired}");
+            let mut ready_state = desired.clone();
+            assert_eq!(remove_empty_parts(&resource, &mut ready_state).map(|()| ready_state), expected, "{desired}");
         }
     }
 
     #[test]
-    fn requests_name_resources_by_text_or_json() {
-        let primary = |text: &str| Ok(Asked::Primary(text.to_owned()));
+    fn identifiers_are_parsed_from_strings_or_json() {
+        let primary = |text: &str| Ok(ParsedIdentifier::Primary(text.to_owned()));
         let arity = |given: &str| {
             Err(format!("Identifier {given} is not valid for identifier [/properties/ApiId, /properties/RouteId]"))
         };
@@ -217,12 +205,12 @@ mod tests {
             ("a|r", primary("a|r")),
             (r#"{"RouteId":"r","ApiId":"a"}"#, primary("a|r")),
             (r#"{"/properties/RouteId":"r","ApiId":"a"}"#, primary("a|r")),
-            (r#"{"Arn":"x"}"#, Ok(Asked::Additional(0, vec![json!("x")]))),
+            (r#"{"Arn":"x"}"#, Ok(ParsedIdentifier::Additional(0, vec![json!("x")]))),
             ("a", arity("a")),
             ("a|r|x", arity("a|r|x")),
             ("a|b|known", primary("a|b|known")),
             (r#"{"ApiId":"a|b","RouteId":"known"}"#, primary("a|b|known")),
-            // The parts of another resource, though its text is the same.
+            // Different parts that join to the same string.
             (r#"{"ApiId":"a","RouteId":"b|known"}"#, primary(r#"{"ApiId":"a","RouteId":"b|known"}"#)),
             (r#"{"ApiId":"a","RouteId":"b|none"}"#, primary("a|b|none")),
             (r#"{"ApiId":"a"}"#, arity(r#"{"ApiId":"a"}"#)),
@@ -233,10 +221,10 @@ mod tests {
     }
 
     #[test]
-    fn a_single_part_may_hold_separators_and_braces() {
+    fn single_part_may_contain_separators_and_braces() {
         let resource = ResourceType::new("A::B::C".to_owned(), json!({"primaryIdentifier": ["/properties/Id"]}));
         for given in ["service|namespace|x", "{not json", r#"{"Other":"x"}"#] {
-            assert_eq!(parse(&resource, given, |_| None), Ok(Asked::Primary(given.to_owned())));
+            assert_eq!(parse(&resource, given, |_| None), Ok(ParsedIdentifier::Primary(given.to_owned())));
         }
     }
 }

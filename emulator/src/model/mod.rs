@@ -1,6 +1,4 @@
-//! Rules about models: what a read shows, how a resource is named, what an update may change.
-//!
-//! Pure functions over values and a [`crate::schema::ResourceType`]; what is stored is in [`crate::engine::store`].
+//! Pure functions on resource models: identifiers, reads, patches, defaults and generated values.
 
 pub(crate) mod coerce;
 pub(crate) mod conditional;

@@ -1,26 +1,24 @@
-//! Patch documents (RFC 6902) as the service takes them: a leading slash may be missing, numbers are compared by value,
-//! and nothing is changed unless every operation applies.
+//! Applies JSON Patch (RFC 6902) as Cloud Control does: atomically, with optional leading slashes, and comparing
+//! numbers by value.
 
 use json_patch::PatchOperation;
 use serde_json::Value;
 
-/// The largest model that a patch may build, in bytes of JSON text; `copy` could double it with every operation.
-const LARGEST_RESULT: usize = 1 << 20;
+use crate::codec::json;
 
-/// How much the operations of one patch may copy, walk through and shift, in bytes of JSON text. It bounds the time that
-/// a small patch of a large model takes; no patch that changes what it says once comes near it.
-const MOST_WORK: usize = 16 << 20;
+/// Limits the serialized result, which `copy` could double with every operation.
+const MAX_RESULT_BYTES: usize = 1 << 20;
 
-/// How many elements that a list moves aside count as one byte of work.
-const SHIFTED: usize = 4;
+/// Limits the data that one patch may copy, traverse or shift, and thereby its running time. Ordinary patches stay far
+/// below it.
+const MAX_WORK_BYTES: usize = 16 << 20;
 
-/// Applies a patch document given as text.
-///
-/// # Errors
-///
-/// A text that names the operation, its path and the reason. Values are not repeated.
+/// The number of shifted array elements that count as one byte of work.
+const SHIFTS_PER_BYTE: usize = 4;
+
+/// Applies a patch document. Errors name the operation, path and reason, but never a value.
 pub(crate) fn apply(document: &str, model: &Value) -> Result<Value, String> {
-    let mut operations = match crate::codec::json::parse(document) {
+    let mut operations = match json::parse(document) {
         Ok(Value::Array(operations)) => operations,
         Ok(_) => return Err("Invalid patch update: the patch document is not an array of operations".to_owned()),
         Err(error) => return Err(format!("Invalid patch update: the patch document is {error}")),
@@ -29,23 +27,23 @@ pub(crate) fn apply(document: &str, model: &Value) -> Result<Value, String> {
     for (index, operation) in operations.iter_mut().enumerate() {
         add_leading_slashes(operation);
         patched.apply(operation).map_err(|reason| {
-            let word = |member: &str| operation.get(member).and_then(Value::as_str).unwrap_or("?").to_owned();
+            let word = |field: &str| operation.get(field).and_then(Value::as_str).unwrap_or("?").to_owned();
             format!("Invalid patch update: operation {index} ({} {}) {reason}", word("op"), word("path"))
         })?;
     }
     Ok(patched.model)
 }
 
-/// The steps of the path of an operation, with or without its leading slash.
+/// Splits a path into unescaped segments. The leading slash is optional.
 pub(crate) fn steps(path: &str) -> Vec<String> {
     let path = path.strip_prefix('/').unwrap_or(path);
-    let steps = path.split('/').map(|step| step.replace("~1", "/").replace("~0", "~"));
+    let steps = path.split('/').map(cfn::unescape_token);
     steps.filter(|_| !path.is_empty()).collect()
 }
 
 fn add_leading_slashes(operation: &mut Value) {
-    for member in ["path", "from"] {
-        if let Some(Value::String(path)) = operation.get_mut(member)
+    for field in ["path", "from"] {
+        if let Some(Value::String(path)) = operation.get_mut(field)
             && !path.is_empty()
             && !path.starts_with('/')
         {
@@ -54,135 +52,129 @@ fn add_leading_slashes(operation: &mut Value) {
     }
 }
 
-/// A model between two operations.
+/// A model being patched, with its resource usage.
 struct Patched {
     model: Value,
-    /// About its size in bytes of JSON text.
+    /// The approximate serialized size in bytes.
     size: usize,
-    /// What was copied, walked through and shifted so far.
+    /// The bytes copied, traversed and shifted so far.
     work: usize,
 }
 
 impl Patched {
     fn apply(&mut self, operation: &Value) -> Result<(), String> {
-        // The reader's own text may repeat values, which may be secrets.
+        // Discard serde's message, which may quote secrets.
         let operation: PatchOperation = serde::Deserialize::deserialize(operation)
             .map_err(|_| "is not a valid operation of RFC 6902".to_owned())?;
         match &operation {
             PatchOperation::Test(test) => {
                 let found = self.model.pointer(test.path.as_str()).ok_or("failed: there is no value at the path")?;
-                let is_equal = crate::codec::json::equal(found, &test.value);
+                let is_equal = json::equal(found, &test.value);
                 return if is_equal { Ok(()) } else { Err("failed: the value differs".to_owned()) };
             }
-            PatchOperation::Add(add) => self.will_put(add.path.as_str(), &add.value)?,
+            PatchOperation::Add(add) => self.charge_add(add.path.as_str(), &add.value)?,
             PatchOperation::Replace(replace) => {
-                self.will_go(replace.path.as_str());
-                self.will_come(replace.path.as_str(), &Weight::of(&replace.value))?;
+                self.credit_removal(replace.path.as_str());
+                self.charge_value(replace.path.as_str(), &Footprint::of(&replace.value))?;
             }
             PatchOperation::Remove(remove) => {
-                self.will_shift(remove.path.as_str())?;
-                self.will_go(remove.path.as_str());
+                self.charge_shift(remove.path.as_str())?;
+                self.credit_removal(remove.path.as_str());
             }
-            PatchOperation::Copy(copy) => self.will_take(copy.from.as_str(), copy.path.as_str())?,
-            PatchOperation::Move(moved) => {
-                let (from, path) = (moved.from.as_str(), moved.path.as_str());
+            PatchOperation::Copy(copy) => self.charge_copy(copy.from.as_str(), copy.path.as_str())?,
+            PatchOperation::Move(refreshed) => {
+                let (from, path) = (refreshed.from.as_str(), refreshed.path.as_str());
                 if path.starts_with(&format!("{from}/")) {
                     return Err("cannot move a value into itself".to_owned());
                 }
-                self.will_shift(from)?;
-                self.will_take(from, path)?;
-                self.will_go(from);
+                self.charge_shift(from)?;
+                self.charge_copy(from, path)?;
+                self.credit_removal(from);
             }
         }
         json_patch::patch(&mut self.model, &[operation]).map_err(|error| format!("cannot be applied: {}", error.kind))
     }
 
-    /// Notes that what stands at `from` will stand at `path`. Whoever applies the operation says what is wrong with a
-    /// place that there is not.
-    fn will_take(&mut self, from: &str, path: &str) -> Result<(), String> {
-        self.model.pointer(from).map(Weight::of).map_or(Ok(()), |weight| self.will_come_between(path, &weight))
+    /// Accounts for copying `from` to `path`. A missing source is reported when the operation is applied.
+    fn charge_copy(&mut self, from: &str, path: &str) -> Result<(), String> {
+        self.model.pointer(from).map(Footprint::of).map_or(Ok(()), |footprint| self.charge_insert(path, &footprint))
     }
 
-    /// Notes that a value will be put at a place.
-    fn will_put(&mut self, path: &str, value: &Value) -> Result<(), String> {
-        self.will_come_between(path, &Weight::of(value))
+    fn charge_add(&mut self, path: &str, value: &Value) -> Result<(), String> {
+        self.charge_insert(path, &Footprint::of(value))
     }
 
-    /// The same of something put into an object, where it takes the place of what has its name, or into a list.
-    fn will_come_between(&mut self, path: &str, weight: &Weight) -> Result<(), String> {
-        self.will_shift(path)?;
+    /// Accounts for an insertion, which replaces an object property or shifts array elements.
+    fn charge_insert(&mut self, path: &str, footprint: &Footprint) -> Result<(), String> {
+        self.charge_shift(path)?;
         if !parent(&self.model, path).is_some_and(Value::is_array) {
-            self.will_go(path);
+            self.credit_removal(path);
         }
-        self.will_come(path, weight)
+        self.charge_value(path, footprint)
     }
 
-    /// Holds what an operation adds against the limits, before it is added.
-    fn will_come(&mut self, path: &str, weight: &Weight) -> Result<(), String> {
-        self.will_work(weight.size)?;
-        if weight.depth > 0 && steps_of(path) + weight.depth > crate::codec::json::DEPTH_LIMIT {
-            return Err(format!("makes the model {}", crate::codec::json::JsonError::TooDeep));
+    /// Checks a new value against the limits before it is added.
+    fn charge_value(&mut self, path: &str, footprint: &Footprint) -> Result<(), String> {
+        self.charge_work(footprint.size)?;
+        if footprint.depth > 0 && path_depth(path) + footprint.depth > json::DEPTH_LIMIT {
+            return Err(format!("makes the model {}", json::JsonError::TooDeep));
         }
-        self.size += weight.size + name_size(path);
-        if self.size > LARGEST_RESULT {
-            return Err(format!("makes the model larger than {LARGEST_RESULT} bytes"));
+        self.size += footprint.size + name_size(path);
+        if self.size > MAX_RESULT_BYTES {
+            return Err(format!("makes the model larger than {MAX_RESULT_BYTES} bytes"));
         }
         Ok(())
     }
 
-    /// Notes that what stands at a place, if anything does, will not any more.
-    fn will_go(&mut self, path: &str) {
+    fn credit_removal(&mut self, path: &str) {
         if let Some(value) = self.model.pointer(path) {
-            self.size = self.size.saturating_sub(Weight::of(value).size + name_size(path));
+            self.size = self.size.saturating_sub(Footprint::of(value).size + name_size(path));
         }
     }
 
-    /// Notes that the elements of the list that a place is in may move.
-    fn will_shift(&mut self, path: &str) -> Result<(), String> {
+    /// Accounts for shifting the elements of the parent array.
+    fn charge_shift(&mut self, path: &str) -> Result<(), String> {
         let elements = parent(&self.model, path).and_then(Value::as_array).map_or(0, Vec::len);
-        self.will_work(elements / SHIFTED)
+        self.charge_work(elements / SHIFTS_PER_BYTE)
     }
 
-    fn will_work(&mut self, work: usize) -> Result<(), String> {
+    fn charge_work(&mut self, work: usize) -> Result<(), String> {
         self.work += work;
-        if self.work > MOST_WORK {
+        if self.work > MAX_WORK_BYTES {
             return Err(format!(
-                "is too much: the operations up to it copy or move more than {MOST_WORK} bytes; send fewer in one patch"
+                "exceeds the limit of {MAX_WORK_BYTES} copied or moved bytes per patch; split the patch"
             ));
         }
         Ok(())
     }
 }
 
-/// What a place is in.
 fn parent<'m>(model: &'m Value, path: &str) -> Option<&'m Value> {
     model.pointer(path.rsplit_once('/')?.0)
 }
 
-/// How many values the value at a place is in.
-fn steps_of(path: &str) -> usize {
+fn path_depth(path: &str) -> usize {
     path.bytes().filter(|byte| *byte == b'/').count()
 }
 
-/// About what a member takes beside its value: name, quotes, colon and comma.
+/// Estimates the overhead of a property: name, quotes, colon and comma.
 fn name_size(path: &str) -> usize {
     path.rsplit('/').next().unwrap_or_default().len() + 4
 }
 
-/// What a value adds to a model.
-struct Weight {
-    /// Bytes of JSON text.
+/// The serialized size and nesting depth of a value.
+struct Footprint {
     size: usize,
     depth: usize,
 }
 
-impl Weight {
-    fn of(value: &Value) -> Weight {
-        Weight { size: size(value), depth: crate::codec::json::depth(value, crate::codec::json::DEPTH_LIMIT) }
+impl Footprint {
+    fn of(value: &Value) -> Footprint {
+        Footprint { size: size(value), depth: json::depth(value, json::DEPTH_LIMIT) }
     }
 }
 
-/// The size of a value in bytes of JSON text.
+/// Returns the serialized size in bytes.
 fn size(value: &Value) -> usize {
     struct Counted(usize);
     impl std::io::Write for Counted {
@@ -195,7 +187,7 @@ fn size(value: &Value) -> usize {
         }
     }
     let mut counted = Counted(0);
-    // Neither the values nor the counter can fail.
+    // Serializing a `Value` to a counter cannot fail.
     let _ = serde_json::to_writer(&mut counted, value);
     counted.0
 }
@@ -257,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn the_work_of_a_patch_is_bounded_whatever_it_does() {
+    fn work_per_patch_is_bounded() {
         let model = json!({"A": vec!["x"; 60_000], "L": [], "D": {"E": {}}});
         let long: Vec<u32> = (0..60_000).collect();
         let lists = json!({"A": long, "B": [1]});
@@ -289,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_are_those_of_the_result() {
+    fn limits_apply_to_the_result() {
         let nested = |depth: usize| (0..depth).fold(json!([]), |inner, _| json!([inner]));
         let add = |path: &str, value: Value| json!([{"op": "add", "path": path, "value": value}]).to_string();
         let deep = json!({"A": {"B": nested(100)}, "C": {"D": {}}});
@@ -312,7 +304,7 @@ mod tests {
             assert_eq!(outcome.is_some(), expected.is_some(), "{document}: {outcome:?}");
             assert!(outcome.is_none_or(|text| text.contains(expected.unwrap_or_default())), "{document}");
         }
-        // Room that is made counts: a large value may take the place of another again and again.
+        // Freed space is credited, so a large value can be replaced repeatedly.
         let value = "x".repeat(200_000);
         for operations in [
             json!([{"op": "replace", "path": "/V", "value": value}]),

@@ -1,37 +1,37 @@
-//! What an update must not touch: values that the service makes and values that can be given at creation only.
+//! Protects read-only and create-only properties from updates.
 
 use serde_json::Value;
 
+use crate::codec::json;
 use crate::schema::{InstancePath, ResourceType};
 
-/// Why an update is refused.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Refusal {
-    /// A read-only value changed or vanished.
+pub(crate) enum Violation {
+    /// A read-only value was changed or removed.
     ReadOnly(String),
-    /// A create-only value changed or vanished.
+    /// A create-only value was changed or removed.
     CreateOnly(String),
 }
 
-/// Compares a model with its patched form; read-only values first, paths in schema order.
-pub(crate) fn check(resource: &ResourceType, current: &Value, patched: &Value) -> Result<(), Refusal> {
+/// Compares a model with its patched version, reporting read-only violations first.
+pub(crate) fn check(resource: &ResourceType, current: &Value, patched: &Value) -> Result<(), Violation> {
     let text = |list: &str, paths: Vec<&InstancePath>| {
         let pointers: Vec<&str> = paths.iter().map(|path| path.pointer()).collect();
         format!("Invalid patch update: {list} [{}] cannot be updated", pointers.join(", "))
     };
     let read_only = touched(&resource.read_only, current, patched);
     if !read_only.is_empty() {
-        return Err(Refusal::ReadOnly(text("readOnlyProperties", read_only)));
+        return Err(Violation::ReadOnly(text("readOnlyProperties", read_only)));
     }
     let create_only = touched(&resource.create_only, current, patched);
     if !create_only.is_empty() {
-        return Err(Refusal::CreateOnly(text("createOnlyProperties", create_only)));
+        return Err(Violation::CreateOnly(text("createOnlyProperties", create_only)));
     }
     Ok(())
 }
 
-/// The read-only paths that a desired state sets; those that can be given at creation all the same are left out.
-pub(crate) fn read_only_given<'t>(resource: &'t ResourceType, desired: &Value) -> Vec<&'t str> {
+/// Returns the read-only paths that a desired state sets, except those that are also create-only.
+pub(crate) fn read_only_inputs<'t>(resource: &'t ResourceType, desired: &Value) -> Vec<&'t str> {
     let is_create_only =
         |path: &InstancePath| resource.create_only.iter().any(|other| other.segments() == path.segments());
     let given = resource.read_only.iter().filter(|path| !is_create_only(path) && !path.find(desired).is_empty());
@@ -42,18 +42,18 @@ fn touched<'t>(paths: &'t [InstancePath], current: &Value, patched: &Value) -> V
     paths.iter().filter(|path| is_touched(path, current, patched)).collect()
 }
 
-/// Whether an update changes what is at a path.
+/// Whether an update changes the value at a path.
 ///
-/// Inside array elements and map entries only values that were not there before count: elements come and go, and a
-/// whole array is written without the values that the service keeps beside its elements.
+/// Inside arrays and maps only new values count, because elements can be removed and callers replace whole arrays
+/// without their generated values.
 fn is_touched(path: &InstancePath, current: &Value, patched: &Value) -> bool {
     let before = path.find(current);
     let after = path.find(patched);
-    let is_inside_elements = path.has_each() || before.iter().chain(&after).any(|(at, _)| has_index(at));
+    let is_inside_elements = path.has_wildcard() || before.iter().chain(&after).any(|(at, _)| has_index(at));
     if is_inside_elements {
-        return after.iter().any(|(_, value)| !before.iter().any(|(_, known)| crate::codec::json::equal(known, value)));
+        return after.iter().any(|(_, value)| !before.iter().any(|(_, known)| json::equal(known, value)));
     }
-    before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !crate::codec::json::equal(a, b))
+    before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !json::equal(a, b))
 }
 
 fn has_index(at: &str) -> bool {
@@ -77,10 +77,12 @@ mod tests {
         );
         let current = json!({"Arn": "a", "Name": "n", "Size": 1, "Net": {"Vpc": "v", "Family": "4", "Open": true}, "Rules": [{"Id": "1", "Kind": "x", "V": 1}]});
         let read_only = |paths: &str| {
-            Err(Refusal::ReadOnly(format!("Invalid patch update: readOnlyProperties [{paths}] cannot be updated")))
+            Err(Violation::ReadOnly(format!("Invalid patch update: readOnlyProperties [{paths}] cannot be updated")))
         };
         let create_only = |paths: &str| {
-            Err(Refusal::CreateOnly(format!("Invalid patch update: createOnlyProperties [{paths}] cannot be updated")))
+            Err(Violation::CreateOnly(format!(
+                "Invalid patch update: createOnlyProperties [{paths}] cannot be updated"
+            )))
         };
         for (change, expected) in [
             (json!({"Size": 2}), Ok(())),
@@ -93,7 +95,7 @@ mod tests {
             // Writing the parent without its children counts as changing them.
             (json!({"Net": {"Open": false}}), read_only("/properties/Net/Vpc")),
             (json!({"Net": {"Open": false, "Vpc": "v"}}), create_only("/properties/Net/Family")),
-            // A create-only value that cannot be read counts as changed when it is sent again.
+            // A property that is both create-only and write-only counts as changed when it is resent.
             (json!({"Seed": "s"}), create_only("/properties/Seed")),
             (json!({"Rules": [{"Kind": "x", "V": 2}]}), Ok(())),
             (json!({"Rules": []}), Ok(())),
@@ -116,7 +118,7 @@ mod tests {
             "T::T::T".to_owned(),
             json!({"readOnlyProperties": ["/properties/Arn", "/properties/Name"], "createOnlyProperties": ["/properties/Name"]}),
         );
-        assert_eq!(read_only_given(&resource, &json!({"Name": "n"})), Vec::<&str>::new());
-        assert_eq!(read_only_given(&resource, &json!({"Name": "n", "Arn": "a"})), ["/properties/Arn"]);
+        assert_eq!(read_only_inputs(&resource, &json!({"Name": "n"})), Vec::<&str>::new());
+        assert_eq!(read_only_inputs(&resource, &json!({"Name": "n", "Arn": "a"})), ["/properties/Arn"]);
     }
 }

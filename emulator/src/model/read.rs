@@ -1,26 +1,26 @@
-//! What a read shows of a stored model.
+//! Projects stored models to the properties that reads return.
 
 use serde_json::Value;
 
+use crate::codec::json;
 use crate::schema::ResourceType;
 
-/// The model without write-only values, nulls, and members that became empty by leaving those out.
+/// Removes write-only values, nulls and any properties that become empty as a result.
 pub(crate) fn visible(resource: &ResourceType, model: &Value) -> Value {
     let mut visible = model.clone();
     for path in &resource.write_only {
         path.remove(&mut visible);
     }
-    crate::codec::json::prune_nulls(&mut visible);
+    json::prune_nulls(&mut visible);
     visible
 }
 
-/// The same of a model as the store keeps it.
-pub(crate) fn visible_text(resource: &ResourceType, model: &str) -> Value {
-    // The store holds what was printed here; a text that cannot be read shows nothing.
-    visible(resource, &crate::codec::json::stored(model))
+/// Like [`visible`], for a serialized model.
+pub(crate) fn visible_from_json(resource: &ResourceType, model: &str) -> Value {
+    visible(resource, &json::stored(model))
 }
 
-/// The model cut down to the parts of the primary identifier, as a sparse handler shows it.
+/// Reduces a model to its primary identifier, as sparse handlers do.
 pub(crate) fn identifier_only(resource: &ResourceType, model: &Value) -> Value {
     let mut sparse = Value::Object(serde_json::Map::new());
     for path in &resource.primary_identifier {
@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_hide_what_cannot_be_read() {
+    fn reads_omit_write_only_values() {
         let schema = json!({
             "primaryIdentifier": ["/properties/Name"],
             "writeOnlyProperties": ["/properties/Secret", "/properties/Code/Zip", "/properties/Rules/*/Key"],

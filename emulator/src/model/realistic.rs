@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use serde_json::{Value, json};
 
+use crate::codec::json;
 use crate::config::recorded_facts::{ANY_TYPE, Addition, Behavior, Entries, ModelFacts};
 use crate::config::service_data::template::Template;
 use crate::entropy::Entropy;
@@ -18,7 +19,7 @@ const NEUTRAL_MEMBERS: [&str; 6] = ["DEFAULT", "STANDARD", "NONE", "OFF", "DISAB
 ///
 /// Declared values are never overwritten, and an addition that would make the model invalid is skipped.
 pub(crate) fn apply(facts: &ModelFacts, generator: &Generator<'_>, before: Option<&Value>, model: &mut Value) {
-    let behavior = facts.of_type(&generator.resource.name);
+    let behavior = facts.for_type(&generator.resource.name);
     let mut additions = recorded(behavior, model);
     if generator.resource.name.starts_with("AWS::") {
         additions.extend(general(facts, behavior, generator));
@@ -66,7 +67,7 @@ fn general(
     let mut additions = Vec::new();
     for (name, node) in properties.filter(|(name, _)| behavior.is_none_or(|known| !known.covered.contains(*name))) {
         let Some(path) = InstancePath::parse(&format!("/properties/{name}")) else { continue };
-        let shared = facts.of_type(ANY_TYPE).and_then(|any| any.additions.iter().find(|fact| fact.path == path));
+        let shared = facts.for_type(ANY_TYPE).and_then(|any| any.additions.iter().find(|fact| fact.path == path));
         // The second applies only if the schema rejects the first.
         let candidates = [shared.map(|fact| fact.addition.clone()), from_schema(generator, name, node)];
         additions.extend(candidates.into_iter().flatten().map(|addition| (path.clone(), addition)));
@@ -83,7 +84,7 @@ fn from_schema(generator: &Generator<'_>, name: &str, node: &Value) -> Option<Ad
         "object" if keyword("patternProperties").is_some() => json!({}),
         "string" if name.strip_prefix(generator.context.kind).unwrap_or(name) == "Name" => return Some(Addition::Name),
         _ => {
-            let members = || crate::codec::json::texts(keyword("enum"));
+            let members = || json::strings(keyword("enum"));
             json!(
                 NEUTRAL_MEMBERS
                     .iter()
@@ -120,7 +121,7 @@ fn add(generator: &Generator<'_>, path: &InstancePath, addition: &Addition, mode
         }
     };
     let Some(value) = value else { return };
-    let parents: Vec<String> = path.parent_places(model).into_iter().map(|(pointer, _)| pointer).collect();
+    let parents: Vec<String> = path.parent_objects(model).into_iter().map(|(pointer, _)| pointer).collect();
     for pointer in parents {
         if let Some(Value::Object(parent)) = model.pointer_mut(&pointer) {
             parent.entry(path.short_name()).or_insert_with(|| value.clone());

@@ -1,20 +1,20 @@
-//! Arrays whose order means nothing, in another order than they were given.
+//! Reorders unordered arrays to expose clients that depend on their order.
 
 use std::cmp::Ordering;
 
 use serde_json::Value;
 
 use super::tags;
-use crate::entropy::digest_text;
+use crate::entropy::digest_hex;
 use crate::schema::{InstancePath, ResourceType};
 
-/// The deepest level that is looked at; recursive definitions end here at the latest.
-const DEPTH: usize = 16;
+/// Bounds the traversal of recursive definitions.
+const MAX_DEPTH: usize = 16;
 
-/// Orders arrays with `insertionOrder: false` by their content and the seed, and tags by their key. The same elements
-/// always come in the same order; where that is the order in which they were given, it is turned by one, so that the
-/// caller can see that order means nothing. An array that `before` has in the same place stays as it is.
-/// Arrays at the paths in `unordered` are reordered whatever the schema declares.
+/// Sorts tags by key and other unordered arrays by a seeded hash of their elements.
+///
+/// An array is unordered if it has `insertionOrder: false` or is listed in `unordered`. If hashing preserves the input
+/// order, the array is rotated by one. Arrays that are unchanged from `before` are skipped.
 pub(crate) fn apply(
     resource: &ResourceType,
     unordered: &[InstancePath],
@@ -22,7 +22,7 @@ pub(crate) fn apply(
     before: Option<&Value>,
     model: &mut Value,
 ) {
-    let tags = tags::place(resource).map(|path| {
+    let tags = tags::location(resource).map(|path| {
         let names = path.segments().iter().map(|segment| segment.name().unwrap_or("*").to_owned());
         names.collect()
     });
@@ -34,22 +34,22 @@ struct Walk<'w> {
     resource: &'w ResourceType,
     unordered: &'w [InstancePath],
     seed: String,
-    /// Names from the root to the tags.
+    /// The path to the tags.
     tags: Option<Vec<String>>,
 }
 
 impl Walk<'_> {
-    fn at(&self, node: &Value, before: Option<&Value>, value: &mut Value, place: &mut Vec<String>) {
-        if place.len() > DEPTH {
+    fn at(&self, node: &Value, before: Option<&Value>, value: &mut Value, location: &mut Vec<String>) {
+        if location.len() > MAX_DEPTH {
             return;
         }
         match value {
-            Value::Object(members) => {
-                for (name, member) in members {
+            Value::Object(fields) => {
+                for (name, field) in fields {
                     if let Some(node) = self.resource.child(node, Some(name)) {
-                        place.push(name.clone());
-                        self.at(node, before.and_then(|before| before.get(name)), member, place);
-                        place.pop();
+                        location.push(name.clone());
+                        self.at(node, before.and_then(|before| before.get(name)), field, location);
+                        location.pop();
                     }
                 }
             }
@@ -58,14 +58,14 @@ impl Walk<'_> {
                     return;
                 }
                 if let Some(node) = self.resource.keyword(node, "items") {
-                    place.push("*".to_owned());
-                    items.iter_mut().for_each(|item| self.at(node, None, item, place));
-                    place.pop();
+                    location.push("*".to_owned());
+                    items.iter_mut().for_each(|item| self.at(node, None, item, location));
+                    location.pop();
                 }
-                if self.tags.as_ref() == Some(place) && items.iter().all(|item| item.get("Key").is_some()) {
+                if self.tags.as_ref() == Some(location) && items.iter().all(|item| item.get("Key").is_some()) {
                     items.sort_by(by_key);
                 } else if self.resource.keyword(node, "insertionOrder") == Some(&Value::Bool(false))
-                    || self.unordered.iter().any(|path| path.matches(place))
+                    || self.unordered.iter().any(|path| path.matches(location))
                 {
                     self.shuffle(items);
                 }
@@ -76,7 +76,7 @@ impl Walk<'_> {
 
     fn shuffle(&self, items: &mut [Value]) {
         let given = items.to_vec();
-        items.sort_by_cached_key(|item| digest_text(&[&self.seed, &item.to_string()]));
+        items.sort_by_cached_key(|item| digest_hex(&[&self.seed, &item.to_string()]));
         if items.len() > 1 && *items == *given {
             items.rotate_left(1);
         }
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn order_that_means_nothing_is_another_one_and_stays_so() {
+    fn unordered_arrays_are_reordered_consistently() {
         let text = json!({"type": "string"});
         let schema = json!({
             "properties": {
@@ -129,14 +129,14 @@ mod tests {
         };
         assert_eq!(sorted(&first["Set"]), sorted(&given["Set"]));
         assert_eq!(ordered(None, &given), first);
-        // What was not changed is not turned again; every order but the canonical one leads to that.
+        // An unchanged array is not rotated again. Every non-canonical order becomes the canonical one.
         assert_eq!(ordered(Some(&first), &first), first);
         let orders: Vec<Value> = [["a", "b", "c"], ["b", "c", "a"], ["c", "a", "b"], ["c", "b", "a"]]
             .iter()
             .map(|set| ordered(None, &json!({"Set": set}))["Set"].clone())
             .collect();
-        let most = orders.iter().filter(|order| **order == orders[0]).count();
-        assert!(most >= 3 || orders.iter().filter(|order| **order == orders[1]).count() >= 3, "{orders:?}");
+        let max = orders.iter().filter(|order| **order == orders[0]).count();
+        assert!(max >= 3 || orders.iter().filter(|order| **order == orders[1]).count() >= 3, "{orders:?}");
         assert_eq!(ordered(None, &json!({"Set": ["a"]})), json!({"Set": ["a"]}));
         assert_eq!(ordered(None, &json!({"Set": ["a", "a"]})), json!({"Set": ["a", "a"]}));
     }

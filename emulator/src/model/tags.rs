@@ -1,38 +1,34 @@
-//! Tags of the service itself: callers may not set them, and on demand a resource carries one.
+//! System tags (`aws:*`), which callers cannot set or remove.
 
 use serde_json::{Map, Value, json};
 
 use crate::schema::{InstancePath, ResourceType};
 
-/// What the names of tags that belong to the service begin with.
-const RESERVED: &str = "aws:";
-/// The tag that a resource carries where that is switched on: the request that made it.
-const OWN: &str = "aws:cloudcontrol:request";
+const RESERVED_PREFIX: &str = "aws:";
+/// The tag added by the `system-tags` switch. Its value is the token of the create request.
+const SYSTEM_TAG: &str = "aws:cloudcontrol:request";
 
-/// What a handler answers to a caller who sets such a tag.
-pub(crate) const REFUSAL: &str =
+/// The handler's message when a caller sets a system tag.
+pub(crate) const RESERVED_TAG_MESSAGE: &str =
     "Invalid request provided: aws: prefixed tag key names are not allowed for external use.";
 
-/// Where a type keeps its tags.
-pub(crate) fn place(resource: &ResourceType) -> Option<InstancePath> {
+pub(crate) fn location(resource: &ResourceType) -> Option<InstancePath> {
     let tagging = resource.schema.get("tagging");
     let named = tagging.and_then(|tagging| tagging.get("tagProperty")?.as_str()).unwrap_or("/properties/Tags");
     let path = InstancePath::parse(named)?;
     resource.node(&path).is_some().then_some(path)
 }
 
-/// Whether the service tags resources of a type.
 fn has_system_tags(resource: &ResourceType) -> bool {
     resource.schema.get("tagging").and_then(|tagging| tagging.get("cloudFormationSystemTags"))
         == Some(&Value::Bool(true))
 }
 
-/// Whether the name of a tag belongs to the service, in small letters or capitals.
 fn is_reserved(name: &str) -> bool {
-    name.get(..RESERVED.len()).is_some_and(|start| start.eq_ignore_ascii_case(RESERVED))
+    name.get(..RESERVED_PREFIX.len()).is_some_and(|start| start.eq_ignore_ascii_case(RESERVED_PREFIX))
 }
 
-/// The reserved tags of a model: name and value.
+/// Extracts the system tags from a list or map of tags.
 fn reserved(tags: &Value) -> Map<String, Value> {
     match tags {
         Value::Object(tags) => tags
@@ -49,42 +45,42 @@ fn reserved(tags: &Value) -> Map<String, Value> {
     }
 }
 
-/// Whether a model has reserved tags that `known` lacks or has with another value.
+/// Whether `model` adds or changes a system tag relative to `known`.
 pub(crate) fn sets_reserved(resource: &ResourceType, known: &Value, model: &Value) -> bool {
-    let Some(path) = place(resource) else { return false };
+    let Some(path) = location(resource) else { return false };
     let of = |model: &Value| path.get(model).map(reserved).unwrap_or_default();
     let known = of(known);
     of(model).iter().any(|(name, value)| known.get(name) != Some(value))
 }
 
-/// Adds the tag of the service to a model: `request` is the token of the request that made it.
-pub(crate) fn add_own(resource: &ResourceType, model: &mut Value, request: &str) {
-    let Some(path) = place(resource).filter(|_| has_system_tags(resource)) else { return };
+/// Adds the emulator's system tag, if the type supports system tags.
+pub(crate) fn add_system_tag(resource: &ResourceType, model: &mut Value, request: &str) {
+    let Some(path) = location(resource).filter(|_| has_system_tags(resource)) else { return };
     let is_list = resource.node(&path).and_then(|node| resource.keyword(node, "type")) == Some(&json!("array"));
     if is_list && !has_keys(resource, &path) {
         return;
     }
     let mut tags = path.get(model).cloned().unwrap_or_else(|| if is_list { json!([]) } else { json!({}) });
     match &mut tags {
-        Value::Array(tags) => tags.push(json!({"Key": OWN, "Value": request})),
+        Value::Array(tags) => tags.push(json!({"Key": SYSTEM_TAG, "Value": request})),
         Value::Object(tags) => {
-            tags.insert(OWN.to_owned(), json!(request));
+            tags.insert(SYSTEM_TAG.to_owned(), json!(request));
         }
         _ => return,
     }
     path.set(model, tags);
 }
 
-/// Whether the elements of a list of tags have the members Key and Value.
+/// Whether the elements of the tag list have `Key` and `Value` properties.
 fn has_keys(resource: &ResourceType, path: &InstancePath) -> bool {
     let element = resource.node(path).and_then(|node| resource.keyword(node, "items"));
     let properties = element.and_then(|element| resource.keyword(element, "properties"));
     properties.is_some_and(|properties| properties.get("Key").is_some() && properties.get("Value").is_some())
 }
 
-/// Gives an updated model back the tags of the service that the caller left out, which nobody can remove.
-pub(crate) fn keep_reserved(resource: &ResourceType, current: &Value, updated: &mut Value) {
-    let Some(path) = place(resource) else { return };
+/// Restores the system tags that an update omitted.
+pub(crate) fn restore_reserved(resource: &ResourceType, current: &Value, updated: &mut Value) {
+    let Some(path) = location(resource) else { return };
     let known = path.get(current).map(reserved).unwrap_or_default();
     let there = path.get(updated).map(reserved).unwrap_or_default();
     let missing: Vec<(String, Value)> = known.into_iter().filter(|(name, _)| !there.contains_key(name)).collect();
@@ -105,9 +101,9 @@ pub(crate) fn keep_reserved(resource: &ResourceType, current: &Value, updated: &
     path.set(updated, tags);
 }
 
-/// Whether an update empties a list of tags that was not empty.
-pub(crate) fn empties(resource: &ResourceType, updated: &Value) -> bool {
-    place(resource)
+/// Whether the updated model has an empty tag list.
+pub(crate) fn is_empty_list(resource: &ResourceType, updated: &Value) -> bool {
+    location(resource)
         .and_then(|path| path.get(updated).map(|tags| tags.as_array().is_some_and(Vec::is_empty)))
         .unwrap_or(false)
 }
@@ -127,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_the_service_are_known_in_any_case() {
+    fn reserved_prefix_is_case_insensitive() {
         for (name, expected) in
             [("aws:a", true), ("AWS:a", true), ("Aws:", true), ("aws", false), ("awsa", false), ("é:aws:", false)]
         {
@@ -140,27 +136,29 @@ mod tests {
     }
 
     #[test]
-    fn reserved_tags_are_added_kept_and_refused() {
+    fn system_tags_are_added_preserved_and_protected() {
         for (is_map, before, expected) in [
-            (false, json!({}), json!({"TagList": [{"Key": OWN, "Value": "r"}]})),
-            (true, json!({"TagList": {"a": "b"}}), json!({"TagList": {"a": "b", OWN: "r"}})),
+            (false, json!({}), json!({"TagList": [{"Key": SYSTEM_TAG, "Value": "r"}]})),
+            (true, json!({"TagList": {"a": "b"}}), json!({"TagList": {"a": "b", SYSTEM_TAG: "r"}})),
         ] {
             let resource = resource(is_map);
             let mut model = before.clone();
-            add_own(&resource, &mut model, "r");
+            add_system_tag(&resource, &mut model, "r");
             assert_eq!(model, expected);
             assert!(sets_reserved(&resource, &before, &model) && !sets_reserved(&resource, &model, &model));
             let mut updated = json!({"Other": 1});
-            keep_reserved(&resource, &model, &mut updated);
+            restore_reserved(&resource, &model, &mut updated);
             assert!(
                 !sets_reserved(&resource, &model, &updated) && sets_reserved(&resource, &json!({}), &updated),
                 "{updated}"
             );
         }
-        assert!(empties(&resource(false), &json!({"TagList": []})) && !empties(&resource(false), &json!({})));
+        assert!(
+            is_empty_list(&resource(false), &json!({"TagList": []})) && !is_empty_list(&resource(false), &json!({}))
+        );
         let bare = ResourceType::new("T::T::T".to_owned(), json!({"properties": {}}));
         let mut model = json!({});
-        add_own(&bare, &mut model, "r");
+        add_system_tag(&bare, &mut model, "r");
         assert_eq!(model, json!({}));
     }
 }

@@ -1,17 +1,13 @@
-//! What callers and handlers are kept from by the list of denials.
+//! Enforces the `deny` switch on callers and handlers.
 
 use super::Call;
 use crate::api::error::{ApiError, Code};
 use crate::api::handler_error::HandlerErrorCode;
 use crate::api::members::Members;
-use crate::engine::lifecycle::plan::HandlerRefusal;
+use crate::engine::lifecycle::plan::HandlerError;
 use crate::schema::{Handler, ResourceType};
 
-/// Whether the caller may make a call at all.
-///
-/// # Errors
-///
-/// AccessDeniedException when it may not, with the text of the access denied messages of IAM.
+/// Returns IAM's AccessDeniedException if the caller may not invoke the operation.
 pub(super) fn check_call(call: &Call<'_>) -> Result<(), ApiError> {
     let action = format!("cloudformation:{}", call.operation);
     if !is_denied(call, &action, call.principal) {
@@ -24,35 +20,31 @@ pub(super) fn check_call(call: &Call<'_>) -> Result<(), ApiError> {
     Err(ApiError::new(Code::AccessDenied, text))
 }
 
-/// Whether a handler that shows something may do so. Its failure is that of the call.
-///
-/// # Errors
-///
-/// AccessDeniedException in the words of a failed handler.
-pub(super) fn check_reading(
+/// Fails the call if its read or list handler lacks a permission.
+pub(super) fn check_read_handler(
     call: &Call<'_>,
     members: &Members<'_>,
     resource: &ResourceType,
     handler: Handler,
 ) -> Result<(), ApiError> {
-    let Some(refusal) = refusal(call, members, resource, handler) else { return Ok(()) };
-    let reason = refusal.message.unwrap_or_default();
-    Err(ApiError::of_handler(refusal.code, &resource.name, &reason, &call.core.draw_uuid()))
+    let Some(rejection) = rejection(call, members, resource, handler) else { return Ok(()) };
+    let reason = rejection.message.unwrap_or_default();
+    Err(ApiError::from_handler(rejection.code, &resource.name, &reason, &call.core.next_request_id()))
 }
 
-/// What a handler will answer that lacks one of its permissions. It acts with the role of the request, else as the caller.
-pub(super) fn refusal(
+/// Returns the error of a handler that lacks a permission. It runs as the request's role, or else as the caller.
+pub(super) fn rejection(
     call: &Call<'_>,
     members: &Members<'_>,
     resource: &ResourceType,
     handler: Handler,
-) -> Option<HandlerRefusal> {
+) -> Option<HandlerError> {
     let principal = members.optional("RoleArn").unwrap_or(call.principal);
-    let lacking = resource.permissions(handler).find(|action| is_denied(call, action, principal))?;
-    let message = Some(format!("Access denied for operation '{lacking}'."));
-    Some(HandlerRefusal { code: HandlerErrorCode::AccessDenied, message })
+    let missing = resource.permissions(handler).find(|action| is_denied(call, action, principal))?;
+    let message = Some(format!("Access denied for operation '{missing}'."));
+    Some(HandlerError { code: HandlerErrorCode::AccessDenied, message })
 }
 
 fn is_denied(call: &Call<'_>, action: &str, principal: &str) -> bool {
-    call.core.options.switches.deny.iter().any(|denial| denial.is_about(action, principal))
+    call.core.options.switches.deny.iter().any(|denial| denial.applies_to(action, principal))
 }

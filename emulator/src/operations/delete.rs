@@ -1,44 +1,46 @@
-//! DeleteResource: a resource that is not there is told by the event, not by the call.
+//! DeleteResource. By default a missing resource is reported by a FAILED event rather than an API error.
 
 use serde_json::Value;
 
 use super::get::resolve;
-use super::idempotency::Claim;
-use super::submit::{content, submit};
+use super::idempotency::IdempotencyKey;
+use super::submit::{content_digest, submit};
 use super::types::resource_type;
 use super::{Call, authorization};
 use crate::api::error::ApiError;
 use crate::api::members::Members;
-use crate::config::Told;
+use crate::config::ConflictReporting;
 use crate::engine::lifecycle::plan::{Effect, Submission};
-use crate::engine::store::Kind;
+use crate::engine::store::Operation;
 use crate::schema::Handler;
 
 pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
     let resource = resource_type(call, members, Handler::Delete)?;
-    let claim = Claim::of(Kind::Delete, members, "");
+    let idempotency_key = IdempotencyKey::of(Operation::Delete, members, "");
     let txn = call.txn();
-    if let Some(earlier) = claim.earlier(call, &txn)? {
-        return Ok(earlier);
+    if let Some(previous_response) = idempotency_key.previous_response(call, &txn)? {
+        return Ok(previous_response);
     }
-    let shelf = call.core.shelf_key(call.scope, &resource.name);
-    let identifier = resolve(&txn, &resource, &shelf, members.text("Identifier"))?;
-    if call.core.options.switches.delete_missing == Told::Sync && txn.resource(&shelf, &identifier).is_none() {
-        return Err(ApiError::not_found(&resource.name, &identifier, &call.core.draw_uuid()));
+    let table = call.core.table_key(call.scope, &resource.name);
+    let identifier = resolve(&txn, &resource, &table, members.text("Identifier"))?;
+    if call.core.options.switches.delete_missing == ConflictReporting::Sync
+        && txn.resource(&table, &identifier).is_none()
+    {
+        return Err(ApiError::not_found(&resource.name, &identifier, &call.core.next_request_id()));
     }
-    let digest = content(call, Kind::Delete, &resource.name, &identifier, "");
+    let digest = content_digest(call, Operation::Delete, &resource.name, &identifier, "");
     let submission = Submission {
         scope: call.scope,
-        shelf,
+        table,
         resource: &resource,
-        operation: Kind::Delete,
+        operation: Operation::Delete,
         identifier,
         is_named_by_caller: true,
-        shown: None,
+        event_model: None,
         effect: Effect::Delete,
         digest,
         occurrence: txn.occurrence(digest),
-        refusal: authorization::refusal(call, members, &resource, Handler::Delete),
+        rejection: authorization::rejection(call, members, &resource, Handler::Delete),
     };
-    submit(call, txn, submission, claim)
+    submit(call, txn, submission, idempotency_key)
 }

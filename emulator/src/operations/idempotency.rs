@@ -1,4 +1,4 @@
-//! Client tokens: a call that is repeated stands for the request that the first one made.
+//! Client tokens: a retried call returns the request that the first call created.
 
 use std::time::Duration;
 
@@ -7,39 +7,40 @@ use serde_json::{Value, json};
 use super::Call;
 use crate::api::error::{ApiError, Code};
 use crate::api::members::Members;
+use crate::codec::json;
 use crate::engine::lifecycle::event::event;
-use crate::engine::store::{ClientToken, Kind, Token, Txn};
+use crate::engine::store::{ClientToken, Operation, Token, Txn};
 use crate::entropy::{Digest, digest};
 
-/// A client token that stands for one request.
+/// A call's client token and a digest of its parameters.
 #[derive(Debug)]
-pub(crate) struct Claim {
+pub(crate) struct IdempotencyKey {
     token: Option<Box<str>>,
     digest: Digest,
 }
 
-/// The canonical form of a document: members in order of name, no insignificant space.
+/// Serializes a document compactly with sorted keys.
 pub(super) fn canonical(text: &str) -> String {
-    crate::codec::json::parse(text).map_or_else(|_| text.to_owned(), |value| value.to_string())
+    json::parse(text).map_or_else(|_| text.to_owned(), |value| value.to_string())
 }
 
-impl Claim {
-    /// What a call asks for; `body` is the canonical form of its document.
-    pub(super) fn of(operation: Kind, members: &Members<'_>, body: &str) -> Claim {
+impl IdempotencyKey {
+    /// `body` is the call's document in canonical form.
+    pub(super) fn of(operation: Operation, members: &Members<'_>, body: &str) -> IdempotencyKey {
         let parts = ["TypeName", "TypeVersionId", "RoleArn", "Identifier"].map(|name| members.text(name));
         let [type_name, version, role, identifier] = parts;
-        Claim {
+        IdempotencyKey {
             token: members.optional("ClientToken").map(Box::from),
             digest: digest(&[operation.name(), type_name, version, role, identifier, body]),
         }
     }
 
-    /// What became of the request that the token stands for already.
+    /// Returns the current event of an earlier request with this token.
     ///
     /// # Errors
     ///
-    /// ClientTokenConflictException when it stands for another one.
-    pub(super) fn earlier(&self, call: &Call<'_>, txn: &Txn<'_>) -> Result<Option<Value>, ApiError> {
+    /// ClientTokenConflictException if that request had different parameters.
+    pub(super) fn previous_response(&self, call: &Call<'_>, txn: &Txn<'_>) -> Result<Option<Value>, ApiError> {
         let Some(token) = &self.token else { return Ok(None) };
         let ttl = call.core.options.switches.client_token_ttl;
         let is_alive =
@@ -52,12 +53,12 @@ impl Claim {
             ));
         }
         let Some(request) = txn.request_at(known.request) else { return Ok(None) };
-        call.gathered.repeat();
+        call.trace.mark_retry();
         Ok(Some(json!({"ProgressEvent": event(request, txn.now(), &call.core.options.switches)})))
     }
 
-    /// Lets the token stand for an accepted request.
-    pub(super) fn keep(self, call: &Call<'_>, txn: &mut Txn<'_>, request: Token) {
+    /// Associates the token with an accepted request.
+    pub(super) fn store(self, call: &Call<'_>, txn: &mut Txn<'_>, request: Token) {
         if let Some(token) = self.token {
             let known = ClientToken { digest: self.digest, request, first_used: txn.now_ms() };
             txn.put_client_token(call.scope, &token, known);

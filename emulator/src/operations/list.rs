@@ -3,12 +3,13 @@
 use serde_json::{Map, Value, json};
 
 use super::Call;
-use super::get::seen;
-use super::pagination::Pages;
+use super::get::visible_model;
+use super::pagination::Paginator;
 use super::types::resource_type;
 use crate::api::error::{ApiError, Code};
 use crate::api::members::Members;
-use crate::clock::milliseconds;
+use crate::clock::unix_millis;
+use crate::codec::json;
 use crate::engine::core::Core;
 use crate::engine::store::Resource;
 use crate::engine::{index_keys, injection};
@@ -16,56 +17,56 @@ use crate::model::read;
 use crate::schema::validate::Validator;
 use crate::schema::{Handler, ResourceType};
 
-/// How many resources are looked at in one transaction.
-const BATCH: usize = 200;
+/// The number of resources scanned per transaction.
+const SCAN_BATCH_SIZE: usize = 200;
 
 pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
     let core = call.core;
     let resource = resource_type(call, members, Handler::List)?;
-    let about = call.subject(&resource.name, None, members.text("ResourceModel"));
-    if let Some(error) = injection::handler(&mut call.txn(), &about) {
+    let subject = call.subject(&resource.name, None, members.text("ResourceModel"));
+    if let Some(error) = injection::handler(&mut call.txn(), &subject) {
         return Err(error);
     }
-    let shelf = core.shelf_key(call.scope, &resource.name);
-    let wanted = readable(&resource, inputs(core, &resource, members.optional("ResourceModel"))?);
-    let list_key = index_keys::list_key(&resource, &wanted);
-    let filter = Value::Object(wanted.clone()).to_string();
-    let pages = Pages { operation: call.operation, type_name: &resource.name, filter: &filter };
-    let now = milliseconds(core.now());
+    let table = core.table_key(call.scope, &resource.name);
+    let filters = readable(&resource, inputs(core, &resource, members.optional("ResourceModel"))?);
+    let list_key = index_keys::list_key(&resource, &filters);
+    let filter = Value::Object(filters.clone()).to_string();
+    let paginator = Paginator { operation: call.operation, type_name: &resource.name, filter: &filter };
+    let now = unix_millis(core.now());
     let after = match members.optional("NextToken") {
-        Some(token) => pages.read(call, token, now)?,
+        Some(token) => paginator.read(call, token, now)?,
         None => 0,
     };
     let switches = &core.options.switches;
     let page = members.max_results().filter(|_| switches.honour_max_results).unwrap_or(switches.page_size).max(1);
     let is_full =
-        core.options.switches.list_model.is_full(&resource.name, core.knowledge.of_type(&resource.name).list, 2);
+        core.options.switches.list_model.is_full(&resource.name, core.service_data.for_type(&resource.name).list, 2);
     let mut descriptions = Vec::new();
-    // The resource that the next page goes on after, and the last that was looked at.
-    let (mut last, mut looked_at) = (after, after);
-    let has_more = 'pages: loop {
+    // Sequence numbers of the last returned and the last scanned resource.
+    let (mut last, mut scanned) = (after, after);
+    let has_more = 'paginator: loop {
         let (batch, is_last) = {
             let mut txn = call.txn();
-            let most = BATCH.min(page + 1);
-            let found: Vec<Resource> = txn.after(&shelf, looked_at, list_key).take(most).cloned().collect();
-            let is_last = found.len() < most;
+            let max = SCAN_BATCH_SIZE.min(page + 1);
+            let found: Vec<Resource> = txn.after(&table, scanned, list_key).take(max).cloned().collect();
+            let is_last = found.len() < max;
             let mut batch = Vec::with_capacity(found.len());
             for found in found {
                 let subject = call.subject(&resource.name, Some(&found.identifier), "");
-                let reading = injection::reading(&mut txn, &subject, &found);
-                batch.push((found, reading));
+                let read_fault = injection::read_fault(&mut txn, &subject, &found);
+                batch.push((found, read_fault));
             }
             (batch, is_last)
         };
-        for (found, reading) in batch {
-            looked_at = found.sequence;
-            let Some(visible) =
-                seen(&resource, &found, &reading).filter(|_| is_wanted(core, &resource, &wanted, &found))
+        for (found, read_fault) in batch {
+            scanned = found.sequence;
+            let Some(visible) = visible_model(&resource, &found, &read_fault)
+                .filter(|_| matches_inputs(core, &resource, &filters, &found))
             else {
                 continue;
             };
             if descriptions.len() == page {
-                break 'pages true;
+                break 'paginator true;
             }
             last = found.sequence;
             let shown = if is_full { visible } else { read::identifier_only(&resource, &visible) };
@@ -75,19 +76,18 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
             break false;
         }
     };
-    let mut answer = json!({"TypeName": resource.name, "ResourceDescriptions": descriptions});
-    if has_more && let Some(members) = answer.as_object_mut() {
-        members.insert("NextToken".to_owned(), json!(pages.token(call, last, now)));
+    let mut response = json!({"TypeName": resource.name, "ResourceDescriptions": descriptions});
+    if has_more && let Some(members) = response.as_object_mut() {
+        members.insert("NextToken".to_owned(), json!(paginator.token(call, last, now)));
     }
-    Ok(answer)
+    Ok(response)
 }
 
-/// The properties that narrow a list, checked against what the list handler must be told.
+/// Parses `ResourceModel` and validates it against the list handler's schema.
 fn inputs(core: &Core, resource: &ResourceType, given: Option<&str>) -> Result<Map<String, Value>, ApiError> {
     let invalid = |reason: String| ApiError::new(Code::InvalidRequest, reason);
     let given = match given {
-        Some(text) => crate::codec::json::parse(text)
-            .map_err(|error| ApiError::validation(format!("ResourceModel is {error}")))?,
+        Some(text) => json::parse(text).map_err(|error| ApiError::validation(format!("ResourceModel is {error}")))?,
         None => Value::Object(Map::new()),
     };
     if let Some(schema) = resource.list_schema()
@@ -104,57 +104,57 @@ fn inputs(core: &Core, resource: &ResourceType, given: Option<&str>) -> Result<M
     }
 }
 
-/// Whether the list handler must be told an input, as those that lead to the parent of what it lists.
-fn is_demanded(resource: &ResourceType, name: &str) -> bool {
-    crate::codec::json::texts(resource.list_schema().and_then(|schema| schema.get("required")))
-        .any(|demanded| demanded == name)
+/// Whether the list handler requires an input, typically the parent's identifier.
+fn is_required(resource: &ResourceType, name: &str) -> bool {
+    json::strings(resource.list_schema().and_then(|schema| schema.get("required"))).any(|required| required == name)
 }
 
-/// The inputs without write-only values, which would tell whether a guess is right; those that the list handler must be
-/// told stay.
-fn readable(resource: &ResourceType, wanted: Map<String, Value>) -> Map<String, Value> {
-    let (mut kept, mut others) = (Map::new(), Map::new());
-    for (name, value) in wanted {
-        if is_demanded(resource, &name) {
-            kept.insert(name, value)
+/// Drops optional write-only inputs, since filtering by them would let a caller guess their values.
+fn readable(resource: &ResourceType, filters: Map<String, Value>) -> Map<String, Value> {
+    let (mut retained, mut others) = (Map::new(), Map::new());
+    for (name, value) in filters {
+        if is_required(resource, &name) {
+            retained.insert(name, value)
         } else {
             others.insert(name, value)
         };
     }
     if let Value::Object(visible) = read::visible(resource, &Value::Object(others)) {
-        kept.extend(visible);
+        retained.extend(visible);
     }
-    kept
+    retained
 }
 
-/// Whether a model has the wanted values. An input that is no property counts only where it is known which one it stands
-/// for, from data or since its schema refers to it; an array then asks for any of its elements.
-fn is_wanted(core: &Core, resource: &ResourceType, wanted: &Map<String, Value>, found: &Resource) -> bool {
-    if wanted.is_empty() {
+/// Whether a resource matches the list inputs.
+///
+/// An input that is not a property applies only if service data or a `$ref` maps it to one. An array then matches any
+/// of its elements.
+fn matches_inputs(core: &Core, resource: &ResourceType, filters: &Map<String, Value>, found: &Resource) -> bool {
+    if filters.is_empty() {
         return true;
     }
-    let model = crate::codec::json::stored(&found.model);
+    let model = json::stored(&found.model);
     let visible = read::visible(resource, &model);
     let properties = resource.schema.get("properties");
-    let facts = core.knowledge.of_type(&resource.name);
-    wanted.iter().all(|(name, value)| {
+    let facts = core.service_data.for_type(&resource.name);
+    filters.iter().all(|(name, value)| {
         let is_property = properties.is_some_and(|properties| properties.get(name).is_some());
         if is_property {
-            let shown = if is_demanded(resource, name) { &model } else { &visible };
-            return shown.get(name).is_some_and(|own| crate::codec::json::equal(own, value));
+            let shown = if is_required(resource, name) { &model } else { &visible };
+            return shown.get(name).is_some_and(|own| json::equal(own, value));
         }
-        let stands_for = facts.list_inputs.get(name).map(String::as_str).or_else(|| resource.list_input(name));
-        let stands_for = stands_for.filter(|property| is_demanded(resource, name) || !is_hidden(resource, property));
-        let Some(own) = stands_for.map(|property| model.get(property)) else { return true };
+        let mapped = facts.list_inputs.get(name).map(String::as_str).or_else(|| resource.list_input(name));
+        let mapped = mapped.filter(|property| is_required(resource, name) || !is_write_only(resource, property));
+        let Some(own) = mapped.map(|property| model.get(property)) else { return true };
         match value {
-            Value::Array(any) => own.is_some_and(|own| any.iter().any(|value| crate::codec::json::equal(own, value))),
-            value => own.is_some_and(|own| crate::codec::json::equal(own, value)),
+            Value::Array(any) => own.is_some_and(|own| any.iter().any(|value| json::equal(own, value))),
+            value => own.is_some_and(|own| json::equal(own, value)),
         }
     })
 }
 
-/// Whether a read never shows a property, or not all of it.
-fn is_hidden(resource: &ResourceType, property: &str) -> bool {
+/// Whether all or part of a property is write-only.
+fn is_write_only(resource: &ResourceType, property: &str) -> bool {
     let tops = resource.write_only.iter().filter_map(|path| path.segments().first()?.name());
     tops.into_iter().any(|top| top == property)
 }
@@ -164,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn write_only_inputs_count_only_where_they_are_demanded() {
+    fn write_only_inputs_apply_only_if_required() {
         let schema = json!({
             "properties": {"Name": {}, "Secret": {}, "Parent": {}, "Login": {}},
             "primaryIdentifier": ["/properties/Name"],
@@ -179,9 +179,9 @@ mod tests {
             (json!({"Login": {"Password": "guess"}}), json!({})),
             (json!({"Other": 1}), json!({"Other": 1})),
         ] {
-            let wanted = given.as_object().cloned().unwrap_or_default();
-            assert_eq!(Value::Object(readable(&resource, wanted)), expected, "{given}");
+            let filters = given.as_object().cloned().unwrap_or_default();
+            assert_eq!(Value::Object(readable(&resource, filters)), expected, "{given}");
         }
-        assert!(is_hidden(&resource, "Login") && !is_hidden(&resource, "Name"));
+        assert!(is_write_only(&resource, "Login") && !is_write_only(&resource, "Name"));
     }
 }

@@ -1,22 +1,8 @@
-//! The operations of Cloud Control: a request body in, a response body or an error out.
+//! The Cloud Control operations, as functions from a request body to a response body.
 //!
-//! The order of checks is that of the service: shape, rules of misbehavior, type, handler, client token, then what the
-//! operation itself demands, then concurrency; nothing is visible to others before a request is accepted. No work is done
-//! while the state is open: what rests on it is computed outside and checked again at acceptance.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | [`members`] | request members and their constraints |
-//! | [`claim`] | client tokens |
-//! | [`submit`] | what create, update and delete share at their end |
-//! | [`create`], [`update`], [`delete`] | the operations that change something |
-//! | [`get`], [`list`] | the operations that show something |
-//! | [`forms`] | what the service fills in, and the form in which it keeps values |
-//! | [`page`] | tokens of pages |
-//! | [`requests`] | status, list and cancellation of requests |
-//! | [`types`] | which type a call is about |
-//! | [`roles`] | what a role in a request changes |
-//! | [`denied`] | what callers and handlers are kept from |
+//! Checks run in the service's order: request shape, fault rules, type, handler, client token, operation-specific
+//! checks, concurrency. Expensive work happens outside transactions, and its preconditions are checked again at
+//! acceptance.
 
 mod authorization;
 mod create;
@@ -35,38 +21,37 @@ mod update;
 use std::cell::Cell;
 
 use serde_json::Value;
-pub(crate) use stored_model::{complete, kept};
 
+pub(crate) use self::stored_model::{complete, prepare};
 use crate::api::error::{ApiError, Code};
 use crate::api::members::Members;
 use crate::api::scope::Scope;
 use crate::engine::core::Core;
 use crate::engine::injection;
-use crate::engine::injection::{Front, WireFault};
-use crate::engine::store::{Gathered, Txn};
+use crate::engine::injection::{Admission, ConnectionFault};
+use crate::engine::store::{CallTrace, Txn};
 
-/// One call on its way.
+/// The context of one call.
 #[derive(Clone, Copy)]
 pub(crate) struct Call<'c> {
     pub(crate) core: &'c Core,
     pub(crate) scope: &'c Scope,
     /// The API name.
     pub(crate) operation: &'c str,
-    pub(crate) gathered: &'c Gathered,
-    /// The ARN of who calls.
+    pub(crate) trace: &'c CallTrace,
+    /// The caller's ARN.
     pub(crate) principal: &'c str,
-    /// What shall happen to the connection.
-    pub(crate) wire: &'c Cell<Option<WireFault>>,
+    /// Receives the connection fault to inject, if any.
+    pub(crate) fault: &'c Cell<Option<ConnectionFault>>,
 }
 
 impl<'c> Call<'c> {
-    /// The state, as this call sees it.
     pub(crate) fn txn(&self) -> Txn<'c> {
-        self.core.txn_of(self.gathered)
+        self.core.txn_for(self.trace)
     }
 }
 
-/// Answers one call.
+/// Validates and executes a call.
 pub(crate) fn call(call: &Call<'_>, body: &Value) -> Result<Value, ApiError> {
     let execute = match call.operation {
         "CreateResource" => create::create,
@@ -84,39 +69,39 @@ pub(crate) fn call(call: &Call<'_>, body: &Value) -> Result<Value, ApiError> {
     };
     let members = Members::check(call.operation, body)?;
     if !call.core.regions.exists(&call.scope.region) {
-        // What the service says where a region is not enabled for the account.
+        // AWS returns this error for a region that is not enabled.
         let text = "The security token included in the request is invalid.";
         return Err(ApiError::new(Code::UnrecognizedClient, text));
     }
     authorization::check_call(call)?;
     let acting = roles::acting_scope(call.scope, &members, call.core.options.switches.role_switches_account);
     let call = &Call { scope: acting.as_ref().unwrap_or(call.scope), ..*call };
-    match misbehave(call, &members) {
-        (_, Front::Error(error, status)) => Err(error.with_status(status)),
-        // The connection breaks before the call takes effect; nobody will read this answer.
-        (Some(WireFault::Reset), Front::Pass) => Ok(Value::Null),
-        (Some(WireFault::Twice), Front::Pass) => {
-            // The first answer is lost, as after a duplicated delivery.
+    match inject_faults(call, &members) {
+        (_, Admission::Error(error, status)) => Err(error.with_status(status)),
+        // The connection is reset before execution, so this response is never sent.
+        (Some(ConnectionFault::Reset), Admission::Pass) => Ok(Value::Null),
+        (Some(ConnectionFault::Twice), Admission::Pass) => {
+            // Simulate a duplicate delivery whose first response is lost.
             let _ = execute(call, &members);
             execute(call, &members)
         }
-        (_, Front::Pass) => execute(call, &members),
+        (_, Admission::Pass) => execute(call, &members),
     }
 }
 
-/// What the rules make of a call before it is executed.
-fn misbehave(call: &Call<'_>, members: &Members<'_>) -> (Option<WireFault>, Front) {
+/// Evaluates the fault rules that apply before execution.
+fn inject_faults(call: &Call<'_>, members: &Members<'_>) -> (Option<ConnectionFault>, Admission) {
     let body = ["DesiredState", "PatchDocument", "RequestToken", "ResourceModel"].map(|name| members.text(name));
     let mut txn = call.txn();
-    // A call about a request is about what that is about.
+    // Polls and cancellations have the type and identifier of their request.
     let request = members.optional("RequestToken").and_then(|token| txn.request(token));
-    let request = request.map(|request| (request.shelf.type_name.clone(), request.identifier.clone()));
+    let request = request.map(|request| (request.table.type_name.clone(), request.identifier.clone()));
     let (type_name, identifier) = match &request {
         Some((type_name, identifier)) => (&**type_name, Some(&**identifier)),
         None => (members.text("TypeName"), members.optional("Identifier")),
     };
     let subject = call.subject(type_name, identifier, &body.concat());
-    let wire = injection::on_the_wire(&mut txn, &subject);
-    call.wire.set(wire);
-    (wire, injection::front(&mut txn, &subject))
+    let fault = injection::connection_fault(&mut txn, &subject);
+    call.fault.set(fault);
+    (fault, injection::admit(&mut txn, &subject))
 }

@@ -1,5 +1,4 @@
-//! Tokens of pages: where the next page begins, for whom, and since when. Opaque to clients and signed with the seed, so
-//! that one of another list, account or region is refused.
+//! Pagination tokens. They are signed with the seed, so a token from another list, account or region is rejected.
 
 use std::time::Duration;
 
@@ -10,25 +9,24 @@ use super::Call;
 use crate::api::error::{ApiError, Code};
 use crate::entropy::{Digest, digest};
 
-/// How long a page can be continued.
-const LIFE: Duration = Duration::from_secs(24 * 3600);
-/// The form of tokens.
+const PAGE_TOKEN_TTL: Duration = Duration::from_secs(24 * 3600);
+/// The version of the token format.
 const VERSION: u8 = 1;
 /// Version, sequence, time, signature.
 const LENGTH: usize = 1 + 8 + 8 + 16;
 
-/// One list of one caller.
+/// The list to which a token belongs.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Pages<'l> {
+pub(super) struct Paginator<'l> {
     pub(super) operation: &'l str,
     /// Empty for lists of requests.
     pub(super) type_name: &'l str,
-    /// What narrows the list, in canonical form.
+    /// The filter in canonical form.
     pub(super) filter: &'l str,
 }
 
-impl Pages<'_> {
-    /// The token of the page after the entry of this sequence.
+impl Paginator<'_> {
+    /// Creates the token for the page after `sequence`.
     pub(super) fn token(&self, call: &Call<'_>, sequence: u64, now_ms: u64) -> String {
         let mut bytes = vec![VERSION];
         bytes.extend(sequence.to_be_bytes());
@@ -37,17 +35,13 @@ impl Pages<'_> {
         STANDARD.encode(bytes)
     }
 
-    /// The sequence that a token holds.
-    ///
-    /// # Errors
-    ///
-    /// InvalidRequestException when the token was not issued for this list and caller, or too long ago.
+    /// Returns the sequence number in a token. Fails if the token has expired or belongs to another list or caller.
     pub(super) fn read(&self, call: &Call<'_>, token: &str, now_ms: u64) -> Result<u64, ApiError> {
         let sequence = STANDARD.decode(token).ok().filter(|bytes| bytes.len() == LENGTH).and_then(|bytes| {
             let number = |from: usize| bytes.get(from..from + 8)?.try_into().ok().map(u64::from_be_bytes);
             let (sequence, issued) = (number(1)?, number(9)?);
             let signature = bytes.get(17..)?.try_into().ok().map(u128::from_be_bytes)?;
-            let is_fresh = Duration::from_millis(now_ms.saturating_sub(issued)) <= LIFE;
+            let is_fresh = Duration::from_millis(now_ms.saturating_sub(issued)) <= PAGE_TOKEN_TTL;
             let is_own = bytes.first() == Some(&VERSION) && self.signature(call, sequence, issued) == Digest(signature);
             (is_fresh && is_own).then_some(sequence)
         });

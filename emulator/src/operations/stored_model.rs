@@ -1,4 +1,4 @@
-//! What the service makes of a model that it accepts: what it fills in, and the form in which it keeps what it was given.
+//! Turns an accepted model into the stored one by adding defaults, normalizing and generating values.
 
 use serde_json::Value;
 
@@ -9,41 +9,45 @@ use crate::model::normalize::Part;
 use crate::model::synthesize::context::Context;
 use crate::model::{defaults, normalize, realistic, reorder, synthesize};
 use crate::schema::ResourceType;
-use crate::schema::transform::Place;
+use crate::schema::transform::TransformScope;
 use crate::schema::validate::Validator;
 
-/// The model as the service keeps it, before it adds what only it can make. `before` is what it kept so far: values that
-/// did not change keep their form.
-pub(crate) fn kept(
+/// Applies defaults, transforms and reordering. Values that are unchanged from `before` are not transformed again.
+pub(crate) fn prepare(
     core: &Core,
     scope: &Scope,
     resource: &ResourceType,
     before: Option<&Value>,
     model: &Value,
 ) -> Value {
-    let mut kept = model.clone();
-    let facts = core.knowledge.of_type(&resource.name);
-    let recorded = core.options.profile.model_facts.as_ref().and_then(|facts| facts.of_type(&resource.name));
+    let mut prepared = model.clone();
+    let facts = core.service_data.for_type(&resource.name);
+    let recorded = core.options.profile.model_facts.as_ref().and_then(|facts| facts.for_type(&resource.name));
     let (rewrites, unordered) = recorded.map(|known| (&*known.rewrites, &*known.unordered)).unwrap_or_default();
-    let place = Place { seed: core.options.seed, scope };
+    let transform_scope = TransformScope { seed: core.options.seed, scope };
     let validator = Validator::new(resource, &core.patterns);
-    let keep = normalize::Keep { resource, validator: &validator, knowledge: &core.knowledge, place: &place };
-    // Identifiers have their form before anybody can ask for them; a lookup takes them as they are asked for.
-    normalize::apply(&keep, &facts.normalize, Part::Identifiers, &mut kept);
-    normalize::apply(&keep, rewrites, Part::Identifiers, &mut kept);
-    fill_in(core, resource, &validator, &mut kept);
+    let normalizer = normalize::Normalizer {
+        resource,
+        validator: &validator,
+        service_data: &core.service_data,
+        transform_scope: &transform_scope,
+    };
+    // Identifiers are always normalized on write. Lookups do not normalize them.
+    normalize::apply(&normalizer, &facts.normalize, Part::Identifiers, &mut prepared);
+    normalize::apply(&normalizer, rewrites, Part::Identifiers, &mut prepared);
+    add_defaults(core, resource, &validator, &mut prepared);
     if core.options.switches.transforms {
-        let failures = resource.transforms().apply(&validator, resource, &place, before, &mut kept);
+        let failures = resource.transforms().apply(&validator, resource, &transform_scope, before, &mut prepared);
         for _ in 0..failures {
             core.metrics.count("emulator_transforms_skipped", &[("type", &resource.name)]);
         }
-        normalize::apply(&keep, &facts.normalize, Part::Others, &mut kept);
-        normalize::apply(&keep, rewrites, Part::Others, &mut kept);
+        normalize::apply(&normalizer, &facts.normalize, Part::Others, &mut prepared);
+        normalize::apply(&normalizer, rewrites, Part::Others, &mut prepared);
     }
     if core.options.switches.reorder {
-        reorder::apply(resource, unordered, core.options.seed, before, &mut kept);
+        reorder::apply(resource, unordered, core.options.seed, before, &mut prepared);
     }
-    kept
+    prepared
 }
 
 /// Adds the values that the service generates, and those that the profile's model facts call for.
@@ -61,12 +65,12 @@ pub(crate) fn complete(
         let generator = synthesize::generator(resource, &core.patterns, context);
         realistic::apply(facts, &generator, before, model);
         // Added objects get their own defaults now; otherwise the next update would change them.
-        fill_in(core, resource, &generator.validator, model);
+        add_defaults(core, resource, &generator.validator, model);
     }
 }
 
-/// Adds defaults, those that contradict what the caller chose left out.
-fn fill_in(core: &Core, resource: &ResourceType, validator: &Validator<'_>, model: &mut Value) {
+/// Adds the defaults that do not conflict with the caller's input.
+fn add_defaults(core: &Core, resource: &ResourceType, validator: &Validator<'_>, model: &mut Value) {
     let choice = core.options.switches.defaults;
     if choice == Defaults::Off {
         return;
@@ -77,8 +81,8 @@ fn fill_in(core: &Core, resource: &ResourceType, validator: &Validator<'_>, mode
         *model = complete;
     }
     if choice == Defaults::Full {
-        let facts = core.knowledge.of_type(&resource.name);
-        let documented = core.knowledge.documented_defaults(&resource.name);
+        let facts = core.service_data.for_type(&resource.name);
+        let documented = core.service_data.documented_defaults(&resource.name);
         defaults::apply_rules(resource, validator, facts.defaults.iter().chain(&*documented), model);
     }
 }

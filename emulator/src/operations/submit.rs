@@ -1,56 +1,60 @@
-//! What create, update and delete share at their end: plan, acceptance, the first event.
+//! Plans and accepts create, update and delete requests.
 
 use serde_json::{Value, json};
 
 use super::Call;
-use super::idempotency::Claim;
+use super::idempotency::IdempotencyKey;
 use crate::api::error::{ApiError, Code};
+use crate::codec::json;
 use crate::engine::injection;
 use crate::engine::lifecycle::event::event;
-use crate::engine::lifecycle::plan::{Submission, bound, plan};
+use crate::engine::lifecycle::plan::{Submission, apply_timeout, plan};
 use crate::engine::lifecycle::{latency, queue};
-use crate::engine::store::{Kind, Request, Status, Token, Txn};
+use crate::engine::persist::MAX_BACKLOG;
+use crate::engine::store::{Operation, Request, Status, Token, Txn};
 use crate::entropy::{Digest, Entropy, digest};
 use crate::model::read;
 use crate::schema::ResourceType;
 
-/// The most changes that may wait to become durable before new ones are refused.
-const LONGEST_BACKLOG: u64 = 10_000;
-
-/// What makes requests equal in everything but the time: the key of occurrences and the source of every draw.
-pub(super) fn content(call: &Call<'_>, operation: Kind, type_name: &str, identifier: &str, body: &str) -> Digest {
+/// Returns the digest that identifies identical requests and seeds their random values.
+pub(super) fn content_digest(
+    call: &Call<'_>,
+    operation: Operation,
+    type_name: &str,
+    identifier: &str,
+    body: &str,
+) -> Digest {
     digest(&[&call.scope.account, &call.scope.region, operation.name(), type_name, identifier, body])
 }
 
-/// The model that the last event of a create or update shows.
-pub(super) fn shown(call: &Call<'_>, resource: &ResourceType, model: &Value) -> Box<str> {
+/// Returns the model for the final event of a create or update.
+pub(super) fn event_model(call: &Call<'_>, resource: &ResourceType, model: &Value) -> Box<str> {
     let visible = read::visible(resource, model);
-    let known = call.core.knowledge.of_type(&resource.name).event;
+    let known = call.core.service_data.for_type(&resource.name).event;
     let is_full = call.core.options.switches.event_model.is_full(&resource.name, known, 3);
-    let shown = if is_full { visible } else { read::identifier_only(resource, &visible) };
-    shown.to_string().into()
+    let event_model = if is_full { visible } else { read::identifier_only(resource, &visible) };
+    event_model.to_string().into()
 }
 
-/// The same cut down to the identifier.
-fn sparse(resource: &ResourceType, shown: &str) -> Box<str> {
-    read::identifier_only(resource, &crate::codec::json::stored(shown)).to_string().into()
+/// Reduces an event's model to its identifier.
+fn sparse(resource: &ResourceType, event_model: &str) -> Box<str> {
+    read::identifier_only(resource, &json::stored(event_model)).to_string().into()
 }
 
-/// Accepts a request and answers with its first event. The transaction must be the one that saw what the submission
-/// rests on: how often its content occurred, and that its client token is free.
+/// Accepts a request and returns its first event. `txn` must be the transaction that checked the occurrence count and
+/// the client token.
 ///
 /// # Errors
 ///
-/// ConcurrentOperationException when another request is running on the resource; ThrottlingException while too much
-/// waits to become durable.
+/// ConcurrentOperationException if the resource is busy; ThrottlingException if the commit backlog is too long.
 pub(super) fn submit(
     call: &Call<'_>,
     mut txn: Txn<'_>,
     submission: Submission<'_>,
-    claim: Claim,
+    idempotency_key: IdempotencyKey,
 ) -> Result<Value, ApiError> {
     let core = call.core;
-    if core.backing.backlog() > LONGEST_BACKLOG {
+    if core.backend.backlog() > MAX_BACKLOG {
         return Err(ApiError::new(Code::Throttling, "Rate exceeded"));
     }
     let mut plan = plan(core, &submission);
@@ -62,23 +66,24 @@ pub(super) fn submit(
         digest: submission.digest,
         now: txn.now(),
     };
-    injection::shape(&mut txn, &subject, &mut plan);
-    bound(&mut plan, submission.operation, latency::limit(core, submission.resource, submission.operation));
+    injection::modify_plan(&mut txn, &subject, &mut plan);
+    apply_timeout(&mut plan, submission.operation, latency::limit(core, submission.resource, submission.operation));
     let token = submission.token(core.options.seed);
     let now = txn.now_ms();
     if !queue::has_worker(&txn, submission.scope, now) {
         plan.first = Status::Pending;
     }
     let started = (plan.first != Status::Pending).then_some(now);
-    let hooks_token = (!plan.hooks.is_empty()).then(|| Token::drawn(&mut Entropy::new(&["hooks", &token.to_string()])));
-    let shown = match (plan.is_sparse, submission.shown) {
-        (true, Some(shown)) => Some(sparse(submission.resource, &shown)),
-        (_, shown) => shown,
+    let hooks_token =
+        (!plan.hooks.is_empty()).then(|| Token::random(&mut Entropy::new(&["hooks", &token.to_string()])));
+    let event_model = match (plan.is_sparse, submission.event_model) {
+        (true, Some(event_model)) => Some(sparse(submission.resource, &event_model)),
+        (_, event_model) => event_model,
     };
     let request = Request {
         token,
         scope: submission.scope.clone(),
-        shelf: submission.shelf,
+        table: submission.table,
         operation: submission.operation,
         identifier: submission.identifier,
         is_named_by_caller: submission.is_named_by_caller,
@@ -89,9 +94,9 @@ pub(super) fn submit(
         started,
         event_time: now,
         cancel_at: None,
-        looks: 0,
+        polls: 0,
         error: None,
-        shown,
+        event_model,
         hooks_token,
         sequence: 0,
         version: 0,
@@ -99,6 +104,6 @@ pub(super) fn submit(
     let first = event(&request, txn.now(), &core.options.switches);
     txn.accept(request)?;
     txn.count_occurrence(submission.digest);
-    claim.keep(call, &mut txn, token);
+    idempotency_key.store(call, &mut txn, token);
     Ok(json!({"ProgressEvent": first}))
 }

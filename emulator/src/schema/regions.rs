@@ -1,33 +1,32 @@
-//! Which regions there are, and which types each of them has.
+//! Regional availability of resource types.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use crate::codec::json;
 use crate::error::EmulatorError;
 
-/// What is chosen about regions. By default every region exists and has every type.
+/// The enabled regions and their types. By default, every region has every type.
 #[derive(Debug, Default)]
 pub(crate) struct Regions {
-    /// The regions that exist; all when it is empty.
+    /// Empty enables all regions.
     known: BTreeSet<String>,
-    /// The types of a region, for regions that are listed.
     types: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl Regions {
-    /// Reads the table of types, if one is named: a file with region names and lists of types in it, or a folder with a file
-    /// for each region that is a list of types or has them as names of members, as downloaded schemas come with.
+    /// Loads the optional availability table: either one file that maps regions to type lists, or a directory with one
+    /// JSON file per region that has the types as array elements or object keys.
     pub(crate) fn load(known: &[String], table: Option<&Path>) -> Result<Regions, EmulatorError> {
         let types = table.map_or_else(|| Ok(BTreeMap::new()), read)?;
         Ok(Regions { known: known.iter().cloned().collect(), types })
     }
 
-    /// Whether there is such a region.
     pub(crate) fn exists(&self, region: &str) -> bool {
         self.known.is_empty() || self.known.contains(region)
     }
 
-    /// Whether a region has a type. A region that the table does not list has all of them.
+    /// Whether a type is available in a region. Unlisted regions have all types.
     pub(crate) fn has(&self, region: &str, type_name: &str) -> bool {
         self.types.get(region).is_none_or(|types| types.contains(type_name))
     }
@@ -49,31 +48,30 @@ fn read(path: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, EmulatorError
         if file.extension().is_none_or(|extension| extension != "json") {
             continue;
         }
-        let value =
-            crate::codec::json::parse(&text(&file)?).map_err(|error| failed(&file, format!("it is {error}")))?;
+        let value = json::parse(&text(&file)?).map_err(|error| failed(&file, format!("it is {error}")))?;
         let names: BTreeSet<String> = match &value {
-            serde_json::Value::Object(members) => members.keys().cloned().collect(),
+            serde_json::Value::Object(fields) => fields.keys().cloned().collect(),
             serde_json::Value::Array(items) => {
                 items.iter().filter_map(|item| item.as_str()).map(str::to_owned).collect()
             }
-            _ => return Err(failed(&file, "it is neither a list of types nor an object with them".to_owned())),
+            _ => return Err(failed(&file, "expected an array of types or an object keyed by type".to_owned())),
         };
         table.insert(file.file_stem().unwrap_or_default().to_string_lossy().into_owned(), names);
     }
     if table.is_empty() {
-        return Err(failed(path, "there is no file for a region in it".to_owned()));
+        return Err(failed(path, "the directory contains no REGION.json file".to_owned()));
     }
     Ok(table)
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
     #[test]
-    fn regions_and_their_types_are_those_that_are_named() {
+    fn availability_follows_the_configuration() {
         let all = Regions::default();
         assert!(all.exists("eu-west-1") && all.has("eu-west-1", "A::B::C"));
         let folder = tempfile::tempdir().unwrap();
@@ -92,13 +90,13 @@ mod tests {
         let tables = folder.path().join("tables");
         std::fs::create_dir(&tables).unwrap();
         let error = |path: &Path| Regions::load(&[], Some(path)).unwrap_err().to_string();
-        assert!(error(&tables).ends_with("there is no file for a region in it"));
+        assert!(error(&tables).ends_with("the directory contains no REGION.json file"));
         std::fs::write(tables.join("eu-west-1.json"), r#"{"A::B::C": "digest"}"#).unwrap();
         std::fs::write(tables.join("us-east-1.json"), r#"["A::B::D"]"#).unwrap();
         let regions = Regions::load(&[], Some(&tables)).unwrap();
         assert!(regions.has("eu-west-1", "A::B::C") && !regions.has("us-east-1", "A::B::C"));
         std::fs::write(tables.join("us-east-1.json"), "5").unwrap();
-        assert!(error(&tables).contains("us-east-1.json: it is neither a list"));
+        assert!(error(&tables).contains("us-east-1.json: expected an array"));
         std::fs::write(&file, "eu-west-1: 5\n").unwrap();
         assert!(error(&file).contains("types.yaml:1:"), "{}", error(&file));
         assert!(error(&folder.path().join("none")).contains("none: "));

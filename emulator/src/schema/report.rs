@@ -1,6 +1,4 @@
-//! What was found in a set of schemas: how many types can be served, what each of them is, and what was wrong.
-
-use std::fmt;
+//! Checks schemas and reports their capabilities and problems.
 
 use serde::Serialize;
 use serde_json::Value;
@@ -10,36 +8,36 @@ use super::resource_type::ResourceType;
 use super::{Handler, InstancePath};
 use crate::error::{EmulatorError, SchemaReport};
 
-/// Reads every schema of a source to the end.
+/// Parses and checks every schema in a source.
 ///
 /// # Errors
 ///
-/// [`EmulatorError`] when the source itself cannot be read.
+/// [`EmulatorError`] if the source cannot be read.
 pub fn check_schemas(source: &SchemaSource) -> Result<SchemaReport, EmulatorError> {
-    Ok(of_library(&Library::load(source)?))
+    Ok(for_library(&Library::load(source)?))
 }
 
-/// What one schema is. Problems are named by the pointer of the place.
+/// The capabilities and problems of one schema.
 #[derive(Debug, Default, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TypeReport {
-    /// The file, or the root, that the schema is from.
+    /// The file or bundle that contains the schema.
     pub origin: String,
-    /// The handlers, as the service names them.
+    /// The handler names, such as `CREATE`.
     pub handlers: Vec<&'static str>,
     /// The pointers of the primary identifier.
     pub identifier: Vec<String>,
-    /// Pointers in lists of properties, and references, that lead nowhere.
+    /// Property pointers and references that do not resolve.
     pub pointer_problems: Vec<String>,
-    /// Regular expressions in it.
+    /// The number of patterns.
     pub patterns: usize,
-    /// Those that do not compile; nothing is held against them.
+    /// Patterns that do not compile and are therefore not enforced.
     pub pattern_problems: Vec<String>,
-    /// Properties that the service keeps in another form.
+    /// The number of property transforms.
     pub transforms: usize,
-    /// Those whose expression cannot be read; the value stays as it is given.
+    /// Transforms that do not parse and are therefore not applied.
     pub transform_problems: Vec<String>,
-    /// Anything else: why the type cannot be served.
+    /// Problems that make the type unusable.
     pub problems: Vec<String>,
 }
 
@@ -50,41 +48,39 @@ impl TypeReport {
     }
 }
 
-/// The report about everything in a library. Schemas are read for it and not kept.
-pub(crate) fn of_library(library: &Library) -> SchemaReport {
-    let skipped = library.skipped().iter().map(|(file, reason)| format!("{file}: no resource schema: {reason}"));
+/// Checks every type without caching the parsed schemas.
+pub(crate) fn for_library(library: &Library) -> SchemaReport {
+    let skipped = library.skipped().iter().map(|(file, reason)| format!("{file}: not a resource schema: {reason}"));
     let mut report = SchemaReport { warnings: skipped.collect(), ..SchemaReport::default() };
     for type_name in library.type_names() {
-        let of_type = of_type(library, type_name);
+        let for_type = for_type(library, type_name);
         report.types += 1;
-        report.provisionable += usize::from(of_type.handlers.contains(&Handler::Create.action()));
-        report.warnings.extend(of_type.warnings(type_name));
+        report.provisionable += usize::from(for_type.handlers.contains(&Handler::Create.action()));
+        report.warnings.extend(for_type.warnings(type_name));
     }
     report
 }
 
-/// The report about one type of a library.
-pub(crate) fn of_type(library: &Library, type_name: &str) -> TypeReport {
+pub(crate) fn for_type(library: &Library, type_name: &str) -> TypeReport {
     let origin = library.origin(type_name).unwrap_or_default();
     match library.read(type_name) {
-        Ok(resource) => TypeReport { origin, ..of_resource(&resource) },
+        Ok(resource) => TypeReport { origin, ..from_resource(&resource) },
         Err(reason) => TypeReport { origin, problems: vec![reason], ..TypeReport::default() },
     }
 }
 
-fn of_resource(resource: &ResourceType) -> TypeReport {
-    let all = [Handler::Create, Handler::Read, Handler::Update, Handler::Delete, Handler::List];
+fn from_resource(resource: &ResourceType) -> TypeReport {
     let mut report = TypeReport {
-        handlers: all.into_iter().filter(|handler| resource.has(*handler)).map(Handler::action).collect(),
+        handlers: resource.handler_names(),
         identifier: resource.primary_identifier.iter().map(|path| path.pointer().to_owned()).collect(),
         transforms: resource.transforms().len(),
         ..TypeReport::default()
     };
     if resource.has(Handler::Create) && resource.primary_identifier.is_empty() {
-        report.problems.push("it has handlers but no primaryIdentifier, so it is not served".to_owned());
+        report.problems.push("the type is unavailable because it has no primaryIdentifier".to_owned());
     }
     if resource.schema.get("properties").is_some_and(|properties| !properties.is_object()) {
-        report.problems.push("/properties is no object".to_owned());
+        report.problems.push("/properties is not an object".to_owned());
     }
     check_pointers(resource, &mut report);
     walk(resource, &resource.schema, &mut String::new(), &mut report);
@@ -95,7 +91,7 @@ fn of_resource(resource: &ResourceType) -> TypeReport {
     report
 }
 
-/// Lists of properties, by keyword.
+/// Keywords that contain lists of property pointers.
 const LISTS: [&str; 7] = [
     "primaryIdentifier",
     "readOnlyProperties",
@@ -113,12 +109,12 @@ fn check_pointers(resource: &ResourceType, report: &mut TypeReport) {
     for (list, pointers) in single.chain(additional) {
         let Some(pointers) = pointers else { continue };
         let Some(pointers) = pointers.as_array() else {
-            report.pointer_problems.push(format!("/{list} is no list"));
+            report.pointer_problems.push(format!("/{list} is not an array"));
             continue;
         };
         for pointer in pointers {
             match pointer.as_str() {
-                None => report.pointer_problems.push(format!("/{list} holds what is no text")),
+                None => report.pointer_problems.push(format!("/{list} contains a non-string element")),
                 Some(pointer) => report.pointer_problems.extend(problem(resource, list, pointer)),
             }
         }
@@ -131,39 +127,39 @@ fn check_pointers(resource: &ResourceType, report: &mut TypeReport) {
 
 fn problem(resource: &ResourceType, list: &str, pointer: &str) -> Option<String> {
     match InstancePath::parse(pointer) {
-        None => Some(format!("{list}: {pointer} says nothing about a model")),
-        Some(path) if resource.leads_somewhere(&path) => None,
-        Some(_) => Some(format!("{list}: {pointer} names no property")),
+        None => Some(format!("{list}: {pointer} is not a property path")),
+        Some(path) if resource.resolves(&path) => None,
+        Some(_) => Some(format!("{list}: {pointer} does not resolve to a property")),
     }
 }
 
-/// Looks at every node of a schema. Recursion follows the document, which is at most as deep as the reader allows.
+/// Checks all patterns and references. The parser's depth limit bounds the recursion.
 fn walk(resource: &ResourceType, value: &Value, at: &mut String, report: &mut TypeReport) {
     let length = at.len();
     match value {
-        Value::Object(members) => {
-            // `pattern` and `$ref` are the names of properties too.
+        Value::Object(fields) => {
+            // `pattern` and `$ref` can also be property names.
             if !at.ends_with("/properties") {
-                if let Some(Value::String(pattern)) = members.get("pattern") {
+                if let Some(Value::String(pattern)) = fields.get("pattern") {
                     report.patterns += 1;
                     if cfn::java_pattern::compile(pattern).is_none() {
-                        let text = format!("{at}/pattern is not checked, it does not compile: {pattern}");
+                        let text = format!("{at}/pattern is ignored because it does not compile: {pattern}");
                         report.pattern_problems.push(text);
                     }
                 }
-                if members
+                if fields
                     .get("$ref")
                     .is_some_and(|reference| reference.is_string() && resource.reference(value).is_none())
                 {
                     report
                         .pointer_problems
-                        .push(format!("{at}/$ref leads nowhere: {}", members.get("$ref").unwrap_or(&Value::Null)));
+                        .push(format!("{at}/$ref does not resolve: {}", fields.get("$ref").unwrap_or(&Value::Null)));
                 }
             }
-            for (name, member) in members {
+            for (name, field) in fields {
                 at.push('/');
                 at.push_str(&cfn::escape_token(name));
-                walk(resource, member, at, report);
+                walk(resource, field, at, report);
                 at.truncate(length);
             }
         }

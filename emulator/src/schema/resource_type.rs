@@ -6,9 +6,10 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::instance_path::InstancePath;
+use crate::codec::json;
 use crate::schema::transform::Transforms;
 
-/// What a handler does; the name is what the service calls the action.
+/// A resource handler.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Handler {
     Create,
@@ -19,7 +20,7 @@ pub(crate) enum Handler {
 }
 
 impl Handler {
-    /// The name in the `handlers` member of a schema.
+    /// The key in a schema's `handlers` object.
     fn key(self) -> &'static str {
         match self {
             Handler::Create => "create",
@@ -30,7 +31,7 @@ impl Handler {
         }
     }
 
-    /// The name in the text of `UnsupportedActionException`.
+    /// The name in `UnsupportedActionException` messages.
     pub(crate) fn action(self) -> &'static str {
         match self {
             Handler::Create => "CREATE",
@@ -42,10 +43,10 @@ impl Handler {
     }
 }
 
-/// How long an operation may take when the handler says nothing.
+/// The default of `timeoutInMinutes`.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(120 * 60);
 
-/// A resource type, as far as the emulator needs to understand it.
+/// A parsed resource schema.
 #[derive(Debug)]
 pub(crate) struct ResourceType {
     pub(crate) name: String,
@@ -54,15 +55,14 @@ pub(crate) struct ResourceType {
     pub(crate) read_only: Vec<InstancePath>,
     pub(crate) create_only: Vec<InstancePath>,
     pub(crate) write_only: Vec<InstancePath>,
-    /// The schema as it was read.
     pub(crate) schema: Value,
-    /// Whether keywords that only template linters know are enforced.
+    /// Whether cfn-lint's keywords are enforced.
     pub(crate) is_linted: bool,
     transforms: OnceLock<Transforms>,
 }
 
 impl ResourceType {
-    /// Takes what is needed out of a schema; lists that are absent or malformed are empty.
+    /// Extracts the property lists from a schema. Missing or malformed lists are empty.
     pub(crate) fn new(name: String, schema: Value) -> ResourceType {
         let additional = schema.get("additionalIdentifiers").and_then(Value::as_array);
         ResourceType {
@@ -78,43 +78,37 @@ impl ResourceType {
         }
     }
 
-    /// The same type with or without the keywords of template linters.
     pub(crate) fn linted(self, is_linted: bool) -> ResourceType {
         ResourceType { is_linted, ..self }
     }
 
-    /// How the service keeps values in another form than they were given.
     pub(crate) fn transforms(&self) -> &Transforms {
         self.transforms.get_or_init(|| Transforms::of(&self.schema))
     }
 
-    /// Whether the registry lets the type be provisioned.
     pub(crate) fn is_provisionable(&self) -> bool {
         self.schema.get("provisioningType").and_then(Value::as_str) != Some("NON_PROVISIONABLE")
     }
 
-    /// Whether the type has the handler.
     pub(crate) fn has(&self, handler: Handler) -> bool {
         self.handler(handler).is_some()
     }
 
-    /// Paths that can be changed under conditions only.
     pub(crate) fn conditional_create_only(&self) -> Vec<InstancePath> {
         paths(self.schema.get("conditionalCreateOnlyProperties"))
     }
 
-    /// The longest that an operation may take.
     pub(crate) fn timeout(&self, handler: Handler) -> Duration {
         let minutes = self.handler(handler).and_then(|handler| handler.get("timeoutInMinutes")?.as_u64());
         minutes.map_or(DEFAULT_TIMEOUT, |minutes| Duration::from_secs(minutes * 60))
     }
 
-    /// The IAM actions that a handler needs to be allowed.
+    /// Returns the IAM actions that a handler requires.
     pub(crate) fn permissions(&self, handler: Handler) -> impl Iterator<Item = &str> {
-        crate::codec::json::texts(self.handler(handler).and_then(|handler| handler.get("permissions")))
+        json::strings(self.handler(handler).and_then(|handler| handler.get("permissions")))
     }
 
-    /// The schema of what the list handler needs to be told.
+    /// Returns the schema of the list handler's inputs.
     pub(crate) fn list_schema(&self) -> Option<&Value> {
         self.handler(Handler::List)?.get("handlerSchema")
     }
@@ -126,24 +120,38 @@ impl ResourceType {
         reference?.as_str()?.strip_prefix("resource-schema.json#/properties/")
     }
 
+    /// Returns the paths of the primary and all additional identifiers.
+    pub(crate) fn identifier_paths(&self) -> impl Iterator<Item = &InstancePath> {
+        self.primary_identifier.iter().chain(self.additional_identifiers.iter().flatten())
+    }
+
+    pub(crate) fn is_primary_identifier(&self, path: &InstancePath) -> bool {
+        self.primary_identifier.iter().any(|part| part.segments() == path.segments())
+    }
+
+    /// Returns the names of the type's handlers, such as `CREATE`.
+    pub(crate) fn handler_names(&self) -> Vec<&'static str> {
+        let all = [Handler::Create, Handler::Read, Handler::Update, Handler::Delete, Handler::List];
+        all.into_iter().filter(|handler| self.has(*handler)).map(Handler::action).collect()
+    }
+
     fn handler(&self, handler: Handler) -> Option<&Value> {
         self.schema.get("handlers")?.get(handler.key())
     }
 
-    /// Whether the value at a path is made by the service.
     pub(crate) fn is_read_only(&self, path: &InstancePath) -> bool {
         self.read_only.iter().any(|known| known.segments() == path.segments())
     }
 
-    /// Whether the object that the value at a path is in must have it.
+    /// Whether a property is required in its parent object.
     pub(crate) fn is_required(&self, path: &InstancePath) -> bool {
-        let Some((last, way)) = path.segments().split_last() else { return false };
-        let parent = way.iter().try_fold(&self.schema, |node, segment| self.child(node, segment.name()));
+        let Some((last, prefix)) = path.segments().split_last() else { return false };
+        let parent = prefix.iter().try_fold(&self.schema, |node, segment| self.child(node, segment.name()));
         let required = parent.and_then(|parent| self.keyword(parent, "required")?.as_array());
         required.is_some_and(|names| names.iter().any(|name| name.as_str().is_some() && name.as_str() == last.name()))
     }
 
-    /// The node that describes the value at a path, through references and array elements.
+    /// Returns the schema at a path, following references and array items.
     pub(crate) fn node(&self, path: &InstancePath) -> Option<&Value> {
         let mut node = &self.schema;
         for segment in path.segments() {
@@ -152,22 +160,22 @@ impl ResourceType {
         Some(node)
     }
 
-    /// Whether a path leads to a property, through alternatives and keywords in the path too.
-    pub(crate) fn leads_somewhere(&self, path: &InstancePath) -> bool {
-        self.leads(&self.schema, path.segments(), 0)
+    /// Whether a path resolves to a property, allowing for branches and stray keywords.
+    pub(crate) fn resolves(&self, path: &InstancePath) -> bool {
+        self.resolves_from(&self.schema, path.segments(), 0)
     }
 
-    fn leads(&self, node: &Value, segments: &[cfn::Segment], depth: usize) -> bool {
+    fn resolves_from(&self, node: &Value, segments: &[cfn::Segment], depth: usize) -> bool {
         let Some((segment, rest)) = segments.split_first() else { return true };
-        // Alternatives may refer to themselves.
+        // Branches may be recursive.
         if depth > 64 {
             return false;
         }
         let is_keyword = matches!(segment.name(), Some("properties" | "items" | "oneOf" | "anyOf" | "allOf"));
-        if self.child(node, segment.name()).is_some_and(|child| self.leads(child, rest, depth + 1)) {
+        if self.child(node, segment.name()).is_some_and(|child| self.resolves_from(child, rest, depth + 1)) {
             return true;
         }
-        // What a free-form object holds is nobody's business.
+        // A free-form object can contain any path.
         let is_free = self.keyword(node, "properties").is_none()
             && self.keyword(node, "items").is_none()
             && self.keyword(node, "type").is_some_and(|kind| kind == "object")
@@ -175,11 +183,12 @@ impl ResourceType {
         let mut alternatives =
             ["oneOf", "anyOf", "allOf"].into_iter().filter_map(|keyword| self.keyword(node, keyword)?.as_array());
         is_free
-            || (is_keyword && self.leads(node, rest, depth + 1))
-            || alternatives.any(|branches| branches.iter().any(|branch| self.leads(branch, segments, depth + 1)))
+            || (is_keyword && self.resolves_from(node, rest, depth + 1))
+            || alternatives
+                .any(|branches| branches.iter().any(|branch| self.resolves_from(branch, segments, depth + 1)))
     }
 
-    /// The node of a member (`Some`) or of every element (`None`).
+    /// Returns the schema of a property (`Some`) or of the elements (`None`).
     pub(crate) fn child<'n>(&'n self, node: &'n Value, name: Option<&str>) -> Option<&'n Value> {
         match name {
             Some(name) => self
@@ -206,7 +215,7 @@ impl ResourceType {
         None
     }
 
-    /// What the `$ref` of a node points at, within this schema.
+    /// Resolves a node's `$ref` within this schema.
     pub(crate) fn reference<'n>(&'n self, node: &'n Value) -> Option<&'n Value> {
         let reference = node.get("$ref")?.as_str()?;
         let pointer = reference.strip_prefix("resource-schema.json").unwrap_or(reference);

@@ -1,4 +1,4 @@
-//! Reading one root of schemas: a folder with folders in it, an archive, a bundle, one file, or texts.
+//! Reads one schema source: a directory tree, archive, bundle, file or list of strings.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -13,26 +13,26 @@ use crate::error::EmulatorError;
 
 include!(concat!(env!("OUT_DIR"), "/embedded.rs"));
 
-/// The largest schema file that is read. The largest known schema has 290 kB.
+/// The maximum size of a schema file, far above that of any published schema.
 const FILE_LIMIT: u64 = 16 << 20;
 
-/// The most that an archive may unpack to.
+/// The maximum unpacked size of an archive.
 const ARCHIVE_LIMIT: usize = 512 << 20;
 
-/// How deep folders may lie in each other; links can make a folder its own.
-const DEEPEST_FOLDER: usize = 16;
+/// Stops the traversal of symlink cycles.
+const MAX_DIRECTORY_DEPTH: usize = 16;
 
-/// What one root holds.
+/// The content of one source.
 #[derive(Debug, Default)]
 pub(super) struct Root {
-    /// What it is called in reports.
+    /// The name in reports.
     pub(super) name: PathBuf,
     pub(super) bundle: Option<Cow<'static, [u8]>>,
     /// Types in the bundle.
     pub(super) bundled: Vec<String>,
-    /// Documents by type, with the file that each is from.
-    pub(super) texts: BTreeMap<String, (String, Box<str>)>,
-    /// Files that are no resource schema, with the reason.
+    /// File name and content by type.
+    pub(super) strings: BTreeMap<String, (String, Box<str>)>,
+    /// Files that are not resource schemas, with the reason.
     pub(super) skipped: Vec<(String, String)>,
 }
 
@@ -45,8 +45,8 @@ impl Root {
                 let bundle = EMBEDDED.ok_or(EmulatorError::NoSchemas)?;
                 root.add_bundle(Cow::Borrowed(bundle))?;
             }
-            SchemaSource::Texts(texts) => {
-                for (index, text) in texts.iter().enumerate() {
+            SchemaSource::Texts(strings) => {
+                for (index, text) in strings.iter().enumerate() {
                     root.add(&format!("#{index}"), text.clone())?;
                 }
             }
@@ -61,12 +61,12 @@ impl Root {
                     root.add_bundle(Cow::Owned(bytes))?;
                 }
             }
-            // Layers are taken apart before their roots are read.
-            SchemaSource::Layers(_) => return Err(root.error("layers of schemas cannot lie in each other")),
+            // The caller has already expanded the outer layers.
+            SchemaSource::Layers(_) => return Err(root.error("schema layers cannot be nested")),
         }
-        if root.bundled.is_empty() && root.texts.is_empty() {
+        if root.bundled.is_empty() && root.strings.is_empty() {
             let first = root.skipped.first().map_or_else(String::new, |(file, reason)| format!("; {file}: {reason}"));
-            return Err(root.error(format!("no resource type schema in it{first}")));
+            return Err(root.error(format!("no resource type schema found{first}")));
         }
         Ok(root)
     }
@@ -76,8 +76,10 @@ impl Root {
     }
 
     fn add_folder(&mut self, folder: &Path, depth: usize) -> Result<(), EmulatorError> {
-        if depth > DEEPEST_FOLDER {
-            return Err(self.error(format!("{} lies more than {DEEPEST_FOLDER} folders deep", folder.display())));
+        if depth > MAX_DIRECTORY_DEPTH {
+            return Err(
+                self.error(format!("{} is nested more than {MAX_DIRECTORY_DEPTH} directories deep", folder.display()))
+            );
         }
         let failed =
             |error: std::io::Error| EmulatorError::SchemaSource { path: folder.to_owned(), reason: error.to_string() };
@@ -93,7 +95,7 @@ impl Root {
                 let length = std::fs::metadata(&path).map_or(0, |about| about.len());
                 let name = path.to_string_lossy().into_owned();
                 match std::fs::read(&path) {
-                    _ if length > FILE_LIMIT => self.skip(name, format!("it has more than {FILE_LIMIT} bytes")),
+                    _ if length > FILE_LIMIT => self.skip(name, format!("the file exceeds {FILE_LIMIT} bytes")),
                     Ok(bytes) => self.add_bytes(&name, bytes)?,
                     Err(error) => self.skip(name, error.to_string()),
                 }
@@ -120,7 +122,7 @@ impl Root {
                 return Err(self.error(format!("it unpacks to more than {ARCHIVE_LIMIT} bytes")));
             }
             if bytes.len() as u64 > FILE_LIMIT {
-                self.skip(name, format!("it has more than {FILE_LIMIT} bytes"));
+                self.skip(name, format!("the file exceeds {FILE_LIMIT} bytes"));
             } else {
                 self.add_bytes(&name, bytes)?;
             }
@@ -130,7 +132,7 @@ impl Root {
 
     fn add_bundle(&mut self, bytes: Cow<'static, [u8]>) -> Result<(), EmulatorError> {
         let bundle = Bundle::open(&bytes).map_err(|error| {
-            self.error(format!("neither a folder, a .zip archive, a .json file nor a bundle: {error}"))
+            self.error(format!("expected a directory, .zip archive, .json file or bundle: {error}"))
         })?;
         self.bundled = bundle.type_names().map(str::to_owned).collect();
         self.bundle = Some(bytes);
@@ -152,7 +154,6 @@ impl Root {
     }
 
     fn add(&mut self, file: &str, text: String) -> Result<(), EmulatorError> {
-        // A mark of the byte order means nothing in UTF-8.
         let plain = text.strip_prefix('\u{feff}').unwrap_or(&text);
         let type_name = match serde_json::from_str::<Head<'_>>(plain) {
             Ok(Head { type_name: Some(type_name) }) => type_name.into_owned(),
@@ -165,16 +166,15 @@ impl Root {
                 return Ok(());
             }
         };
-        if let Some((first, _)) = self.texts.get(&type_name) {
+        if let Some((first, _)) = self.strings.get(&type_name) {
             let files = [first.clone(), file.to_owned()];
             return Err(EmulatorError::DuplicateType { type_name, path: self.name.clone(), files });
         }
-        self.texts.insert(type_name, (file.to_owned(), plain.into()));
+        self.strings.insert(type_name, (file.to_owned(), plain.into()));
         Ok(())
     }
 }
 
-/// What a source is called in reports.
 fn name(source: &SchemaSource) -> PathBuf {
     match source {
         SchemaSource::Embedded => PathBuf::from("the embedded schemas"),
@@ -183,7 +183,7 @@ fn name(source: &SchemaSource) -> PathBuf {
     }
 }
 
-/// The one member that a schema is filed under; the rest is skipped without being built.
+/// Deserializes only the type name, skipping the rest of the schema.
 #[derive(Deserialize)]
 struct Head<'t> {
     #[serde(borrow, rename = "typeName")]

@@ -1,4 +1,4 @@
-//! Saying how an emulator shall be, and starting it.
+//! Configures and starts an emulator.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -17,41 +17,40 @@ use crate::schema::library::SchemaSource;
 use crate::server::listener::Listener;
 use crate::server::tls;
 
-/// The stack of a worker; documents and schemas may nest 128 levels deep.
-const STACK: usize = 16 << 20;
+/// Workers need a large stack because documents and schemas can nest 128 levels deep.
+const WORKER_STACK_BYTES: usize = 16 << 20;
 
-/// Says how an emulator shall be.
+/// A builder for [`Emulator`].
 #[derive(Debug, Default)]
 pub struct EmulatorBuilder {
     schemas: SchemaSource,
     options: Options,
     port: u16,
-    /// What is wrong with what was said so far.
+    /// A configuration error to report at start-up.
     problem: Option<String>,
 }
 
 impl EmulatorBuilder {
-    /// Where the schemas come from. Default: the embedded ones.
+    /// Sets the schema source. Defaults to the embedded schemas.
     pub fn schemas(mut self, schemas: SchemaSource) -> EmulatorBuilder {
         self.schemas = schemas;
         self
     }
 
-    /// How it behaves. Replaces everything set before.
+    /// Replaces all options, including those set by earlier calls.
     pub fn options(mut self, options: Options) -> EmulatorBuilder {
         self.options = options;
         self
     }
 
-    /// Decides every generated value. Default 1.
+    /// Sets the seed for generated values. Defaults to 1.
     pub fn seed(mut self, seed: u64) -> EmulatorBuilder {
         self.options.seed = seed;
         self.options.is_seed_kept = false;
         self
     }
 
-    /// How long operations take, and everything else that is not as by default. A switch that the profile gets wrong is
-    /// an error of the start.
+    /// Sets the profile. An invalid switch in it is reported at start-up.
     pub fn profile(mut self, profile: Profile) -> EmulatorBuilder {
         self.problem = profile.apply(&mut self.options.switches).err();
         if let Some(seed) = profile.seed.filter(|_| self.options.is_seed_kept) {
@@ -62,57 +61,57 @@ impl EmulatorBuilder {
         self
     }
 
-    /// One more thing that goes wrong.
+    /// Adds a fault rule.
     pub fn rule(mut self, rule: Rule) -> EmulatorBuilder {
         self.options.rules.push(rule);
         self
     }
 
-    /// Where the time comes from. Default the system.
+    /// Sets the time source. Defaults to the system clock.
     pub fn clock(mut self, clock: Clock) -> EmulatorBuilder {
         self.options.clock = clock;
         self
     }
 
-    /// What functions of Lambda do.
+    /// Adds Lambda function rules.
     pub fn functions(mut self, rules: impl IntoIterator<Item = FunctionRule>) -> EmulatorBuilder {
         self.options.functions.extend(rules);
         self
     }
 
-    /// The folder that keeps the state; it is made when it does not exist. Default none: in memory only.
+    /// Persists state in a directory, creating it if needed.
     pub fn state(mut self, folder: impl Into<std::path::PathBuf>) -> EmulatorBuilder {
         self.options.state = Some(folder.into());
         self
     }
 
-    /// The port on 127.0.0.1; 0, the default, picks a free one.
+    /// Sets the port. The default, 0, picks a free one.
     pub fn port(mut self, port: u16) -> EmulatorBuilder {
         self.port = port;
         self
     }
 
-    /// Starts serving; when this returns, connections are answered.
+    /// Starts the emulator and returns once it accepts connections.
     ///
     /// # Errors
     ///
-    /// [`EmulatorError`] when schemas cannot be read, the port is taken or threads cannot be started.
+    /// [`EmulatorError`] if the options are invalid, the schemas or state are unreadable, or the server cannot start.
     pub async fn start(self) -> Result<Emulator, EmulatorError> {
         self.start_blocking()
     }
 
-    /// [`EmulatorBuilder::start`] for callers without a runtime.
+    /// Like [`EmulatorBuilder::start`], for callers without an async runtime.
     ///
     /// # Errors
     ///
-    /// As for `start`.
+    /// See `start`.
     pub fn start_blocking(self) -> Result<Emulator, EmulatorError> {
         if let Some(reason) = self.problem {
             return Err(EmulatorError::Options { reason });
         }
         let functions = self.options.functions.iter().chain(&self.options.profile.functions);
-        let wrong = functions.filter_map(|rule| Some((&rule.name, rule.check().err()?))).next();
-        if let Some((name, reason)) = wrong {
+        let invalid = functions.filter_map(|rule| Some((&rule.name, rule.check().err()?))).next();
+        if let Some((name, reason)) = invalid {
             return Err(EmulatorError::Options { reason: format!("the rule for function {name:?}: {reason}") });
         }
         for (name, rule) in self.options.rules() {
@@ -120,7 +119,7 @@ impl EmulatorBuilder {
                 .map_err(|reason| EmulatorError::Options { reason: format!("rule {}: {reason}", name.as_str()) })?;
         }
         if self.options.switches.auth == Auth::Verify && self.options.credentials.is_empty() {
-            let reason = "auth=verify needs keys with their secrets: give --credentials FILE".to_owned();
+            let reason = "auth=verify requires secret keys: pass --credentials FILE".to_owned();
             return Err(EmulatorError::Options { reason });
         }
         let tls = self.options.tls.as_ref().map(tls::acceptor).transpose()?;
@@ -131,7 +130,7 @@ impl EmulatorBuilder {
         if !regions.is_empty() && !regions.contains(region) {
             let regions = regions.join(", ");
             tracing::warn!(
-                "calls that are not signed are refused: their region {region} is none of those that exist ({regions})"
+                "unsigned calls will be rejected: the default region {region} is not among the enabled regions ({regions})"
             );
         }
         let (listen, access) = (self.options.listen, self.options.admin);
@@ -143,12 +142,12 @@ impl EmulatorBuilder {
             AdminAccess::Port(port) => Some(bind(SocketAddr::from((listen, port)))?),
             AdminAccess::SamePort | AdminAccess::Off => None,
         };
-        core.serves_on(address.port());
+        core.set_port(address.port());
         let admin_address = admin_listener.as_ref().map(|(_, address)| *address);
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(2)
             .thread_name("emulator")
-            .thread_stack_size(STACK)
+            .thread_stack_size(WORKER_STACK_BYTES)
             .enable_all()
             .build()
             .map_err(|source| EmulatorError::Runtime { source })?;
@@ -167,8 +166,8 @@ impl EmulatorBuilder {
             .name("emulator-server".to_owned())
             .spawn(move || {
                 serve::run(runtime, listener, admin_listener, &core, stopped);
-                core.backing.close().map_err(|error| {
-                    tracing::error!(%error, "the state could not be closed");
+                core.backend.close().map_err(|error| {
+                    tracing::error!(%error, "failed to close the state directory");
                     error.to_string()
                 })
             })
@@ -177,19 +176,18 @@ impl EmulatorBuilder {
     }
 }
 
-/// Takes an address.
 fn bind(address: SocketAddr) -> Result<(std::net::TcpListener, SocketAddr), EmulatorError> {
-    let fails = |source| EmulatorError::Bind { address, source };
-    let listener = std::net::TcpListener::bind(address).map_err(fails)?;
-    listener.set_nonblocking(true).map_err(fails)?;
-    let address = listener.local_addr().map_err(fails)?;
+    let bind_error = |source| EmulatorError::Bind { address, source };
+    let listener = std::net::TcpListener::bind(address).map_err(bind_error)?;
+    listener.set_nonblocking(true).map_err(bind_error)?;
+    let address = listener.local_addr().map_err(bind_error)?;
     Ok((listener, address))
 }
 
-/// Pages that other machines reach show and change everything, so they need a token there.
+/// Requires a token if other machines can reach the admin endpoints, which expose all state.
 fn check_access(options: &Options) -> Result<(), EmulatorError> {
     if options.admin_token.as_ref().is_some_and(|token| token.trim().is_empty()) {
-        let reason = "the token of the pages for tests is empty: give them one that is not, or none".to_owned();
+        let reason = "the admin token is empty: set a non-empty token or omit it".to_owned();
         return Err(EmulatorError::Options { reason });
     }
     let is_safe = options.listen.is_loopback() || options.admin == AdminAccess::Off || options.admin_token.is_some();
@@ -197,7 +195,7 @@ fn check_access(options: &Options) -> Result<(), EmulatorError> {
         return Ok(());
     }
     let reason = format!(
-        "listening on {} lets other machines use the pages for tests: give them a token or turn them off (--admin-token \
+        "listening on {} lets other machines use the admin endpoints: set a token or disable them (--admin-token \
          TOKEN or --admin off)",
         options.listen
     );

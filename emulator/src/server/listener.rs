@@ -1,4 +1,4 @@
-//! Connections, each with a handle that can end it in ways that no answer can.
+//! A listener whose connections can be reset or closed from a request handler.
 
 use std::io::{self, ErrorKind};
 use std::net::SocketAddr;
@@ -12,9 +12,9 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpListener;
 use tokio_rustls::TlsAcceptor;
 
-use super::tls::Wire;
+use super::tls::MaybeTls;
 
-/// A TCP listener whose connections have handles, and TLS if there is an acceptor.
+/// A TCP listener with optional TLS.
 pub(crate) struct Listener {
     pub(crate) listener: TcpListener,
     pub(crate) tls: Option<TlsAcceptor>,
@@ -26,11 +26,11 @@ impl axum::serve::Listener for Listener {
 
     async fn accept(&mut self) -> (Stream, SocketAddr) {
         let (socket, address) = axum::serve::Listener::accept(&mut self.listener).await;
-        // Answers are one write each; waiting for more would only delay them.
+        // Each response is a single write, so Nagle's algorithm would only add latency.
         if let Err(error) = socket.set_nodelay(true) {
-            tracing::debug!(%error, "a connection keeps its delay");
+            tracing::debug!(%error, "failed to set TCP_NODELAY");
         }
-        (Stream { socket: Wire::new(socket, self.tls.as_ref()), connection: Connection::default() }, address)
+        (Stream { socket: MaybeTls::new(socket, self.tls.as_ref()), connection: Connection::default() }, address)
     }
 
     fn local_addr(&self) -> io::Result<SocketAddr> {
@@ -38,50 +38,49 @@ impl axum::serve::Listener for Listener {
     }
 }
 
-/// The handle of one connection. Requests find it as `ConnectInfo<Connection>`; clones are the same connection.
+/// A shared handle to one connection, available to handlers as `ConnectInfo<Connection>`.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Connection(Arc<Mutex<Orders>>);
+pub(crate) struct Connection(Arc<Mutex<ConnectionState>>);
 
 #[derive(Debug, Default)]
-struct Orders {
-    end: Option<End>,
-    /// Whoever waits to read or write.
+struct ConnectionState {
+    end: Option<Termination>,
+    /// Tasks blocked on reading or writing.
     waiting: Vec<Waker>,
 }
 
-/// How a connection ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum End {
-    /// With a reset: the peer learns that the connection broke.
+enum Termination {
+    /// A TCP reset.
     Reset,
-    /// In order, but at once, whatever was still to be said.
+    /// An orderly close that discards pending output.
     Close,
 }
 
 impl Connection {
-    /// Breaks the connection: the peer gets a TCP reset, and nothing of what was not sent yet.
+    /// Resets the connection, discarding unsent data.
     pub(crate) fn reset(&self) {
-        self.order(End::Reset);
+        self.terminate(Termination::Reset);
     }
 
-    /// Ends the connection at once and in order, in the middle of an answer if need be.
+    /// Closes the connection immediately, even in the middle of a response.
     pub(crate) fn close(&self) {
-        self.order(End::Close);
+        self.terminate(Termination::Close);
     }
 
-    fn order(&self, end: End) {
-        let mut orders = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        orders.end.get_or_insert(end);
-        orders.waiting.drain(..).for_each(Waker::wake);
+    fn terminate(&self, end: Termination) {
+        let mut state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        state.end.get_or_insert(end);
+        state.waiting.drain(..).for_each(Waker::wake);
     }
 
-    /// What was ordered; otherwise who is polling will be woken when something is.
-    fn ordered(&self, context: &Context<'_>) -> Option<End> {
-        let mut orders = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if orders.end.is_none() && !orders.waiting.iter().any(|waker| waker.will_wake(context.waker())) {
-            orders.waiting.push(context.waker().clone());
+    /// Returns the requested termination, or registers the task to be woken by one.
+    fn termination(&self, context: &Context<'_>) -> Option<Termination> {
+        let mut state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if state.end.is_none() && !state.waiting.iter().any(|waker| waker.will_wake(context.waker())) {
+            state.waiting.push(context.waker().clone());
         }
-        orders.end
+        state.end
     }
 }
 
@@ -91,23 +90,23 @@ impl Connected<IncomingStream<'_, Listener>> for Connection {
     }
 }
 
-/// A connection that follows the orders of its handle.
+/// A stream that its [`Connection`] can terminate.
 pub(crate) struct Stream {
-    socket: Wire,
+    socket: MaybeTls,
     connection: Connection,
 }
 
 impl Stream {
-    /// The error that ends the connection, if one was ordered.
+    /// Returns an error if termination was requested.
     fn ended(&self, context: &Context<'_>) -> io::Result<()> {
-        match self.connection.ordered(context) {
+        match self.connection.termination(context) {
             None => Ok(()),
-            Some(End::Reset) => {
-                // Without this the peer would see an orderly end.
+            Some(Termination::Reset) => {
+                // A zero linger time turns the close into a reset.
                 self.socket.socket().map_or(Ok(()), |socket| socket.set_zero_linger())?;
                 Err(ErrorKind::ConnectionReset.into())
             }
-            Some(End::Close) => Err(ErrorKind::ConnectionAborted.into()),
+            Some(Termination::Close) => Err(ErrorKind::ConnectionAborted.into()),
         }
     }
 }
@@ -135,7 +134,7 @@ impl AsyncWrite for Stream {
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        // A connection that shall break is not ended in order by the server either.
+        // A pending reset must not become an orderly shutdown.
         self.ended(context)?;
         Pin::new(&mut self.socket).poll_shutdown(context)
     }
@@ -156,7 +155,7 @@ impl AsyncWrite for Stream {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use std::io::{Read, Write};
 
@@ -164,8 +163,8 @@ mod tests {
 
     use super::*;
 
-    /// What a client reads when the server orders `end` before it answers.
-    fn met(end: fn(&Connection)) -> io::Result<usize> {
+    /// Returns the client's read result when the handler calls `end` before responding.
+    fn client_result(end: fn(&Connection)) -> io::Result<usize> {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
         let address = runtime.block_on(async {
             let listener = Listener { listener: TcpListener::bind("127.0.0.1:0").await.unwrap(), tls: None };
@@ -185,8 +184,8 @@ mod tests {
     }
 
     #[test]
-    fn handlers_can_break_their_connection_or_end_it() {
-        assert_eq!(met(Connection::reset).map_err(|error| error.kind()), Err(ErrorKind::ConnectionReset));
-        assert_eq!(met(Connection::close).map_err(|error| error.kind()), Ok(0));
+    fn handlers_can_reset_or_close_their_connection() {
+        assert_eq!(client_result(Connection::reset).map_err(|error| error.kind()), Err(ErrorKind::ConnectionReset));
+        assert_eq!(client_result(Connection::close).map_err(|error| error.kind()), Ok(0));
     }
 }

@@ -1,10 +1,4 @@
-//! An emulator on a port: how one is built, started and stopped.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | an emulator that runs |
-//! | [`builder`] | saying how one shall be, and starting it |
-//! | [`serve`](mod@serve) | what its threads do until it stops |
+//! The HTTP server: start-up, routing and shutdown.
 
 mod admin_routes;
 mod builder;
@@ -16,20 +10,20 @@ mod tls;
 use std::net::SocketAddr;
 use std::thread::JoinHandle;
 
-pub use builder::EmulatorBuilder;
 use tokio::sync::oneshot;
 
+pub use self::builder::EmulatorBuilder;
 use crate::admin::Admin;
 use crate::error::EmulatorError;
 
-/// An emulator that serves on the loopback interface until it is dropped.
+/// A running emulator, which stops when dropped.
 ///
-/// It runs on threads of its own, so a test may block while it talks to it.
+/// It has its own threads, so tests can use blocking clients.
 #[derive(Debug)]
 pub struct Emulator {
     address: SocketAddr,
     scheme: &'static str,
-    /// Where the pages for tests are, when they have a port of their own.
+    /// The address of the admin endpoints, if they have a separate port.
     admin_address: Option<SocketAddr>,
     admin: Admin,
     type_count: usize,
@@ -38,17 +32,17 @@ pub struct Emulator {
 }
 
 impl Emulator {
-    /// An emulator with the embedded schemas, on a free port, with the default [`Options`](crate::Options).
+    /// Returns a builder with the embedded schemas, a free port and the default options.
     pub fn builder() -> EmulatorBuilder {
         EmulatorBuilder::default()
     }
 
-    /// Where it serves, `http://127.0.0.1:PORT`; `https` with TLS.
+    /// Returns the endpoint URL, such as `http://127.0.0.1:PORT`.
     pub fn url(&self) -> String {
         format!("{}://{}", self.scheme, self.address)
     }
 
-    /// Where the pages for tests are; the same address unless they have a port of their own.
+    /// Returns the base URL of the admin endpoints.
     pub fn admin_url(&self) -> String {
         format!("{}://{}", self.scheme, self.admin_address.unwrap_or(self.address))
     }
@@ -58,35 +52,34 @@ impl Emulator {
         self.address.port()
     }
 
-    /// What a test can ask of it and do to it.
+    /// Returns the in-process admin API.
     pub fn admin(&self) -> Admin {
         self.admin.clone()
     }
 
-    /// How many resource types it knows.
+    /// Returns the number of resource types loaded at start-up.
     pub fn type_count(&self) -> usize {
         self.type_count
     }
 
-    /// Stops accepting, finishes answers and returns when everything has ended, after five seconds at the latest.
-    /// Dropping does the same.
+    /// Shuts down gracefully, waiting at most five seconds for open calls. Equivalent to dropping.
     pub fn stop(mut self) {
-        // What was lost has been logged, and every call that it concerned was answered with an error.
+        // Persistence errors have already been logged and returned to the affected calls.
         let _ = self.end();
     }
 
-    /// [`Emulator::stop`] for whoever wants to know whether the state folder holds everything.
+    /// Like [`Emulator::stop`], but reports persistence failures.
     ///
     /// # Errors
     ///
-    /// [`EmulatorError::Unkept`] when it could not be written at some time.
+    /// [`EmulatorError::Unkept`] if any write to the state directory failed.
     pub fn close(mut self) -> Result<(), EmulatorError> {
         self.end()
     }
 
     fn end(&mut self) -> Result<(), EmulatorError> {
         if let Some(stop) = self.stop.take() {
-            // The server may have ended already; then nobody is listening.
+            // The server may already have exited.
             let _ = stop.send(());
         }
         match self.server.take().map(JoinHandle::join) {
@@ -102,7 +95,7 @@ impl Emulator {
 
 impl Drop for Emulator {
     fn drop(&mut self) {
-        // As for `stop`.
+        // See `stop`.
         let _ = self.end();
     }
 }

@@ -1,4 +1,4 @@
-//! What the threads of an emulator do until it stops.
+//! The server loop and graceful shutdown.
 
 use std::sync::Arc;
 use std::sync::mpsc::{RecvTimeoutError, channel};
@@ -11,45 +11,44 @@ use crate::engine::core::Core;
 use crate::server::http;
 use crate::server::listener::{Connection, Listener};
 
-/// How long open connections may finish their answers once the emulator stops.
-const GRACE: Duration = Duration::from_secs(4);
+/// The time that open connections get to finish on shutdown.
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(4);
 
-/// How long calls that are still computed may end after that; what does not is left behind.
-const LAST: Duration = Duration::from_millis(500);
+/// The additional time that running handlers get before they are abandoned.
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// How often ends that nobody asks for are looked for while somebody listens.
-const TICK: Duration = Duration::from_millis(100);
+/// The interval at which requests advance while there are subscribers.
+const TICK_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Serves everything until it is told to stop, and gives open connections some time then. The pages for tests may have a
-/// port of their own.
+/// Serves until stopped, then drains connections.
 ///
-/// The time is measured here and not by the runtime, whose workers may all be busy.
+/// The timeout runs on this thread because all runtime workers may be busy.
 pub(super) fn run(
     runtime: Runtime,
     listener: Listener,
-    pages: Option<Listener>,
+    admin_router: Option<Listener>,
     core: &Arc<Core>,
     stopped: oneshot::Receiver<()>,
 ) {
-    if let Some(listener) = pages {
-        runtime.spawn(serve(listener, http::pages(Arc::clone(core)), Arc::clone(core)));
+    if let Some(listener) = admin_router {
+        runtime.spawn(serve(listener, http::admin_router(Arc::clone(core)), Arc::clone(core)));
     }
     let (end, ended) = channel();
-    let (router, served) = (http::router(Arc::clone(core)), Arc::clone(core));
+    let (router, supported) = (http::router(Arc::clone(core)), Arc::clone(core));
     runtime.spawn(async move {
-        let ticker = tokio::spawn(tick(Arc::clone(&served)));
-        serve(listener, router, served).await;
+        let ticker = tokio::spawn(tick(Arc::clone(&supported)));
+        serve(listener, router, supported).await;
         ticker.abort();
-        // Nobody waits any more once the time is over.
+        // The receiver is gone after the timeout.
         let _ = end.send(());
     });
-    // A dropped handle and an order to stop mean the same.
+    // A dropped sender also stops the server.
     let _ = stopped.blocking_recv();
     core.stopping.send_replace(true);
-    if ended.recv_timeout(GRACE) == Err(RecvTimeoutError::Timeout) {
-        tracing::warn!("connections were still open after {GRACE:?} and were cut");
+    if ended.recv_timeout(DRAIN_TIMEOUT) == Err(RecvTimeoutError::Timeout) {
+        tracing::warn!("closing connections that are still open after {DRAIN_TIMEOUT:?}");
     }
-    runtime.shutdown_timeout(LAST);
+    runtime.shutdown_timeout(SHUTDOWN_TIMEOUT);
 }
 
 /// Serves a port until the emulator stops and its connections have ended.
@@ -61,14 +60,14 @@ async fn serve(listener: Listener, router: axum::Router, core: Arc<Core>) {
     };
     let service = router.into_make_service_with_connect_info::<Connection>();
     if let Err(error) = axum::serve(listener, service).with_graceful_shutdown(stop).await {
-        tracing::error!(%error, "the server ended");
+        tracing::error!(%error, "the server failed");
     }
 }
 
-/// Lets requests end in time for subscribers, whether anybody asks about them or not.
+/// Advances requests periodically, so that subscribers see them finish without polling.
 async fn tick(core: Arc<Core>) {
     loop {
-        tokio::time::sleep(TICK).await;
+        tokio::time::sleep(TICK_INTERVAL).await;
         if core.bus.has_listeners() && core.options.clock.runs() {
             drop(core.txn());
         }
@@ -77,7 +76,7 @@ async fn tick(core: Arc<Core>) {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use std::io::Write;
 
@@ -86,7 +85,7 @@ mod tests {
     use crate::schema::library::SchemaSource;
 
     #[test]
-    fn an_order_to_stop_is_followed_while_every_worker_is_busy() {
+    fn shutdown_completes_while_all_workers_are_busy() {
         let schemas = SchemaSource::Texts(vec![r#"{"typeName":"A::B::C"}"#.to_owned()]);
         let core = Arc::new(Core::new(&schemas, Options::default()).unwrap());
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
@@ -97,19 +96,19 @@ mod tests {
         });
         let (stop, stopped) = oneshot::channel();
         let (done, is_done) = channel();
-        let served = Arc::clone(&core);
+        let supported = Arc::clone(&core);
         let held = core.txn();
         std::thread::spawn(move || {
-            run(runtime, listener, None, &served, stopped);
+            run(runtime, listener, None, &supported, stopped);
             done.send(()).unwrap();
         });
-        // Both workers wait for the state, which this test holds.
+        // Block both workers on the state lock.
         let mut streams: Vec<_> = (0..2).map(|_| std::net::TcpStream::connect(address).unwrap()).collect();
         for stream in &mut streams {
             stream.write_all(b"GET /_emu/resources HTTP/1.1\r\nhost: x\r\n\r\n").unwrap();
         }
         let early = is_done.recv_timeout(Duration::from_millis(500));
-        assert_eq!(early, Err(RecvTimeoutError::Timeout), "it serves until it is told to stop");
+        assert_eq!(early, Err(RecvTimeoutError::Timeout), "the server must run until it is stopped");
         stop.send(()).unwrap();
         assert_eq!(is_done.recv_timeout(Duration::from_secs(6)), Ok(()));
         drop(held);

@@ -1,4 +1,4 @@
-//! TLS: certificate and key of a server, and the streams that it makes of connections.
+//! Server-side TLS.
 
 use std::io;
 use std::path::Path;
@@ -18,79 +18,72 @@ use tokio_rustls::{Accept, TlsAcceptor};
 use crate::config::TlsFiles;
 use crate::error::EmulatorError;
 
-/// Reads certificate and key.
-///
-/// # Errors
-///
-/// [`EmulatorError::Options`] when a file cannot be read or both do not go together.
+/// Loads the certificate and key. Fails if either is unreadable or they do not match.
 pub(crate) fn acceptor(files: &TlsFiles) -> Result<TlsAcceptor, EmulatorError> {
-    let wrong = |path: &Path, reason: &dyn std::fmt::Display| EmulatorError::Options {
+    let invalid = |path: &Path, reason: &dyn std::fmt::Display| EmulatorError::Options {
         reason: format!("{}: {reason}", path.display()),
     };
     let (file, key_file) = (&files.certificate, &files.key);
     let certificates: Result<Vec<_>, _> =
-        CertificateDer::pem_file_iter(file).map_err(|error| wrong(file, &error))?.collect();
-    let certificates = certificates.map_err(|error| wrong(file, &error))?;
+        CertificateDer::pem_file_iter(file).map_err(|error| invalid(file, &error))?.collect();
+    let certificates = certificates.map_err(|error| invalid(file, &error))?;
     if certificates.is_empty() {
-        return Err(wrong(file, &"there is no certificate in it"));
+        return Err(invalid(file, &"the file contains no certificate"));
     }
-    let key = PrivateKeyDer::from_pem_file(key_file).map_err(|error| wrong(key_file, &error))?;
+    let key = PrivateKeyDer::from_pem_file(key_file).map_err(|error| invalid(key_file, &error))?;
     let config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()
         .and_then(|config| config.with_no_client_auth().with_single_cert(certificates, key));
-    let mut config = config.map_err(|error| wrong(file, &error))?;
+    let mut config = config.map_err(|error| invalid(file, &error))?;
     config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
     Ok(TlsAcceptor::from(Arc::new(config)))
 }
 
-/// A connection, plain or not. The handshake is done by whoever reads or writes first, so that a client that never ends
-/// it holds up nobody else.
-pub(crate) enum Wire {
+/// A plain or TLS stream. The handshake runs on first use, so a stalled client cannot block the accept loop.
+pub(crate) enum MaybeTls {
     Plain(TcpStream),
-    Shaking(Box<Accept<TcpStream>>),
+    Handshaking(Box<Accept<TcpStream>>),
     Tls(Box<TlsStream<TcpStream>>),
 }
 
-impl Wire {
-    pub(crate) fn new(socket: TcpStream, acceptor: Option<&TlsAcceptor>) -> Wire {
+impl MaybeTls {
+    pub(crate) fn new(socket: TcpStream, acceptor: Option<&TlsAcceptor>) -> MaybeTls {
         match acceptor {
-            None => Wire::Plain(socket),
-            Some(acceptor) => Wire::Shaking(Box::new(acceptor.accept(socket))),
+            None => MaybeTls::Plain(socket),
+            Some(acceptor) => MaybeTls::Handshaking(Box::new(acceptor.accept(socket))),
         }
     }
 
-    /// The connection below.
     pub(crate) fn socket(&self) -> Option<&TcpStream> {
         match self {
-            Wire::Plain(socket) => Some(socket),
-            Wire::Shaking(accept) => accept.get_ref(),
-            Wire::Tls(stream) => Some(stream.get_ref().0),
+            MaybeTls::Plain(socket) => Some(socket),
+            MaybeTls::Handshaking(accept) => accept.get_ref(),
+            MaybeTls::Tls(stream) => Some(stream.get_ref().0),
         }
     }
 
-    /// Ends the handshake.
-    fn poll_shaken(&mut self, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        if let Wire::Shaking(accept) = self {
+    fn poll_handshake(&mut self, context: &mut Context<'_>) -> Poll<io::Result<()>> {
+        if let MaybeTls::Handshaking(accept) = self {
             let stream = ready!(Pin::new(&mut **accept).poll(context))?;
-            *self = Wire::Tls(Box::new(stream));
+            *self = MaybeTls::Tls(Box::new(stream));
         }
         Poll::Ready(Ok(()))
     }
 }
 
-/// Does the same with either stream, after the handshake.
+/// Completes the handshake, then evaluates an expression on either kind of stream.
 macro_rules! with {
     ($self:ident, $context:ident, $stream:ident => $do:expr) => {{
-        ready!($self.poll_shaken($context))?;
+        ready!($self.poll_handshake($context))?;
         match &mut *$self {
-            Wire::Plain($stream) => $do,
-            Wire::Tls($stream) => $do,
-            Wire::Shaking(_) => Poll::Pending,
+            MaybeTls::Plain($stream) => $do,
+            MaybeTls::Tls($stream) => $do,
+            MaybeTls::Handshaking(_) => Poll::Pending,
         }
     }};
 }
 
-impl AsyncRead for Wire {
+impl AsyncRead for MaybeTls {
     fn poll_read(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
@@ -100,7 +93,7 @@ impl AsyncRead for Wire {
     }
 }
 
-impl AsyncWrite for Wire {
+impl AsyncWrite for MaybeTls {
     fn poll_write(mut self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         with!(self, context, stream => Pin::new(stream).poll_write(context, bytes))
     }
@@ -123,9 +116,9 @@ impl AsyncWrite for Wire {
 
     fn is_write_vectored(&self) -> bool {
         match self {
-            Wire::Plain(socket) => socket.is_write_vectored(),
-            Wire::Tls(stream) => stream.is_write_vectored(),
-            Wire::Shaking(_) => false,
+            MaybeTls::Plain(socket) => socket.is_write_vectored(),
+            MaybeTls::Tls(stream) => stream.is_write_vectored(),
+            MaybeTls::Handshaking(_) => false,
         }
     }
 }

@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE;
 
-use super::error::{Form, ServiceError};
+use super::error::{Protocol, ServiceError};
 use super::{Service, ServiceCall, exports};
 use crate::entropy::Entropy;
 use crate::wire::response::Reply;
@@ -14,7 +14,6 @@ const NAMESPACE: &str = "http://cloudformation.amazonaws.com/doc/2010-05-15/";
 /// The maximum number of types or exports on a page.
 const MAX_PAGE_SIZE: usize = 100;
 
-/// CloudFormation.
 pub(super) struct CloudFormation;
 
 impl Service for CloudFormation {
@@ -22,20 +21,20 @@ impl Service for CloudFormation {
         "cloudformation"
     }
 
-    fn form(&self) -> Form {
-        Form::Query { namespace: NAMESPACE, version: "2010-05-15" }
+    fn protocol(&self) -> Protocol {
+        Protocol::Query { namespace: NAMESPACE, version: "2010-05-15" }
     }
 
     fn operations(&self) -> &'static [&'static str] {
         &["DescribeType", "ListTypes", "ListExports", "DescribeStacks"]
     }
 
-    fn answer(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
+    fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
         let result = match call.operation {
             "DescribeType" => describe(call)?,
             "ListTypes" => list(call)?,
             "ListExports" => list_exports(call)?,
-            _ => match call.member("StackName") {
+            _ => match call.parameter("StackName") {
                 None => "<Stacks/>".to_owned(),
                 Some(name) => {
                     let text = format!("Stack with id {name} does not exist");
@@ -43,20 +42,20 @@ impl Service for CloudFormation {
                 }
             },
         };
-        Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.asked.id)))
+        Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.request.id)))
     }
 }
 
 /// The ARN of a public type.
 fn arn(call: &ServiceCall<'_>, type_name: &str) -> String {
-    let scope = &call.asked.caller.scope;
+    let scope = &call.request.caller.scope;
     let name = type_name.replace("::", "-");
     format!("arn:{}:cloudformation:{}::type/resource/{name}", scope.partition(), scope.region)
 }
 
 fn describe(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
-    let of_arn = || Some(call.member("Arn")?.rsplit('/').next()?.replace('-', "::"));
-    let name = call.member("TypeName").or_else(of_arn).unwrap_or_default();
+    let of_arn = || Some(call.parameter("Arn")?.rsplit('/').next()?.replace('-', "::"));
+    let name = call.parameter("TypeName").or_else(of_arn).unwrap_or_default();
     let resource = call.core.library().get(&name).ok_or_else(|| {
         ServiceError::new(404, "TypeNotFoundException", format!("The type '{name}' cannot be found."))
     })?;
@@ -75,16 +74,16 @@ fn describe(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
 
 fn list(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let from = last_listed(call)?;
-    let most = call
-        .member("MaxResults")
-        .and_then(|most| most.parse().ok())
-        .map_or(MAX_PAGE_SIZE, |most: usize| most.clamp(1, MAX_PAGE_SIZE));
-    let prefix = call.member("Filters.TypeNamePrefix").unwrap_or_default();
+    let max = call
+        .parameter("MaxResults")
+        .and_then(|max| max.parse().ok())
+        .map_or(MAX_PAGE_SIZE, |max: usize| max.clamp(1, MAX_PAGE_SIZE));
+    let prefix = call.parameter("Filters.TypeNamePrefix").unwrap_or_default();
     let library = call.core.library();
     let mut names: Vec<&str> = library.type_names().filter(|name| name.starts_with(&prefix)).collect();
     names.sort_unstable();
     let mut rest = names.into_iter().filter(|name| *name > from.as_str());
-    let page: Vec<&str> = rest.by_ref().take(most).collect();
+    let page: Vec<&str> = rest.by_ref().take(max).collect();
     let next = page.last().filter(|_| rest.next().is_some());
     let next = next.map_or_else(String::new, |last| next_token(last));
     let member = |name: &&str| {
@@ -95,7 +94,7 @@ fn list(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
 }
 
 fn list_exports(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
-    let scope = &call.asked.caller.scope;
+    let scope = &call.request.caller.scope;
     let mut page = exports::after(&call.txn(), scope, &last_listed(call)?, MAX_PAGE_SIZE + 1);
     let has_more = page.len() > MAX_PAGE_SIZE;
     page.truncate(MAX_PAGE_SIZE);
@@ -120,7 +119,7 @@ fn next_token(last: &str) -> String {
 
 /// The last name of the previous page; empty for the first page.
 fn last_listed(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
-    let name = URL_SAFE.decode(call.member("NextToken").unwrap_or_default()).ok();
+    let name = URL_SAFE.decode(call.parameter("NextToken").unwrap_or_default()).ok();
     name.and_then(|name| String::from_utf8(name).ok())
         .ok_or_else(|| ServiceError::new(400, "ValidationError", "NextToken is not valid for this list"))
 }

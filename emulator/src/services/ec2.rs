@@ -1,13 +1,12 @@
-//! EC2, as far as programs ask it where they are: regions, zones, what the account has.
+//! EC2: regions, availability zones and account attributes.
 
-use super::error::{Form, ServiceError};
+use super::error::{Protocol, ServiceError};
 use super::{Service, ServiceCall};
 use crate::wire::response::Reply;
 use crate::wire::{form, xml};
 
 const NAMESPACE: &str = "http://ec2.amazonaws.com/doc/2016-11-15/";
 
-/// The Elastic Compute Cloud.
 pub(super) struct Ec2;
 
 impl Service for Ec2 {
@@ -15,21 +14,21 @@ impl Service for Ec2 {
         "ec2"
     }
 
-    fn form(&self) -> Form {
-        Form::Ec2
+    fn protocol(&self) -> Protocol {
+        Protocol::Ec2
     }
 
     fn operations(&self) -> &'static [&'static str] {
         &["DescribeAvailabilityZones", "DescribeRegions", "DescribeAccountAttributes"]
     }
 
-    fn answer(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
+    fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
         let result = match call.operation {
             "DescribeAvailabilityZones" => zones(call)?,
             "DescribeRegions" => regions(call)?,
             _ => attributes(call),
         };
-        let (operation, id) = (call.operation, call.asked.id);
+        let (operation, id) = (call.operation, call.request.id);
         Ok(Reply::Now(xml::document(
             200,
             format!(
@@ -41,14 +40,14 @@ impl Service for Ec2 {
 
 fn zones(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let form = call.form();
-    let region = &*call.asked.caller.scope.region;
+    let region = &*call.request.caller.scope.region;
     let (names, ids) = (form::list(&form, "ZoneName"), form::list(&form, "ZoneId"));
-    let all = call.core.knowledge.regions.zones(region);
+    let all = call.core.service_data.regions.zones(region);
     let unknown = |name: &&String| !all.iter().any(|zone| zone.name == **name || zone.id == **name);
     if let Some(name) = names.iter().chain(&ids).find(unknown) {
         return Err(invalid(format!("Invalid availability zone: [{name}]")));
     }
-    let filters = Filters::read(&form)?;
+    let filters = Filters::read(&form);
     let mut items = String::new();
     for zone in &all {
         let values = [
@@ -77,13 +76,13 @@ fn zones(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
 
 fn regions(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let form = call.form();
-    let scope = &call.asked.caller.scope;
+    let scope = &call.request.caller.scope;
     let names = form::list(&form, "RegionName");
-    let all = call.core.knowledge.regions.beside(scope);
+    let all = call.core.service_data.regions.in_partition(scope);
     if let Some(name) = names.iter().find(|name| !all.contains(&name.as_str())) {
         return Err(invalid(format!("Invalid region name: [{name}]")));
     }
-    let filters = Filters::read(&form)?;
+    let filters = Filters::read(&form);
     let mut items = String::new();
     for region in all {
         let endpoint = format!("ec2.{region}.{}", scope.suffix());
@@ -106,34 +105,34 @@ fn attributes(call: &ServiceCall<'_>) -> String {
         ("vpc-max-security-groups-per-interface", "5"),
     ];
     let names = form::list(&call.form(), "AttributeName");
-    let wanted = ALL.iter().filter(|(name, _)| names.is_empty() || names.iter().any(|wanted| wanted == name));
+    let expected = ALL.iter().filter(|(name, _)| names.is_empty() || names.iter().any(|expected| expected == name));
     let item = |(name, value): &(&str, &str)| {
         format!(
             "<item><attributeName>{name}</attributeName><attributeValueSet><item>\
              <attributeValue>{value}</attributeValue></item></attributeValueSet></item>"
         )
     };
-    format!("<accountAttributeSet>{}</accountAttributeSet>", wanted.map(item).collect::<String>())
+    format!("<accountAttributeSet>{}</accountAttributeSet>", expected.map(item).collect::<String>())
 }
 
-/// `Filter.N.Name` with `Filter.N.Value.M`: every filter must hold, by one of its values.
+/// `Filter.N.Name` and `Filter.N.Value.M`. Every filter must match at least one of its values.
 struct Filters(Vec<(String, Vec<String>)>);
 
 impl Filters {
-    fn read(form: &str) -> Result<Filters, ServiceError> {
+    fn read(form: &str) -> Filters {
         let filter = |number: usize| {
             let name = form::get(form, &format!("Filter.{number}.Name"))?;
             Some((name, form::list(form, &format!("Filter.{number}.Value"))))
         };
-        Ok(Filters((1..=200).map_while(filter).collect()))
+        Filters((1..=200).map_while(filter).collect())
     }
 
-    /// Whether something with these values passes; a filter by anything else is an error.
+    /// Whether the attributes match all filters. Filtering by an unknown attribute is an error.
     fn pass(&self, values: &[(&str, &str)]) -> Result<bool, ServiceError> {
-        for (name, wanted) in &self.0 {
+        for (name, expected) in &self.0 {
             let known = values.iter().find(|(known, _)| known == name);
             let (_, value) = known.ok_or_else(|| invalid(format!("The filter '{name}' is invalid")))?;
-            if !wanted.iter().any(|wanted| wanted == value) {
+            if !expected.iter().any(|expected| expected == value) {
                 return Ok(false);
             }
         }

@@ -1,17 +1,15 @@
-//! IAM, as far as programs ask it whose account they are in: users and roles, those that Cloud Control made and the
-//! caller itself.
+//! IAM: looks up the caller and the users and roles created through Cloud Control.
 
 use serde_json::Value;
 
-use super::error::{Form, ServiceError};
+use super::error::{Protocol, ServiceError};
 use super::{Service, ServiceCall};
-use crate::codec::date;
+use crate::codec::{date, json};
 use crate::wire::response::Reply;
 use crate::wire::{form, xml};
 
 const NAMESPACE: &str = "https://iam.amazonaws.com/doc/2010-05-08/";
 
-/// Identity and Access Management.
 pub(super) struct Iam;
 
 impl Service for Iam {
@@ -19,20 +17,20 @@ impl Service for Iam {
         "iam"
     }
 
-    fn form(&self) -> Form {
-        Form::Query { namespace: NAMESPACE, version: "2010-05-08" }
+    fn protocol(&self) -> Protocol {
+        Protocol::Query { namespace: NAMESPACE, version: "2010-05-08" }
     }
 
     fn operations(&self) -> &'static [&'static str] {
         &["GetUser", "GetRole"]
     }
 
-    fn answer(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
-        let result = match (call.operation, call.member("UserName")) {
+    fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
+        let result = match (call.operation, call.parameter("UserName")) {
             ("GetUser", None) => caller(call)?,
             ("GetUser", Some(name)) => found(call, "User", &name)?,
             _ => {
-                let name = call.member("RoleName").ok_or_else(|| {
+                let name = call.parameter("RoleName").ok_or_else(|| {
                     let text = "1 validation error detected: Value null at 'roleName' failed to satisfy constraint: Member \
                                 must not be null";
                     ServiceError::new(400, "ValidationError", text)
@@ -40,13 +38,13 @@ impl Service for Iam {
                 found(call, "Role", &name)?
             }
         };
-        Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.asked.id)))
+        Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.request.id)))
     }
 }
 
-/// The user that calls.
+/// Describes the calling user.
 fn caller(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
-    let principal = &call.asked.caller.principal;
+    let principal = &call.request.caller.principal;
     let Some((_, name)) = principal.arn.split_once(":user/") else {
         let text = "Must specify userName when calling with non-User credentials";
         return Err(ServiceError::new(400, "ValidationError", text));
@@ -59,17 +57,17 @@ fn caller(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     ))
 }
 
-/// The user or the role of a name.
+/// Describes a user or role by name.
 fn found(call: &ServiceCall<'_>, kind: &str, name: &str) -> Result<String, ServiceError> {
-    let shelf = call.core.shelf_key(&call.asked.caller.scope, &format!("AWS::IAM::{kind}"));
+    let table = call.core.table_key(&call.request.caller.scope, &format!("AWS::IAM::{kind}"));
     let txn = call.txn();
-    let found = txn.resource(&shelf, name).map(|found| (found.model.clone(), found.created / 1000));
+    let found = txn.resource(&table, name).map(|found| (found.model.clone(), found.created / 1000));
     drop(txn);
     let (model, created) = found.ok_or_else(|| {
         let text = format!("The {} with name {name} cannot be found.", kind.to_ascii_lowercase());
         ServiceError::new(404, "NoSuchEntity", text)
     })?;
-    let model = crate::codec::json::stored(&model);
+    let model = json::stored(&model);
     let text = |member: &str| match model.get(member) {
         Some(Value::String(text)) => Some(text.clone()),
         Some(value @ Value::Object(_)) => Some(value.to_string()),
@@ -79,7 +77,7 @@ fn found(call: &ServiceCall<'_>, kind: &str, name: &str) -> Result<String, Servi
         value.map_or_else(String::new, |value| format!("<{name}>{}</{name}>", xml::escape(&value)))
     };
     let path = text("Path").unwrap_or_else(|| "/".to_owned());
-    let policy = text("AssumeRolePolicyDocument").map(|policy| form::encode(&policy, b""));
+    let policy = text("AssumeRolePolicyDocument").map(|policy| form::encode(&policy));
     Ok(format!(
         "<{kind}>{}{}{}{}<CreateDate>{}</CreateDate>{}{}</{kind}>",
         element("Path", Some(path)),

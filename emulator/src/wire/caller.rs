@@ -1,5 +1,4 @@
-//! Who calls: account and region from the credential scope of the signature, else from the host and the defaults.
-//! Whether the signature is right is looked at in [`super::signature`].
+//! Determines the caller's account, region and principal. [`super::signature`] verifies the signature.
 
 use axum::http::request::Parts;
 
@@ -9,16 +8,16 @@ use crate::config::Auth;
 use crate::engine::core::Core;
 use crate::wire::session::Session;
 
-/// Who calls, as far as the request says.
+/// The identity that a request claims.
 #[derive(Debug, Clone)]
 pub(crate) struct Caller {
     pub(crate) scope: Scope,
-    /// The service that the request is signed for, else the one whose host it was sent to.
+    /// The service in the credential scope, or else in the host name.
     pub(crate) service: Option<Box<str>>,
     pub(crate) principal: Principal,
 }
 
-/// The identity behind a key.
+/// The identity that owns an access key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Principal {
     pub(crate) arn: Box<str>,
@@ -26,8 +25,8 @@ pub(crate) struct Principal {
 }
 
 impl Principal {
-    /// The user of an account that stands for every key that is not known better.
-    pub(crate) fn of_account(scope: &Scope) -> Principal {
+    /// Returns the default user for keys that do not belong to a session.
+    pub(crate) fn for_account(scope: &Scope) -> Principal {
         Principal {
             arn: format!("arn:{}:iam::{}:user/emulator", scope.partition(), scope.account).into(),
             user_id: "AIDAEMULATOR00000000".into(),
@@ -35,22 +34,20 @@ impl Principal {
     }
 }
 
-/// Who calls; headers `X-Emu-Account` and `X-Emu-Region` win, for callers that do not sign, and over signatures where these
-/// are ignored.
+/// Identifies the caller from the credential scope, then the host name, then the defaults.
 ///
-/// The account is that of the session for keys that STS issued here, that of the file for keys in it, and an access key
-/// id of twelve digits is taken for the account itself.
+/// The account comes from a 12-digit access key ID, the credentials file or an STS session. `X-Emu-Account` and
+/// `X-Emu-Region` take precedence if the request is unsigned or signatures are ignored.
 pub(crate) fn of(core: &Core, parts: &Parts) -> Caller {
     let credential = credential(parts);
-    // Where signatures count, nothing beside them says who calls.
-    let may_say = core.options.switches.auth == Auth::Accept || credential.is_none();
-    let header = |name: &str| parts.headers.get(name).filter(|_| may_say)?.to_str().ok().map(str::to_owned);
+    let allows_override = core.options.switches.auth == Auth::Accept || credential.is_none();
+    let header = |name: &str| parts.headers.get(name).filter(|_| allows_override)?.to_str().ok().map(str::to_owned);
     let credential = credential.unwrap_or_default();
     let mut fields = credential.split('/');
     let key = fields.next().filter(|key| !key.is_empty());
     let host = host::of(parts);
     let signed_region = fields.nth(1).filter(|region| is_region(region)).map(str::to_owned);
-    // Services have names of the same form.
+    // Service names have the same syntax as region names.
     let service = fields.next().filter(|service| is_region(service)).map(str::to_owned);
     let session = key.and_then(|key| Session::find(core, key));
     let account = header("x-emu-account").filter(|account| is_account(account));
@@ -61,7 +58,7 @@ pub(crate) fn of(core: &Core, parts: &Parts) -> Caller {
         account.unwrap_or_else(|| core.options.account.clone()),
         region.unwrap_or_else(|| core.options.region.clone()),
     );
-    let principal = session.map_or_else(|| Principal::of_account(&scope), |session| session.principal());
+    let principal = session.map_or_else(|| Principal::for_account(&scope), |session| session.principal());
     Caller { scope, service: service.or(host.service).map(String::into_boxed_str), principal }
 }
 
@@ -73,7 +70,7 @@ fn account_of(core: &Core, key: &str, session: Option<&Session>) -> Option<Strin
     known.or_else(|| session.map(|session| session.account.clone()))
 }
 
-/// `KEY/DATE/REGION/SERVICE/aws4_request` of an Authorization header or a presigned URL.
+/// Extracts `KEY/DATE/REGION/SERVICE/aws4_request` from the Authorization header or a presigned URL.
 fn credential(parts: &Parts) -> Option<String> {
     let Some(header) = parts.headers.get("authorization") else {
         return form::get(parts.uri.query()?, "X-Amz-Credential");
@@ -84,7 +81,7 @@ fn credential(parts: &Parts) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::panic, reason = "a test stops at the first surprise")]
+    #![allow(clippy::panic, reason = "tests may panic")]
 
     use axum::http::Request;
 
@@ -92,7 +89,7 @@ mod tests {
     use crate::config::{Credential, Credentials, Options};
 
     #[test]
-    fn headers_do_not_win_over_signatures_that_count() {
+    fn headers_cannot_override_checked_signatures() {
         let source = crate::schema::library::SchemaSource::Texts(vec![r#"{"typeName":"A::B::C"}"#.to_owned()]);
         let signature = "AWS4-HMAC-SHA256 Credential=999999999999/20260101/eu-west-1/sts/aws4_request, Signature=0";
         let presigned = "/?X-Amz-Credential=999999999999%2F20260101%2Feu-west-1%2Fs3%2Faws4_request";
@@ -130,29 +127,29 @@ mod tests {
                 "AWS4-HMAC-SHA256 Credential={key}/20260101/eu-west-1/sts/aws4_request, SignedHeaders=host, Signature=0"
             )
         };
-        let plain = "/";
+        let strip_fips = "/";
         let presigned = "/b/k?X-Amz-Credential=999999999999%2F20260101%2Fap-south-1%2Fs3%2Faws4_request";
         for (uri, headers, account, region, service_name) in [
-            (plain, vec![], "123456789012", "us-east-1", None),
-            (plain, vec![("authorization", signed("AKIAX"))], "123456789012", "eu-west-1", Some("sts")),
-            (plain, vec![("authorization", signed("AKIAKNOWN"))], "222222222222", "eu-west-1", Some("sts")),
-            (plain, vec![("authorization", signed("999999999999"))], "999999999999", "eu-west-1", Some("sts")),
+            (strip_fips, vec![], "123456789012", "us-east-1", None),
+            (strip_fips, vec![("authorization", signed("AKIAX"))], "123456789012", "eu-west-1", Some("sts")),
+            (strip_fips, vec![("authorization", signed("AKIAKNOWN"))], "222222222222", "eu-west-1", Some("sts")),
+            (strip_fips, vec![("authorization", signed("999999999999"))], "999999999999", "eu-west-1", Some("sts")),
             (presigned, vec![], "999999999999", "ap-south-1", Some("s3")),
             (
-                plain,
+                strip_fips,
                 vec![("host", "cloudcontrolapi.eu-west-3.amazonaws.com".to_owned())],
                 "123456789012",
                 "eu-west-3",
                 Some("cloudcontrolapi"),
             ),
             (
-                plain,
+                strip_fips,
                 vec![("x-emu-account", "111111111111".to_owned()), ("x-emu-region", "cn-north-1".to_owned())],
                 "111111111111",
                 "cn-north-1",
                 None,
             ),
-            (plain, vec![("authorization", "Credential=".to_owned())], "123456789012", "us-east-1", None),
+            (strip_fips, vec![("authorization", "Credential=".to_owned())], "123456789012", "us-east-1", None),
         ] {
             let mut request = Request::builder().uri(uri);
             for (name, value) in headers {

@@ -1,23 +1,20 @@
-//! URL-encoded texts.
+//! URL-encoded forms and percent-encoding.
 
 use axum::http::Method;
 use axum::http::request::Parts;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-use crate::codec::hex;
-
-/// The value of a key, decoded; the first when there are several.
+/// Returns the first decoded value of a key.
 pub(crate) fn get(form: &str, key: &str) -> Option<String> {
     pairs(form).find(|(name, _)| name == key).map(|(_, value)| value)
 }
 
-/// Every key with its value, decoded, in order.
+/// Returns the decoded key-value pairs in order.
 pub(crate) fn pairs(form: &str) -> impl Iterator<Item = (String, String)> {
-    let pairs = form.split('&').filter(|pair| !pair.is_empty()).map(|pair| pair.split_once('=').unwrap_or((pair, "")));
-    pairs.map(|(name, value)| (decode(name), decode(value)))
+    form_urlencoded::parse(form.as_bytes()).into_owned()
 }
 
-/// The values of a list, `KEY.1`, `KEY.2` and so on, in the order of their numbers; those of one element may have
-/// further names below them, which are left to the caller.
+/// Returns the values of `KEY.1`, `KEY.2` and so on in numeric order, ignoring nested keys.
 pub(crate) fn list(form: &str, key: &str) -> Vec<String> {
     let numbered = pairs(form).filter_map(|(name, value)| {
         let number = name.strip_prefix(key)?.strip_prefix('.')?.parse::<u32>().ok()?;
@@ -28,44 +25,24 @@ pub(crate) fn list(form: &str, key: &str) -> Vec<String> {
     values.into_iter().map(|(_, value)| value).collect()
 }
 
-/// A text of a form: `+` is a space.
-fn decode(text: &str) -> String {
-    decode_percent(&text.replace('+', " "))
-}
-
-/// A text of a path, where `+` is itself.
+/// Decodes a URL path, in which `+` is literal.
 pub(crate) fn decode_percent(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((byte, after)) = rest.split_first() {
-        rest = after;
-        let code = after.split_at_checked(2).and_then(|(digits, after)| Some((hex::byte(digits)?, after)));
-        match (byte, code) {
-            (b'%', Some((code, after))) => {
-                bytes.push(code);
-                rest = after;
-            }
-            (other, _) => bytes.push(*other),
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
-/// A text as signatures write it: everything but letters, digits and `-._~`, and `keep`, as `%XX`.
-pub(crate) fn encode(text: &str, keep: &[u8]) -> String {
-    let mut encoded = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~".contains(&byte) || keep.contains(&byte) {
-            encoded.push(char::from(byte));
-        } else {
-            encoded += &format!("%{byte:02X}");
-        }
-    }
-    encoded
+/// Percent-encodes everything except letters, digits and `-._~`, as Signature Version 4 requires.
+pub(crate) fn encode(text: &str) -> String {
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+    utf8_percent_encode(text, ESCAPED).to_string()
 }
 
-/// The form of a Query call: its body, else its query.
-pub(crate) fn form_of(parts: &Parts, body: &[u8]) -> String {
+/// Like [`encode`], but preserves `/`.
+pub(crate) fn encode_path(path: &str) -> String {
+    encode(path).replace("%2F", "/")
+}
+
+/// Returns the parameters of a Query call from its body or, if that is not a form, its query string.
+pub(crate) fn query_parameters(parts: &Parts, body: &[u8]) -> String {
     let kind = parts.headers.get("content-type").map(|kind| kind.as_bytes()).unwrap_or_default();
     if parts.method == Method::POST && kind.starts_with(b"application/x-www-form-urlencoded") {
         String::from_utf8_lossy(body).into_owned()
@@ -101,6 +78,6 @@ mod tests {
     #[test]
     fn paths_are_decoded_and_encoded() {
         assert_eq!(decode_percent("/a+b%20c%2Fd"), "/a+b c/d");
-        assert_eq!(encode("/a b/é~", b"/"), "/a%20b/%C3%A9~");
+        assert_eq!(encode_path("/a b/é~"), "/a%20b/%C3%A9~");
     }
 }

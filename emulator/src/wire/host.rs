@@ -1,18 +1,18 @@
-//! What the name of the host says: the service, the region and, for S3, the bucket.
+//! Parses the service, region and S3 bucket from a host name.
 
 use axum::http::request::Parts;
 
-/// What a host name says; nothing for `127.0.0.1` and names that are not AWS's form.
+/// The parts of an AWS host name. All are `None` for other hosts, such as `127.0.0.1`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Host {
-    /// The name that requests to it are signed for.
+    /// The service's signing name.
     pub(crate) service: Option<String>,
     pub(crate) region: Option<String>,
     /// The bucket of a virtual-host style request.
     pub(crate) bucket: Option<String>,
 }
 
-/// The domains that endpoints end with; the longer of two that match stands first.
+/// Endpoint domains. A longer suffix precedes any shorter one that also matches.
 const SUFFIXES: [&str; 10] = [
     ".amazonaws.com.cn",
     ".amazonaws.com",
@@ -33,12 +33,10 @@ pub(crate) fn authority(parts: &Parts) -> &str {
     parts.uri.authority().map(|authority| authority.as_str()).or_else(header).unwrap_or_default()
 }
 
-/// What the host of a request says.
 pub(crate) fn of(parts: &Parts) -> Host {
     parse(authority(parts))
 }
 
-/// What an authority says.
 pub(crate) fn parse(authority: &str) -> Host {
     let name = authority.rsplit_once(':').map_or(authority, |(name, _)| name).to_ascii_lowercase();
     let Some((rest, suffix)) = SUFFIXES.iter().find_map(|suffix| Some((name.strip_suffix(suffix)?, *suffix))) else {
@@ -53,18 +51,17 @@ pub(crate) fn parse(authority: &str) -> Host {
         return Host { service: Some("s3".to_owned()), region: region.map(|region| (*region).to_owned()), bucket };
     }
     match (labels.as_slice(), suffix) {
-        // Every name below `localhost` is this machine, and clients of S3 put their bucket there.
+        // S3 clients address buckets as subdomains of `localhost`.
         (_, ".localhost") => Host { service: Some("s3".to_owned()), region: None, bucket: Some(rest.to_owned()) },
-        ([service], _) => Host { service: Some(plain(service)), ..Host::default() },
+        ([service], _) => Host { service: Some(strip_fips(service)), ..Host::default() },
         ([service, region], _) => {
-            Host { service: Some(plain(service)), region: Some((*region).to_owned()), bucket: None }
+            Host { service: Some(strip_fips(service)), region: Some((*region).to_owned()), bucket: None }
         }
         _ => Host::default(),
     }
 }
 
-/// A service without the mark of its FIPS endpoints.
-fn plain(service: &str) -> String {
+fn strip_fips(service: &str) -> String {
     service.strip_suffix("-fips").unwrap_or(service).to_owned()
 }
 
@@ -73,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hosts_say_service_region_and_bucket() {
+    fn host_names_yield_service_region_and_bucket() {
         for (authority, service, region, bucket) in [
             ("cloudcontrolapi.eu-west-1.amazonaws.com", Some("cloudcontrolapi"), Some("eu-west-1"), None),
             ("cloudcontrolapi-fips.us-east-2.amazonaws.com:443", Some("cloudcontrolapi"), Some("us-east-2"), None),

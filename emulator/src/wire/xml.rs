@@ -1,14 +1,13 @@
-//! XML answers of the AWS Query protocol.
+//! XML responses of the AWS Query protocol.
 
-use super::response::Answer;
+use super::response::Response;
 
-/// An answer with a document.
-pub(crate) fn document(status: u16, body: String) -> Answer {
-    Answer::new(status, "text/xml", body)
+pub(crate) fn document(status: u16, body: String) -> Response {
+    Response::new(status, "text/xml", body)
 }
 
-/// The answer to a Query call: its result in the documents' namespace.
-pub(crate) fn result(operation: &str, namespace: &str, result: &str, request_id: &str) -> Answer {
+/// Wraps a result in the Query response envelope.
+pub(crate) fn result(operation: &str, namespace: &str, result: &str, request_id: &str) -> Response {
     document(
         200,
         format!(
@@ -18,20 +17,20 @@ pub(crate) fn result(operation: &str, namespace: &str, result: &str, request_id:
     )
 }
 
-/// An error as Query services write it; `namespace` is that of the service's documents.
-pub(crate) fn error(status: u16, namespace: &str, code: &str, message: &str, request_id: &str) -> Answer {
+/// Builds a Query error response.
+pub(crate) fn error(status: u16, namespace: &str, hmac: &str, message: &str, request_id: &str) -> Response {
     let side = if status < 500 { "Sender" } else { "Receiver" };
     let message = escape(message);
     document(
         status,
         format!(
-            "<ErrorResponse xmlns=\"{namespace}\"><Error><Type>{side}</Type><Code>{code}</Code>\
+            "<ErrorResponse xmlns=\"{namespace}\"><Error><Type>{side}</Type><Code>{hmac}</Code>\
              <Message>{message}</Message></Error><RequestId>{request_id}</RequestId></ErrorResponse>"
         ),
     )
 }
 
-/// A text as it may stand between tags.
+/// Escapes element content and removes control characters.
 pub(crate) fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").chars().filter(|c| !c.is_control()).collect()
 }

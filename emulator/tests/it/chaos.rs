@@ -1,8 +1,8 @@
-//! The chaos profile: how often what goes wrong, and that the same seed repeats it whatever runs at once.
+//! The chaos profile: fault rates and reproducibility under concurrency.
 
 use crate::support;
 
-use emulator::{Clock, Options, Profile, WhichCalls};
+use emulator::{CallFilter, Clock, Options, Profile};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -23,21 +23,21 @@ fn client(seed: u64) -> Client {
         "readOnlyProperties": ["/properties/Arn"],
         "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}},
     });
-    // Time stands still and operations take none, so that the number of polls does not depend on the machine.
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+    // With a stopped clock and zero durations, the number of polls does not depend on the machine.
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
     let profile = Profile::chaos();
     let mut options = Options { clock, seed, time_scale: Some(0.0), profile: profile.clone(), ..Options::default() };
     profile.apply(&mut options.switches).unwrap();
     Client::start(&[schema], options)
 }
 
-/// Calls until the call is not refused as too many or as unavailable.
-fn insist(client: &Client, operation: &str, body: &Value) -> Value {
+/// Retries a call while it is throttled or unavailable.
+fn call_with_retries(client: &Client, operation: &str, body: &Value) -> Value {
     loop {
-        let answer = client.call(operation, body);
-        let code = answer.json()["__type"].as_str().unwrap_or_default().to_owned();
+        let response = client.call(operation, body);
+        let code = response.json()["__type"].as_str().unwrap_or_default().to_owned();
         if !code.ends_with("#ThrottlingException") && !code.ends_with("#ServiceUnavailable") {
-            return answer.json();
+            return response.json();
         }
     }
 }
@@ -46,32 +46,33 @@ fn finish(client: &Client, first: &Value) -> Value {
     let token = &first["ProgressEvent"]["RequestToken"];
     loop {
         let event =
-            insist(client, "GetResourceRequestStatus", &json!({"RequestToken": token}))["ProgressEvent"].clone();
+            call_with_retries(client, "GetResourceRequestStatus", &json!({"RequestToken": token}))["ProgressEvent"]
+                .clone();
         if event["OperationStatus"] != "IN_PROGRESS" {
             return event;
         }
     }
 }
 
-/// The life of one resource, with as many attempts as it takes.
-fn live(client: &Client, index: usize) {
+/// Runs the lifecycle of one resource, retrying failures.
+fn run_lifecycle(client: &Client, index: usize) {
     let name = format!("n{index}");
     let create = json!({"TypeName": THING, "DesiredState": json!({"Name": name, "A": "1", "B": "1"}).to_string()});
-    let event = finish(client, &insist(client, "CreateResource", &create));
+    let event = finish(client, &call_with_retries(client, "CreateResource", &create));
     if event["OperationStatus"] == "FAILED" && event["ErrorCode"] == "ServiceInternalError" {
-        finish(client, &insist(client, "CreateResource", &create));
+        finish(client, &call_with_retries(client, "CreateResource", &create));
     }
-    insist(client, "GetResource", &json!({"TypeName": THING, "Identifier": name}));
+    call_with_retries(client, "GetResource", &json!({"TypeName": THING, "Identifier": name}));
     let patch = json!([{"op": "add", "path": "/A", "value": "2"}]).to_string();
     let update = json!({"TypeName": THING, "Identifier": name, "PatchDocument": patch});
-    let first = insist(client, "UpdateResource", &update);
+    let first = call_with_retries(client, "UpdateResource", &update);
     if first["ProgressEvent"].is_object() {
         finish(client, &first);
     }
-    finish(client, &insist(client, "DeleteResource", &json!({"TypeName": THING, "Identifier": name})));
+    finish(client, &call_with_retries(client, "DeleteResource", &json!({"TypeName": THING, "Identifier": name})));
 }
 
-/// Runs the program with so many clients at once: what was decided, and how often each rule fired.
+/// Runs the workload on `parallel` clients. Returns the fault decisions and the count per rule.
 fn run(seed: u64, parallel: usize) -> (BTreeSet<String>, BTreeMap<String, u64>) {
     let client = client(seed);
     let next = AtomicUsize::new(0);
@@ -83,13 +84,13 @@ fn run(seed: u64, parallel: usize) -> (BTreeSet<String>, BTreeMap<String, u64>) 
                     if index >= COUNT {
                         return;
                     }
-                    live(&client, index);
+                    run_lifecycle(&client, index);
                 }
             });
         }
     });
     let mut decided = BTreeSet::new();
-    for call in client.emulator.admin().log(&WhichCalls::default()) {
+    for call in client.emulator.admin().log(&CallFilter::default()) {
         for rule in call.entry["rules"].as_array().unwrap() {
             let request = [
                 &call.entry["operation"],
@@ -108,7 +109,7 @@ fn run(seed: u64, parallel: usize) -> (BTreeSet<String>, BTreeMap<String, u64>) 
 }
 
 #[test]
-fn a_seed_repeats_exactly_whatever_runs_at_once() {
+fn seed_reproduces_faults_at_any_concurrency() {
     let (alone, fired) = run(11, 1);
     assert_eq!(run(11, 16), (alone.clone(), fired.clone()));
     assert_ne!(run(12, 16).0, alone);
@@ -116,7 +117,7 @@ fn a_seed_repeats_exactly_whatever_runs_at_once() {
 }
 
 #[test]
-fn chaos_has_its_shares() {
+fn chaos_faults_occur_at_their_configured_rates() {
     let shares: Vec<(String, f64)> =
         Profile::chaos().rules.iter().map(|rule| (rule.id.clone().unwrap(), rule.when.probability)).collect();
     let expected = [
@@ -128,7 +129,7 @@ fn chaos_has_its_shares() {
     ];
     assert_eq!(shares, expected.map(|(name, share)| (name.to_owned(), share)));
     let client = client(3);
-    (0..COUNT).for_each(|index| live(&client, index));
+    (0..COUNT).for_each(|index| run_lifecycle(&client, index));
     for rule in client.emulator.admin().rules() {
         let (mean, count) = (rule.matched as f64 * rule.rule.when.probability, rule.fired as f64);
         // Four standard deviations of a binomial distribution.

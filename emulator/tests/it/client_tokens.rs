@@ -1,4 +1,4 @@
-//! How long a client token means the same request, also over restarts.
+//! The lifetime of client tokens, including across restarts.
 
 use crate::support;
 
@@ -14,7 +14,7 @@ fn start(folder: &Path) -> Client {
         "properties": {"Id": {"type": "string", "pattern": "^id-[0-9a-f]{8}$"}, "Value": {"type": "string"}},
         "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}, "list": {}}
     });
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
     Client::start(&[schema], Options { clock, state: Some(folder.to_owned()), ..Options::default() })
 }
 
@@ -29,20 +29,20 @@ fn create(value: &str, version: Option<&str>) -> Value {
 }
 
 fn token(client: &Client, body: &Value) -> Value {
-    let answer = client.call("CreateResource", body);
-    assert_eq!(answer.status, 200, "{}", answer.text);
-    answer.json()["ProgressEvent"]["RequestToken"].clone()
+    let response = client.call("CreateResource", body);
+    assert_eq!(response.status, 200, "{}", response.text);
+    response.json()["ProgressEvent"]["RequestToken"].clone()
 }
 
 #[test]
-fn a_client_token_is_one_request_for_36_hours() {
+fn client_token_is_valid_for_36_hours() {
     let folder = tempfile::tempdir().unwrap();
     let client = start(folder.path());
     let first = token(&client, &create("one", None));
     assert_eq!(token(&client, &create("one", None)), first);
     for other in [create("two", None), create("one", Some("00000001"))] {
-        let refused = client.refused("CreateResource", &other);
-        assert!(refused.starts_with("ClientTokenConflictException"), "{refused}");
+        let rejected = client.rejected("CreateResource", &other);
+        assert!(rejected.starts_with("ClientTokenConflictException"), "{rejected}");
     }
     let hours = |hours: f64| Duration::from_secs_f64(hours * 3_600.0);
     client.emulator.admin().advance(hours(35.9));
@@ -51,17 +51,17 @@ fn a_client_token_is_one_request_for_36_hours() {
 
     let client = start(folder.path());
     assert_eq!(token(&client, &create("one", None)), first, "the window goes on after a restart");
-    assert!(client.refused("CreateResource", &create("two", None)).starts_with("ClientTokenConflictException"));
+    assert!(client.rejected("CreateResource", &create("two", None)).starts_with("ClientTokenConflictException"));
     client.emulator.admin().advance(hours(0.2));
     assert_ne!(token(&client, &create("one", None)), first, "36.1 hours later it is a new request");
     client.emulator.stop();
 
     let client = start(folder.path());
-    assert!(client.refused("CreateResource", &create("two", None)).starts_with("ClientTokenConflictException"));
+    assert!(client.rejected("CreateResource", &create("two", None)).starts_with("ClientTokenConflictException"));
 }
 
 #[test]
-fn calls_without_a_client_token_are_requests_of_their_own() {
+fn calls_without_a_client_token_are_independent() {
     let folder = tempfile::tempdir().unwrap();
     let client = start(folder.path());
     let mut body = create("one", None);

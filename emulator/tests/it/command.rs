@@ -1,4 +1,4 @@
-//! How the command starts, says that it is ready, and ends.
+//! The command line: start-up, configuration, subcommands and exit codes.
 
 #![cfg(unix)]
 
@@ -21,7 +21,7 @@ fn command() -> Command {
 }
 
 #[test]
-fn one_line_says_that_it_serves_and_sigterm_ends_it() {
+fn prints_ready_line_and_exits_on_sigterm() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("any.json"), SCHEMA).unwrap();
     let mut child =
@@ -34,34 +34,34 @@ fn one_line_says_that_it_serves_and_sigterm_ends_it() {
 }
 
 #[test]
-fn exit_codes_tell_what_was_wrong() {
+fn exit_codes_identify_the_failure() {
     let taken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = taken.local_addr().unwrap().port().to_string();
     let folder = tempfile::tempdir().unwrap();
     let schemas = folder.path().to_str().unwrap();
     check(&["--port", "none"], 2, "--port");
-    check(&["--admin", "some"], 2, "on, off or a port is wanted");
+    check(&["--admin", "some"], 2, "expected on, off or a port");
     check(&["--listen", "0.0.0.0"], 2, "(--admin-token TOKEN or --admin off)");
-    check(&["--listen", "0.0.0.0", "--admin-token", ""], 2, "the token of the pages for tests is empty");
-    check(&["--admin-token", " "], 2, "the token of the pages for tests is empty");
-    check(&["--tls-cert", "c.pem"], 2, "--tls-cert needs --tls-key too");
-    check(&["--tls-key", "k.pem"], 2, "--tls-key needs --tls-cert too");
-    check(&["--default-region", "EU WEST"], 2, "\"EU WEST\" is no region");
-    check(&["--regions", "a b"], 2, "\"a b\" is no region");
-    check(&["--throttle", "0"], 2, "a number above 0 and one from 1");
+    check(&["--listen", "0.0.0.0", "--admin-token", ""], 2, "the admin token is empty");
+    check(&["--admin-token", " "], 2, "the admin token is empty");
+    check(&["--tls-cert", "c.pem"], 2, "--tls-cert requires --tls-key");
+    check(&["--tls-key", "k.pem"], 2, "--tls-key requires --tls-cert");
+    check(&["--default-region", "EU WEST"], 2, "\"EU WEST\" is not a valid region");
+    check(&["--regions", "a b"], 2, "\"a b\" is not a valid region");
+    check(&["--throttle", "0"], 2, "a positive rate and a burst of at least 1");
     check(&["--log", "!!!bad[["], 2, "MODULE=LEVEL");
     check(&["--profile", "chaotic"], 2, "profiles are test, fast, realistic, chaos");
     check(&["--profile", "none.yaml"], 2, "none.yaml: ");
-    check(&["--default-account", "12"], 2, "twelve digits");
-    check(&["--time-scale", "-1"], 2, "a number from 0 to 1000 is wanted");
+    check(&["--default-account", "12"], 2, "12-digit account ID");
+    check(&["--time-scale", "-1"], 2, "expected a number from 0 to 1000");
     check(&["--schemas", "/no/such/folder"], 5, "--schemas /no/such/folder: ");
-    check(&["--schemas", schemas], 5, "no resource type schema in it");
-    check(&["check", "--schemas", schemas], 5, "no resource type schema in it");
+    check(&["--schemas", schemas], 5, "no resource type schema found");
+    check(&["check", "--schemas", schemas], 5, "no resource type schema found");
     let file = folder.path().join("file.yaml");
     let config = file.to_str().unwrap();
     for (text, expected) in [
-        ("tls-cert: c.pem\n", "--tls-cert needs --tls-key too"),
-        ("listen: 0.0.0.0\nadmin-token: ''\n", "the token of the pages for tests is empty"),
+        ("tls-cert: c.pem\n", "--tls-cert requires --tls-key"),
+        ("listen: 0.0.0.0\nadmin-token: ''\n", "the admin token is empty"),
         ("default-region: EU\n", "file.yaml:1:17: default-region: "),
         ("log: '[['\n", "file.yaml:1:6: log: "),
     ] {
@@ -71,21 +71,21 @@ fn exit_codes_tell_what_was_wrong() {
     std::fs::write(&file, "tls-key: /none/k.pem\n").unwrap();
     check(&["--config", config, "--tls-cert", "/none/c.pem"], 2, "/none/c.pem");
     std::fs::write(&file, "rules: [{ id: never, when: { nth: 0 }, then: twice }]\n").unwrap();
-    check(&["--profile", config], 2, "rule never: nth: a turn is counted from 1");
+    check(&["--profile", config], 2, "rule never: nth: must be at least 1");
     std::fs::remove_file(&file).unwrap();
     std::fs::write(folder.path().join("any.json"), SCHEMA).unwrap();
-    check(&["--schemas", schemas, "--port", &port], 4, "; give another --port, or 0 for a free one");
+    check(&["--schemas", schemas, "--port", &port], 4, "; choose another --port, or 0 for a free one");
     check(&["check", "--schemas", schemas], 0, "");
     check(&["--schemas", schemas, "--region-types", "/no/such/table"], 2, "--region-types /no/such/table: ");
     let checked = command().args(["check", "--schemas", schemas]).output().unwrap();
-    let said = String::from_utf8_lossy(&checked.stdout).into_owned();
-    assert!(said.starts_with("1 type, 1 of them provisionable, 0 warnings"), "{said}");
+    let message = String::from_utf8_lossy(&checked.stdout).into_owned();
+    assert!(message.starts_with("1 type, 1 of them provisionable, 0 warnings"), "{message}");
     std::fs::write(folder.path().join("other.json"), "{}").unwrap();
     check(&["check", "--schemas", schemas], 1, "");
 }
 
 #[test]
-fn flags_win_over_variables_and_these_over_the_file() {
+fn flags_override_variables_which_override_the_file() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("any.json"), SCHEMA).unwrap();
     let file = folder.path().join("emulator.yaml");
@@ -112,24 +112,24 @@ fn flags_win_over_variables_and_these_over_the_file() {
     std::fs::write(&file, "page-size: none\n").unwrap();
     check(&["--config", named], 2, "emulator.yaml:1:12: page-size: invalid value 'none'");
     std::fs::write(&file, "pages: 1\n").unwrap();
-    check(&["--config", named], 2, "emulator.yaml:1:8: pages: there is no such flag; --help names all");
+    check(&["--config", named], 2, "emulator.yaml:1:8: pages: unknown flag; see --help");
     check(&["--config", "/no/such/file"], 2, "--config /no/such/file: ");
 }
 
-/// The ready line of a command that was started.
+/// Reads the ready line.
 fn ready(child: &mut Child) -> Value {
     let mut line = String::new();
     BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
     serde_json::from_str(&line).unwrap()
 }
 
-/// Ends a command as a service manager would; it ends well.
+/// Sends SIGTERM and asserts a clean exit.
 fn stop(mut child: Child) {
     assert!(Command::new("kill").arg(child.id().to_string()).status().unwrap().success());
     assert_eq!(child.wait().unwrap().code(), Some(0));
 }
 
-/// What an emulator answers to a form.
+/// Posts a form and returns the response.
 fn post(url: &str, form: &str) -> String {
     let mut stream = TcpStream::connect(url.strip_prefix("http://").unwrap()).unwrap();
     let head = "content-type: application/x-www-form-urlencoded\r\nconnection: close";
@@ -142,7 +142,7 @@ fn post(url: &str, form: &str) -> String {
 }
 
 #[test]
-fn a_default_region_that_does_not_exist_is_told() {
+fn disabled_default_region_is_reported() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("any.json"), SCHEMA).unwrap();
     for (regions, expected) in [("eu-west-1", true), ("eu-west-1,us-east-1", false)] {
@@ -152,92 +152,98 @@ fn a_default_region_that_does_not_exist_is_told() {
         ready(&mut child);
         let mut errors = child.stderr.take().unwrap();
         stop(child);
-        let mut said = String::new();
-        errors.read_to_string(&mut said).unwrap();
-        assert_eq!(said.contains("their region us-east-1 is none of those that exist"), expected, "{said}");
+        let mut message = String::new();
+        errors.read_to_string(&mut message).unwrap();
+        assert_eq!(
+            message.contains("the default region us-east-1 is not among the enabled regions"),
+            expected,
+            "{message}"
+        );
     }
 }
 
 #[track_caller]
 fn check(arguments: &[&str], code: i32, text: &str) {
     let output = command().args(arguments).output().unwrap();
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(output.status.code(), Some(code), "{arguments:?}: {said}");
-    assert!(said.contains(text), "{arguments:?}: {said}");
+    let message = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(code), "{arguments:?}: {message}");
+    assert!(message.contains(text), "{arguments:?}: {message}");
 }
 
-/// Runs a verb against a running emulator: exit code, what it said, what it complained about.
-fn verb(emulator: &emulator::Emulator, arguments: &[&str]) -> (Option<i32>, String, String) {
+/// Runs a subcommand against an emulator. Returns the exit code, stdout and stderr.
+fn subcommand(emulator: &emulator::Emulator, arguments: &[&str]) -> (Option<i32>, String, String) {
     let output = command().env("CLOUDCONTROL_EMULATOR_URL", emulator.url()).args(arguments).output().unwrap();
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim_end().to_owned();
     (output.status.code(), text(&output.stdout), text(&output.stderr))
 }
 
 #[test]
-fn drift_is_made_on_the_command_line() {
+fn drift_subcommand_changes_resources() {
     let schema = r#"{"typeName":"A::B::C","primaryIdentifier":["/properties/N"],"createOnlyProperties":["/properties/N"],
         "properties":{"N":{"type":"string"},"Size":{"type":"integer"},"Text":{"type":"string"}},"handlers":{"create":{},"read":{},"update":{}}}"#;
     let schemas = emulator::SchemaSource::Texts(vec![schema.to_owned()]);
     let emulator = emulator::Emulator::builder().schemas(schemas).start_blocking().unwrap();
     let model = |emulator: &emulator::Emulator| {
-        emulator.admin().resources(&emulator::Which::default()).pop().map(|one| one.model)
+        emulator.admin().resources(&emulator::ResourceFilter::default()).pop().map(|one| one.model)
     };
-    let (code, said, _) = verb(&emulator, &["drift", "create", "A::B::C", "--model", r#"{"N":"a b","Size":1}"#]);
+    let (code, message, _) =
+        subcommand(&emulator, &["drift", "create", "A::B::C", "--model", r#"{"N":"a b","Size":1}"#]);
     assert_eq!(code, Some(0));
-    assert!(said.contains(r#""identifier":"a b""#), "{said}");
-    let (code, said, complaint) =
-        verb(&emulator, &["drift", "set", "A::B::C", "a b", "--set", "/Size=2", "--set", "/Text=some text"]);
-    assert_eq!(code, Some(0), "{complaint}");
-    assert_eq!(model(&emulator).unwrap(), serde_json::json!({"N": "a b", "Size": 2, "Text": "some text"}), "{said}");
-    assert_eq!(verb(&emulator, &["drift", "set", "A::B::C", "a b", "--remove", "/Text"]).0, Some(0));
-    let (code, said, _) = verb(&emulator, &["drift", "random", "--type", "A::B::C", "--count", "1", "--seed", "3"]);
-    let told: serde_json::Value = serde_json::from_str(&said).unwrap();
-    assert_eq!((code, &told["identifier"]), (Some(0), &serde_json::json!("a b")));
-    let path = told["path"].as_str().unwrap();
-    assert_eq!(model(&emulator).unwrap().pointer(path).unwrap_or(&serde_json::Value::Null), &told["after"]);
+    assert!(message.contains(r#""identifier":"a b""#), "{message}");
+    let (code, message, stderr) =
+        subcommand(&emulator, &["drift", "set", "A::B::C", "a b", "--set", "/Size=2", "--set", "/Text=some text"]);
+    assert_eq!(code, Some(0), "{stderr}");
+    assert_eq!(model(&emulator).unwrap(), serde_json::json!({"N": "a b", "Size": 2, "Text": "some text"}), "{message}");
+    assert_eq!(subcommand(&emulator, &["drift", "set", "A::B::C", "a b", "--remove", "/Text"]).0, Some(0));
+    let (code, message, _) =
+        subcommand(&emulator, &["drift", "random", "--type", "A::B::C", "--count", "1", "--seed", "3"]);
+    let reported: serde_json::Value = serde_json::from_str(&message).unwrap();
+    assert_eq!((code, &reported["identifier"]), (Some(0), &serde_json::json!("a b")));
+    let path = reported["path"].as_str().unwrap();
+    assert_eq!(model(&emulator).unwrap().pointer(path).unwrap_or(&serde_json::Value::Null), &reported["after"]);
     for (arguments, expected, text) in [
         (vec!["drift", "set", "A::B::C", "a b"], 1, "nothing to change"),
-        (vec!["drift", "remove", "A::B::C", "none"], 1, "there is no A::B::C with identifier none"),
-        (vec!["drift", "remove", "A::B::C", "a b", "--region", "mars-1"], 1, "there is no"),
-        (vec!["drift", "create", "A::B::C", "--model", "{"], 1, "--model is no JSON"),
-        (vec!["drift", "set", "A::B::C", "a b", "--set", "/Text=[{\"Key\":"], 1, "begins like JSON and is none"),
+        (vec!["drift", "remove", "A::B::C", "none"], 1, "A::B::C with identifier none not found"),
+        (vec!["drift", "remove", "A::B::C", "a b", "--region", "mars-1"], 1, "not found"),
+        (vec!["drift", "create", "A::B::C", "--model", "{"], 1, "--model is not valid JSON"),
+        (vec!["drift", "set", "A::B::C", "a b", "--set", "/Text=[{\"Key\":"], 1, "the value is not valid JSON"),
         (vec!["drift", "set", "A::B::C", "a b", "--set", "/Size=x", "--check"], 1, "expected type: Integer"),
         (vec!["drift", "set", "A::B::C", "a b", "--set", "/Size=4", "--check"], 0, ""),
         (vec!["drift", "move"], 2, "unrecognized subcommand"),
         (vec!["drift", "remove", "A::B::C", "a b"], 0, ""),
         (vec!["drift", "random", "--url", "http://127.0.0.1:1"], 1, "http://127.0.0.1:1 cannot be reached"),
     ] {
-        let (code, _, complaint) = verb(&emulator, &arguments);
-        assert_eq!(code, Some(expected), "{arguments:?}: {complaint}");
-        assert!(complaint.contains(text), "{arguments:?}: {complaint}");
+        let (code, _, stderr) = subcommand(&emulator, &arguments);
+        assert_eq!(code, Some(expected), "{arguments:?}: {stderr}");
+        assert!(stderr.contains(text), "{arguments:?}: {stderr}");
     }
     assert_eq!(model(&emulator), None);
 }
 
 #[test]
-fn verbs_reach_an_emulator_with_tls() {
+fn subcommands_connect_over_tls() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/listener");
     let (certificate, key) = (folder.join("certificate.pem"), folder.join("key.pem"));
     let schemas = emulator::SchemaSource::Texts(vec![SCHEMA.to_owned()]);
     let tls = Some(emulator::TlsFiles { certificate: certificate.clone(), key: key.clone() });
     let options = emulator::Options { tls, ..emulator::Options::default() };
     let emulator = emulator::Emulator::builder().schemas(schemas).options(options).start_blocking().unwrap();
-    let (code, said, complaint) = verb(&emulator, &["rules", "list", "--tls-ca", certificate.to_str().unwrap()]);
-    assert_eq!((code, said.as_str()), (Some(0), ""), "{complaint}");
+    let (code, message, stderr) = subcommand(&emulator, &["rules", "list", "--tls-ca", certificate.to_str().unwrap()]);
+    assert_eq!((code, message.as_str()), (Some(0), ""), "{stderr}");
     for (arguments, text) in [
-        (vec!["rules", "list"], "give --tls-ca FILE"),
+        (vec!["rules", "list"], "pass --tls-ca FILE"),
         (vec!["rules", "list", "--tls-ca", "none.pem"], "--tls-ca none.pem: "),
-        (vec!["rules", "list", "--tls-ca", key.to_str().unwrap()], "there is no certificate in it"),
-        (vec!["rules", "list", "--url", "127.0.0.1:1"], "http://HOST:PORT or https://HOST:PORT is wanted"),
+        (vec!["rules", "list", "--tls-ca", key.to_str().unwrap()], "the file contains no certificate"),
+        (vec!["rules", "list", "--url", "127.0.0.1:1"], "expected http://HOST:PORT or https://HOST:PORT"),
     ] {
-        let (code, _, complaint) = verb(&emulator, &arguments);
+        let (code, _, stderr) = subcommand(&emulator, &arguments);
         assert_eq!(code, Some(1), "{arguments:?}");
-        assert!(complaint.contains(text), "{arguments:?}: {complaint}");
+        assert!(stderr.contains(text), "{arguments:?}: {stderr}");
     }
 }
 
 #[test]
-fn what_is_left_out_or_never_happens_is_warned_of_at_the_start() {
+fn startup_warns_about_skipped_schemas_and_unreachable_rules() {
     let folder = tempfile::tempdir().unwrap();
     let write = |name: &str, text: &str| std::fs::write(folder.path().join(name), text).unwrap();
     write("any.json", SCHEMA);
@@ -248,22 +254,26 @@ fn what_is_left_out_or_never_happens_is_warned_of_at_the_start() {
     starting.args(["--profile", folder.path().join("profile.yaml").to_str().unwrap()]);
     let mut child = starting.spawn().unwrap();
     ready(&mut child);
-    let mut said = child.stderr.take().unwrap();
+    let mut message = child.stderr.take().unwrap();
     stop(child);
     let mut text = String::new();
-    said.read_to_string(&mut text).unwrap();
-    assert_eq!(text.matches("is left out, it is no resource schema: it has no typeName").count(), 10, "{text}");
-    assert!(text.contains("2 more schema files are left out"), "{text}");
-    assert!(text.contains("rule far never fires: no type that is served is called X::*"), "{text}");
+    message.read_to_string(&mut text).unwrap();
+    assert_eq!(
+        text.matches("was skipped because it is not a resource schema: it has no typeName").count(),
+        10,
+        "{text}"
+    );
+    assert!(text.contains("2 more schema files were skipped"), "{text}");
+    assert!(text.contains("rule far never fires: no resource type matches X::*"), "{text}");
 }
 
 #[test]
-fn rules_are_made_on_the_command_line() {
+fn rules_subcommand_manages_rules() {
     let schemas = emulator::SchemaSource::Texts(vec![SCHEMA.to_owned()]);
     let options = emulator::Options { admin_token: Some("t".to_owned()), ..emulator::Options::default() };
     let emulator = emulator::Emulator::builder().schemas(schemas).options(options).start_blocking().unwrap();
-    let (code, _, complaint) = verb(&emulator, &["rules", "list"]);
-    assert_eq!((code, complaint.contains("Bearer")), (Some(1), true), "{complaint}");
+    let (code, _, stderr) = subcommand(&emulator, &["rules", "list"]);
+    assert_eq!((code, stderr.contains("Bearer")), (Some(1), true), "{stderr}");
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(file.path(), "- { id: one, then: twice }\n").unwrap();
     for (arguments, expected) in [
@@ -272,7 +282,7 @@ fn rules_are_made_on_the_command_line() {
         (vec!["rules", "remove", "one"], "{\"removed\":1}"),
         (
             vec!["rules", "add", "{ id: far, when: { type: 'X::*' }, then: twice }"],
-            "{\"ids\":[\"far\"],\"warnings\":[\"rule far never fires: no type that is served is called X::*\"]}",
+            "{\"ids\":[\"far\"],\"warnings\":[\"rule far never fires: no resource type matches X::*\"]}",
         ),
         (vec!["rules", "remove", "far"], "{\"removed\":1}"),
         (
@@ -280,9 +290,9 @@ fn rules_are_made_on_the_command_line() {
             "{\"fired\":0,\"id\":\"rule-2\",\"matched\":0,\"ofProfile\":false,\"then\":{\"throttle\":{\"message\":\"Rate exceeded\"}},\"when\":{\"operation\":\"any\"}}",
         ),
     ] {
-        let (code, said, complaint) = verb(&emulator, &[arguments.as_slice(), &["--token", "t"]].concat());
-        assert_eq!((code, said.as_str()), (Some(0), expected), "{arguments:?} {complaint}");
+        let (code, message, stderr) = subcommand(&emulator, &[arguments.as_slice(), &["--token", "t"]].concat());
+        assert_eq!((code, message.as_str()), (Some(0), expected), "{arguments:?} {stderr}");
     }
-    let (code, _, complaint) = verb(&emulator, &["rules", "add", "none.yaml", "--token", "t"]);
-    assert_eq!((code, complaint.contains("none.yaml: there is no such file")), (Some(1), true), "{complaint}");
+    let (code, _, stderr) = subcommand(&emulator, &["rules", "add", "none.yaml", "--token", "t"]);
+    assert_eq!((code, stderr.contains("none.yaml: no such file")), (Some(1), true), "{stderr}");
 }

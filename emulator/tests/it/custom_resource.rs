@@ -1,5 +1,5 @@
-//! The round trip of a custom resource: the client presigns a PUT and invokes the function, the function puts its answer
-//! there, the client waits for it and reads it.
+//! The custom resource protocol: the client presigns a PUT and invokes a function, which uploads its response for the
+//! client to read.
 
 use crate::support;
 use crate::support::sigv4;
@@ -15,13 +15,13 @@ use support::Client;
 const SIGNER: Signer =
     Signer { key: "AKIDEXAMPLE", secret: "secret", token: None, region: "eu-west-1", time: "20270115T080000Z" };
 
-/// An emulator that holds every signature against its secret.
+/// Starts an emulator that verifies signatures.
 fn start() -> Client {
     let schema = json!({
         "typeName": "AWS::S3::Bucket", "properties": {"BucketName": {"type": "string"}},
         "primaryIdentifier": ["/properties/BucketName"], "handlers": {"create": {}, "read": {}, "delete": {}}
     });
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
     let known = Credential { account: None, secret: Some("secret".to_owned()) };
     let credentials = Credentials::default().with("AKIDEXAMPLE", known);
     let options = Options { clock, credentials, ..Options::default() };
@@ -42,7 +42,7 @@ fn start() -> Client {
     client
 }
 
-fn signed(client: &Client, method: &str, path: &str, service: &str, headers: &str, body: &str) -> support::Answer {
+fn signed(client: &Client, method: &str, path: &str, service: &str, headers: &str, body: &str) -> support::Response {
     let signature = SIGNER.headers(method, path, "emulator", service, body);
     client.send(method, path, &format!("{headers}{signature}"), body)
 }
@@ -54,7 +54,7 @@ fn event(url: &str) -> Value {
     })
 }
 
-/// Invokes the function as CloudFormation does, and polls for its answer as CloudFormation would.
+/// Invokes the function and polls for its response, as CloudFormation does.
 fn round_trip(client: &Client, host: &str) -> Value {
     let path = SIGNER.presigned("PUT", "/answers/one", host, "s3", 3_600);
     let url = format!("http://{host}{path}");
@@ -64,7 +64,7 @@ fn round_trip(client: &Client, host: &str) -> Value {
     assert_eq!(invoked.status, 202, "{}", invoked.text);
     let deadline = std::time::Instant::now() + Duration::from_secs(20);
     while signed(client, "HEAD", "/answers/one", "s3", "", "").status == 404 {
-        assert!(std::time::Instant::now() < deadline, "no answer came");
+        assert!(std::time::Instant::now() < deadline, "no response");
         std::thread::yield_now();
     }
     signed(client, "GET", "/answers/one", "s3", "", "").json()
@@ -76,29 +76,29 @@ fn set(client: &Client, then: &Value) {
 }
 
 #[test]
-fn a_custom_resource_answers_by_rule() {
+fn custom_resource_responds_by_rule() {
     let client = start();
     set(&client, &json!({"cfn-response": {"status": "SUCCESS", "data": {"Arn": "made"}}}));
     let own = format!("127.0.0.1:{}", client.emulator.port());
-    let answer = round_trip(&client, &own);
-    assert_eq!((&answer["Status"], &answer["Data"]["Arn"]), (&json!("SUCCESS"), &json!("made")));
-    assert_eq!((&answer["RequestId"], &answer["LogicalResourceId"]), (&json!("request"), &json!("Thing")));
-    assert!(answer["PhysicalResourceId"].as_str().unwrap().starts_with("Thing-"));
+    let response = round_trip(&client, &own);
+    assert_eq!((&response["Status"], &response["Data"]["Arn"]), (&json!("SUCCESS"), &json!("made")));
+    assert_eq!((&response["RequestId"], &response["LogicalResourceId"]), (&json!("request"), &json!("Thing")));
+    assert!(response["PhysicalResourceId"].as_str().unwrap().starts_with("Thing-"));
 }
 
 #[test]
-fn a_url_of_the_service_itself_leads_to_the_emulator_too() {
+fn s3_response_urls_are_routed_to_the_emulator() {
     let client = start();
     set(&client, &json!({"cfn-response": {"status": "FAILED", "reason": "no room", "physical-resource-id": "p"}}));
-    let answer = round_trip(&client, "s3.eu-west-1.amazonaws.com");
+    let response = round_trip(&client, "s3.eu-west-1.amazonaws.com");
     assert_eq!(
-        (&answer["Status"], &answer["Reason"], &answer["PhysicalResourceId"]),
+        (&response["Status"], &response["Reason"], &response["PhysicalResourceId"]),
         (&json!("FAILED"), &json!("no room"), &json!("p"))
     );
 }
 
 #[test]
-fn a_custom_resource_answers_by_a_program_of_its_own() {
+fn custom_resource_responds_through_a_local_program() {
     let client = start();
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let program = listener.local_addr().unwrap();
@@ -116,9 +116,9 @@ fn a_custom_resource_answers_by_a_program_of_its_own() {
             body.len()
         );
         put.write_all(format!("{head}{body}").as_bytes()).unwrap();
-        let mut answer = String::new();
-        put.read_to_string(&mut answer).unwrap();
-        assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
+        let mut response = String::new();
+        put.read_to_string(&mut response).unwrap();
+        assert!(response.starts_with("HTTP/1.1 200"), "{response}");
         stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 4\r\n\r\nnull").unwrap();
     });
     set(&client, &json!({"forward": format!("http://{program}/")}));
@@ -128,17 +128,17 @@ fn a_custom_resource_answers_by_a_program_of_its_own() {
 }
 
 #[test]
-fn an_answer_that_nobody_signed_does_not_arrive() {
+fn unsigned_response_upload_is_rejected() {
     let client = start();
     set(&client, &json!({"cfn-response": {}}));
     let url = format!("http://127.0.0.1:{}/answers/one", client.emulator.port());
     let path = "/2015-03-31/functions/handler/invocations";
     let invoked = signed(&client, "POST", path, "lambda", "", &event(&url).to_string());
     assert!(invoked.head.contains("x-amz-function-error"), "{}", invoked.head);
-    assert!(invoked.text.contains("was answered with 403"), "{}", invoked.text);
+    assert!(invoked.text.contains("returned HTTP 403"), "{}", invoked.text);
     let elsewhere = event("https://example.com/answers/one").to_string();
-    let refused = signed(&client, "POST", path, "lambda", "", &elsewhere);
-    assert!(refused.text.contains("the emulator calls this machine only"), "{}", refused.text);
+    let rejected = signed(&client, "POST", path, "lambda", "", &elsewhere);
+    assert!(rejected.text.contains("the emulator calls only loopback addresses"), "{}", rejected.text);
     let none = signed(&client, "POST", path, "lambda", "", "{}");
     assert!(none.text.contains("no ResponseURL"), "{}", none.text);
 }

@@ -1,4 +1,4 @@
-//! The list of denials: calls that callers may not make, and handlers that lack a permission.
+//! The `deny` switch for callers and handlers.
 
 use crate::support;
 
@@ -39,22 +39,22 @@ fn failed(event: &Value) -> (&str, &str) {
 }
 
 #[test]
-fn calls_are_refused_to_callers_that_may_not_make_them() {
+fn denied_callers_are_rejected() {
     let client = client("cloudformation:CreateResource@arn:aws:iam::*:user/*,cloudformation:List*@*role/reader");
-    let refusal = client.refused("CreateResource", &create("a", Some(ROLE)));
+    let rejection = client.rejected("CreateResource", &create("a", Some(ROLE)));
     let expected = "AccessDeniedException: User: arn:aws:iam::123456789012:user/emulator is not authorized to perform: \
                     cloudformation:CreateResource with an explicit deny in an identity-based policy";
-    assert_eq!(refusal, expected, "the caller is asked about, whatever role the handler has");
-    let answer = client.call("CreateResource", &create("a", None));
-    assert_eq!(answer.json()["__type"], "com.amazon.coral.service#AccessDeniedException");
-    assert_eq!(answer.status, 400);
+    assert_eq!(rejection, expected, "the caller is asked about, whatever role the handler has");
+    let response = client.call("CreateResource", &create("a", None));
+    assert_eq!(response.json()["__type"], "com.amazon.coral.service#AccessDeniedException");
+    assert_eq!(response.status, 400);
     assert_eq!(client.call("ListResources", &json!({"TypeName": THING})).status, 200);
     assert_eq!(client.call("ListResourceRequests", &json!({})).status, 200);
 }
 
 #[test]
 fn handlers_that_lack_a_permission_fail() {
-    // The role lacks what creating needs, the caller what reading, listing and deleting need.
+    // The role cannot create; the caller cannot read, list or delete.
     let client = client(&format!(
         "things:Create@{ROLE},things:Get@*user/*,things:List@*user/*,things:Delete,things:Update@none"
     ));
@@ -63,8 +63,8 @@ fn handlers_that_lack_a_permission_fail() {
     assert_eq!(client.create(THING, &json!({"Name": "a"}))["OperationStatus"], "SUCCESS", "the caller may");
     let patch = json!([{"op": "add", "path": "/Count", "value": 1}]);
     let mut change = json!({"TypeName": THING, "Identifier": "a", "PatchDocument": patch.to_string()});
-    let refusal = client.refused("UpdateResource", &change);
-    assert!(refusal.contains("Access denied for operation 'things:Get'."), "an update reads first: {refusal}");
+    let rejection = client.rejected("UpdateResource", &change);
+    assert!(rejection.contains("Access denied for operation 'things:Get'."), "an update reads first: {rejection}");
     change["RoleArn"] = json!(ROLE);
     assert_eq!(client.finish(&client.call("UpdateResource", &change))["OperationStatus"], "SUCCESS", "the role may");
     assert_eq!(failed(&client.delete(THING, "a")), ("AccessDenied", "Access denied for operation 'things:Delete'."));
@@ -73,12 +73,12 @@ fn handlers_that_lack_a_permission_fail() {
         ("GetResource", "things:Get", json!({"TypeName": THING, "Identifier": "a"})),
         ("ListResources", "things:List", json!({"TypeName": THING})),
     ] {
-        let refusal = client.refused(operation, &body);
+        let rejection = client.rejected(operation, &body);
         let expected = format!(
             "AccessDeniedException: {THING} Handler returned status FAILED: Access denied for operation '{action}'. \
              (HandlerErrorCode: AccessDenied, RequestToken: "
         );
-        assert!(refusal.starts_with(&expected), "{refusal}");
+        assert!(rejection.starts_with(&expected), "{rejection}");
         let mut as_role = body;
         as_role["RoleArn"] = json!(ROLE);
         assert_eq!(client.call(operation, &as_role).status, 200, "the role may");

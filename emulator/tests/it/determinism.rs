@@ -1,4 +1,4 @@
-//! The same work gives the same state, whatever the order in which calls arrive; and that state can be carried elsewhere.
+//! Order-independent state, snapshots and resets.
 
 use crate::support;
 
@@ -9,7 +9,7 @@ use support::Client;
 
 const CREATES: usize = 1_000;
 
-/// How many creates have the same content.
+/// The number of identical creates.
 const EQUAL: usize = 10;
 
 fn start() -> Client {
@@ -18,20 +18,20 @@ fn start() -> Client {
         "properties": {"Id": {"type": "string", "pattern": "^id-[0-9a-f]{16}$"}, "Value": {"type": "string"}},
         "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}, "list": {}}
     });
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
-    // Enough workers for all: those that wait for one start in the order in which they came.
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
+    // Avoid queueing, which depends on arrival order.
     let switches = Switches { concurrency: CREATES, ..Switches::default() };
     Client::start(&[schema], Options { clock, profile: Profile::realistic(), switches, ..Options::default() })
 }
 
 fn create(client: &Client, number: usize) {
     let desired = json!({"Value": format!("value-{}", number / EQUAL)}).to_string();
-    let answer = client.call("CreateResource", &json!({"TypeName": "AA::BB::CC", "DesiredState": desired}));
-    assert_eq!(answer.status, 200, "{}", answer.text);
+    let response = client.call("CreateResource", &json!({"TypeName": "AA::BB::CC", "DesiredState": desired}));
+    assert_eq!(response.status, 200, "{}", response.text);
 }
 
-/// The state after the creates, made by several threads that each take every n-th one from an end of their own.
-fn made(threads: usize, is_backwards: bool) -> (Client, Value) {
+/// Runs the creates on several threads, optionally in reverse, and exports the state.
+fn created(threads: usize, is_backwards: bool) -> (Client, Value) {
     let client = start();
     std::thread::scope(|scope| {
         for thread in 0..threads {
@@ -50,15 +50,15 @@ fn made(threads: usize, is_backwards: bool) -> (Client, Value) {
 
 #[test]
 fn the_order_of_calls_does_not_matter() {
-    let (_, first) = made(1, false);
-    let (_, second) = made(8, true);
+    let (_, first) = created(1, false);
+    let (_, second) = created(8, true);
     assert_eq!(first["resources"].as_array().unwrap().len(), CREATES);
     assert_eq!(first["requests"].as_array().unwrap().len(), CREATES);
     assert!(first == second, "two runs of the same creates differ");
 }
 
 #[test]
-fn a_snapshot_carries_a_scope_elsewhere_and_reset_forgets_it() {
+fn snapshot_copies_a_scope_and_reset_clears_it() {
     let mut client = start();
     for region in ["eu-west-1", "us-east-1"] {
         client.region = region;
@@ -70,39 +70,39 @@ fn a_snapshot_carries_a_scope_elsewhere_and_reset_forgets_it() {
     assert_eq!(part["resources"].as_array().unwrap().len(), 1);
 
     let other = start();
-    let answer = other.send("PUT", "/_emu/snapshot", "", &whole.to_string());
-    assert_eq!((answer.status, answer.json()), (200, json!({"resources": 2, "requests": 2})));
+    let response = other.send("PUT", "/_emu/snapshot", "", &whole.to_string());
+    assert_eq!((response.status, response.json()), (200, json!({"resources": 2, "requests": 2})));
     assert_eq!(other.emulator.admin().export(None), whole);
     let query = "account=123456789012&region=us-east-1";
     assert_eq!(other.send("POST", &format!("/_emu/reset?{query}"), "", "").status, 200);
     assert_eq!(other.emulator.admin().export(None)["resources"].as_array().unwrap().len(), 1);
     assert_eq!(other.send("PUT", &format!("/_emu/snapshot?{query}"), "", &whole.to_string()).json()["resources"], 1);
     assert_eq!(other.emulator.admin().export(None), whole);
-    // Counters came along: the same content gives another name than the one that is there.
+    // Occurrence counts were imported too, so the same input gets a new name.
     create(&other, 0);
     other.emulator.admin().advance(Duration::from_secs(3_600));
     assert_eq!(other.emulator.admin().export(None)["resources"].as_array().unwrap().len(), 3);
 
     for (path, body, text) in [
-        ("/_emu/snapshot", "{}", "the snapshot cannot be read"),
-        ("/_emu/snapshot?region=us-east-1", "{}", "account and region go together"),
+        ("/_emu/snapshot", "{}", "invalid snapshot"),
+        ("/_emu/snapshot?region=us-east-1", "{}", "account and region must be given together"),
     ] {
-        let answer = other.send("PUT", path, "", body);
-        assert_eq!(answer.status, 400);
-        assert!(answer.text.contains(text), "{}", answer.text);
+        let response = other.send("PUT", path, "", body);
+        assert_eq!(response.status, 400);
+        assert!(response.text.contains(text), "{}", response.text);
     }
     other.emulator.admin().reset(None);
     assert_eq!(other.emulator.admin().export(None), start().emulator.admin().export(None));
 }
 
 #[test]
-fn snapshots_of_what_cannot_be_are_refused_and_change_nothing() {
+fn invalid_snapshots_are_rejected_atomically() {
     let client = start();
     create(&client, 0);
     client.emulator.admin().advance(Duration::from_secs(3_600));
     let whole = client.emulator.admin().export(None);
     let resource = |member: &'static str, value: Value| ("/resources/0/resource/", member, value);
-    let place = |member: &'static str, value: Value| ("/resources/0/place/", member, value);
+    let location = |member: &'static str, value: Value| ("/resources/0/place/", member, value);
     for ((path, member, value), text) in [
         (resource("model", json!("[".repeat(200_000))), "nested deeper than 128 levels"),
         (resource("model", json!("not json")), "not valid JSON"),
@@ -116,31 +116,32 @@ fn snapshots_of_what_cannot_be_are_refused_and_change_nothing() {
             ),
             "not valid JSON",
         ),
-        (place("account", json!("x\u{0}y")), "is no account"),
-        (place("region", json!("EU WEST")), "is no region"),
-        (place("region", json!("")), "is no region"),
-        (place("type_name", json!("Test::No::Type")), "there is no such type"),
-        (("/requests/0/scope/", "account", json!("1")), "is no account"),
-        (("/requests/0/shelf/", "type_name", json!("Test::No::Type")), "there is no such type"),
+        (location("account", json!("x\u{0}y")), "is not a valid account ID"),
+        (location("region", json!("EU WEST")), "is not a valid region"),
+        (location("region", json!("")), "is not a valid region"),
+        (location("type_name", json!("Test::No::Type")), "unknown resource type"),
+        (("/requests/0/scope/", "account", json!("1")), "is not a valid account ID"),
+        (("/requests/0/shelf/", "type_name", json!("Test::No::Type")), "unknown resource type"),
         (("/requests/0/", "shown", json!("[".repeat(1_000))), "nested deeper than 128 levels"),
     ] {
         let mut document = whole.clone();
         *document.pointer_mut(&format!("{path}{member}")).unwrap() = value;
-        check_refused(&client, &document, text, &whole);
+        check_rejected(&client, &document, text, &whole);
     }
     for list in ["resources", "requests"] {
         let mut document = whole.clone();
         let first = document[list][0].clone();
         document[list].as_array_mut().unwrap().push(first);
-        let text = if list == "resources" { "another resource has the same identifier" } else { "it is there twice" };
-        check_refused(&client, &document, text, &whole);
+        let text =
+            if list == "resources" { "another resource has the same identifier" } else { "duplicate request token" };
+        check_rejected(&client, &document, text, &whole);
     }
 }
 
 #[track_caller]
-fn check_refused(client: &Client, document: &Value, text: &str, before: &Value) {
-    let answer = client.send("PUT", "/_emu/snapshot", "", &document.to_string());
-    assert_eq!(answer.status, 400, "{text}: {}", answer.text);
-    assert!(answer.text.contains("the snapshot cannot be read: ") && answer.text.contains(text), "{}", answer.text);
+fn check_rejected(client: &Client, document: &Value, text: &str, before: &Value) {
+    let response = client.send("PUT", "/_emu/snapshot", "", &document.to_string());
+    assert_eq!(response.status, 400, "{text}: {}", response.text);
+    assert!(response.text.contains("invalid snapshot: ") && response.text.contains(text), "{}", response.text);
     assert_eq!(&client.emulator.admin().export(None), before, "{text}: nothing has changed");
 }

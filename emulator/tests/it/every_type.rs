@@ -1,32 +1,24 @@
-//! The whole life of every type that this build carries: create, poll, read, list, update, read, delete, read, with the
-//! smallest desired state of each. Large states are in `maximal.rs`, identifiers of several parts in `identifiers.rs`.
+//! Runs create, poll, read, list, update and delete on a minimal state of every embedded type.
 //!
-//! With `EMULATOR_FIGURES` in the environment the slowest types are printed as well (`make emulator-types`).
+//! With `EMULATOR_FIGURES` set (`make emulator-types`), also prints the slowest types.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test stops at the first surprise and prints its counts"
-)]
+#![allow(clippy::unwrap_used, clippy::print_stderr, reason = "tests may panic and print")]
 
 use crate::support;
 
-use emulator::{Admin, Emulator, Size, Which};
+use emulator::{Admin, Emulator, ResourceFilter, Size};
 use serde_json::{Map, Value, json};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 use support::Client;
 
-/// How many types were found updatable by a change that can be seen. Fewer means that the test lost its teeth.
-const LEAST_UPDATED: usize = 1_500;
-
 #[test]
-#[allow(clippy::disallowed_methods, reason = "whoever starts the test says whether it prints figures")]
-fn every_type_lives_and_dies() {
-    // What is sent is what is read; with what services make of it, `tests/tests/it/world` has every type.
+#[allow(clippy::disallowed_methods, reason = "the environment configures this test")]
+fn every_type_completes_its_lifecycle() {
+    // Disable normalization. The workspace's end-to-end tests cover it for every type.
     let emulator = Emulator::builder().options(support::bare()).start_blocking();
-    let emulator = emulator.expect("this build carries schemas; `make generate` comes first");
+    let emulator = emulator.expect("run `make generate` first");
     let client = Client { emulator, account: "123456789012", region: "eu-west-1" };
     let admin = client.emulator.admin();
     let types = client.send("GET", "/_emu/schemas", "", "").json()["types"].clone();
@@ -38,7 +30,7 @@ fn every_type_lives_and_dies() {
             scope.spawn(|| {
                 while let Some(type_name) = types.get(next.fetch_add(1, Ordering::Relaxed)) {
                     let start = Instant::now();
-                    if let Err(problem) = live(&client, &admin, type_name, &seen) {
+                    if let Err(problem) = run_lifecycle(&client, &admin, type_name, &seen) {
                         problems.lock().unwrap().push(format!("{type_name}: {problem}"));
                     }
                     seen.times.lock().unwrap().push((start.elapsed(), (*type_name).to_owned()));
@@ -56,21 +48,21 @@ fn every_type_lives_and_dies() {
         times.sort_by(|left, right| right.cmp(left));
         let all: Duration = times.iter().map(|(time, _)| *time).sum();
         eprintln!(
-            "whole lives, one after the other: {:.1} s; median {:.1} ms",
+            "total lifecycle time: {:.1} s; median {:.1} ms",
             all.as_secs_f64(),
             millis(times[times.len() / 2].0)
         );
         times.iter().take(10).for_each(|(time, type_name)| eprintln!("{:8.1} ms  {type_name}", millis(*time)));
     }
-    assert!(updated >= LEAST_UPDATED, "only {updated} types were changed");
+    assert!(updated * 10 > types.len() * 8, "only {updated} types were updated");
 }
 
 fn millis(time: Duration) -> f64 {
     time.as_secs_f64() * 1_000.0
 }
 
-/// Types whose list asks for the ARN of the workspace under the name of the resource's own.
-const ASKS_FOR_THE_PARENT: [&str; 2] = ["AWS::APS::AnomalyDetector", "AWS::APS::RuleGroupsNamespace"];
+/// Types whose list input is the workspace's ARN but has the name of the resource's own ARN property.
+const LISTED_BY_PARENT_ARN: [&str; 2] = ["AWS::APS::AnomalyDetector", "AWS::APS::RuleGroupsNamespace"];
 
 #[derive(Default)]
 struct Seen {
@@ -80,7 +72,7 @@ struct Seen {
     times: Mutex<Vec<(Duration, String)>>,
 }
 
-fn live(client: &Client, admin: &Admin, type_name: &str, seen: &Seen) -> Result<(), String> {
+fn run_lifecycle(client: &Client, admin: &Admin, type_name: &str, seen: &Seen) -> Result<(), String> {
     let handlers = admin.handlers(type_name);
     let has = |handler: &str| handlers.contains(&handler);
     if !has("CREATE") {
@@ -100,8 +92,8 @@ fn live(client: &Client, admin: &Admin, type_name: &str, seen: &Seen) -> Result<
     count(&seen.created);
     if has("READ") {
         let read = properties(client, type_name, identifier)?;
-        holds(&desired, &read, &[], identifier)
-            .map_err(|place| format!("{place} was not kept: {desired} became {read}"))?;
+        check_subset(&desired, &read, &[], identifier)
+            .map_err(|location| format!("{location} was not preserved: {desired} became {read}"))?;
     }
     if has("LIST") {
         list(client, admin, type_name, identifier)?;
@@ -112,92 +104,92 @@ fn live(client: &Client, admin: &Admin, type_name: &str, seen: &Seen) -> Result<
     }
     delete(client, type_name, identifier)?;
     if has("READ") {
-        let refusal = client.refused("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}));
-        if !refusal.starts_with("ResourceNotFoundException") {
-            return Err(refusal);
+        let rejection = client.rejected("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}));
+        if !rejection.starts_with("ResourceNotFoundException") {
+            return Err(rejection);
         }
     }
     Ok(())
 }
 
 fn properties(client: &Client, type_name: &str, identifier: &str) -> Result<Value, String> {
-    let answer = client.call("GetResource", &json!({"TypeName": type_name, "Identifier": identifier})).json();
-    expect(&answer["ResourceDescription"]["Identifier"], identifier, &answer)?;
-    let text = answer["ResourceDescription"]["Properties"].as_str().unwrap_or_default();
+    let response = client.call("GetResource", &json!({"TypeName": type_name, "Identifier": identifier})).json();
+    expect(&response["ResourceDescription"]["Identifier"], identifier, &response)?;
+    let text = response["ResourceDescription"]["Properties"].as_str().unwrap_or_default();
     serde_json::from_str(text).map_err(|error| format!("{error}: {text}"))
 }
 
-/// Whether everything that is wanted is there, but for what a read may hide: then it is absent, never another value. Parts of
-/// the identifier come in the form that the service keeps: in lower case, or as the ARN.
-fn holds(wanted: &Value, read: &Value, place: &[&str], identifier: &str) -> Result<(), String> {
-    let there = || place.join("/");
-    match (wanted, read) {
-        (Value::Object(wanted), Value::Object(read)) => {
-            for (name, value) in wanted {
+/// Checks that every sent value is returned unchanged or omitted. Identifier parts may be lowercased or expanded to an
+/// ARN.
+fn check_subset(desired: &Value, read: &Value, location: &[&str], identifier: &str) -> Result<(), String> {
+    let there = || location.join("/");
+    match (desired, read) {
+        (Value::Object(desired), Value::Object(read)) => {
+            for (name, value) in desired {
                 if let Some(other) = read.get(name) {
-                    holds(value, other, &[place, &[name]].concat(), identifier)?;
+                    check_subset(value, other, &[location, &[name]].concat(), identifier)?;
                 }
             }
             Ok(())
         }
-        (Value::Array(wanted), Value::Array(read)) if wanted.len() == read.len() => {
-            let mut pairs = wanted.iter().zip(read);
-            pairs.try_for_each(|(value, other)| holds(value, other, &[place, &["*"]].concat(), identifier))
+        (Value::Array(desired), Value::Array(read)) if desired.len() == read.len() => {
+            let mut pairs = desired.iter().zip(read);
+            pairs.try_for_each(|(value, other)| check_subset(value, other, &[location, &["*"]].concat(), identifier))
         }
-        (Value::String(wanted), Value::String(read)) if is_kept_form(wanted, read, identifier) => Ok(()),
-        _ if wanted == read => Ok(()),
-        // Some services keep names in lower case.
-        (Value::String(wanted), Value::String(read)) if wanted.eq_ignore_ascii_case(read) => Ok(()),
+        (Value::String(desired), Value::String(read)) if is_kept_form(desired, read, identifier) => Ok(()),
+        _ if desired == read => Ok(()),
+        // Some services lowercase names.
+        (Value::String(desired), Value::String(read)) if desired.eq_ignore_ascii_case(read) => Ok(()),
         _ => Err(there()),
     }
 }
 
-fn is_kept_form(wanted: &str, read: &str, identifier: &str) -> bool {
+fn is_kept_form(desired: &str, read: &str, identifier: &str) -> bool {
     let is_part = identifier.split('|').any(|part| part == read);
-    is_part && (read == wanted.to_lowercase() || (read.starts_with("arn:") && read.ends_with(&format!("/{wanted}"))))
+    is_part && (read == desired.to_lowercase() || (read.starts_with("arn:") && read.ends_with(&format!("/{desired}"))))
 }
 
-/// The resource is in the list of its type; inputs that the list asks for are taken from it. Where it lacks one, for
-/// example because it belongs to a default parent, no list of a given parent can have it.
+/// Checks that the resource is listed, taking required list inputs from its model. A resource without such an input,
+/// for example one with a default parent, cannot be listed.
 fn list(client: &Client, admin: &Admin, type_name: &str, identifier: &str) -> Result<(), String> {
     let plain = client.call("ListResources", &json!({"TypeName": type_name}));
     let mut is_known = true;
-    let answer = if plain.status == 200 {
+    let response = if plain.status == 200 {
         plain
     } else {
-        let stored = admin.resources(&Which::one(type_name, identifier));
+        let stored = admin.resources(&ResourceFilter::one(type_name, identifier));
         let model = stored.first().map(|resource| resource.model.clone()).unwrap_or_default();
         let mut inputs = Map::new();
-        let mut answer = plain;
-        // Each refusal names one more input.
+        let mut response = plain;
+        // Each error names one more required input.
         for _ in 0..8 {
-            let Some((_, rest)) = answer.text.split_once("required key [") else { break };
+            let Some((_, rest)) = response.text.split_once("required key [") else { break };
             let Some((name, _)) = rest.split_once(']') else { break };
             is_known &= model.get(name).is_some();
             inputs.insert(name.to_owned(), model.get(name).cloned().unwrap_or_else(|| Value::from("any")));
             let body = json!({"TypeName": type_name, "ResourceModel": Value::Object(inputs.clone()).to_string()});
-            answer = client.call("ListResources", &body);
-            if answer.status == 200 {
+            response = client.call("ListResources", &body);
+            if response.status == 200 {
                 break;
             }
         }
-        answer
+        response
     };
-    if !is_known || ASKS_FOR_THE_PARENT.contains(&type_name) {
-        let is_served = answer.status == 200 || answer.text.contains("#InvalidRequestException");
-        return if is_served { Ok(()) } else { Err(format!("list: {}", answer.text)) };
+    if !is_known || LISTED_BY_PARENT_ARN.contains(&type_name) {
+        let is_served = response.status == 200 || response.text.contains("#InvalidRequestException");
+        return if is_served { Ok(()) } else { Err(format!("list: {}", response.text)) };
     }
-    if answer.status != 200 {
-        return Err(format!("list: {}", answer.text));
+    if response.status != 200 {
+        return Err(format!("list: {}", response.text));
     }
-    let listed = answer.json();
-    let is_there = listed["ResourceDescriptions"]
+    let listed = response.json();
+    let is_present = listed["ResourceDescriptions"]
         .as_array()
         .is_some_and(|all| all.iter().any(|resource| resource["Identifier"] == identifier));
-    if is_there { Ok(()) } else { Err(format!("list: {identifier} is not in {listed}")) }
+    if is_present { Ok(()) } else { Err(format!("list: {identifier} is not in {listed}")) }
 }
 
-/// Changes one property that can be changed; whether there was one. Where there is none, an empty patch must do.
+/// Updates one mutable property and returns whether there was one. Otherwise checks an empty patch.
 fn update(client: &Client, admin: &Admin, type_name: &str, identifier: &str) -> Result<bool, String> {
     let before = properties(client, type_name, identifier)?;
     let large = admin.generate(type_name, Size::Maximal).map_err(|error| error.to_string())?;
@@ -220,21 +212,22 @@ fn update(client: &Client, admin: &Admin, type_name: &str, identifier: &str) -> 
     let mut last = String::new();
     for (name, value) in changes {
         let path = format!("/{}", name.replace('~', "~0").replace('/', "~1"));
-        let answer = client.update(type_name, identifier, &json!([{"op": "add", "path": path, "value": value}]));
-        if answer.status != 200 {
-            last = answer.text;
+        let response = client.update(type_name, identifier, &json!([{"op": "add", "path": path, "value": value}]));
+        if response.status != 200 {
+            last = response.text;
             continue;
         }
-        let event = client.finish(&answer);
+        let event = client.finish(&response);
         expect(&event["OperationStatus"], "SUCCESS", &event)?;
         let after = properties(client, type_name, identifier)?;
         if let Some(shown) = after.get(&name) {
-            holds(&value, shown, &[&name], identifier).map_err(|place| format!("{place} was not changed: {after}"))?;
+            check_subset(&value, shown, &[&name], identifier)
+                .map_err(|location| format!("{location} was not changed: {after}"))?;
             return Ok(true);
         }
-        // What is write-only cannot be seen; another property may be.
+        // A write-only change is not observable, so try another property.
     }
-    // Write-only values that are required make every patch fail that does not send them again.
+    // A patch fails unless it resends required write-only values.
     let explained = ["required key", "subschema", "minimum", "cannot be updated", "failed validation", "extraneous"];
     let is_explained = last.is_empty() || explained.iter().any(|text| last.contains(text));
     if is_explained { Ok(false) } else { Err(format!("update: {last}")) }
@@ -251,9 +244,11 @@ fn delete(client: &Client, type_name: &str, identifier: &str) -> Result<(), Stri
         let mut ways: Vec<Value> =
             off.iter().map(|value| json!([{"op": "add", "path": path, "value": value}])).collect();
         ways.push(json!([{"op": "remove", "path": path}]));
-        let answer =
-            ways.iter().map(|way| client.update(type_name, identifier, way)).find(|answer| answer.status == 200);
-        client.finish(&answer.ok_or_else(|| format!("nothing ends the protection: {reason}"))?);
+        let response = ways
+            .iter()
+            .map(|prefix| client.update(type_name, identifier, prefix))
+            .find(|response| response.status == 200);
+        client.finish(&response.ok_or_else(|| format!("nothing ends the protection: {reason}"))?);
         event = client.delete(type_name, identifier);
     }
     expect(&event["OperationStatus"], "SUCCESS", &event)

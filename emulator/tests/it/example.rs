@@ -1,24 +1,27 @@
-//! The example of `docs/emulator/admin.md`, as it stands there.
+//! Runs the Rust example in `docs/emulator/admin.md`.
 
-use emulator::{Change, Emulator, Place, Profile, Rule, Which};
+use emulator::{Change, Emulator, Profile, ResourceFilter, ResourceLocation, Rule};
 use std::error::Error;
 use std::time::Duration;
 
 #[test]
-fn the_library_injects_inspects_and_subscribes_as_its_page_says() -> Result<(), Box<dyn Error>> {
+fn documented_admin_example_works() -> Result<(), Box<dyn Error>> {
     let emulator = Emulator::builder().profile(Profile::chaos()).seed(7).start_blocking()?;
     let admin = emulator.admin();
     let mut changes = admin.subscribe();
     for rule in Rule::read("when: { operation: create, nth: 1 }\nthen: { fail: { code: NotStabilized } }")? {
         admin.add_rule(rule)?;
     }
-    let place =
-        Place { account: "123456789012".into(), region: "us-east-1".into(), type_name: "AWS::SQS::Queue".into() };
-    let queue = admin.create(&place, None)?;
-    let drifted = admin.drift(&Which::one("AWS::SQS::Queue", &queue.identifier), 3, 7);
-    let told: Vec<Change> = std::iter::from_fn(|| changes.next(Duration::ZERO)).collect();
+    let location = ResourceLocation {
+        account: "123456789012".into(),
+        region: "us-east-1".into(),
+        type_name: "AWS::SQS::Queue".into(),
+    };
+    let queue = admin.create(&location, None)?;
+    let drifted = admin.drift(&ResourceFilter::one("AWS::SQS::Queue", &queue.identifier), 3, 7);
+    let reported: Vec<Change> = std::iter::from_fn(|| changes.next(Duration::ZERO)).collect();
 
-    assert_eq!((drifted.len(), told.len()), (3, 4), "{drifted:?} {told:?}");
+    assert_eq!((drifted.len(), reported.len()), (3, 4), "{drifted:?} {reported:?}");
     let page = include_str!("../../../docs/emulator/admin.md");
     let block = page.split("```rust\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap();
     let own: Vec<&str> = include_str!("example.rs").lines().map(str::trim).collect();

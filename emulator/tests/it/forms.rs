@@ -1,4 +1,4 @@
-//! What the service makes of what it is given: transformations, defaults that nobody sent, forms of identifiers and values.
+//! Property transforms, defaults and normalization.
 
 mod realistic;
 use crate::support;
@@ -15,7 +15,7 @@ fn switched(switches: &[(&str, &str)]) -> Options {
     options
 }
 
-/// An emulator with the schemas that this build carries.
+/// Starts an emulator with the embedded schemas.
 fn start(switches: &[(&str, &str)]) -> Client {
     let emulator = Emulator::builder().options(switched(switches)).start_blocking();
     Client { emulator: emulator.unwrap(), account: "123456789012", region: "eu-west-1" }
@@ -30,7 +30,7 @@ fn created(client: &Client, type_name: &str, desired: &Value) -> (String, Value)
 }
 
 #[test]
-fn transformed_values_are_what_reads_show() {
+fn reads_return_transformed_values() {
     let client = start(&[]);
     let group = json!({
         "GroupDescription": "d",
@@ -38,7 +38,7 @@ fn transformed_values_are_what_reads_show() {
     });
     let (identifier, read) = created(&client, "AWS::EC2::SecurityGroup", &group);
     assert_eq!(read["SecurityGroupIngress"][0]["IpProtocol"], "tcp");
-    // An update that leaves the value as it is read leaves it as it is held; a new value is transformed.
+    // An update transforms only new values.
     let patch = json!([{"op": "add", "path": "/SecurityGroupIngress/-", "value": {"IpProtocol": "UDP", "FromPort": 53, "ToPort": 53, "CidrIp": "10.0.0.0/8"}}]);
     client.finish(&client.update("AWS::EC2::SecurityGroup", &identifier, &patch));
     let read = client.read("AWS::EC2::SecurityGroup", &identifier);
@@ -56,20 +56,20 @@ fn transformed_values_are_what_reads_show() {
 }
 
 #[test]
-fn identifiers_are_kept_in_their_form_and_asked_for_as_they_are() {
+fn identifiers_are_normalized_on_write_but_not_on_lookup() {
     let client = start(&[]);
     let desired = json!({"DBSubnetGroupName": "My-Group", "DBSubnetGroupDescription": "d", "SubnetIds": ["subnet-1", "subnet-2"]});
     let (identifier, read) = created(&client, "AWS::RDS::DBSubnetGroup", &desired);
     assert_eq!((identifier.as_str(), &read["DBSubnetGroupName"]), ("my-group", &json!("my-group")));
-    let refusal =
-        client.refused("GetResource", &json!({"TypeName": "AWS::RDS::DBSubnetGroup", "Identifier": "My-Group"}));
-    assert!(refusal.starts_with("ResourceNotFoundException: "), "{refusal}");
+    let rejection =
+        client.rejected("GetResource", &json!({"TypeName": "AWS::RDS::DBSubnetGroup", "Identifier": "My-Group"}));
+    assert!(rejection.starts_with("ResourceNotFoundException: "), "{rejection}");
     let event = client.create("AWS::RDS::DBSubnetGroup", &desired);
     assert_eq!((&event["ErrorCode"], &event["Identifier"]), (&json!("AlreadyExists"), &json!("my-group")));
 }
 
 #[test]
-fn values_have_their_alternative_forms_with_transformations() {
+fn transforms_switch_enables_normalization() {
     let document = json!({"Content": "{\"schemaVersion\":\"2.2\",\"mainSteps\":[]}", "Name": "Document-1", "DocumentType": "Command"});
     let volume = json!({"AvailabilityZone": "eu-west-1a", "Size": 8, "Encrypted": true, "KmsKeyId": "alias/mine"});
     let client = start(&[]);
@@ -86,19 +86,19 @@ fn values_have_their_alternative_forms_with_transformations() {
 }
 
 #[test]
-fn defaults_that_nobody_sent_are_shown() {
+fn reads_include_defaults() {
     let queue = json!({"QueueName": "q", "VisibilityTimeout": 5});
     let client = start(&[]);
     let (identifier, read) = created(&client, "AWS::SQS::Queue", &queue);
     assert_eq!((&read["VisibilityTimeout"], &read["MessageRetentionPeriod"]), (&json!(5), &json!(345_600)));
     assert_eq!(read["SqsManagedSseEnabled"], true);
-    // What is taken away comes back as the default.
+    // A removed property reverts to its default.
     let patch = json!([{"op": "remove", "path": "/VisibilityTimeout"}]);
     client.finish(&client.update("AWS::SQS::Queue", &identifier, &patch));
     assert_eq!(client.read("AWS::SQS::Queue", &identifier)["VisibilityTimeout"], 30);
     let encrypted = json!({"QueueName": "k", "KmsMasterKeyId": "alias/aws/sqs"});
     assert_eq!(created(&client, "AWS::SQS::Queue", &encrypted).1.get("SqsManagedSseEnabled"), None);
-    // One that only a sentence of the documentation states.
+    // A default that only the documentation states.
     let hook = json!({"AutoScalingGroupName": "g", "LifecycleTransition": "autoscaling:EC2_INSTANCE_LAUNCHING"});
     assert_eq!(created(&client, "AWS::AutoScaling::LifecycleHook", &hook).1["DefaultResult"], "ABANDON");
     let plain = start(&[("defaults", "schema")]);
@@ -108,9 +108,9 @@ fn defaults_that_nobody_sent_are_shown() {
     assert_eq!(created(&off, "AWS::Logs::LogGroup", &json!({"LogGroupName": "g"})).1.get("LogGroupClass"), None);
 }
 
-/// Every type for which something is known about forms: what it holds is accepted when it is sent back, and stays.
+/// Covers every type that has normalization data.
 #[test]
-fn what_is_held_is_accepted_and_stays() {
+fn normalized_models_survive_an_update_unchanged() {
     let client = start(&[("reorder", "on")]);
     let admin = client.emulator.admin();
     let types: Vec<String> =
@@ -127,20 +127,20 @@ fn what_is_held_is_accepted_and_stays() {
         }
         let desired = admin.generate(&type_name, Size::Maximal).unwrap();
         let (identifier, read) = created(&client, &type_name, &desired);
-        let answer = client.update(&type_name, &identifier, &json!([]));
-        // Write-only values that are required make a patch fail that does not send them again.
-        if answer.status != 200 {
+        let response = client.update(&type_name, &identifier, &json!([]));
+        // A patch fails unless it resends required write-only values.
+        if response.status != 200 {
             assert!(
-                ["required key", "subschema"].iter().any(|text| answer.text.contains(text)),
+                ["required key", "subschema"].iter().any(|text| response.text.contains(text)),
                 "{type_name}: {}",
-                answer.text
+                response.text
             );
             continue;
         }
-        assert_eq!(client.finish(&answer)["OperationStatus"], "SUCCESS", "{type_name}");
+        assert_eq!(client.finish(&response)["OperationStatus"], "SUCCESS", "{type_name}");
         let mut after = client.read(&type_name, &identifier);
         let mut read = read;
-        // What the service makes may move.
+        // Generated values may change.
         let schema = admin.schema(&type_name).unwrap();
         for pointer in schema["readOnlyProperties"].as_array().into_iter().flatten().filter_map(Value::as_str) {
             let name = pointer.split('/').nth(2).unwrap();
@@ -151,7 +151,7 @@ fn what_is_held_is_accepted_and_stays() {
         assert_eq!(after, read, "{type_name}");
         seen += 1;
     }
-    assert!(seen > 100, "{seen}");
+    assert!(seen * 20 > client.emulator.type_count(), "only {seen} types were tested");
 }
 
 fn known(folder: &str) -> String {

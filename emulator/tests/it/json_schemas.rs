@@ -1,4 +1,4 @@
-//! The JSON schemas for editors say what the code reads, and the data files name theirs.
+//! Checks that the committed JSON schemas are current and that data files reference them.
 
 use std::path::{Path, PathBuf};
 
@@ -7,7 +7,7 @@ fn root() -> PathBuf {
 }
 
 #[test]
-fn the_schemas_of_data_files_are_those_of_the_code() {
+fn committed_json_schemas_are_current() {
     for (name, text) in emulator::json_schemas() {
         let file = root().join("docs/emulator/schemas").join(name);
         let committed = std::fs::read_to_string(&file).unwrap_or_default();
@@ -16,7 +16,7 @@ fn the_schemas_of_data_files_are_those_of_the_code() {
 }
 
 #[test]
-fn data_files_about_forms_name_their_schema() {
+fn forms_files_reference_their_schema() {
     let folder = root().join("emulator/data/forms");
     let mut seen = 0;
     for file in std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()) {

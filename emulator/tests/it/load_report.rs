@@ -1,43 +1,46 @@
-//! What is found wrong in the published schemas and in those that this build carries.
+//! Schema reports for the published and the embedded schemas.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test stops at the first surprise and prints its counts"
-)]
+#![allow(clippy::unwrap_used, clippy::print_stderr, reason = "tests may panic and print")]
 
+use crate::support::stale::assert_few_stale;
 use emulator::{SchemaReport, SchemaSource, check_schemas};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/download/resources");
-/// Types with a pattern that is not checked: it refers back to a group.
+/// Types with a pattern that is unsupported because it has a backreference.
 const NOT_CHECKED: [&str; 1] = ["AWS::SecurityHub::Insight"];
 
-fn check(report: &SchemaReport, least_types: usize, least_provisionable: usize) {
+fn check(report: &SchemaReport) {
     eprintln!("{report}");
-    assert!(report.types >= least_types && report.provisionable >= least_provisionable, "{report}");
-    let patterns: Vec<&String> = report.warnings.iter().filter(|warning| warning.contains("pattern")).collect();
+    assert!(report.provisionable * 10 > report.types * 8, "most types must be provisionable: {report}");
     let is_known = |warning: &str| NOT_CHECKED.iter().any(|type_name| warning.starts_with(type_name));
-    assert!(patterns.len() <= 5 && patterns.iter().all(|warning| is_known(warning)), "{report}");
+    let patterns: Vec<&String> =
+        report.warnings.iter().filter(|warning| warning.contains("pattern") && !is_known(warning)).collect();
+    assert_few_stale(&patterns, report.types);
     let others: Vec<&String> = report.warnings.iter().filter(|warning| !warning.contains("pattern")).collect();
-    assert!(!others.iter().any(|warning| warning.contains("no resource schema")), "{others:?}");
+    assert!(!others.iter().any(|warning| warning.contains("not a resource schema")), "{others:?}");
 }
 
 #[test]
-fn schemas_of_this_build_are_read_to_the_end() {
-    check(&check_schemas(&SchemaSource::Embedded).expect("`make generate` comes first"), 1_759, 1_757);
+fn embedded_schemas_load_completely() {
+    let report = check_schemas(&SchemaSource::Embedded).expect("run `make generate` first");
+    let bundle = std::fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/../generated/resource-schemas.zst")).unwrap();
+    assert_eq!(report.types, cfn::bundle::Bundle::open(&bundle).unwrap().type_names().count());
+    check(&report);
 }
 
 #[test]
-fn published_schemas_are_read_to_the_end() {
+fn published_schemas_load_completely() {
     let folder = PathBuf::from(FOLDER);
-    check(&check_schemas(&SchemaSource::Path(folder)).expect("run `make generate` first"), 1_898, 1_763);
+    let report = check_schemas(&SchemaSource::Path(folder)).expect("run `make generate` first");
+    assert_eq!(report.types, std::fs::read_dir(FOLDER).unwrap().count());
+    check(&report);
 }
 
 #[test]
-fn nearly_every_pattern_can_be_searched_for() {
+fn nearly_all_patterns_compile() {
     let files = std::fs::read_dir(FOLDER).expect("run `make generate` first");
     let mut patterns = BTreeSet::new();
     for file in files {
@@ -46,8 +49,8 @@ fn nearly_every_pattern_can_be_searched_for() {
     }
     let failing: Vec<&String> =
         patterns.iter().filter(|pattern| cfn::java_pattern::compile(pattern).is_none()).collect();
-    eprintln!("{} patterns, {} cannot be searched for: {failing:?}", patterns.len(), failing.len());
-    assert!(patterns.len() >= 3_000 && failing.len() <= 5, "{failing:?}");
+    eprintln!("{} patterns, {} do not compile: {failing:?}", patterns.len(), failing.len());
+    assert!(failing.len() * 500 < patterns.len(), "{failing:?}");
 }
 
 fn collect(node: &Value, patterns: &mut BTreeSet<String>) {

@@ -1,6 +1,9 @@
 //! Integration tests of the emulator, in one binary so that they link once.
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
 
+mod admin_api;
+mod admin_endpoints;
+mod admin_errors;
 mod cancel;
 mod chaos;
 mod client_tokens;
@@ -14,10 +17,9 @@ mod every_type;
 mod example;
 mod faults;
 mod forms;
-mod handle;
 mod identifiers;
 mod json_schemas;
-mod life_cycle;
+mod lifecycle;
 mod list_inputs;
 mod listener;
 mod load_report;
@@ -25,7 +27,6 @@ mod maximal;
 mod messages;
 mod never_updatable;
 mod no_read_handler;
-mod pages;
 mod paging;
 mod patches;
 mod persistence;
@@ -34,6 +35,7 @@ mod profiles;
 mod queue;
 mod references;
 mod released_formats;
+mod released_paths;
 mod rules;
 mod schema_sources;
 mod scopes;

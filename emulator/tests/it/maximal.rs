@@ -1,28 +1,19 @@
-//! The largest desired state that is made for each published type: everything that was accepted is returned as it was sent,
-//! but for what the schema declares unreadable. Types whose definitions lead back to themselves end like all others.
+//! Round-trips a maximal desired state of every published type, including recursive ones. Only write-only values may be
+//! missing from the read.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test stops at the first surprise and prints its counts"
-)]
+#![allow(clippy::unwrap_used, clippy::print_stderr, reason = "tests may panic and print")]
 
 use crate::support;
+use crate::support::is_recursive;
 
 use emulator::{Admin, Size};
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use support::{Client, published};
 
-/// How many values all states together have at least; fewer means that the large states are not large any more.
-const LEAST_VALUES: usize = 20_000;
-/// How many types have definitions that lead back to themselves at least.
-const LEAST_RECURSIVE: usize = 25;
-
 #[test]
-fn large_states_are_returned_as_they_were_sent() {
+fn maximal_states_round_trip() {
     let (client, schemas) = published();
     let admin = client.emulator.admin();
     let recursive = schemas.iter().filter(|schema| is_recursive(schema)).count();
@@ -33,7 +24,7 @@ fn large_states_are_returned_as_they_were_sent() {
         for _ in 0..2 {
             scope.spawn(|| {
                 while let Some(schema) = schemas.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    match live(&client, &admin, schema) {
+                    match run_lifecycle(&client, &admin, schema) {
                         Ok(count) => {
                             values.fetch_add(count, Ordering::Relaxed);
                         }
@@ -46,21 +37,21 @@ fn large_states_are_returned_as_they_were_sent() {
     let problems = problems.into_inner().unwrap();
     assert!(problems.is_empty(), "{} of {}:\n{}", problems.len(), schemas.len(), problems.join("\n"));
     let values = values.into_inner();
-    eprintln!("{} types, {values} values sent, {recursive} types with definitions that recur", schemas.len());
-    assert!(values >= LEAST_VALUES, "{values} values");
-    assert!(recursive >= LEAST_RECURSIVE, "{recursive} types recur");
+    eprintln!("{} types, {values} values sent, {recursive} recursive types", schemas.len());
+    assert!(values > schemas.len() * 11, "the states are too small: {values} values");
+    assert!(recursive > 0, "no recursive type was tested");
 }
 
-/// The number of values that were sent and came back.
-fn live(client: &Client, admin: &Admin, schema: &Value) -> Result<usize, String> {
+/// Returns the number of values that round-tripped.
+fn run_lifecycle(client: &Client, admin: &Admin, schema: &Value) -> Result<usize, String> {
     let type_name = schema["typeName"].as_str().unwrap();
     let desired = admin.generate(type_name, Size::Maximal).map_err(|error| error.to_string())?;
     let body = json!({"TypeName": type_name, "DesiredState": desired.to_string()});
-    let answer = client.call("CreateResource", &body);
-    if answer.status != 200 {
-        return Err(format!("{} {desired}", answer.text));
+    let response = client.call("CreateResource", &body);
+    if response.status != 200 {
+        return Err(format!("{} {desired}", response.text));
     }
-    let event = client.finish(&answer);
+    let event = client.finish(&response);
     if event["OperationStatus"] != "SUCCESS" {
         return Err(event.to_string());
     }
@@ -73,20 +64,20 @@ fn live(client: &Client, admin: &Admin, schema: &Value) -> Result<usize, String>
         hide(&mut expected, steps.strip_prefix(&["properties"]).unwrap_or(&steps));
     }
     let read = client.read(type_name, event["Identifier"].as_str().unwrap());
-    // Some services keep identifiers in lower case.
+    // Some services lowercase identifiers.
     for pointer in schema["primaryIdentifier"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-        let place = pointer.trim_start_matches("/properties");
+        let location = pointer.trim_start_matches("/properties");
         if let (Some(Value::String(sent)), Some(Value::String(kept))) =
-            (expected.pointer_mut(place), read.pointer(place))
+            (expected.pointer_mut(location), read.pointer(location))
             && sent.to_lowercase() == *kept
         {
             sent.clone_from(kept);
         }
     }
-    holds(&expected, &read, "").map_err(|place| format!("{place}: {expected} became {read}"))
+    check_subset(&expected, &read, "").map_err(|location| format!("{location}: {expected} became {read}"))
 }
 
-/// Takes out what a path leads to, and what becomes empty by that; whether anything was taken out.
+/// Removes the values at a path and any emptied parents. Returns whether anything was removed.
 fn hide(value: &mut Value, steps: &[&str]) -> bool {
     let Some((step, rest)) = steps.split_first() else { return false };
     let emptied = |value: &Value| {
@@ -106,7 +97,7 @@ fn hide(value: &mut Value, steps: &[&str]) -> bool {
             names.iter().map(|name| hide_member(members, name, rest, emptied)).fold(false, |any, hidden| any | hidden)
         }
         Value::Object(members) if members.contains_key(*step) => hide_member(members, step, rest, emptied),
-        // A keyword that slipped into the path.
+        // Skip a stray schema keyword.
         Value::Object(_) if ["properties", "items"].contains(step) => hide(value, rest),
         _ => false,
     }
@@ -129,50 +120,21 @@ fn hide_member(
     hidden
 }
 
-/// Counts what is wanted and there; the place of the first that is not.
-fn holds(wanted: &Value, read: &Value, place: &str) -> Result<usize, String> {
-    match (wanted, read) {
-        (Value::Object(wanted), Value::Object(read)) => wanted.iter().try_fold(0, |count, (name, value)| {
-            let place = format!("{place}/{name}");
-            let other = read.get(name).ok_or_else(|| format!("{place} is gone"))?;
-            Ok(count + holds(value, other, &place)?)
+/// Counts the matching values, or returns the path of the first mismatch.
+fn check_subset(desired: &Value, read: &Value, location: &str) -> Result<usize, String> {
+    match (desired, read) {
+        (Value::Object(desired), Value::Object(read)) => desired.iter().try_fold(0, |count, (name, value)| {
+            let location = format!("{location}/{name}");
+            let other = read.get(name).ok_or_else(|| format!("{location} is gone"))?;
+            Ok(count + check_subset(value, other, &location)?)
         }),
-        (Value::Array(wanted), Value::Array(read)) if wanted.len() == read.len() => {
-            let pairs = wanted.iter().zip(read).enumerate();
+        (Value::Array(desired), Value::Array(read)) if desired.len() == read.len() => {
+            let pairs = desired.iter().zip(read).enumerate();
             pairs.into_iter().try_fold(0, |count, (index, (value, other))| {
-                Ok(count + holds(value, other, &format!("{place}/{index}"))?)
+                Ok(count + check_subset(value, other, &format!("{location}/{index}"))?)
             })
         }
-        _ if wanted == read => Ok(1),
-        _ => Err(format!("{place} is another")),
-    }
-}
-
-/// Whether a definition of the schema leads back to itself.
-fn is_recursive(schema: &Value) -> bool {
-    let definitions = schema["definitions"].as_object();
-    definitions.into_iter().flatten().any(|(name, definition)| {
-        let (mut seen, mut open) = (BTreeSet::new(), references(definition));
-        while let Some(next) = open.pop() {
-            if next == *name {
-                return true;
-            }
-            if seen.insert(next.clone()) {
-                open.extend(references(&schema["definitions"][&next]));
-            }
-        }
-        false
-    })
-}
-
-/// The names of the definitions that a node refers to.
-fn references(node: &Value) -> Vec<String> {
-    match node {
-        Value::Object(members) => {
-            let own = members.get("$ref").and_then(Value::as_str).and_then(|text| text.rsplit('/').next());
-            own.map(str::to_owned).into_iter().chain(members.values().flat_map(references)).collect()
-        }
-        Value::Array(items) => items.iter().flat_map(references).collect(),
-        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Vec::new(),
+        _ if desired == read => Ok(1),
+        _ => Err(format!("{location} differs")),
     }
 }

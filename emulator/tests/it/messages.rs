@@ -1,11 +1,11 @@
-//! The texts of refusals and failures, compared with vectors that other crates read too.
+//! Checks error messages against vectors that other crates share.
 
 use crate::support;
 
 use emulator::Options;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use support::{Answer, Client};
+use support::{Client, Response};
 
 #[derive(Deserialize)]
 struct Messages {
@@ -28,7 +28,7 @@ struct Case {
     text: String,
 }
 
-fn answer(client: &Client, type_name: &str, case: &Case) -> Answer {
+fn response(client: &Client, type_name: &str, case: &Case) -> Response {
     match case {
         Case { create: Some(desired), .. } => {
             client.call("CreateResource", &json!({"TypeName": type_name, "DesiredState": desired.to_string()}))
@@ -39,23 +39,23 @@ fn answer(client: &Client, type_name: &str, case: &Case) -> Answer {
 }
 
 #[test]
-fn texts_are_those_of_the_service() {
+fn error_messages_match_aws() {
     let messages: Messages = serde_saphyr::from_str(include_str!("../../../tests/vectors/messages.yaml")).unwrap();
     let type_name = messages.schema["typeName"].as_str().unwrap().to_owned();
     let client = Client::start(&[messages.schema, messages.bare], Options::default());
     assert_eq!(client.create(&type_name, &messages.existing)["OperationStatus"], "SUCCESS");
     assert!(messages.cases.len() >= 45);
-    let mut wrong = Vec::new();
+    let mut invalid = Vec::new();
     for case in &messages.cases {
-        let answer = answer(&client, &type_name, case);
+        let response = response(&client, &type_name, case);
         let (code, text) = match &case.error {
             Some(_) => {
-                let error = answer.json();
+                let error = response.json();
                 let code = error["__type"].as_str().unwrap_or_default().rsplit('#').next().unwrap().to_owned();
                 (code, error["Message"].as_str().unwrap_or_default().to_owned())
             }
             None => {
-                let event = client.finish(&answer);
+                let event = client.finish(&response);
                 (
                     event["ErrorCode"].as_str().unwrap_or_default().to_owned(),
                     event["StatusMessage"].as_str().unwrap_or_default().to_owned(),
@@ -71,8 +71,9 @@ fn texts_are_those_of_the_service() {
             None => *expected.1 == text,
         };
         if *expected.0 != code || !is_equal {
-            wrong.push(format!("{}\n  expected {}: {}\n  found    {code}: {text}", case.about, expected.0, expected.1));
+            invalid
+                .push(format!("{}\n  expected {}: {}\n  found    {code}: {text}", case.about, expected.0, expected.1));
         }
     }
-    assert!(wrong.is_empty(), "{} of {}:\n{}", wrong.len(), messages.cases.len(), wrong.join("\n"));
+    assert!(invalid.is_empty(), "{} of {}:\n{}", invalid.len(), messages.cases.len(), invalid.join("\n"));
 }

@@ -1,4 +1,4 @@
-//! Types that can be created and updated, but not read: an update works on what is stored.
+//! Updates of types without a read handler.
 
 use crate::support;
 
@@ -9,7 +9,7 @@ use support::Client;
 const POLICY: &str = "Test::Unread::Policy";
 
 #[test]
-fn an_update_without_a_read_handler_works_on_what_is_stored() {
+fn update_without_a_read_handler_patches_the_stored_model() {
     let schema = json!({
         "typeName": POLICY,
         "properties": {"Id": {"type": "string"}, "Document": {"type": "string"}, "Queues": {"type": "array", "items": {"type": "string"}}},
@@ -21,8 +21,8 @@ fn an_update_without_a_read_handler_works_on_what_is_stored() {
     let created = client.create(POLICY, &json!({"Id": "p", "Queues": ["a"], "Document": "old"}));
     assert_eq!(created["OperationStatus"], "SUCCESS");
     let identified = json!({"TypeName": POLICY, "Identifier": "p"});
-    let refusal = format!("UnsupportedActionException: Resource type {POLICY} does not support READ action");
-    assert_eq!(client.refused("GetResource", &identified), refusal);
+    let rejection = format!("UnsupportedActionException: Resource type {POLICY} does not support READ action");
+    assert_eq!(client.rejected("GetResource", &identified), rejection);
     let patch = json!([{"op": "test", "path": "/Queues/0", "value": "a"}, {"op": "replace", "path": "/Document", "value": "new"}]);
     assert_eq!(client.finish(&client.update(POLICY, "p", &patch))["OperationStatus"], "SUCCESS");
     let model = client.send("GET", "/_emu/resources", "", "").json()[0]["model"].clone();

@@ -1,4 +1,4 @@
-//! Lists that come in pages, and the tokens that continue them.
+//! Pagination.
 
 use crate::support;
 
@@ -10,7 +10,7 @@ use support::Client;
 const THING: &str = "Test::Page::Thing";
 
 fn client(switches: Switches) -> (Client, Clock) {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
     let schema = |name: &str| {
         json!({
             "typeName": name,
@@ -30,40 +30,43 @@ fn create_all(client: &Client, count: usize) {
 }
 
 fn page(client: &Client, body: Value) -> (usize, Value) {
-    let answer = client.call("ListResources", &body).json();
-    (answer["ResourceDescriptions"].as_array().unwrap().len(), answer["NextToken"].clone())
+    let response = client.call("ListResources", &body).json();
+    (response["ResourceDescriptions"].as_array().unwrap().len(), response["NextToken"].clone())
 }
 
 #[test]
-fn tokens_hold_for_one_list_of_one_caller_for_a_day() {
+fn page_tokens_are_bound_to_list_and_caller_and_expire() {
     let (client, clock) = client(Switches::default());
     create_all(&client, 3);
     let (count, token) = page(&client, json!({"TypeName": THING, "MaxResults": 2}));
     assert_eq!(count, 2);
     let text = token.as_str().unwrap();
     assert!(text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte)), "{text}");
-    let refused = "InvalidRequestException: NextToken is not valid for this list or has expired";
-    assert_eq!(client.refused("ListResources", &json!({"TypeName": "Test::Page::Other", "NextToken": token})), refused);
+    let rejected = "InvalidRequestException: NextToken is not valid for this list or has expired";
+    assert_eq!(
+        client.rejected("ListResources", &json!({"TypeName": "Test::Page::Other", "NextToken": token})),
+        rejected
+    );
     let filtered = json!({"TypeName": THING, "NextToken": token, "ResourceModel": "{\"Name\":\"n1\"}"});
-    assert_eq!(client.refused("ListResources", &filtered), refused);
-    assert_eq!(client.refused("ListResourceRequests", &json!({"NextToken": token})), refused);
-    assert_eq!(client.refused("ListResources", &json!({"TypeName": THING, "NextToken": "AAAA"})), refused);
+    assert_eq!(client.rejected("ListResources", &filtered), rejected);
+    assert_eq!(client.rejected("ListResourceRequests", &json!({"NextToken": token})), rejected);
+    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": "AAAA"})), rejected);
     let forged = text.replacen(&text[6..7], if &text[6..7] == "A" { "B" } else { "A" }, 1);
-    assert_eq!(client.refused("ListResources", &json!({"TypeName": THING, "NextToken": forged})), refused);
+    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": forged})), rejected);
     let elsewhere = Client { region: "us-east-1", ..client };
-    assert_eq!(elsewhere.refused("ListResources", &json!({"TypeName": THING, "NextToken": token})), refused);
+    assert_eq!(elsewhere.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), rejected);
     let other = Client { region: "eu-west-1", account: "999999999999", ..elsewhere };
-    assert_eq!(other.refused("ListResources", &json!({"TypeName": THING, "NextToken": token})), refused);
+    assert_eq!(other.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), rejected);
     let client = Client { account: "123456789012", ..other };
     clock.advance(Duration::from_secs(24 * 3600));
     assert_eq!(page(&client, json!({"TypeName": THING, "NextToken": token})), (1, Value::Null));
     clock.advance(Duration::from_millis(1));
-    assert_eq!(client.refused("ListResources", &json!({"TypeName": THING, "NextToken": token})), refused);
+    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), rejected);
 }
 
 #[test]
-fn page_sizes_are_switched() {
-    for (switches, asked, expected) in [
+fn page_size_is_configurable() {
+    for (switches, requested, expected) in [
         (Switches::default(), Value::Null, 50),
         (Switches::default(), json!(7), 7),
         (Switches { page_size: 5, ..Switches::default() }, Value::Null, 5),
@@ -71,16 +74,16 @@ fn page_sizes_are_switched() {
     ] {
         let (client, _) = client(switches);
         create_all(&client, 52);
-        assert_eq!(page(&client, json!({"TypeName": THING, "MaxResults": asked})).0, expected);
+        assert_eq!(page(&client, json!({"TypeName": THING, "MaxResults": requested})).0, expected);
     }
 }
 
 #[test]
-fn requests_come_newest_first_and_new_ones_repeat_nothing() {
+fn requests_are_listed_newest_first_without_duplicates() {
     let (client, _) = client(Switches::default());
     create_all(&client, 25);
-    let names = |answer: &Value| -> Vec<String> {
-        let events = answer["ResourceRequestStatusSummaries"].as_array().unwrap();
+    let names = |response: &Value| -> Vec<String> {
+        let events = response["ResourceRequestStatusSummaries"].as_array().unwrap();
         events.iter().map(|event| event["Identifier"].as_str().unwrap().to_owned()).collect()
     };
     let first = client.call("ListResourceRequests", &json!({})).json();

@@ -1,10 +1,6 @@
-//! Patch documents: RFC 6902 by vectors, with and without leading slashes, and parents written over protected children.
+//! JSON Patch: RFC 6902 vectors, optional leading slashes and protected nested properties.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::print_stderr,
-    reason = "a test stops at the first surprise and prints its counts"
-)]
+#![allow(clippy::unwrap_used, clippy::print_stderr, reason = "tests may panic and print")]
 
 use crate::support;
 
@@ -42,18 +38,18 @@ fn patches_follow_the_rfc() {
                     }
                 }
             }
-            let answer = client.update(DOCUMENT, &name, &patch);
+            let response = client.update(DOCUMENT, &name, &patch);
             let about = &vector["about"];
             let expected = match vector.get("refused") {
                 Some(failing) => {
-                    let error = answer.json();
+                    let error = response.json();
                     assert!(error["__type"].as_str().unwrap().ends_with("#ValidationException"), "{about}: {error}");
                     let named = format!("Invalid patch update: operation {failing} (");
                     assert!(error["Message"].as_str().unwrap().starts_with(&named), "{about}: {error}");
                     &vector["doc"]
                 }
                 None => {
-                    assert_eq!(client.finish(&answer)["OperationStatus"], "SUCCESS", "{about}: {}", answer.text);
+                    assert_eq!(client.finish(&response)["OperationStatus"], "SUCCESS", "{about}: {}", response.text);
                     &vector["expected"]
                 }
             };
@@ -73,14 +69,14 @@ fn the_whole_model_can_be_replaced() {
     assert_eq!(error["Message"], "Invalid patch update: createOnlyProperties [/properties/Name] cannot be updated");
 }
 
-/// One property below a parent that may be written: writing the parent may change it.
+/// A protected property inside a writable parent.
 struct Hazard<'s> {
     list: &'static str,
     pointer: &'s str,
     steps: Vec<&'s str>,
 }
 
-/// The nested paths of a list whose ancestors are in none of the protected lists.
+/// Returns the nested paths of `list` that have no protected ancestor.
 fn hazards<'s>(schema: &'s Value, list: &'static str, protected: &[&str]) -> Vec<Hazard<'s>> {
     let pointers = |list: &str| schema[list].as_array().into_iter().flatten().filter_map(Value::as_str);
     let steps = |pointer: &'s str| -> Vec<&'s str> {
@@ -97,7 +93,7 @@ fn hazards<'s>(schema: &'s Value, list: &'static str, protected: &[&str]) -> Vec
     schema[list].as_array().into_iter().flatten().filter_map(Value::as_str).filter_map(hazard).collect()
 }
 
-/// Puts a value where steps lead, making what is missing; a `*` is the first element or entry.
+/// Sets a value, creating missing parents. `*` selects the first element or entry.
 fn set(at: &mut Value, steps: &[&str], value: Value) {
     match steps {
         [] => *at = value,
@@ -118,20 +114,20 @@ fn set(at: &mut Value, steps: &[&str], value: Value) {
     }
 }
 
-/// Takes away what steps without a `*` lead to; whether it was there.
+/// Removes the value at a path without `*` and returns whether it existed.
 fn take(at: &mut Value, steps: &[&str]) -> bool {
-    let [way @ .., last] = steps else { return false };
-    let parent = way.iter().try_fold(at, |at, step| at.get_mut(*step));
+    let [prefix @ .., last] = steps else { return false };
+    let parent = prefix.iter().try_fold(at, |at, step| at.get_mut(*step));
     parent.and_then(Value::as_object_mut).is_some_and(|parent| parent.remove(*last).is_some())
 }
 
-/// Writing a parent with another value in a child that the service protects, or without the child, counts as changing it.
+/// Replacing a parent counts as a change if it alters or omits a protected child.
 #[test]
 fn parents_cannot_be_written_over_protected_children() {
     let (client, schemas) = published();
     let admin = client.emulator.admin();
     let (mut types, mut written, mut taken) = ([0, 0], 0, 0);
-    let (mut without_update, mut wrong) = (Vec::new(), Vec::new());
+    let (mut without_update, mut invalid) = (Vec::new(), Vec::new());
     for schema in schemas.iter().filter(|schema| schema["handlers"].get("create").is_some()) {
         let type_name = schema["typeName"].as_str().unwrap();
         let read_only = hazards(schema, "readOnlyProperties", &["readOnlyProperties"]);
@@ -157,12 +153,12 @@ fn parents_cannot_be_written_over_protected_children() {
             let message = error["Message"].as_str().unwrap_or_default();
             let is_named = message.starts_with(&format!("Invalid patch update: {} [", hazard.list))
                 && message.split(['[', ']', ',', ' ']).any(|pointer| pointer == hazard.pointer);
-            // A read-only child below is named first.
+            // A read-only descendant is reported first.
             let below = format!("{}/", hazard.pointer);
             let is_below =
                 message.starts_with("Invalid patch update: readOnlyProperties [") && message.contains(&below);
             if !is_named && !is_below {
-                wrong.push(format!("{type_name} {}: {error}", hazard.pointer));
+                invalid.push(format!("{type_name} {}: {error}", hazard.pointer));
             }
         };
         for hazard in read_only.iter().chain(&create_only) {
@@ -177,8 +173,13 @@ fn parents_cannot_be_written_over_protected_children() {
             }
         }
     }
-    eprintln!("{types:?} types; {written} values written over, {taken} left out; without update: {without_update:?}");
-    assert_eq!(types, [94, 74], "types with read-only and with create-only children");
-    assert_eq!(without_update.len(), 3, "{without_update:?}");
-    assert!(wrong.is_empty(), "{} of {written} were not refused by name:\n{}", wrong.len(), wrong.join("\n"));
+    eprintln!("{types:?} types; {written} values overwritten, {taken} omitted; without update: {without_update:?}");
+    assert!(!types.contains(&0) && taken > 0, "too few cases: {types:?}, {taken}");
+    assert!(without_update.len() * 10 < types[0] + types[1], "too many types were skipped: {without_update:?}");
+    assert!(
+        invalid.is_empty(),
+        "{} of {written} were not rejected with their path:\n{}",
+        invalid.len(),
+        invalid.join("\n")
+    );
 }

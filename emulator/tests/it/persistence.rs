@@ -1,4 +1,4 @@
-//! What a state folder brings back: everything that was answered, and requests on their way.
+//! Restarts from a state directory.
 
 use crate::support;
 
@@ -17,7 +17,7 @@ fn schema() -> Value {
 }
 
 fn start(folder: &Path, profile: Profile) -> Client {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
     let switches = Switches::default();
     let options = Options { clock, profile, switches, state: Some(folder.to_owned()), ..Options::default() };
     Client::start(&[schema()], options)
@@ -28,7 +28,7 @@ fn status(client: &Client, token: &Value) -> Value {
 }
 
 #[test]
-fn resources_requests_and_client_tokens_are_there_after_a_restart() {
+fn resources_requests_and_client_tokens_survive_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let desired = json!({"Value": "one"});
     let create = json!({"TypeName": "AA::BB::CC", "DesiredState": desired.to_string(), "ClientToken": "t1"});
@@ -48,18 +48,18 @@ fn resources_requests_and_client_tokens_are_there_after_a_restart() {
     let again = client.call("CreateResource", &create).json()["ProgressEvent"].clone();
     assert_eq!(again, event, "the same client token is the same request");
     let other = json!({"TypeName": "AA::BB::CC", "DesiredState": "{}", "ClientToken": "t1"});
-    assert!(client.refused("CreateResource", &other).starts_with("ClientTokenConflictException"));
-    let gone = client.refused("GetResource", &json!({"TypeName": "AA::BB::CC", "Identifier": gone}));
+    assert!(client.rejected("CreateResource", &other).starts_with("ClientTokenConflictException"));
+    let gone = client.rejected("GetResource", &json!({"TypeName": "AA::BB::CC", "Identifier": gone}));
     assert!(gone.starts_with("ResourceNotFoundException"), "{gone}");
     let second = client.create("AA::BB::CC", &desired);
     assert_eq!(second["OperationStatus"], "SUCCESS");
     assert_ne!(second["Identifier"], identifier.as_str(), "equal creates are counted over restarts");
     let late = second["EventTime"].as_f64().unwrap() - event["EventTime"].as_f64().unwrap();
-    assert!(late >= 3_600.0, "the clock goes on where it was: {late}");
+    assert!(late >= 3_600.0, "the clock must resume: {late}");
 }
 
 #[test]
-fn requests_on_their_way_go_on() {
+fn unfinished_requests_resume_after_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let client = start(folder.path(), Profile::realistic());
     let create = json!({"TypeName": "AA::BB::CC", "DesiredState": json!({"Value": "one"}).to_string()});
@@ -80,9 +80,9 @@ fn requests_on_their_way_go_on() {
 }
 
 #[test]
-fn a_folder_keeps_its_seed_until_another_is_asked_for() {
+fn stored_seed_applies_unless_overridden() {
     let folder = tempfile::tempdir().unwrap();
-    let made = |options: Options| {
+    let created = |options: Options| {
         let client = Client::start(&[schema()], Options { state: Some(folder.path().to_owned()), ..options });
         client.create("AA::BB::CC", &json!({"Value": "one"}))["Identifier"].as_str().unwrap().to_owned()
     };
@@ -92,7 +92,7 @@ fn a_folder_keeps_its_seed_until_another_is_asked_for() {
             (0..count).map(|_| client.create("AA::BB::CC", &json!({"Value": "one"}))["Identifier"].clone()).collect();
         ids.last().unwrap().as_str().unwrap().to_owned()
     };
-    assert_eq!(made(Options { seed: 7, is_seed_kept: false, ..Options::default() }), in_memory(7, 1));
-    assert_eq!(made(Options::default()), in_memory(7, 2), "no seed was asked for");
-    assert_eq!(made(Options { seed: 1, is_seed_kept: false, ..Options::default() }), in_memory(1, 3));
+    assert_eq!(created(Options { seed: 7, is_seed_kept: false, ..Options::default() }), in_memory(7, 1));
+    assert_eq!(created(Options::default()), in_memory(7, 2), "no seed was asked for");
+    assert_eq!(created(Options { seed: 1, is_seed_kept: false, ..Options::default() }), in_memory(1, 3));
 }

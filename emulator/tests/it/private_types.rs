@@ -25,7 +25,7 @@ fn private_types_have_one_version() {
     let list =
         |name: &str, version: &str| client.call("ListResources", &json!({"TypeName": name, "TypeVersionId": version}));
     assert_eq!((list(MINE, "00000001").status, list("AWS::Own::Thing", "00000007").status), (200, 200));
-    let other = client.refused("ListResources", &json!({"TypeName": MINE, "TypeVersionId": "00000002"}));
+    let other = client.rejected("ListResources", &json!({"TypeName": MINE, "TypeVersionId": "00000002"}));
     assert_eq!(other, "TypeNotFoundException: The type 'Mine::Own::Thing' cannot be found.");
 }
 
@@ -40,27 +40,27 @@ fn private_types_need_their_configuration() {
         "types of AWS need none"
     );
     let body = json!({"TypeName": MINE, "DesiredState": "{\"Name\":\"a\"}"});
-    let refusal =
+    let rejection =
         "InvalidRequestException: Invalid request provided: the type configuration of Mine::Own::Thing is not set";
-    assert_eq!(client.refused("CreateResource", &body), refusal);
+    assert_eq!(client.rejected("CreateResource", &body), rejection);
     let page = format!("/_emu/type-configuration/{MINE}");
-    let wrong = client.send("PUT", &page, "", "{}");
-    assert!(wrong.status == 400 && wrong.text.contains("required key [Token] not found"), "{}", wrong.text);
+    let invalid = client.send("PUT", &page, "", "{}");
+    assert!(invalid.status == 400 && invalid.text.contains("required key [Token] not found"), "{}", invalid.text);
     assert_eq!(client.send("PUT", &page, "", "{\"Token\":\"t\"}").status, 200);
     assert_eq!(client.create(MINE, &json!({"Name": "a"}))["OperationStatus"], "SUCCESS");
     assert_eq!(client.send("DELETE", &page, "", "").status, 200);
-    assert_eq!(client.refused("CreateResource", &body), refusal);
+    assert_eq!(client.rejected("CreateResource", &body), rejection);
     for (name, status) in [("AWS::Own::Thing", 400), ("No::Such::Type", 404)] {
         assert_eq!(client.send("PUT", &format!("/_emu/type-configuration/{name}"), "", "{}").status, status);
     }
 }
 
 #[test]
-fn types_that_cannot_be_provisioned_are_served_on_demand() {
+fn non_provisionable_types_can_be_enabled() {
     for (unprovisionable, expected) in [(Unprovisionable::Reject, 400), (Unprovisionable::Allow, 200)] {
         let options = Options { switches: Switches { unprovisionable, ..Switches::default() }, ..Options::default() };
         let client = Client::start(&[schema(MINE, json!({"provisioningType": "NON_PROVISIONABLE"}))], options);
-        let answer = client.call("ListResources", &json!({"TypeName": MINE}));
-        assert_eq!(answer.status, expected, "{}", answer.text);
+        let response = client.call("ListResources", &json!({"TypeName": MINE}));
+        assert_eq!(response.status, expected, "{}", response.text);
     }
 }

@@ -1,4 +1,4 @@
-//! Profiles as files: their schema, the built-in ones, and the flag that chooses one.
+//! The built-in profile files and the documented examples.
 
 use emulator::{Profile, Rule};
 use std::path::{Path, PathBuf};
@@ -20,7 +20,7 @@ fn built_in_profiles_name_their_schema_and_can_be_read_as_files() {
     }
 }
 
-/// The blocks of a language in a page.
+/// Returns the code blocks of one language in a manual page.
 fn blocks(page: &str, language: &str) -> Vec<String> {
     let text = std::fs::read_to_string(repository().join("docs/emulator").join(page)).unwrap();
     let fence = format!("```{language}\n");
@@ -28,14 +28,14 @@ fn blocks(page: &str, language: &str) -> Vec<String> {
 }
 
 #[test]
-fn examples_of_profiles_and_rules_can_be_used() {
+fn documented_profiles_and_rules_parse() {
     for text in blocks("profiles.md", "yaml") {
         let profile = Profile::parse("profiles.md", &text).unwrap();
         assert_eq!((profile.seed, profile.rules.len()), (Some(7), 1));
     }
     let rules: Vec<Rule> = blocks("faults.md", "yaml").iter().flat_map(|text| Rule::read(text).unwrap()).collect();
     assert_eq!(rules.len(), 4);
-    // Rules in calls stand between quotes.
+    // Rules in shell commands are single-quoted.
     let quoted: Vec<String> = blocks("faults.md", "sh").concat().split('\'').map(str::to_owned).collect();
     let given: Vec<&String> = quoted.iter().skip(1).step_by(2).filter(|text| text.contains("then")).collect();
     assert_eq!(given.len(), 2);

@@ -1,4 +1,4 @@
-//! Requests that wait for a worker, and the pace of those that run.
+//! Request queueing and timing.
 
 use crate::support;
 
@@ -21,7 +21,7 @@ fn schema(name: &str, minutes: Option<u64>) -> Value {
 }
 
 fn client(switches: Switches) -> (Client, Clock) {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(START as u64));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(START as u64));
     let options = Options { profile: Profile::realistic(), clock: clock.clone(), switches, ..Options::default() };
     let schemas = [schema("Quick", Some(2)), schema("Usual", None), schema("Slow", Some(180)), schema("Unnamed", None)];
     (Client::start(&schemas, options), clock)
@@ -46,31 +46,31 @@ fn requests_over_the_limit_wait_for_a_worker() {
         "each region has its own"
     );
     let client = Client { region: "eu-west-1", ..elsewhere };
-    let busy = client.refused("DeleteResource", &json!({"TypeName": "Test::Pace::Usual", "Identifier": "c"}));
-    assert!(busy.starts_with("ConcurrentOperationException"), "a waiting request holds its resource: {busy}");
+    let busy = client.rejected("DeleteResource", &json!({"TypeName": "Test::Pace::Usual", "Identifier": "c"}));
+    assert!(busy.starts_with("ConcurrentOperationException"), "a pending request locks its resource: {busy}");
 
-    // Whatever the draws are, five seconds end the first two, and ten the others.
+    // For any seed, the first two finish within five seconds and the rest within ten.
     clock.advance(Duration::from_secs(5));
-    let now: Vec<Value> = events.iter().map(|event| client.look(event)).collect();
+    let now: Vec<Value> = events.iter().map(|event| client.poll(event)).collect();
     assert_eq!([status(&now[0]), status(&now[1])], ["SUCCESS", "SUCCESS"]);
     assert!(now[2]["EventTime"].as_f64().unwrap() > START, "{}", now[2]);
     assert_ne!(status(&now[2]), "PENDING");
     clock.advance(Duration::from_secs(5));
     for event in &events {
-        assert_eq!(status(&client.look(event)), "SUCCESS");
+        assert_eq!(status(&client.poll(event)), "SUCCESS");
     }
 }
 
 #[test]
-fn the_first_status_is_switched() {
+fn first_status_is_configurable() {
     let (client, clock) = client(Switches { first_status: FirstStatus::Pending, ..Switches::default() });
     let event = client.begin("Test::Pace::Usual", &json!({"Name": "a"}));
     assert_eq!(status(&event), "PENDING");
-    assert_eq!(status(&client.look(&event)), "PENDING");
+    assert_eq!(status(&client.poll(&event)), "PENDING");
     clock.advance(Duration::from_secs(2));
-    assert_eq!(status(&client.look(&event)), "IN_PROGRESS");
+    assert_eq!(status(&client.poll(&event)), "IN_PROGRESS");
     clock.advance(Duration::from_secs(5));
-    assert_eq!(status(&client.look(&event)), "SUCCESS");
+    assert_eq!(status(&client.poll(&event)), "SUCCESS");
 
     let (client, _) = self::client(Switches { first_status: FirstStatus::Mixed, ..Switches::default() });
     let statuses: Vec<Value> = (0..20)
@@ -78,41 +78,41 @@ fn the_first_status_is_switched() {
             client.begin("Test::Pace::Usual", &json!({"Name": format!("n{number}")}))["OperationStatus"].clone()
         })
         .collect();
-    for wanted in ["PENDING", "IN_PROGRESS"] {
-        assert!(statuses.iter().any(|status| status == wanted), "{wanted} in {statuses:?}");
+    for desired in ["PENDING", "IN_PROGRESS"] {
+        assert!(statuses.iter().any(|status| status == desired), "{desired} in {statuses:?}");
     }
 }
 
 #[test]
-fn durations_and_pauses_follow_the_limit_of_the_handler() {
+fn durations_and_retry_delays_follow_the_handler_timeout() {
     let (client, clock) = client(Switches::default());
-    for (name, least, most, pause) in [("Quick", 0.2, 1.0, 1.0), ("Usual", 1.0, 5.0, 2.0), ("Slow", 10.0, 60.0, 5.0)] {
+    for (name, min, max, pause) in [("Quick", 0.2, 1.0, 1.0), ("Usual", 1.0, 5.0, 2.0), ("Slow", 10.0, 60.0, 5.0)] {
         let type_name = format!("Test::Pace::{name}");
         let start = clock.now().duration_since(SystemTime::UNIX_EPOCH).unwrap().as_secs_f64();
         let event = client.begin(&type_name, &json!({"Name": "a"}));
         let retry = event["RetryAfter"].as_f64().unwrap() - start;
         assert!(retry > 0.0 && retry <= pause + 0.001, "{name}: {retry}");
-        clock.advance(Duration::from_secs_f64(most));
-        let last = client.look(&event);
+        clock.advance(Duration::from_secs_f64(max));
+        let last = client.poll(&event);
         let took = last["EventTime"].as_f64().unwrap() - start;
-        assert!(status(&last) == "SUCCESS" && (least..=most).contains(&took), "{name}: {took} {last}");
+        assert!(status(&last) == "SUCCESS" && (min..=max).contains(&took), "{name}: {took} {last}");
         assert_eq!(last.get("RetryAfter"), None);
     }
 }
 
 #[test]
-fn names_that_the_service_makes_are_told_some_way_into_the_work() {
+fn events_reveal_generated_names_partway_through() {
     let (client, clock) = client(Switches::default());
     let named = client.begin("Test::Pace::Usual", &json!({"Name": "a"}));
     assert_eq!(named["Identifier"], "a");
     let event = client.begin("Test::Pace::Unnamed", &json!({}));
     assert_eq!(event.get("Identifier"), None);
-    assert_eq!(client.look(&event).get("Identifier"), None, "looking at it tells nothing");
+    assert_eq!(client.poll(&event).get("Identifier"), None, "looking at it tells nothing");
     let mut seen_at = None;
     let mut last = event.clone();
     for tick in 1..=500 {
         clock.advance(Duration::from_millis(10));
-        last = client.look(&event);
+        last = client.poll(&event);
         if seen_at.is_none() && last.get("Identifier").is_some() {
             seen_at = Some((tick, status(&last).to_owned()));
         }
@@ -127,7 +127,7 @@ fn names_that_the_service_makes_are_told_some_way_into_the_work() {
 }
 
 #[test]
-fn advice_to_wait_is_switched() {
+fn retry_after_is_configurable() {
     for (switch, expected) in [(RetryAfter::Off, None), (RetryAfter::Past, Some(json!(START - 1.0)))] {
         let (client, _) = client(Switches { retry_after: switch, ..Switches::default() });
         let event = client.begin("Test::Pace::Usual", &json!({"Name": "a"}));
@@ -136,7 +136,7 @@ fn advice_to_wait_is_switched() {
 }
 
 #[test]
-fn work_that_waits_to_be_looked_at_holds_no_worker() {
+fn request_awaiting_a_poll_frees_its_worker() {
     let options = Options { switches: Switches { concurrency: 1, ..Switches::default() }, ..Options::default() };
     let client = Client::start(&[schema("Usual", None)], options);
     for name in ["a", "b", "c"] {

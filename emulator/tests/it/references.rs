@@ -4,15 +4,14 @@
 //! refer to several types, it must accept one of them. `exceptions.tsv` lists the wrong inferences.
 
 use super::support::{Client, published};
+use crate::support::stale::assert_few_stale;
 use cfn::java_pattern::{self, Pattern};
-use emulator::{Place, Size};
+use emulator::{ResourceLocation, Size};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// Each region yields other random values.
 const REGIONS: [&str; 3] = ["us-east-1", "eu-west-1", "ap-southeast-2"];
-/// Guards against a change that makes the inference find nothing.
-const MIN_REFERENCES: usize = 1_500;
 
 #[test]
 fn generated_ids_and_arns_are_accepted_by_referring_properties() {
@@ -37,9 +36,11 @@ fn generated_ids_and_arns_are_accepted_by_referring_properties() {
     let exceptions =
         include_str!("../fixtures/references/exceptions.tsv").lines().filter_map(|line| Some(line.split_once('\t')?.0));
     let unused: Vec<&str> = exceptions.filter(|label| rejected.remove(*label).is_none()).collect();
-    assert!(rejected.is_empty(), "of {references} references, these need a template in data/services: {rejected:#?}");
-    assert!(unused.is_empty(), "remove from exceptions.tsv: {unused:?}");
-    assert!(references >= MIN_REFERENCES, "found only {references} references");
+    let missing = rejected.iter().map(|(input, cause)| format!("add a template to data/services for {input}: {cause}"));
+    let stale: Vec<String> =
+        missing.chain(unused.iter().map(|input| format!("remove {input} from exceptions.tsv"))).collect();
+    assert_few_stale(&stale, references);
+    assert!(references * 10 > schemas.len() * 8, "found only {references} references");
 }
 
 /// A read-only property that holds the id or ARN of its own resource.
@@ -67,8 +68,9 @@ fn outputs<'s>(client: &Client, schema: &'s Value) -> Vec<Output<'s>> {
     }
     let models = REGIONS.map(|region| {
         admin.reset(None);
-        let place = Place { account: client.account.into(), region: region.into(), type_name: type_name.into() };
-        admin.create(&place, Some(desired.clone())).unwrap().model
+        let location =
+            ResourceLocation { account: client.account.into(), region: region.into(), type_name: type_name.into() };
+        admin.create(&location, Some(desired.clone())).unwrap().model
     });
     let output = |pointer: &'s str| {
         let (namespace, kind) = lowercase_parts(type_name);

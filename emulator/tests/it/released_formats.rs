@@ -66,12 +66,12 @@ fn assert_requests_resume(client: &Client) {
     assert_eq!(client.read(WIDGET, r#"{"Name":"creating"}"#)["Size"], 1);
     assert_eq!(client.read(WIDGET, r#"{"Name":"updating"}"#)["Size"], 2);
     let deleted = serde_json::json!({"TypeName": WIDGET, "Identifier": r#"{"Name":"deleting"}"#});
-    assert!(client.refused("GetResource", &deleted).starts_with("ResourceNotFoundException"));
+    assert!(client.rejected("GetResource", &deleted).starts_with("ResourceNotFoundException"));
 }
 
 /// Starts with a stopped clock, so that stored requests, tokens and sessions never expire.
 fn start(state: Option<&Path>) -> Client {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH);
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH);
     let switches = Switches { s3_auto_bucket: true, ..Switches::default() };
     let options = Options { clock, switches, state: state.map(Path::to_owned), ..Options::default() };
     Client::start(&[read_json("schema.json")], options)

@@ -1,8 +1,8 @@
-//! When rules fire: turns, chance, time, and doing it again from a log.
+//! Fault rule selection, replay and persistence.
 
 use crate::support;
 
-use emulator::{Change, Clock, Options, Rule, WhichCalls};
+use emulator::{CallFilter, Change, Clock, Options, Rule};
 use serde_json::{Value, json};
 use std::time::{Duration, SystemTime};
 use support::Client;
@@ -20,17 +20,17 @@ fn client(options: Options) -> Client {
 }
 
 fn with_rules(text: &str) -> (Client, Clock) {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
     (client(Options { clock: clock.clone(), rules: Rule::read(text).unwrap(), ..Options::default() }), clock)
 }
 
-/// Whether a read of this name is refused by a rule; that there is nothing of the name does not count.
+/// Whether a rule rejects a read of this name. A not-found error does not count.
 fn fires(client: &Client, name: &str) -> bool {
-    client.refused("GetResource", &json!({"TypeName": THING, "Identifier": name})).starts_with("ServiceUnavailable")
+    client.rejected("GetResource", &json!({"TypeName": THING, "Identifier": name})).starts_with("ServiceUnavailable")
 }
 
 #[test]
-fn rules_fire_when_it_is_their_turn() {
+fn count_conditions_select_matches() {
     for (when, names, expected) in [
         ("{ nth: 2 }", "aaaa", [false, true, false, false]),
         ("{ every: 2 }", "aaaa", [false, true, false, true]),
@@ -55,12 +55,12 @@ fn rules_fire_when_it_is_their_turn() {
 }
 
 #[test]
-fn rules_that_cannot_be_followed_are_refused() {
+fn invalid_rules_are_rejected_by_the_emulator() {
     let client = client(Options::default());
     let rules = "[{ id: fine, then: twice }, { id: never, when: { every: 0 }, then: twice }]";
-    let answer = client.send("POST", "/_emu/rules", "", rules);
-    assert_eq!(answer.status, 400, "{}", answer.text);
-    assert!(answer.text.contains("rule never: every: a number from 1 is wanted"), "{}", answer.text);
+    let response = client.send("POST", "/_emu/rules", "", rules);
+    assert_eq!(response.status, 400, "{}", response.text);
+    assert!(response.text.contains("rule never: every: must be at least 1"), "{}", response.text);
     assert_eq!(client.send("GET", "/_emu/rules", "", "").json(), json!([]), "all or none");
     let options = Options { rules: Rule::read("then: { throttle: { rate: 0 } }").unwrap(), ..Options::default() };
     let error = emulator::Emulator::builder().options(options).start_blocking().unwrap_err();
@@ -68,7 +68,7 @@ fn rules_that_cannot_be_followed_are_refused() {
 }
 
 #[test]
-fn rules_have_their_time() {
+fn rules_apply_within_their_time_window() {
     let (client, clock) = with_rules("when: { from: 10s, until: 20s }\nthen: { error: { code: ServiceUnavailable } }");
     for (seconds, expected) in [(0, false), (9, false), (1, true), (9, true), (1, false)] {
         clock.advance(Duration::from_secs(seconds));
@@ -87,32 +87,32 @@ fn the_first_rule_that_fires_decides_a_call() {
     assert_eq!(counts, [(3, 1), (2, 2)]);
 }
 
-/// Which of some calls fire a rule of probability one half, by name.
-fn drawn(seed: u64, names: impl Iterator<Item = usize>) -> Vec<(usize, bool)> {
+/// Returns, for each name, whether a rule with probability 0.5 fires.
+fn sampled(seed: u64, names: impl Iterator<Item = usize>) -> Vec<(usize, bool)> {
     let rules =
         Rule::read("id: half\nwhen: { probability: 0.5 }\nthen: { error: { code: ServiceUnavailable } }").unwrap();
     let client = client(Options { seed, rules, ..Options::default() });
-    let mut drawn: Vec<(usize, bool)> = names.map(|name| (name, fires(&client, &name.to_string()))).collect();
-    drawn.sort_unstable();
-    drawn
+    let mut sampled: Vec<(usize, bool)> = names.map(|name| (name, fires(&client, &name.to_string()))).collect();
+    sampled.sort_unstable();
+    sampled
 }
 
 #[test]
-fn chance_depends_on_seed_and_content_and_not_on_the_order_of_calls() {
-    let forward = drawn(1, 0..64);
-    assert_eq!(drawn(1, (0..64).rev()), forward);
-    assert_ne!(drawn(2, 0..64), forward);
+fn probability_depends_on_seed_and_content_not_call_order() {
+    let forward = sampled(1, 0..64);
+    assert_eq!(sampled(1, (0..64).rev()), forward);
+    assert_ne!(sampled(2, 0..64), forward);
     let count = forward.iter().filter(|(_, fired)| *fired).count();
     assert!((16..=48).contains(&count), "{count} of 64 at one half");
-    // The same content again is drawn again.
-    let again = drawn(1, [7; 64].into_iter());
+    // Each repetition gets an independent decision.
+    let again = sampled(1, [7; 64].into_iter());
     assert!(again.iter().any(|(_, fired)| *fired) && again.iter().any(|(_, fired)| !*fired));
 }
 
-/// The decisions of a log without the names of rules, in order of content.
+/// Returns the logged decisions without rule ids, sorted.
 fn decisions(client: &Client) -> Vec<String> {
     let mut all = Vec::new();
-    for call in client.emulator.admin().log(&WhichCalls::default()) {
+    for call in client.emulator.admin().log(&CallFilter::default()) {
         for decision in call.entry["decisions"].as_array().into_iter().flatten() {
             let parts = [&call.entry["operation"], &decision["subject"], &decision["occurrence"], &decision["then"]];
             all.push(parts.map(Value::to_string).join(" "));
@@ -128,9 +128,9 @@ fn a_log_can_be_replayed() {
         for index in 0..40 {
             let body =
                 json!({"TypeName": THING, "DesiredState": json!({"Name": format!("n{}", index % 20)}).to_string()});
-            let answer = client.call("CreateResource", &body);
-            if answer.status == 200 {
-                client.finish(&answer);
+            let response = client.call("CreateResource", &body);
+            if response.status == 200 {
+                client.finish(&response);
             }
         }
     };
@@ -150,43 +150,43 @@ fn a_log_can_be_replayed() {
 }
 
 #[test]
-fn rules_are_put_in_force_and_looked_at_while_the_emulator_runs() {
+fn rules_are_managed_at_run_time() {
     let client = client(Options::default());
     let admin = client.emulator.admin();
     let mut changes = admin.subscribe();
     let rule = "{\"when\": {\"operation\": \"read\"}, \"then\": {\"error\": {\"code\": \"ServiceUnavailable\"}}}";
-    let answer = client.send("POST", "/_emu/rules", "", rule);
-    assert_eq!((answer.status, answer.json()), (201, json!({"ids": ["rule-1"]})));
+    let response = client.send("POST", "/_emu/rules", "", rule);
+    assert_eq!((response.status, response.json()), (201, json!({"ids": ["rule-1"]})));
     assert!(fires(&client, "a"));
-    let told: Vec<Change> = std::iter::from_fn(|| changes.next(Duration::ZERO)).collect();
-    let about = told.iter().find_map(|change| match change {
+    let reported: Vec<Change> = std::iter::from_fn(|| changes.next(Duration::ZERO)).collect();
+    let about = reported.iter().find_map(|change| match change {
         Change::Rule { id, subject } => Some((id.to_string(), subject.clone())),
         _ => None,
     });
     assert_eq!(about, Some(("rule-1".to_owned(), format!("GetResource {THING} a"))));
-    // A list, as YAML, in the form of profiles.
-    let answer = client.send("POST", "/_emu/rules", "", "- { id: x, then: twice }\n- { id: y, then: sparse }\n");
-    assert_eq!(answer.json(), json!({"ids": ["x", "y"]}));
+    // A YAML list in profile syntax.
+    let response = client.send("POST", "/_emu/rules", "", "- { id: x, then: twice }\n- { id: y, then: sparse }\n");
+    assert_eq!(response.json(), json!({"ids": ["x", "y"]}));
     let shown = client.send("GET", "/_emu/rules", "", "").json();
     let expected = json!({"id": "rule-1", "when": {"operation": "read"}, "then": {"error": {"code": "ServiceUnavailable"}}, "ofProfile": false, "matched": 1, "fired": 1});
     assert_eq!((&shown[0], shown.as_array().unwrap().len()), (&expected, 3));
     for (method, path, body, status, text) in [
-        ("POST", "/_emu/rules", "{\"id\": \"x\", \"then\": \"twice\"}", 409, "there is a rule x already"),
-        ("POST", "/_emu/rules", "{\"then\": \"explode\"}", 400, "rule:1:"),
-        ("POST", "/_emu/rules/replay", "{}", 400, "a list of entries"),
-        ("DELETE", "/_emu/rules/none", "", 404, "there is no rule none"),
+        ("POST", "/_emu/rules", "{\"id\": \"x\", \"then\": \"twice\"}", 409, "rule x already exists"),
+        ("POST", "/_emu/rules", "{\"then\": \"explode\"}", 400, "then: unknown variant `explode`"),
+        ("POST", "/_emu/rules/replay", "{}", 400, "an array of log entries"),
+        ("DELETE", "/_emu/rules/none", "", 404, "rule none not found"),
         ("DELETE", "/_emu/rules/x", "", 200, "1"),
         ("DELETE", "/_emu/rules", "", 200, "2"),
     ] {
-        let answer = client.send(method, path, "", body);
-        assert_eq!(answer.status, status, "{method} {path} {body}: {}", answer.text);
-        assert!(answer.text.contains(text), "{}", answer.text);
+        let response = client.send(method, path, "", body);
+        assert_eq!(response.status, status, "{method} {path} {body}: {}", response.text);
+        assert!(response.text.contains(text), "{}", response.text);
     }
     assert!(!fires(&client, "a"));
 }
 
 #[test]
-fn rules_and_their_counters_outlive_the_process() {
+fn rules_and_counters_are_persisted() {
     let folder = tempfile::tempdir().unwrap();
     let start = |rules: &str| {
         let rules = Rule::read(rules).unwrap();
@@ -213,18 +213,18 @@ fn rules_and_their_counters_outlive_the_process() {
     second.emulator.admin().reset(None);
     assert_eq!(counts(&second), [("own".to_owned(), 0, 0), ("added".to_owned(), 0, 0)]);
     drop(second);
-    // A rule that was changed begins anew; one that is gone is gone, unless it was added by hand.
+    // A changed rule restarts its counters. Rules removed from the options disappear; those from the admin API remain.
     let third = start("{ id: other, when: { nth: 3 }, then: { error: { code: ServiceUnavailable } } }");
     assert_eq!(counts(&third), [("other".to_owned(), 0, 0), ("added".to_owned(), 0, 0)]);
     assert!(!fires(&third, "a"));
     assert_eq!(third.emulator.admin().remove_rules(Some(&emulator::RuleId::new("added"))), 1);
     drop(third);
-    // A rule of a name that was used before counts from nothing.
+    // A reused id starts at zero.
     let fourth = start("{ id: added, then: { delay: { for: 0ms } } }");
     assert_eq!(counts(&fourth), [("added".to_owned(), 0, 0)]);
 }
 
-/// An emulator as a process with its state in a folder, and its address.
+/// Starts an emulator process with a state directory and returns its address.
 fn process(schemas: &std::path::Path, state: &std::path::Path) -> (std::process::Child, String) {
     use std::io::BufRead;
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_cloudcontrol-emulator"));
@@ -242,7 +242,7 @@ fn process(schemas: &std::path::Path, state: &std::path::Path) -> (std::process:
     (child, ready["url"].as_str().unwrap().strip_prefix("http://").unwrap().to_owned())
 }
 
-fn ask(address: &str, method: &str, path: &str, headers: &str, body: &str) -> (u16, Value) {
+fn check_identifier(address: &str, method: &str, path: &str, headers: &str, body: &str) -> (u16, Value) {
     use std::io::{Read, Write};
     let mut stream = std::net::TcpStream::connect(address).unwrap();
     let length = body.len();
@@ -266,9 +266,10 @@ fn counters_and_decisions_of_chaos_survive_sigkill() {
     std::fs::write(schemas.path().join("thing.json"), schema.to_string()).unwrap();
     let call = |address: &str, number: usize| {
         let body = json!({"TypeName": THING, "Identifier": format!("n{}", number % 10)}).to_string();
-        ask(address, "POST", "/", "x-amz-target: CloudApiService.GetResource\r\n", &body).1["__type"].clone()
+        check_identifier(address, "POST", "/", "x-amz-target: CloudApiService.GetResource\r\n", &body).1["__type"]
+            .clone()
     };
-    // The same calls without an end in between.
+    // The same calls without a kill.
     let undisturbed = tempfile::tempdir().unwrap();
     let (mut child, address) = process(schemas.path(), undisturbed.path());
     let expected: Vec<Value> = (0..120).map(|number| call(&address, number)).collect();
@@ -281,12 +282,12 @@ fn counters_and_decisions_of_chaos_survive_sigkill() {
     for round in 0..4 {
         let (mut child, address) = process(schemas.path(), state.path());
         met.extend((round * 30..round * 30 + 30).map(|number| call(&address, number)));
-        let rules = ask(&address, "GET", "/_emu/rules", "", "").1;
+        let rules = check_identifier(&address, "GET", "/_emu/rules", "", "").1;
         let rule = rules.as_array().unwrap().iter().find(|rule| rule["id"] == "chaos-throttle").unwrap();
         let fired = met.iter().filter(is_throttled).count() as u64;
         assert_eq!((&rule["matched"], &rule["fired"]), (&json!(met.len()), &json!(fired)));
         child.kill().unwrap();
         child.wait().unwrap();
     }
-    assert_eq!(met, expected, "what is met does not depend on how often the process ended");
+    assert_eq!(met, expected, "faults must not depend on restarts");
 }

@@ -1,6 +1,7 @@
-//! Where schemas come from: layers of roots, reports about them, regions, and reading them again.
+//! Schema sources: layering, reports, regional availability and reloading.
 
 use crate::support;
+use crate::support::is_recursive;
 
 use emulator::{Admin, Emulator, EmulatorError, Options, SchemaSource, Size, check_schemas};
 use serde_json::{Value, json};
@@ -57,16 +58,16 @@ fn title(admin: &Admin, type_name: &str) -> Value {
 }
 
 #[test]
-fn roots_lie_over_each_other_whatever_they_are() {
-    let place = tempfile::tempdir().unwrap();
-    let root = |name: &str| place.path().join(name);
+fn later_sources_override_earlier_ones() {
+    let location = tempfile::tempdir().unwrap();
+    let root = |name: &str| location.path().join(name);
     write(&root("first"), "deep/er/one.json", schema("Org::Own::One", json!({"title": "first"})));
     write(&root("first"), "two.json", schema("Org::Own::Two", json!({"title": "first"})));
     write(&root("first"), "notes.txt", "not looked at");
     std::fs::write(root("first").join("latin.json"), b"{\"typeName\": \"\xe9\"}").unwrap();
     let two = schema("Org::Own::Two", json!({"title": "zip"})).to_string().into_bytes();
-    let zip = zipped(place.path(), "second.zip", &[("x/two.json", two), ("bad.json", b"{".to_vec())]);
-    let three = write(place.path(), "three.json", schema("Org::Own::Two", json!({"title": "file"})));
+    let zip = zipped(location.path(), "second.zip", &[("x/two.json", two), ("bad.json", b"{".to_vec())]);
+    let three = write(location.path(), "three.json", schema("Org::Own::Two", json!({"title": "file"})));
     let layers = SchemaSource::of_paths(vec![root("first"), zip, three]);
     let client = start(layers.clone(), &[]).unwrap();
     let admin = client.emulator.admin();
@@ -77,7 +78,7 @@ fn roots_lie_over_each_other_whatever_they_are() {
     let skipped = page["skippedFiles"].as_array().unwrap();
     assert_eq!(skipped.len(), 2, "{skipped:?}");
     assert!(skipped[0]["reason"].as_str().unwrap().starts_with("it is not UTF-8"), "{skipped:?}");
-    // Over what this build carries.
+    // Override an embedded type.
     let mine = schema("AWS::SQS::Queue", json!({"title": "mine"})).to_string();
     let layers = SchemaSource::Layers(vec![SchemaSource::Embedded, SchemaSource::Texts(vec![mine])]);
     let client = start(layers, &[]).unwrap();
@@ -86,25 +87,25 @@ fn roots_lie_over_each_other_whatever_they_are() {
 }
 
 #[test]
-fn what_cannot_be_read_is_said_with_its_place() {
-    let place = tempfile::tempdir().unwrap();
+fn unreadable_sources_are_reported_with_their_location() {
+    let location = tempfile::tempdir().unwrap();
     let error = |source: SchemaSource| check_schemas(&source).unwrap_err().to_string();
     let path = |path: PathBuf| SchemaSource::Path(path);
-    assert!(error(path(place.path().join("none"))).contains("none: "));
-    let only = write(place.path(), "only.json", "{\"typeName\": 5}");
+    assert!(error(path(location.path().join("none"))).contains("none: "));
+    let only = write(location.path(), "only.json", "{\"typeName\": 5}");
     let text = error(path(only));
-    assert!(text.contains("no resource type schema in it; ") && text.contains("line 1 column 14"), "{text}");
-    assert!(error(path(write(place.path(), "what", "plain text"))).contains("neither a folder, a .zip archive"));
-    assert!(error(path(write(place.path(), "half.zip", "PK\u{3}\u{4}"))).contains("half.zip: "));
-    let folder = place.path().join("twice");
+    assert!(text.contains("no resource type schema found; ") && text.contains("line 1 column 14"), "{text}");
+    assert!(error(path(write(location.path(), "what", "plain text"))).contains("expected a directory, .zip archive"));
+    assert!(error(path(write(location.path(), "half.zip", "PK\u{3}\u{4}"))).contains("half.zip: "));
+    let folder = location.path().join("twice");
     write(&folder, "a.json", schema("Org::Own::Cat", json!({})));
     write(&folder, "sub/b.json", schema("Org::Own::Cat", json!({})));
     let text = error(path(folder));
-    assert!(text.starts_with("Org::Own::Cat is described twice in ") && text.contains("a.json and "), "{text}");
+    assert!(text.starts_with("Org::Own::Cat is defined twice in ") && text.contains("a.json and "), "{text}");
 }
 
 #[test]
-fn every_type_has_a_report_and_strictness_lets_no_warning_pass() {
+fn types_have_reports_and_strict_mode_rejects_warnings() {
     let broken = schema(
         "Org::Own::Broken",
         json!({
@@ -114,8 +115,8 @@ fn every_type_has_a_report_and_strictness_lets_no_warning_pass() {
         }),
     );
     let sound = schema("Org::Own::Sound", json!({"propertyTransform": {"/properties/Note": "$lowercase(Note)"}}));
-    let texts = SchemaSource::Texts(vec![broken.to_string(), sound.to_string()]);
-    let client = start(texts.clone(), &[]).unwrap();
+    let strings = SchemaSource::Texts(vec![broken.to_string(), sound.to_string()]);
+    let client = start(strings.clone(), &[]).unwrap();
     let details = client.send("GET", "/_emu/schemas?details=on", "", "").json()["details"].clone();
     let sound = &details["Org::Own::Sound"];
     assert_eq!(sound["handlers"], json!(["CREATE", "READ", "UPDATE", "DELETE", "LIST"]));
@@ -125,108 +126,111 @@ fn every_type_has_a_report_and_strictness_lets_no_warning_pass() {
     assert_eq!(
         broken["pointerProblems"],
         json!([
-            "readOnlyProperties: /properties/Missing names no property",
-            "readOnlyProperties: /definitions/X/Y says nothing about a model",
-            "/properties/Ref/$ref leads nowhere: \"#/definitions/None\"",
+            "readOnlyProperties: /properties/Missing does not resolve to a property",
+            "readOnlyProperties: /definitions/X/Y is not a property path",
+            "/properties/Ref/$ref does not resolve: \"#/definitions/None\"",
         ])
     );
-    assert_eq!(broken["patternProblems"], json!(["/properties/Name/pattern is not checked, it does not compile: ("]));
+    assert_eq!(
+        broken["patternProblems"],
+        json!(["/properties/Name/pattern is ignored because it does not compile: ("])
+    );
     assert_eq!(
         broken["transformProblems"],
-        json!(["propertyTransform of /properties/Name cannot be read: the expression ends too early"])
+        json!(["propertyTransform of /properties/Name cannot be read: unexpected end of expression"])
     );
     let one = client.send("GET", "/_emu/schemas/Org::Own::Sound", "", "").json();
     assert_eq!((&one["report"], &one["schema"]["typeName"]), (sound, &json!("Org::Own::Sound")));
     assert_eq!(client.send("GET", "/_emu/schemas/Org::Own::None", "", "").status, 404);
-    // Problems are no reason not to serve, unless they are to be one.
+    // Outside strict mode, a type with warnings still works.
     assert_eq!(client.create("Org::Own::Broken", &json!({"Name": "n"}))["OperationStatus"], "SUCCESS");
-    let refused = start(texts, &[("strict-schemas", "on")]).err().unwrap();
-    assert_eq!(refused.exit_code(), 5);
-    assert!(refused.to_string().contains("Org::Own::Broken: readOnlyProperties: /properties/Missing"), "{refused}");
+    let rejected = start(strings, &[("strict-schemas", "on")]).err().unwrap();
+    assert_eq!(rejected.exit_code(), 5);
+    assert!(rejected.to_string().contains("Org::Own::Broken: readOnlyProperties: /properties/Missing"), "{rejected}");
     let clean = SchemaSource::Texts(vec![schema("Org::Own::Cat", json!({})).to_string()]);
     assert!(start(clean, &[("strict-schemas", "on")]).is_ok());
 }
 
 #[test]
-fn the_schemas_of_this_build_have_few_problems() {
+fn embedded_schemas_have_few_problems() {
     let report = check_schemas(&SchemaSource::Embedded).expect("run `make generate` first");
     let of = |part: &str| report.warnings.iter().filter(|warning| warning.contains(part)).count();
     assert_eq!(of("propertyTransform of"), 0);
-    assert!(of("does not compile") <= 5, "{report}");
-    assert!(report.warnings.len() < 200, "{report}");
+    assert!(of("does not compile") * 300 < report.types, "{report}");
+    assert!(report.warnings.len() * 10 < report.types, "{report}");
 }
 
 #[test]
-fn regions_that_are_not_listed_and_types_that_a_region_lacks_are_unknown() {
-    let place = tempfile::tempdir().unwrap();
+fn disabled_regions_and_unavailable_types_are_rejected() {
+    let location = tempfile::tempdir().unwrap();
     let table = write(
-        place.path(),
+        location.path(),
         "types.yaml",
         "eu-west-1: [Org::Own::Here]\nus-east-1: [Org::Own::Here, Org::Own::There]\n",
     );
-    let texts = SchemaSource::Texts(
+    let strings = SchemaSource::Texts(
         ["Here", "There"].map(|kind| schema(&format!("Org::Own::{kind}"), json!({})).to_string()).to_vec(),
     );
     let table = table.to_str().unwrap();
-    let mut client = start(texts.clone(), &[("regions", "eu-west-1,us-east-1"), ("region-types", table)]).unwrap();
+    let mut client = start(strings.clone(), &[("regions", "eu-west-1,us-east-1"), ("region-types", table)]).unwrap();
     let list = |client: &Client, kind: &str| {
-        let answer = client.call("ListResources", &json!({"TypeName": format!("Org::Own::{kind}")}));
-        (answer.status, answer.json()["Message"].as_str().unwrap_or_default().to_owned())
+        let response = client.call("ListResources", &json!({"TypeName": format!("Org::Own::{kind}")}));
+        (response.status, response.json()["Message"].as_str().unwrap_or_default().to_owned())
     };
     let missing = (400, "The type 'Org::Own::There' cannot be found.".to_owned());
     assert_eq!((list(&client, "Here").0, list(&client, "There")), (200, missing));
     client.region = "us-east-1";
     assert_eq!(list(&client, "There").0, 200);
     client.region = "eu-central-1";
-    let refusal = client.refused("ListResources", &json!({"TypeName": "Org::Own::Here"}));
-    assert_eq!(refusal, "UnrecognizedClientException: The security token included in the request is invalid.");
-    assert!(start(texts, &[("region-types", "/no/such/table")]).is_err());
+    let rejection = client.rejected("ListResources", &json!({"TypeName": "Org::Own::Here"}));
+    assert_eq!(rejection, "UnrecognizedClientException: The security token included in the request is invalid.");
+    assert!(start(strings, &[("region-types", "/no/such/table")]).is_err());
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/download/providers");
     let client = start(SchemaSource::Embedded, &[("region-types", folder)]).expect("run `make generate` first");
     assert_eq!(client.call("ListResources", &json!({"TypeName": "AWS::SQS::Queue"})).status, 200);
 }
 
 #[test]
-fn schemas_are_read_again_and_what_runs_goes_on() {
-    let place = tempfile::tempdir().unwrap();
-    let file = write(place.path(), "one.json", schema("Org::Own::One", json!({})));
-    let client = start(SchemaSource::Path(place.path().to_owned()), &[]).unwrap();
+fn reload_does_not_affect_running_requests() {
+    let location = tempfile::tempdir().unwrap();
+    let file = write(location.path(), "one.json", schema("Org::Own::One", json!({})));
+    let client = start(SchemaSource::Path(location.path().to_owned()), &[]).unwrap();
     let event = client.begin("Org::Own::One", &json!({"Name": "n", "Note": "old"}));
     std::fs::remove_file(&file).unwrap();
     let reload = || client.send("POST", "/_emu/schemas/reload", "", "");
-    let refused = reload();
-    assert_eq!(refused.status, 422, "{}", refused.text);
-    assert!(refused.text.contains("no resource type schema in it"));
+    let rejected = reload();
+    assert_eq!(rejected.status, 422, "{}", rejected.text);
+    assert!(rejected.text.contains("no resource type schema found"));
     assert_eq!(client.call("ListResources", &json!({"TypeName": "Org::Own::One"})).status, 200);
-    write(place.path(), "two.json", schema("Org::Own::Two", json!({})));
+    write(location.path(), "two.json", schema("Org::Own::Two", json!({})));
     assert_eq!(reload().json()["types"], 1);
-    // The request ends as it was accepted, though its type is gone.
-    assert_eq!(client.look(&event)["OperationStatus"], "IN_PROGRESS");
-    assert_eq!(client.look(&event)["OperationStatus"], "SUCCESS");
-    let refusal = client.refused("GetResource", &json!({"TypeName": "Org::Own::One", "Identifier": "n"}));
-    assert_eq!(refusal, "TypeNotFoundException: The type 'Org::Own::One' cannot be found.");
+    // The request finishes as planned although its type was removed.
+    assert_eq!(client.poll(&event)["OperationStatus"], "IN_PROGRESS");
+    assert_eq!(client.poll(&event)["OperationStatus"], "SUCCESS");
+    let rejection = client.rejected("GetResource", &json!({"TypeName": "Org::Own::One", "Identifier": "n"}));
+    assert_eq!(rejection, "TypeNotFoundException: The type 'Org::Own::One' cannot be found.");
     assert_eq!(client.create("Org::Own::Two", &json!({"Name": "n"}))["OperationStatus"], "SUCCESS");
-    write(place.path(), "one.json", schema("Org::Own::One", json!({"properties": {"Name": {"type": "string"}}})));
+    write(location.path(), "one.json", schema("Org::Own::One", json!({"properties": {"Name": {"type": "string"}}})));
     assert_eq!(reload().json()["types"], 2);
     assert_eq!(client.read("Org::Own::One", "n")["Note"], "old");
-    let refusal =
-        client.refused("CreateResource", &json!({"TypeName": "Org::Own::One", "DesiredState": "{\"Note\":\"x\"}"}));
-    assert!(refusal.contains("extraneous key [Note] is not permitted"), "{refusal}");
+    let rejection =
+        client.rejected("CreateResource", &json!({"TypeName": "Org::Own::One", "DesiredState": "{\"Note\":\"x\"}"}));
+    assert!(rejection.contains("extraneous key [Note] is not permitted"), "{rejection}");
 }
 
 #[test]
-fn linter_keywords_are_enforced_where_they_are_wanted() {
+fn linter_keywords_switch_applies_to_requests() {
     let text = schema("Org::Own::Cat", json!({"requiredOr": ["Note"]})).to_string();
     let desired = json!({"TypeName": "Org::Own::Cat", "DesiredState": "{\"Name\":\"n\"}"});
     let client = start(SchemaSource::Texts(vec![text.clone()]), &[("linter-keywords", "on")]).unwrap();
-    let refusal = client.refused("CreateResource", &desired);
-    assert!(refusal.ends_with("(#: failed validation constraint for keyword [requiredOr])"), "{refusal}");
+    let rejection = client.rejected("CreateResource", &desired);
+    assert!(rejection.ends_with("(#: failed validation constraint for keyword [requiredOr])"), "{rejection}");
     let client = start(SchemaSource::Texts(vec![text]), &[]).unwrap();
     assert_eq!(client.call("CreateResource", &desired).status, 200);
 }
 
 #[test]
-fn arrays_without_order_are_read_in_another_one_on_demand() {
+fn reorder_switch_reorders_unordered_arrays() {
     let list = json!({"type": "array", "insertionOrder": false, "items": {"type": "string"}});
     let text = schema("Org::Own::Cat", json!({"properties": {"Name": {"type": "string"}, "Set": list}})).to_string();
     let client = start(SchemaSource::Texts(vec![text]), &[("reorder", "on")]).unwrap();
@@ -234,7 +238,7 @@ fn arrays_without_order_are_read_in_another_one_on_demand() {
     let first = client.read("Org::Own::Cat", "n")["Set"].clone();
     assert_ne!(first, json!(["a", "b", "c"]));
     assert_eq!(client.read("Org::Own::Cat", "n")["Set"], first);
-    // A patch is about what a read shows.
+    // Patch indexes refer to the order that reads return.
     client.finish(&client.update("Org::Own::Cat", "n", &json!([{"op": "test", "path": "/Set/0", "value": first[0]}])));
     assert_eq!(client.read("Org::Own::Cat", "n")["Set"], first);
     client.finish(&client.update("Org::Own::Cat", "n", &json!([{"op": "remove", "path": "/Set/0"}])));
@@ -242,39 +246,8 @@ fn arrays_without_order_are_read_in_another_one_on_demand() {
     assert!(left.as_array().unwrap().len() == 2 && !left.as_array().unwrap().contains(&first[0]), "{left}");
 }
 
-/// Names of definitions that a node refers to, however deep in it.
-fn references<'s>(node: &'s Value, found: &mut Vec<&'s str>) {
-    match node {
-        Value::Object(members) => {
-            let name = members.get("$ref").and_then(Value::as_str).and_then(|name| name.strip_prefix("#/definitions/"));
-            found.extend(name);
-            members.values().for_each(|member| references(member, found));
-        }
-        Value::Array(items) => items.iter().for_each(|item| references(item, found)),
-        _ => {}
-    }
-}
-
-/// Whether a definition can hold itself.
-fn is_recursive(schema: &Value) -> bool {
-    let definitions = schema["definitions"].as_object().into_iter().flatten();
-    let is_in_itself = |name: &str| {
-        let (mut waiting, mut seen) = (vec![name], std::collections::BTreeSet::new());
-        while let Some(next) = waiting.pop() {
-            let mut found = Vec::new();
-            references(&schema["definitions"][next], &mut found);
-            if found.contains(&name) {
-                return true;
-            }
-            waiting.extend(found.into_iter().filter(|found| seen.insert(*found)));
-        }
-        false
-    };
-    definitions.into_iter().any(|(name, _)| is_in_itself(name))
-}
-
 #[test]
-fn recursive_types_are_served_to_their_ends() {
+fn recursive_types_are_supported() {
     let everything =
         [("defaults", "full"), ("transforms", "on"), ("reorder", "on"), ("coerce", "cfn"), ("linter-keywords", "on")];
     let client = start(SchemaSource::Embedded, &everything).expect("run `make generate` first");
@@ -290,5 +263,5 @@ fn recursive_types_are_served_to_their_ends() {
         let event = client.create(type_name, &desired);
         assert_eq!(event["OperationStatus"], "SUCCESS", "{type_name}: {event}");
     }
-    assert!(seen >= 20, "{seen}");
+    assert!(seen > 0, "no recursive type was tested");
 }

@@ -24,13 +24,13 @@ fn schema(name: &str) -> String {
     .to_string()
 }
 
-/// A client that changes its place from call to call.
+/// Switches a client to another account and region.
 fn at(client: Client, (account, region): (&'static str, &'static str)) -> Client {
     Client { account, region, ..client }
 }
 
 fn client(switches: Switches) -> Client {
-    // Of the last two the data says that they are global, and that names are unique everywhere.
+    // Service data marks roles as global and bucket names as globally unique.
     let types = ["AWS::Test::Queue", "AWS::IAM::Role", "AWS::S3::Bucket"].map(schema).to_vec();
     let options = Options { switches, ..Options::default() };
     let emulator = Emulator::builder().schemas(SchemaSource::Texts(types)).options(options).start_blocking().unwrap();
@@ -45,7 +45,7 @@ fn listed(client: &Client, type_name: &str) -> usize {
 }
 
 #[test]
-fn accounts_and_regions_are_apart() {
+fn accounts_and_regions_are_isolated() {
     let mut client = client(Switches::default());
     let mut tokens: Vec<Value> = Vec::new();
     for scope in SCOPES {
@@ -62,7 +62,7 @@ fn accounts_and_regions_are_apart() {
     }
     let distinct: std::collections::BTreeSet<&str> = tokens.iter().map(|token| token.as_str().unwrap()).collect();
     assert_eq!(distinct.len(), SCOPES.len(), "a client token means one request in each place");
-    let foreign = client.refused("GetResourceRequestStatus", &json!({"RequestToken": tokens[0]}));
+    let foreign = client.rejected("GetResourceRequestStatus", &json!({"RequestToken": tokens[0]}));
     assert!(foreign.starts_with("RequestTokenNotFoundException"), "{foreign}");
     client = at(client, SCOPES[0]);
     client.delete("AWS::Test::Queue", "q");

@@ -1,4 +1,4 @@
-//! What the emulator asks of signatures, over HTTP.
+//! Signature checking over HTTP.
 
 use crate::support;
 use crate::support::sigv4;
@@ -7,14 +7,14 @@ use emulator::{Auth, Clock, Credential, Credentials, Emulator, Options, SchemaSo
 use serde_json::json;
 use sigv4::Signer;
 use std::time::{Duration, SystemTime};
-use support::{Answer, Client};
+use support::{Client, Response};
 
 const SIGNER: Signer<'static> =
     Signer { key: "AKIDEXAMPLE", secret: "secret", token: None, region: "eu-west-1", time: "20270115T080000Z" };
 const TARGET: &str = "x-amz-target: CloudApiService.ListResourceRequests\r\n";
 
 fn start(auth: Auth) -> Client {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
     let known = |account: &str| Credential { account: Some(account.to_owned()), secret: Some("secret".to_owned()) };
     let credentials =
         Credentials::default().with("AKIDEXAMPLE", known("111111111111")).with("AKIDOTHER", Credential::default());
@@ -22,23 +22,23 @@ fn start(auth: Auth) -> Client {
     Client::start(&[json!({"typeName": "A::B::C"})], Options { clock, credentials, switches, ..Options::default() })
 }
 
-/// The code of an answer of Cloud Control, and its status.
-fn code(answer: &Answer) -> String {
-    if answer.status == 200 {
+/// Returns the status and error code of a response.
+fn code(response: &Response) -> String {
+    if response.status == 200 {
         return "ok".to_owned();
     }
-    let error = answer.json();
-    format!("{} {}", answer.status, error["__type"].as_str().unwrap().rsplit('#').next().unwrap())
+    let error = response.json();
+    format!("{} {}", response.status, error["__type"].as_str().unwrap().rsplit('#').next().unwrap())
 }
 
-fn list(client: &Client, headers: &str) -> Answer {
+fn list(client: &Client, headers: &str) -> Response {
     client.send("POST", "/", &format!("{TARGET}{headers}"), "{}")
 }
 
 #[test]
-fn signatures_are_ignored_demanded_or_held_to_their_secret() {
+fn signatures_are_ignored_required_or_verified() {
     let right = SIGNER.headers("POST", "/", "emulator", "cloudcontrolapi", "{}");
-    let wrong = right.replace("Signature=", "Signature=0");
+    let invalid = right.replace("Signature=", "Signature=0");
     let half = "authorization: AWS4-HMAC-SHA256 Credential=K\r\nx-amz-date: 20270115T080000Z\r\n";
     let other = |signer: Signer<'_>| signer.headers("POST", "/", "emulator", "cloudcontrolapi", "{}");
     let late = other(Signer { time: "20270115T075459Z", ..SIGNER });
@@ -52,7 +52,7 @@ fn signatures_are_ignored_demanded_or_held_to_their_secret() {
         (half, "ok", "400 IncompleteSignature", "400 IncompleteSignature"),
         (&right, "ok", "ok", "ok"),
         (&edge, "ok", "ok", "ok"),
-        (&wrong, "ok", "ok", "403 InvalidSignatureException"),
+        (&invalid, "ok", "ok", "403 InvalidSignatureException"),
         (&body, "ok", "ok", "403 InvalidSignatureException"),
         (&late, "ok", "ok", "403 InvalidSignatureException"),
         (&early, "ok", "ok", "403 InvalidSignatureException"),
@@ -70,7 +70,7 @@ fn signatures_are_ignored_demanded_or_held_to_their_secret() {
 }
 
 #[test]
-fn sessions_are_good_until_they_end() {
+fn sessions_are_valid_until_they_expire() {
     let client = start(Auth::Verify);
     let form =
         "Action=AssumeRole&RoleArn=arn%3Aaws%3Aiam%3A%3A222222222222%3Arole%2Fr&RoleSessionName=me&DurationSeconds=900";
@@ -91,24 +91,24 @@ fn sessions_are_good_until_they_end() {
     client.emulator.admin().advance(Duration::from_secs(900));
     let late = Signer { time: "20270115T081500Z", ..session };
     assert_eq!(code(&call(&late)), "403 ExpiredTokenException");
-    // In the form of STS the same error has another name.
+    // STS uses a different code for the same error.
     let form = "Action=GetCallerIdentity";
     let headers = late.headers("POST", "/", "emulator", "sts", form);
-    let refused = client.send("POST", "/", &format!("{kind}{headers}"), form);
-    assert!(refused.status == 403 && refused.text.contains("<Code>ExpiredToken</Code>"), "{}", refused.text);
+    let rejected = client.send("POST", "/", &format!("{kind}{headers}"), form);
+    assert!(rejected.status == 403 && rejected.text.contains("<Code>ExpiredToken</Code>"), "{}", rejected.text);
 }
 
 #[test]
-fn presigned_urls_are_good_for_as_long_as_they_say() {
+fn presigned_urls_are_valid_until_they_expire() {
     let client = start(Auth::Verify);
     let host = "emulator";
     let put = SIGNER.presigned("PUT", "/bucket/key", host, "s3", 600);
     let get = SIGNER.presigned("GET", "/bucket/key", host, "s3", 1_200);
     assert_eq!(client.send("PUT", &put, "", "content").status, 200);
     assert_eq!(client.send("GET", &get, "", "").text, "content");
-    let code = |answer: Answer| {
-        let (_, rest) = answer.text.split_once("<Code>").unwrap();
-        format!("{} {}", answer.status, rest.split('<').next().unwrap())
+    let code = |response: Response| {
+        let (_, rest) = response.text.split_once("<Code>").unwrap();
+        format!("{} {}", response.status, rest.split('<').next().unwrap())
     };
     assert_eq!(code(client.send("GET", &put, "", "")), "403 SignatureDoesNotMatch", "it is good for a PUT only");
     assert_eq!(code(client.send("GET", &get.replace("/key", "/other"), "", "")), "403 SignatureDoesNotMatch");
@@ -119,7 +119,7 @@ fn presigned_urls_are_good_for_as_long_as_they_say() {
 }
 
 #[test]
-fn keys_of_the_file_act_in_their_account() {
+fn configured_keys_act_in_their_account() {
     let client = start(Auth::Verify);
     let form = "Action=GetCallerIdentity";
     let kind = "content-type: application/x-www-form-urlencoded\r\n";
@@ -129,7 +129,7 @@ fn keys_of_the_file_act_in_their_account() {
 }
 
 #[test]
-fn the_command_says_what_is_wrong_with_the_file_of_keys() {
+fn invalid_credentials_file_is_reported() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("keys.yaml");
     std::fs::write(&file, "AKID: { password: x }\n").unwrap();
@@ -137,9 +137,9 @@ fn the_command_says_what_is_wrong_with_the_file_of_keys() {
     for (file, expected) in [(&file, "keys.yaml:1:9: "), (&none, "none.yaml: ")] {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_cloudcontrol-emulator"));
         let output = command.args(["--auth", "verify", "--credentials"]).arg(file).output().unwrap();
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(2), "{said}");
-        assert!(said.contains("--credentials ") && said.contains(expected), "{said}");
+        let message = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(2), "{message}");
+        assert!(message.contains("--credentials ") && message.contains(expected), "{message}");
     }
 }
 
@@ -148,6 +148,6 @@ fn signatures_cannot_be_verified_without_secrets() {
     let switches = Switches { auth: Auth::Verify, ..Switches::default() };
     let builder = Emulator::builder().schemas(SchemaSource::Texts(vec!["{\"typeName\":\"A::B::C\"}".to_owned()]));
     let error = builder.options(Options { switches, ..Options::default() }).start_blocking().unwrap_err();
-    assert_eq!(error.to_string(), "auth=verify needs keys with their secrets: give --credentials FILE");
+    assert_eq!(error.to_string(), "auth=verify requires secret keys: pass --credentials FILE");
     assert_eq!(error.exit_code(), 2);
 }

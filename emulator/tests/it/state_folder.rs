@@ -1,4 +1,4 @@
-//! What the command says about a state folder that it cannot use, and about being ready.
+//! Unusable state directories, full disks and the ready file.
 
 #![cfg(unix)]
 
@@ -33,21 +33,21 @@ fn stop(mut child: Child) -> Option<i32> {
     child.wait().unwrap().code()
 }
 
-fn refused(schemas: &Path, state: &Path) -> String {
+fn rejected(schemas: &Path, state: &Path) -> String {
     let output = command(schemas, state).output().unwrap();
-    let said = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert_eq!(output.status.code(), Some(3), "{said}");
-    said
+    let message = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(3), "{message}");
+    message
 }
 
 #[test]
-fn unusable_state_folders_end_with_code_3_and_the_reason() {
+fn unusable_state_directory_exits_with_code_3() {
     let (schemas, state) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     std::fs::write(schemas.path().join("any.json"), SCHEMA).unwrap();
     let mut child = command(schemas.path(), state.path()).spawn().unwrap();
     assert!(line(&mut child).contains("\"ready\":true"));
-    let said = refused(schemas.path(), state.path());
-    assert!(said.contains(&format!("{} is in use by another process", state.path().display())), "{said}");
+    let message = rejected(schemas.path(), state.path());
+    assert!(message.contains(&format!("{} is in use by another process", state.path().display())), "{message}");
     assert_eq!(stop(child), Some(0));
 
     let file = state.path().join("state.redb");
@@ -59,17 +59,17 @@ fn unusable_state_folders_end_with_code_3_and_the_reason() {
     }
     transaction.commit().unwrap();
     drop(database);
-    let said = refused(schemas.path(), state.path());
-    assert!(said.contains("was written by a newer emulator (format 99, this one reads up to 1)"), "{said}");
+    let message = rejected(schemas.path(), state.path());
+    assert!(message.contains("was written by a newer emulator (format 99, this version reads up to 1)"), "{message}");
 
     std::fs::write(&file, "no database at all").unwrap();
-    let said = refused(schemas.path(), state.path());
-    assert!(said.contains("state.redb"), "{said}");
-    let said = refused(schemas.path(), &file);
-    assert!(said.contains("state.redb"), "{said}");
+    let message = rejected(schemas.path(), state.path());
+    assert!(message.contains("state.redb"), "{message}");
+    let message = rejected(schemas.path(), &file);
+    assert!(message.contains("state.redb"), "{message}");
 }
 
-/// Sends a call of Cloud Control: status and body.
+/// Calls Cloud Control and returns the status and body.
 fn call(url: &str, operation: &str, body: &str) -> (u16, String) {
     let mut stream = TcpStream::connect(url.strip_prefix("http://").unwrap()).unwrap();
     let request = format!(
@@ -89,7 +89,7 @@ fn url(line: &str) -> String {
 }
 
 #[test]
-fn a_full_disk_is_told_and_nothing_that_was_answered_is_lost() {
+fn full_disk_reports_error_and_keeps_acknowledged_writes() {
     let (schemas, state) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     std::fs::write(schemas.path().join("any.json"), SCHEMA).unwrap();
     let mut child = command(schemas.path(), state.path()).spawn().unwrap();
@@ -104,7 +104,7 @@ fn a_full_disk_is_told_and_nothing_that_was_answered_is_lost() {
     let mut child = limited.spawn().unwrap();
     let address = url(&line(&mut child));
     let mut kept = Vec::new();
-    let refused = (0..20_000).find_map(|number| {
+    let rejected = (0..20_000).find_map(|number| {
         let desired = format!("{{\\\"N\\\":\\\"n{number}-{}\\\"}}", "x".repeat(800));
         let body = format!("{{\"TypeName\":\"AA::BB::CC\",\"DesiredState\":\"{desired}\"}}");
         let (status, text) = call(&address, "CreateResource", &body);
@@ -115,17 +115,17 @@ fn a_full_disk_is_told_and_nothing_that_was_answered_is_lost() {
         kept.push(token.to_owned());
         None
     });
-    let (status, text) = refused.unwrap();
-    assert!(status == 503 && text.contains("the state folder cannot be written: "), "{status} {text}");
+    let (status, text) = rejected.unwrap();
+    assert!(status == 503 && text.contains("failed to write to the state directory: "), "{status} {text}");
     assert!(!kept.is_empty());
     let again =
         call(&address, "CreateResource", "{\"TypeName\":\"AA::BB::CC\",\"DesiredState\":\"{\\\"N\\\":\\\"m\\\"}\"}");
     assert_eq!(again.0, 503, "{}", again.1);
     assert!(Command::new("kill").arg(child.id().to_string()).status().unwrap().success());
     let output = child.wait_with_output().unwrap();
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(output.status.code(), Some(3), "{said}");
-    assert!(said.contains("the state could not be kept: "), "{said}");
+    let message = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(3), "{message}");
+    assert!(message.contains("failed to persist state: "), "{message}");
 
     let mut child = command(schemas.path(), state.path()).spawn().unwrap();
     let address = url(&line(&mut child));
@@ -137,13 +137,13 @@ fn a_full_disk_is_told_and_nothing_that_was_answered_is_lost() {
 }
 
 #[test]
-fn a_ready_file_says_the_same_and_goes_when_the_emulator_stops() {
+fn ready_file_matches_ready_line_and_is_removed_on_exit() {
     let (schemas, state) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     std::fs::write(schemas.path().join("any.json"), SCHEMA).unwrap();
     let file = state.path().join("ready.json");
     let mut child = command(schemas.path(), state.path()).arg("--ready-file").arg(&file).spawn().unwrap();
-    let said = line(&mut child);
-    assert_eq!(std::fs::read_to_string(&file).unwrap(), said);
+    let message = line(&mut child);
+    assert_eq!(std::fs::read_to_string(&file).unwrap(), message);
     assert_eq!(stop(child), Some(0));
     assert!(!file.exists());
 

@@ -1,8 +1,10 @@
-//! Switches for what the service leaves open: how conflicts are told, what is coerced, kept, or refused by the handler.
+//! Behavior switches.
 
 use crate::support;
 
-use emulator::{Coerce, Conditional, Detail, Nulls, OnReadOnly, Options, References, Switches, Told, Which};
+use emulator::{
+    Coerce, Conditional, ConflictReporting, Detail, Nulls, OnReadOnly, Options, References, ResourceFilter, Switches,
+};
 use serde_json::{Value, json};
 use support::Client;
 
@@ -41,23 +43,27 @@ fn failed(event: &Value) -> (String, String) {
     (event["ErrorCode"].as_str().unwrap().to_owned(), event["StatusMessage"].as_str().unwrap().to_owned())
 }
 
-/// A refusal without its random token.
-fn wrapped(refusal: &str) -> &str {
-    refusal.split_once(", RequestToken: ").unwrap().0
+/// Strips the random request token from an error.
+fn wrapped(rejection: &str) -> &str {
+    rejection.split_once(", RequestToken: ").unwrap().0
 }
 
 #[test]
-fn conflicts_are_told_by_the_call_or_by_the_event() {
-    let client = client(Switches { already_exists: Told::Sync, delete_missing: Told::Sync, ..Switches::default() });
+fn conflicts_are_reported_synchronously_or_by_event() {
+    let client = client(Switches {
+        already_exists: ConflictReporting::Sync,
+        delete_missing: ConflictReporting::Sync,
+        ..Switches::default()
+    });
     client.create(THING, &json!({"Name": "a"}));
     let body = json!({"TypeName": THING, "DesiredState": "{\"Name\":\"a\"}"});
     assert_eq!(
-        wrapped(&client.refused("CreateResource", &body)),
+        wrapped(&client.rejected("CreateResource", &body)),
         "AlreadyExistsException: Test::Switch::Thing Handler returned status FAILED: Resource of type 'Test::Switch::Thing' \
          with identifier 'a' already exists. (HandlerErrorCode: AlreadyExists"
     );
     assert_eq!(
-        wrapped(&client.refused("DeleteResource", &json!({"TypeName": THING, "Identifier": "gone"}))),
+        wrapped(&client.rejected("DeleteResource", &json!({"TypeName": THING, "Identifier": "gone"}))),
         "ResourceNotFoundException: Test::Switch::Thing Handler returned status FAILED: Resource of type \
          'Test::Switch::Thing' with identifier 'gone' was not found. (HandlerErrorCode: NotFound"
     );
@@ -69,7 +75,7 @@ fn scalars_are_coerced_on_demand() {
     let body = json!({"TypeName": THING, "DesiredState": "{\"Name\":\"a\",\"Count\":\"5\"}"});
     let strict = client(Switches::default());
     assert_eq!(
-        strict.refused("CreateResource", &body),
+        strict.rejected("CreateResource", &body),
         "ValidationException: Model validation failed (#/Count: expected type: Integer, found: String)"
     );
     let lax = client(Switches { coerce: Coerce::Cfn, ..Switches::default() });
@@ -80,11 +86,11 @@ fn scalars_are_coerced_on_demand() {
 }
 
 #[test]
-fn read_only_values_are_refused_or_dropped() {
+fn read_only_inputs_are_rejected_or_ignored() {
     let desired = json!({"Name": "a", "Arn": "mine"});
     let body = json!({"TypeName": THING, "DesiredState": desired.to_string()});
     assert_eq!(
-        client(Switches::default()).refused("CreateResource", &body),
+        client(Switches::default()).rejected("CreateResource", &body),
         "ValidationException: Invalid desired state: readOnlyProperties [/properties/Arn] cannot be specified"
     );
     let lax = client(Switches { readonly_on_create: OnReadOnly::Ignore, ..Switches::default() });
@@ -93,7 +99,7 @@ fn read_only_values_are_refused_or_dropped() {
 }
 
 #[test]
-fn lists_and_events_show_as_much_as_asked() {
+fn list_and_event_detail_is_configurable() {
     let sparse = json!({"Name": "a"});
     for (detail, is_full) in [(Detail::Full, Some(true)), (Detail::Identifier, Some(false)), (Detail::Mixed, None)] {
         let client = client(Switches { list_model: detail, event_model: detail, ..Switches::default() });
@@ -108,7 +114,7 @@ fn lists_and_events_show_as_much_as_asked() {
             match is_full {
                 Some(true) => assert_eq!(*part, full),
                 Some(false) => assert_eq!(*part, sparse),
-                // By type one or the other, and never anything between.
+                // In mixed mode, each type is either full or sparse.
                 None => assert!(*part == full || *part == sparse, "{part}"),
             }
         }
@@ -116,11 +122,11 @@ fn lists_and_events_show_as_much_as_asked() {
 }
 
 #[test]
-fn nulls_are_refused_dropped_or_fatal() {
+fn nulls_are_rejected_stripped_or_fatal() {
     let desired = json!({"Name": "a", "Count": null});
     let body = json!({"TypeName": THING, "DesiredState": desired.to_string()});
     assert_eq!(
-        client(Switches::default()).refused("CreateResource", &body),
+        client(Switches::default()).rejected("CreateResource", &body),
         "ValidationException: Model validation failed (#/Count: expected type: Integer, found: Null)"
     );
     let strip = client(Switches { nulls: Nulls::Strip, ..Switches::default() });
@@ -134,12 +140,12 @@ fn nulls_are_refused_dropped_or_fatal() {
 }
 
 #[test]
-fn write_only_values_that_are_not_sent_again_are_lost_or_kept() {
+fn omitted_write_only_values_are_lost_or_merged() {
     for (writeonly_merge, expected) in [(false, None), (true, Some(json!("s")))] {
         let client = client(Switches { writeonly_merge, ..Switches::default() });
         client.create(THING, &json!({"Name": "a", "Secret": "s"}));
         client.finish(&client.update(THING, "a", &json!([{"op": "add", "path": "/Count", "value": 1}])));
-        let stored = client.emulator.admin().resources(&Which::one(THING, "a"));
+        let stored = client.emulator.admin().resources(&ResourceFilter::one(THING, "a"));
         assert_eq!(stored[0].model.get("Secret").cloned(), expected);
     }
 }
@@ -164,7 +170,7 @@ fn conditionally_create_only_changes_fail_on_demand() {
 }
 
 #[test]
-fn what_another_resource_names_cannot_be_deleted_on_demand() {
+fn refs_switch_protects_referenced_resources() {
     for (refs, by_arn, expected) in [
         (References::Off, false, "SUCCESS"),
         (References::Warn, false, "SUCCESS"),
@@ -188,22 +194,22 @@ fn what_another_resource_names_cannot_be_deleted_on_demand() {
 }
 
 #[test]
-fn tags_of_the_service_cannot_be_set_and_are_added_on_demand() {
+fn system_tags_are_protected_and_added_on_demand() {
     let client = client(Switches { system_tags: true, ..Switches::default() });
-    let refusal = "Invalid request provided: aws: prefixed tag key names are not allowed for external use.";
+    let rejection = "Invalid request provided: aws: prefixed tag key names are not allowed for external use.";
     let reserved = json!([{"Key": "aws:x", "Value": "y"}]);
-    let refused = ("InvalidRequest".to_owned(), refusal.to_owned());
-    assert_eq!(failed(&client.create(THING, &json!({"Name": "a", "Tags": reserved}))), refused);
+    let rejected = ("InvalidRequest".to_owned(), rejection.to_owned());
+    assert_eq!(failed(&client.create(THING, &json!({"Name": "a", "Tags": reserved}))), rejected);
     let event = client.create(THING, &json!({"Name": "a", "Tags": [{"Key": "k", "Value": "v"}]}));
     let own = json!({"Key": "aws:cloudcontrol:request", "Value": event["RequestToken"]});
     assert_eq!(client.read(THING, "a")["Tags"], json!([{"Key": "k", "Value": "v"}, own]));
     let set = |tags: Value| {
         client.finish(&client.update(THING, "a", &json!([{"op": "add", "path": "/Tags", "value": tags}])))
     };
-    assert_eq!(failed(&set(reserved)), refused);
+    assert_eq!(failed(&set(reserved)), rejected);
     assert_eq!(set(json!([{"Key": "k", "Value": "w"}, own]))["OperationStatus"], "SUCCESS", "sent back as it was read");
     assert_eq!(set(json!([]))["OperationStatus"], "SUCCESS");
-    assert_eq!(client.read(THING, "a")["Tags"], json!([own]), "nobody can take it away");
+    assert_eq!(client.read(THING, "a")["Tags"], json!([own]), "system tags cannot be removed");
 }
 
 #[test]

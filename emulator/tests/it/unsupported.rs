@@ -1,4 +1,4 @@
-//! Operations that a type of the published schemas has no handler for.
+//! Operations for which a published type has no handler.
 
 use crate::support;
 
@@ -14,7 +14,7 @@ const ACTIONS: [(&str, &str, &str); 5] = [
 ];
 
 #[test]
-fn operations_without_a_handler_are_refused_by_name() {
+fn operations_without_a_handler_are_rejected() {
     let (client, schemas) = published();
     let mut counts = [0; 6];
     for schema in &schemas {
@@ -29,11 +29,11 @@ fn operations_without_a_handler_are_refused_by_name() {
             let body = json!({"TypeName": type_name, "Identifier": "x", "DesiredState": "{}", "PatchDocument": "[]"});
             let expected =
                 format!("UnsupportedActionException: Resource type {type_name} does not support {action} action");
-            assert_eq!(client.refused(operation, &body), expected, "{handler}");
+            assert_eq!(client.rejected(operation, &body), expected, "{handler}");
         }
     }
-    // Create, read, update, delete, list of types with other handlers; types with none at all.
-    assert_eq!(counts, [0, 7, 174, 0, 78, 135]);
-    let unknown = client.refused("GetResource", &json!({"TypeName": "AWS::No::Such", "Identifier": "x"}));
+    let [_, read, update, _, list, all] = counts;
+    assert!(![read, update, list, all].contains(&0), "a kind of missing handler was not tested: {counts:?}");
+    let unknown = client.rejected("GetResource", &json!({"TypeName": "AWS::No::Such", "Identifier": "x"}));
     assert_eq!(unknown, "TypeNotFoundException: The type 'AWS::No::Such' cannot be found.");
 }

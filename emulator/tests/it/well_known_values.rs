@@ -1,5 +1,4 @@
-//! Server-made values of types that everybody knows, on the schemas that this build carries, against what public
-//! documentation says (`tests/vectors`), and what an update makes of them.
+//! Checks the generated values of common types against the AWS documentation (`tests/vectors`).
 
 use crate::support;
 
@@ -13,8 +12,7 @@ const ENDPOINTS: &str = include_str!("../../../tests/vectors/endpoints.tsv");
 const HOSTED_ZONES: &str = include_str!("../../../tests/vectors/hosted-zones.tsv");
 
 fn client() -> Client {
-    let emulator =
-        Emulator::builder().start_blocking().expect("this build carries schemas; `make generate` comes first");
+    let emulator = Emulator::builder().start_blocking().expect("run `make generate` first");
     Client { emulator, account: "123456789012", region: "eu-west-1" }
 }
 
@@ -22,7 +20,7 @@ fn rows(text: &str) -> impl Iterator<Item = Vec<&str>> {
     text.lines().filter(|line| !line.starts_with('#')).map(|line| line.split('\t').collect())
 }
 
-/// Whether a value is like an expected one, in which `?` is any character and `*` any text that is not empty.
+/// Matches a pattern in which `?` is one character and `*` is one or more.
 fn is_like(expected: &str, value: &str) -> bool {
     let mut expected_rest = expected.chars();
     let mut rest = value.chars();
@@ -36,13 +34,13 @@ fn is_like(expected: &str, value: &str) -> bool {
                 return tails.chain(from_here).chain([String::new()]).any(|tail| is_like(after, &tail));
             }
             (Some('?'), Some(_)) => {}
-            (Some(wanted), Some(found)) if wanted == found => {}
+            (Some(desired), Some(found)) if desired == found => {}
             _ => return false,
         }
     }
 }
 
-/// Creates what a row describes and looks at one property, whose name may lead deeper with slashes.
+/// Creates a resource and checks the property at a slash-separated path.
 fn check(client: &Client, type_name: &str, desired: &str, property: &str, expected: &str) {
     let desired: Value = serde_json::from_str(desired).unwrap();
     let event = client.create(type_name, &desired);
@@ -54,14 +52,14 @@ fn check(client: &Client, type_name: &str, desired: &str, property: &str, expect
         Some(other) => other.to_string(),
         None => String::new(),
     };
-    // `:*` at the end of an ARN stands for itself.
-    let is_right = found == expected || (!expected.ends_with(":*") && is_like(expected, &found));
-    assert!(is_right, "{type_name} {property}: {found:?} is not {expected:?} in {read}");
+    // A trailing `:*` in an ARN is literal.
+    let is_valid = found == expected || (!expected.ends_with(":*") && is_like(expected, &found));
+    assert!(is_valid, "{type_name} {property}: {found:?} is not {expected:?} in {read}");
     client.delete(type_name, identifier);
 }
 
 #[test]
-fn arns_are_those_of_the_user_guides() {
+fn arns_match_the_user_guides() {
     let client = client();
     for row in rows(ARNS) {
         let [type_name, desired, property, expected, _] = row.as_slice() else { panic!("{row:?}") };
@@ -70,7 +68,7 @@ fn arns_are_those_of_the_user_guides() {
 }
 
 #[test]
-fn endpoints_and_hosted_zones_are_those_of_their_region() {
+fn endpoints_and_hosted_zones_match_their_region() {
     let mut clients: BTreeMap<&str, Client> = BTreeMap::new();
     for row in rows(ENDPOINTS).chain(rows(HOSTED_ZONES)) {
         let [region, type_name, desired, property, expected, _] = row.as_slice() else { panic!("{row:?}") };
@@ -80,7 +78,7 @@ fn endpoints_and_hosted_zones_are_those_of_their_region() {
 }
 
 #[test]
-fn names_are_made_for_what_nobody_named() {
+fn omitted_names_are_generated() {
     let client = client();
     for (type_name, desired, property, expected) in [
         ("AWS::S3::Bucket", "{}", "BucketName", "bucket-????????????"),
@@ -105,7 +103,7 @@ fn names_are_made_for_what_nobody_named() {
 }
 
 #[test]
-fn streams_exist_where_they_were_asked_for() {
+fn stream_arns_exist_only_if_streams_are_enabled() {
     let client = client();
     let keys = json!({"KeySchema": [{"AttributeName": "k", "KeyType": "HASH"}], "TableName": "t",
         "AttributeDefinitions": [{"AttributeName": "k", "AttributeType": "S"}]});
@@ -114,7 +112,7 @@ fn streams_exist_where_they_were_asked_for() {
 }
 
 #[test]
-fn updates_move_versions_and_what_is_made_of_properties() {
+fn updates_refresh_versions_and_derived_values() {
     let client = client();
     let launch = client
         .create("AWS::EC2::PrefixList", &json!({"PrefixListName": "p", "MaxEntries": 5, "AddressFamily": "IPv4"}));

@@ -1,4 +1,4 @@
-//! What a client meets on the wire: headers, bad requests, STS, and the pages for tests.
+//! Protocol-level behavior: headers, malformed requests, STS and the call log.
 
 use crate::support;
 
@@ -33,7 +33,7 @@ fn client() -> Client {
 }
 
 #[test]
-fn models_are_refused_with_the_texts_of_the_service() {
+fn models_are_rejected_with_aws_messages() {
     let client = client();
     for (desired, expected) in [
         (json!({}), "#: required key [Name] not found"),
@@ -63,14 +63,14 @@ fn models_are_refused_with_the_texts_of_the_service() {
         ),
         (json!([]), "#: expected type: JSONObject, found: JSONArray"),
     ] {
-        let refusal =
-            client.refused("CreateResource", &json!({"TypeName": THING, "DesiredState": desired.to_string()}));
-        assert_eq!(refusal, format!("ValidationException: Model validation failed ({expected})"), "{desired}");
+        let rejection =
+            client.rejected("CreateResource", &json!({"TypeName": THING, "DesiredState": desired.to_string()}));
+        assert_eq!(rejection, format!("ValidationException: Model validation failed ({expected})"), "{desired}");
     }
 }
 
 #[test]
-fn combinations_at_the_root_hold_beside_its_properties() {
+fn root_combinators_apply_alongside_properties() {
     let schema = |name: &str, combination: Value| {
         let mut schema = json!({
             "typeName": name,
@@ -108,7 +108,7 @@ fn combinations_at_the_root_hold_beside_its_properties() {
             json!({"Name": "n", "A": "x"}),
             "#: only 1 subschema matches out of 2\n#: required key [B] not found",
         ),
-        // The branches say nothing about other properties, and these are held to what the root says.
+        // Properties that the branches do not mention are still validated by the root.
         ("Test::Wire::Any", json!({"Name": "n", "A": 1}), "#/A: expected type: String, found: Integer"),
         ("Test::Wire::Any", json!({"Name": "n", "A": "x", "C": 1}), "#: extraneous key [C] is not permitted"),
     ] {
@@ -116,14 +116,14 @@ fn combinations_at_the_root_hold_beside_its_properties() {
         if expected.is_empty() {
             assert_eq!(client.call("CreateResource", &body).status, 200, "{type_name} {desired}");
         } else {
-            let refusal = format!("ValidationException: Model validation failed ({expected})");
-            assert_eq!(client.refused("CreateResource", &body), refusal, "{type_name} {desired}");
+            let rejection = format!("ValidationException: Model validation failed ({expected})");
+            assert_eq!(client.rejected("CreateResource", &body), rejection, "{type_name} {desired}");
         }
     }
 }
 
 #[test]
-fn bad_requests_get_clear_answers_and_the_process_lives() {
+fn malformed_requests_get_clear_errors() {
     let client = client();
     let state = |text: String| json!({"TypeName": THING, "DesiredState": text});
     for (operation, body, expected) in [
@@ -155,22 +155,22 @@ fn bad_requests_get_clear_answers_and_the_process_lives() {
         ),
         ("NoSuchOperation", json!({}), "UnknownOperationException"),
     ] {
-        let refusal = client.refused(operation, &body);
-        assert!(refusal.starts_with(expected), "{operation}: {refusal}");
+        let rejection = client.rejected(operation, &body);
+        assert!(rejection.starts_with(expected), "{operation}: {rejection}");
     }
     let target = "content-type: application/x-amz-json-1.0\r\nx-amz-target: CloudApiService.GetResource\r\n";
     for body in ["", "{", "[]", "\u{0}", &format!("{{\"TypeName\":{}1{}}}", "[".repeat(50_000), "]".repeat(50_000))] {
-        let answer = client.send("POST", "/", target, body);
+        let response = client.send("POST", "/", target, body);
         assert_eq!(
-            (answer.status, answer.json()["__type"].as_str().unwrap()),
+            (response.status, response.json()["__type"].as_str().unwrap()),
             (400, "com.amazonaws.cloudcontrol#SerializationException")
         );
         assert!(
-            answer.head.to_ascii_lowercase().contains("x-amzn-errortype: serializationexception"),
+            response.head.to_ascii_lowercase().contains("x-amzn-errortype: serializationexception"),
             "{}",
-            answer.head
+            response.head
         );
-        assert!(answer.head.to_ascii_lowercase().contains("x-amzn-requestid: "), "{}", answer.head);
+        assert!(response.head.to_ascii_lowercase().contains("x-amzn-requestid: "), "{}", response.head);
     }
     let other = client.send("POST", "/", "x-amz-target: AmazonSSO.GetToken\r\n", "{}");
     assert!(other.status == 501 && other.text.contains("GetToken of AmazonSSO"), "{}", other.text);
@@ -178,14 +178,14 @@ fn bad_requests_get_clear_answers_and_the_process_lives() {
 }
 
 #[test]
-fn bodies_over_the_limit_are_answered() {
+fn oversized_bodies_get_an_error_response() {
     let client = client();
     let target = "content-type: application/x-amz-json-1.0\r\nx-amz-target: CloudApiService.CreateResource\r\n";
     for megabytes in [3, 20] {
-        let answer = client.send("POST", "/", target, &"x".repeat(megabytes << 20));
-        assert_eq!(answer.status, 413, "{}", answer.text);
+        let response = client.send("POST", "/", target, &"x".repeat(megabytes << 20));
+        assert_eq!(response.status, 413, "{}", response.text);
         assert_eq!(
-            answer.json(),
+            response.json(),
             json!({
                 "__type": "com.amazonaws.cloudcontrol#RequestEntityTooLargeException",
                 "Message": "the request body is larger than 2097152 bytes",
@@ -196,13 +196,13 @@ fn bodies_over_the_limit_are_answered() {
 }
 
 #[test]
-fn callers_learn_who_they_are() {
+fn get_caller_identity_describes_the_caller() {
     let client = client();
     let form = "content-type: application/x-www-form-urlencoded\r\nx-emu-account: 111122223333\r\nx-emu-region: cn-north-1\r\n";
-    let answer = client.send("POST", "/", form, "Action=GetCallerIdentity&Version=2011-06-15");
-    assert_eq!(answer.status, 200);
-    assert!(answer.text.contains("<Arn>arn:aws-cn:iam::111122223333:user/emulator</Arn>"), "{}", answer.text);
-    assert!(answer.text.contains("<Account>111122223333</Account>"), "{}", answer.text);
+    let response = client.send("POST", "/", form, "Action=GetCallerIdentity&Version=2011-06-15");
+    assert_eq!(response.status, 200);
+    assert!(response.text.contains("<Arn>arn:aws-cn:iam::111122223333:user/emulator</Arn>"), "{}", response.text);
+    assert!(response.text.contains("<Account>111122223333</Account>"), "{}", response.text);
     let other = client.send("POST", "/", form, "Action=AssumeRole<x>");
     assert!(other.status == 501 && other.text.contains("AssumeRole&lt;x&gt;"), "{}", other.text);
 }
@@ -212,7 +212,7 @@ fn the_log_shows_what_was_sent() {
     let client = client();
     client.create(THING, &json!({"Name": "nn", "Secret": "x-canary"}));
     client.update(THING, "nn", &json!([{"op": "add", "path": "/Count", "value": 1}]));
-    client.refused("GetResource", &json!({"TypeName": THING, "Identifier": "gone"}));
+    client.rejected("GetResource", &json!({"TypeName": THING, "Identifier": "gone"}));
     let calls = client.send("GET", "/_emu/log", "", "").json();
     let mutations: Vec<&Value> =
         calls.as_array().unwrap().iter().filter(|call| call["operation"] != "GetResourceRequestStatus").collect();
@@ -234,7 +234,7 @@ fn the_log_shows_what_was_sent() {
 }
 
 #[test]
-fn resources_drift_and_vanish_on_demand() {
+fn resources_are_patched_and_removed_out_of_band() {
     let client = client();
     client.create(THING, &json!({"Name": "nn", "Count": 1, "Secret": "x"}));
     let drift = json!({"type": THING, "identifier": "nn", "patch": [{"op": "replace", "path": "/Count", "value": 7}]});
@@ -247,7 +247,7 @@ fn resources_drift_and_vanish_on_demand() {
     assert_eq!((removed.status, &removed.json()["model"]["Secret"]), (200, &json!("x")));
     assert!(
         client
-            .refused("GetResource", &json!({"TypeName": THING, "Identifier": "nn"}))
+            .rejected("GetResource", &json!({"TypeName": THING, "Identifier": "nn"}))
             .starts_with("ResourceNotFoundException")
     );
 }

@@ -1,11 +1,11 @@
-//! What an emulator holds against what the clients know.
+//! Compares the emulator's state with the clients' records.
 
 use super::client::{Change, Client, Sent};
 use super::connection::Connection;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Exactly those resources exist that the clients know; what an open request changes may be either way.
+/// Asserts that exactly the expected resources exist. An unfinished request may or may not have taken effect.
 pub(crate) fn check_resources(clients: &[Client], connection: &mut Connection, round: u64) {
     let listed = connection.page("/_emu/resources").unwrap();
     let mut found: BTreeMap<(String, String), String> = BTreeMap::new();
@@ -39,12 +39,12 @@ pub(crate) fn check_resources(clients: &[Client], connection: &mut Connection, r
         }
     }
     let surplus = found.iter().filter(|(key, _)| !expected.contains_key(*key)).count();
-    assert!(surplus <= allowed, "round {round}: {surplus} resources that nobody made");
+    assert!(surplus <= allowed, "round {round}: {surplus} unexpected resources");
     found.retain(|key, _| expected.contains_key(key));
     assert_eq!(found, expected, "round {round}");
 }
 
-/// Exactly those requests exist that were sent: none twice, none that was never sent.
+/// Asserts that every sent request exists exactly once and that there are no others.
 pub(crate) fn check_requests(clients: &[Client], connection: &mut Connection) {
     let listed = connection.page("/_emu/requests").unwrap();
     let token = |entry: &Value| {

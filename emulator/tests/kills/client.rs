@@ -1,14 +1,14 @@
-//! Clients that create, change and delete, and remember what was answered.
+//! Clients that create, update and delete resources and record the responses.
 
 use super::TYPES;
 use super::connection::Connection;
-use super::draw::Draw;
+use super::rng::Rng;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::mpsc::{Sender, channel};
 
-/// Lets every client work on a thread of its own and kills after `until` answers.
+/// Runs each client on its own thread and calls `kill` after `until` responses.
 pub(crate) fn work(clients: Vec<Client>, port: u16, kill: impl FnOnce(), until: u64) -> Vec<Client> {
     let (sender, receiver) = channel();
     let threads: Vec<_> = clients
@@ -16,7 +16,7 @@ pub(crate) fn work(clients: Vec<Client>, port: u16, kill: impl FnOnce(), until: 
         .map(|mut client| {
             let sender = sender.clone();
             std::thread::spawn(move || {
-                // The end of the connection is the end of the round.
+                // A connection error ends the round.
                 let _ = Connection::open(port).and_then(|mut connection| client.work(&mut connection, &sender));
                 client
             })
@@ -24,12 +24,12 @@ pub(crate) fn work(clients: Vec<Client>, port: u16, kill: impl FnOnce(), until: 
         .collect();
     drop(sender);
     let answered = receiver.iter().take(usize::try_from(until).unwrap()).count();
-    assert!(answered > 0, "the emulator answered nothing");
+    assert!(answered > 0, "the emulator did not respond");
     kill();
     threads.into_iter().map(|thread| thread.join().unwrap()).collect()
 }
 
-/// What a request changes.
+/// The effect of a request.
 #[derive(Clone)]
 pub(crate) enum Change {
     Create { value: String },
@@ -37,7 +37,7 @@ pub(crate) enum Change {
     Delete { identifier: String },
 }
 
-/// A call that was sent, as far as its answers are known.
+/// A sent call and the responses received so far.
 #[derive(Clone)]
 pub(crate) struct Sent {
     pub(crate) operation: &'static str,
@@ -47,16 +47,16 @@ pub(crate) struct Sent {
     pub(crate) token: Option<String>,
 }
 
-pub(crate) enum Settled {
+pub(crate) enum Recovery {
     Nothing,
     Repeated,
     Resumed,
 }
 
-/// Somebody who does one thing after the other, and remembers what was answered.
+/// A sequential client with its expected state.
 pub(crate) struct Client {
     pub(crate) number: u64,
-    pub(crate) draw: Draw,
+    pub(crate) rng: Rng,
     pub(crate) count: u64,
     pub(crate) answers: u64,
     /// Type and identifier to value.
@@ -70,7 +70,7 @@ impl Client {
     pub(crate) fn new(number: u64, seed: u64) -> Client {
         Client {
             number,
-            draw: Draw(seed),
+            rng: Rng(seed),
             count: 0,
             answers: 0,
             resources: BTreeMap::new(),
@@ -79,24 +79,24 @@ impl Client {
         }
     }
 
-    fn work(&mut self, connection: &mut Connection, told: &Sender<()>) -> io::Result<()> {
+    fn work(&mut self, connection: &mut Connection, reported: &Sender<()>) -> io::Result<()> {
         loop {
             if self.open.is_none() {
                 self.open = Some(self.next());
             }
-            self.carry_on(connection, Some(told))?;
+            self.resume(connection, Some(reported))?;
         }
     }
 
-    /// What to do next.
+    /// Chooses the next call.
     fn next(&mut self) -> Sent {
         self.count += 1;
         let (client, count) = (self.number, self.count);
         let client_token = format!("client-{client}-{count}");
-        let drawn = usize::try_from(self.draw.below(self.resources.len().max(1) as u64)).unwrap();
-        let known = self.resources.keys().nth(drawn).cloned();
+        let sampled = usize::try_from(self.rng.below(self.resources.len().max(1) as u64)).unwrap();
+        let known = self.resources.keys().nth(sampled).cloned();
         let value = format!("value-{client}-{count}");
-        match (self.draw.below(4), known) {
+        match (self.rng.below(4), known) {
             (0, Some((type_name, identifier))) if type_name != TYPES[2] => {
                 let patch = json!([{"op": "replace", "path": "/Value", "value": value}]).to_string();
                 let body = json!({"TypeName": type_name, "Identifier": identifier, "PatchDocument": patch, "ClientToken": client_token});
@@ -109,8 +109,8 @@ impl Client {
                 Sent { operation: "DeleteResource", body, type_name, change, token: None }
             }
             _ => {
-                let type_name = TYPES[usize::try_from(self.draw.below(3)).unwrap()];
-                // Equal contents again and again: the service must make other names all the same.
+                let type_name = TYPES[usize::try_from(self.rng.below(3)).unwrap()];
+                // Identical inputs must still get distinct generated names.
                 let value = if type_name == TYPES[0] { value } else { "equal".to_owned() };
                 let mut desired = json!({"Value": value});
                 if type_name == TYPES[0] {
@@ -123,13 +123,13 @@ impl Client {
         }
     }
 
-    /// Brings the open request to its end.
-    fn carry_on(&mut self, connection: &mut Connection, told: Option<&Sender<()>>) -> io::Result<()> {
+    /// Drives the open request to completion.
+    fn resume(&mut self, connection: &mut Connection, reported: Option<&Sender<()>>) -> io::Result<()> {
         let sent = self.open.as_mut().unwrap();
         let mut note = || {
             self.answers += 1;
-            // Nobody counts any more once the emulator is killed.
-            let _ = told.map(|told| told.send(()));
+            // The receiver is gone after the kill.
+            let _ = reported.map(|reported| reported.send(()));
         };
         if sent.token.is_none() {
             let event = connection.event(sent.operation, &sent.body)?;
@@ -149,7 +149,7 @@ impl Client {
             match change {
                 Change::Create { value } => {
                     let before = self.resources.insert((type_name, name.clone()), value);
-                    assert_eq!(before, None, "{type_name} {name} was made twice");
+                    assert_eq!(before, None, "{type_name} {name} was created twice");
                 }
                 Change::Update { identifier, value } => drop(self.resources.insert((type_name, identifier), value)),
                 Change::Delete { identifier } => drop(self.resources.remove(&(type_name, identifier))),
@@ -161,27 +161,27 @@ impl Client {
         Err(io::Error::other(format!("{token} does not end")))
     }
 
-    /// Finished requests are as they were told.
+    /// Asserts that finished requests still have their final events.
     pub(crate) fn check_history(&self, connection: &mut Connection) {
-        // All of this round and some of those before.
-        for (token, told) in self.history.iter().rev().take(100) {
+        // Covers this round and part of earlier ones.
+        for (token, reported) in self.history.iter().rev().take(100) {
             let event = connection.event("GetResourceRequestStatus", &json!({"RequestToken": token})).unwrap();
-            assert_eq!(event, *told);
+            assert_eq!(event, *reported);
         }
     }
 
-    /// Finds out what became of the request that was open.
-    pub(crate) fn settle(&mut self, connection: &mut Connection) -> Settled {
-        let Some(sent) = &self.open else { return Settled::Nothing };
-        let settled = if sent.token.is_some() { Settled::Resumed } else { Settled::Repeated };
-        // The client token tells whether the call had arrived; either way it is one request.
+    /// Resolves the request that was open at the kill.
+    pub(crate) fn recover(&mut self, connection: &mut Connection) -> Recovery {
+        let Some(sent) = &self.open else { return Recovery::Nothing };
+        let settled = if sent.token.is_some() { Recovery::Resumed } else { Recovery::Repeated };
+        // Retrying with the client token yields one request, whether or not the first call arrived.
         let event = connection.event(sent.operation, &sent.body).unwrap();
         let again = connection.event(sent.operation, &sent.body).unwrap();
         assert_eq!(event["RequestToken"], again["RequestToken"]);
         if let Some(token) = &sent.token {
             assert_eq!(event["RequestToken"], **token, "an accepted request was forgotten");
         }
-        self.carry_on(connection, None).unwrap();
+        self.resume(connection, None).unwrap();
         settled
     }
 }

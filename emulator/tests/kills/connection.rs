@@ -1,10 +1,9 @@
-//! HTTP by hand on a connection that is kept, so that its end is seen.
+//! A raw keep-alive HTTP client that notices when its connection ends.
 
 use serde_json::Value;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 
-/// A connection that is kept.
 pub(crate) struct Connection(BufReader<TcpStream>);
 
 impl Connection {
@@ -14,13 +13,13 @@ impl Connection {
         Ok(Connection(BufReader::new(stream)))
     }
 
-    /// Calls an operation that must not be refused, and gives its event.
+    /// Calls an operation that must succeed and returns its event.
     pub(crate) fn event(&mut self, operation: &str, body: &Value) -> io::Result<Value> {
         let headers =
             format!("content-type: application/x-amz-json-1.0\r\nx-amz-target: CloudApiService.{operation}\r\n");
-        let (status, answer) = self.send("POST", "/", &headers, &body.to_string())?;
-        assert_eq!(status, 200, "{operation} {body}: {answer}");
-        Ok(answer["ProgressEvent"].clone())
+        let (status, response) = self.send("POST", "/", &headers, &body.to_string())?;
+        assert_eq!(status, 200, "{operation} {body}: {response}");
+        Ok(response["ProgressEvent"].clone())
     }
 
     pub(crate) fn page(&mut self, path: &str) -> io::Result<Value> {

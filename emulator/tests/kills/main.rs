@@ -1,41 +1,40 @@
-//! An emulator with a state folder is killed again and again while clients work, and forgets nothing that it answered.
+//! Kills an emulator repeatedly under load and checks that no acknowledged write is lost.
 //!
-//! Every round starts a process, lets four clients create, change and delete, kills it after a drawn number of answers
-//! and starts it again. Then every finished request must have the end that was told, every request on its way must end,
-//! a call whose answer was lost must be the same request when it is repeated, and exactly those resources must exist
-//! that the clients know. `EMULATOR_KILLS` says how many rounds there are, `EMULATOR_KILLS_SEED` which.
+//! Each round runs four clients, kills the process after a random number of responses and restarts it. Finished
+//! requests must be unchanged, open ones must finish, retries must be idempotent, and the resources must match the
+//! clients' records. `EMULATOR_KILLS` sets the number of rounds and `EMULATOR_KILLS_SEED` the seed.
 
-#![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+#![allow(clippy::unwrap_used, reason = "tests may panic")]
 #![cfg(unix)]
 
 mod check;
 mod client;
 mod connection;
-mod draw;
 mod process;
+mod rng;
 
 use check::{check_requests, check_resources};
-use client::{Client, Settled, work};
+use client::{Client, Recovery, work};
 use connection::Connection;
-use draw::Draw;
+use rng::Rng;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-/// Rounds after which the clients begin anew in an empty folder, so that a round stays short.
-const ROUNDS_OF_A_FOLDER: u64 = 25;
+/// Rounds per state directory. Starting afresh keeps rounds short.
+const ROUNDS_PER_DIRECTORY: u64 = 25;
 
-/// Rounds of `make test`.
+/// The default number of rounds.
 const ROUNDS: u64 = 15;
 
 const CLIENTS: u64 = 4;
 
 #[test]
-#[allow(clippy::disallowed_methods, reason = "how long the test shall run is said by whoever starts it")]
-fn nothing_that_was_answered_is_lost() {
+#[allow(clippy::disallowed_methods, reason = "the environment configures this test")]
+fn acknowledged_writes_survive_kills() {
     let number = |name: &str| std::env::var(name).ok().and_then(|text| text.parse().ok());
     let rounds = number("EMULATOR_KILLS").unwrap_or(ROUNDS);
-    let mut draw = Draw(number("EMULATOR_KILLS_SEED").unwrap_or(1));
+    let mut rng = Rng(number("EMULATOR_KILLS_SEED").unwrap_or(1));
     let schemas = tempfile::tempdir().unwrap();
     for (name, schema) in schemas_of_the_types() {
         std::fs::write(schemas.path().join(name), schema.to_string()).unwrap();
@@ -44,13 +43,13 @@ fn nothing_that_was_answered_is_lost() {
     let mut folder = tempfile::tempdir().unwrap();
     let mut clients: Vec<Client> = Vec::new();
     for round in 0..rounds {
-        if round % ROUNDS_OF_A_FOLDER == 0 {
+        if round % ROUNDS_PER_DIRECTORY == 0 {
             folder = tempfile::tempdir().unwrap();
-            clients = (0..CLIENTS).map(|number| Client::new(number, draw.next())).collect();
+            clients = (0..CLIENTS).map(|number| Client::new(number, rng.next())).collect();
         }
         let durability = if round % 10 == 9 { "fsync" } else { "os" };
         let (mut process, port) = process::start(schemas.path(), folder.path(), durability);
-        let until = 1 + draw.below(150);
+        let until = 1 + rng.below(150);
         clients = work(clients, port, || process.kill(), until);
 
         let (mut process, port) = process::start(schemas.path(), folder.path(), durability);
@@ -60,10 +59,10 @@ fn nothing_that_was_answered_is_lost() {
         }
         check_resources(&clients, &mut connection, round);
         for client in &mut clients {
-            match client.settle(&mut connection) {
-                Settled::Nothing => {}
-                Settled::Repeated => repeated += 1,
-                Settled::Resumed => resumed += 1,
+            match client.recover(&mut connection) {
+                Recovery::Nothing => {}
+                Recovery::Repeated => repeated += 1,
+                Recovery::Resumed => resumed += 1,
             }
         }
         check_resources(&clients, &mut connection, round);
@@ -82,7 +81,7 @@ fn nothing_that_was_answered_is_lost() {
     assert!(answers > rounds, "the clients got something done");
 }
 
-/// One type whose name the caller gives, one whose name the service makes, one without updates.
+/// One type with a caller-chosen name, one with a generated name and one without updates.
 fn schemas_of_the_types() -> Vec<(&'static str, Value)> {
     let schema = |name: &str, read_only: &[&str], handlers: &[&str]| {
         let handlers: BTreeMap<&str, Value> = handlers.iter().map(|handler| (*handler, json!({}))).collect();

@@ -1,15 +1,15 @@
-//! A process that is killed.
+//! Starts and kills emulator processes.
 
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
-/// A running emulator, which ends with its handle.
+/// An emulator process, killed on drop.
 pub(crate) struct Process(Child);
 
 impl Process {
-    /// Ends it with SIGKILL.
+    /// Sends SIGKILL.
     pub(crate) fn kill(&mut self) {
         self.0.kill().unwrap();
         self.0.wait().unwrap();
@@ -18,7 +18,7 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
-        // It may be gone already.
+        // The process may already have exited.
         let _ = self.0.kill();
         let _ = self.0.wait();
     }

@@ -28,10 +28,10 @@ fn documented_switches_match_the_code() {
         )
     };
     let expected: Vec<String> = SWITCHES.iter().map(row).collect();
-    let page = std::fs::read_to_string(repository().join("docs/emulator/README.md")).unwrap();
-    let (_, rest) = page.split_once("| switch | default | values | what it decides |\n|---|---|---|---|\n").unwrap();
+    let page = std::fs::read_to_string(repository().join("docs/emulator/configuration.md")).unwrap();
+    let (_, rest) = page.split_once("| Switch | Default | Values | Description |\n|---|---|---|---|\n").unwrap();
     let found: Vec<&str> = rest.lines().take_while(|line| line.starts_with('|')).collect();
-    assert!(found == expected, "docs/emulator/README.md must have this table:\n{}", expected.join("\n"));
+    assert!(found == expected, "docs/emulator/configuration.md must have this table:\n{}", expected.join("\n"));
 }
 
 #[test]

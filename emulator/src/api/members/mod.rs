@@ -1,26 +1,26 @@
-//! The members of requests, held against their constraints, which [`model`] has.
+//! Validates request members against their [`constraints`].
 
 mod constraints;
 
-use constraints::{FILTERS, TEXTS, members_of, next_token};
 use serde_json::{Map, Value};
 
+use self::constraints::{FILTERS, STRING_MEMBERS, members_of, next_token};
 use crate::api::error::{ApiError, Code};
-use crate::codec::json::texts;
+use crate::codec::json::strings;
 
-/// A request whose members have the right kinds and lengths.
+/// A validated request body.
 #[derive(Debug)]
 pub(crate) struct Members<'b> {
     body: &'b Map<String, Value>,
 }
 
 impl<'b> Members<'b> {
-    /// Checks the members of a body. Members that the operation does not know are ignored, as the service does.
+    /// Validates a body. Unknown members are ignored, as on AWS.
     ///
     /// # Errors
     ///
-    /// SerializationException for a member of the wrong kind, ValidationException listing every constraint that does
-    /// not hold. Values are not repeated: some are secret.
+    /// SerializationException for a wrong JSON type; otherwise ValidationException with every violated constraint.
+    /// Values are never quoted because they may be secret.
     pub(crate) fn check(operation: &str, body: &'b Value) -> Result<Members<'b>, ApiError> {
         let wrong_kind = |what: &str| ApiError::new(Code::Serialization, what.to_owned());
         let body = body.as_object().ok_or_else(|| wrong_kind("the request body is not a JSON object"))?;
@@ -31,7 +31,7 @@ impl<'b> Members<'b> {
                 None if required.contains(name) => {
                     problems.push(format!(
                         "Value at '{}' failed to satisfy constraint: Member must not be null",
-                        camel(name)
+                        lower_first(name)
                     ));
                 }
                 None => {}
@@ -45,36 +45,35 @@ impl<'b> Members<'b> {
         }
     }
 
-    /// A text member, empty when it is absent.
+    /// Returns a string member, or an empty string if it is absent.
     pub(crate) fn text(&self, name: &str) -> &'b str {
         self.optional(name).unwrap_or_default()
     }
 
-    /// A text member that may be absent.
     pub(crate) fn optional(&self, name: &str) -> Option<&'b str> {
         self.body.get(name).and_then(Value::as_str)
     }
 
-    /// The page size asked for.
     pub(crate) fn max_results(&self) -> Option<usize> {
         self.body.get("MaxResults")?.as_u64().map(|count| count as usize)
     }
 
-    /// The texts in a list of the status filter; empty when nothing is filtered.
+    /// Returns one list of the status filter; empty if it is absent.
     pub(crate) fn filter(&self, list: &str) -> Vec<&'b str> {
-        texts(self.body.get("ResourceRequestStatusFilter").and_then(|filter| filter.get(list))).collect()
+        strings(self.body.get("ResourceRequestStatusFilter").and_then(|filter| filter.get(list))).collect()
     }
 }
 
 /// Whether an operation has a member of this name.
-pub(crate) fn knows(operation: &str, name: &str) -> bool {
+pub(crate) fn has_member(operation: &str, name: &str) -> bool {
     let (required, optional) = members_of(operation);
     required.contains(&name) || optional.contains(&name)
 }
 
 fn check_member(operation: &str, name: &str, value: &Value, problems: &mut Vec<String>) -> Result<(), ApiError> {
     let mut failed = |constraint: String| {
-        problems.push(format!("Value at '{}' failed to satisfy constraint: Member must {constraint}", camel(name)));
+        problems
+            .push(format!("Value at '{}' failed to satisfy constraint: Member must {constraint}", lower_first(name)));
     };
     match (name, value) {
         ("MaxResults", Value::Number(number)) => match number.as_i64() {
@@ -88,34 +87,34 @@ fn check_member(operation: &str, name: &str, value: &Value, problems: &mut Vec<S
             return Err(ApiError::new(Code::Serialization, format!("{name} has the wrong JSON type")));
         }
         (_, Value::String(text)) => {
-            let limits = TEXTS.iter().find(|(member, ..)| *member == name);
+            let limits = STRING_MEMBERS.iter().find(|(member, ..)| *member == name);
             let page = || {
-                let (longest, alphabet) = next_token(operation);
-                ("NextToken", 1, longest, alphabet)
+                let (max_length, pattern) = next_token(operation);
+                ("NextToken", 1, max_length, pattern)
             };
-            let (_, shortest, longest, alphabet) = limits.copied().unwrap_or_else(page);
-            let length = text.chars().take(longest + 1).count();
-            if length < shortest {
-                failed(format!("have length greater than or equal to {shortest}"));
+            let (_, min_length, max_length, pattern) = limits.copied().unwrap_or_else(page);
+            let length = text.chars().take(max_length + 1).count();
+            if length < min_length {
+                failed(format!("have length greater than or equal to {min_length}"));
             }
-            if length > longest {
-                failed(format!("have length less than or equal to {longest}"));
+            if length > max_length {
+                failed(format!("have length less than or equal to {max_length}"));
             }
-            if !alphabet.allows(text) {
-                failed(format!("satisfy regular expression pattern: {}", alphabet.pattern()));
+            if !pattern.allows(text) {
+                failed(format!("satisfy regular expression pattern: {}", pattern.pattern()));
             }
         }
         _ => {
             return Err(ApiError::new(
                 Code::Serialization,
-                format!("{name} must be a string; a document goes into it as JSON text"),
+                format!("{name} must be a string; serialize documents as JSON"),
             ));
         }
     }
     Ok(())
 }
 
-/// Checks the values of a status filter; members that it does not know are ignored.
+/// Validates the status filter, ignoring unknown members.
 fn check_filter(filter: &Map<String, Value>, problems: &mut Vec<String>) -> Result<(), ApiError> {
     for (list, allowed) in FILTERS {
         let wrong_kind = || ApiError::new(Code::Serialization, format!("{list} is not an array of strings"));
@@ -129,7 +128,7 @@ fn check_filter(filter: &Map<String, Value>, problems: &mut Vec<String>) -> Resu
                 problems.push(format!(
                     "Value at 'resourceRequestStatusFilter.{}.{}.member' failed to satisfy constraint: Member must \
                      satisfy enum value set: [{}]",
-                    camel(list),
+                    lower_first(list),
                     index + 1,
                     allowed.join(", ")
                 ));
@@ -139,8 +138,8 @@ fn check_filter(filter: &Map<String, Value>, problems: &mut Vec<String>) -> Resu
     Ok(())
 }
 
-/// `TypeName` as `typeName`, which is how the service spells members in these texts.
-fn camel(name: &str) -> String {
+/// Converts `TypeName` to `typeName`, the spelling in AWS validation messages.
+pub(crate) fn lower_first(name: &str) -> String {
     let mut characters = name.chars();
     characters.next().map(|first| first.to_ascii_lowercase()).into_iter().chain(characters).collect()
 }
@@ -189,7 +188,7 @@ mod tests {
             (
                 "CreateResource",
                 json!({"TypeName": "AWS::S3::Bucket", "DesiredState": {}}),
-                "SerializationException: DesiredState must be a string; a document goes into it as JSON text"
+                "SerializationException: DesiredState must be a string; serialize documents as JSON"
                     .to_owned(),
             ),
             (

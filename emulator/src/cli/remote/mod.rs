@@ -1,4 +1,4 @@
-//! Verbs that speak with a running emulator: drift and rules. How they reach it is in [`send`].
+//! The `drift` and `rules` subcommands, which call the admin endpoints of a running emulator.
 
 mod send;
 mod trust;
@@ -7,24 +7,26 @@ use std::path::Path;
 
 use axum::http::Method;
 use clap::{Args, Subcommand};
-use send::{Asked, Remote, ask};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
-/// A place in the cloud.
+use self::send::{AdminRequest, Remote, call};
+
+/// An optional account and region.
 #[derive(Debug, Args)]
 pub(crate) struct Scope {
-    /// The account; any without it.
+    /// The account [default: any].
     #[arg(long)]
     account: Option<String>,
-    /// The region; any without it. Global types are in every region.
+    /// The region [default: any]. Global types match every region.
     #[arg(long)]
     region: Option<String>,
 }
 
-/// Changes behind the owners' backs.
+/// Out-of-band changes to resources.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Drift {
-    /// Changes properties of a resource, write-only and create-only ones too.
+    /// Changes properties of a resource, including write-only and create-only ones.
     Set {
         #[command(flatten)]
         remote: Remote,
@@ -32,15 +34,15 @@ pub(crate) enum Drift {
         scope: Scope,
         /// The CloudFormation type.
         type_name: String,
-        /// The text of the primary identifier.
+        /// The primary identifier.
         identifier: String,
-        /// Adds or replaces a property: a JSON pointer and a value, JSON or text.
+        /// Adds or replaces the property at a JSON pointer. The value is JSON or a plain string.
         #[arg(long, value_name = "/PATH=VALUE")]
         set: Vec<String>,
         /// Removes a property.
         #[arg(long, value_name = "/PATH")]
         remove: Vec<String>,
-        /// Refuses what the schema of the type does not accept.
+        /// Validates the result against the type's schema.
         #[arg(long)]
         check: bool,
     },
@@ -52,10 +54,10 @@ pub(crate) enum Drift {
         scope: Scope,
         /// The CloudFormation type.
         type_name: String,
-        /// The text of the primary identifier.
+        /// The primary identifier.
         identifier: String,
     },
-    /// Makes a resource that no request asked for.
+    /// Creates a resource out of band.
     Create {
         #[command(flatten)]
         remote: Remote,
@@ -67,11 +69,11 @@ pub(crate) enum Drift {
         region: String,
         /// The CloudFormation type.
         type_name: String,
-        /// Its model as JSON; a generated one without it.
+        /// The model as JSON [default: generated].
         #[arg(long, value_name = "JSON")]
         model: Option<String>,
     },
-    /// Changes properties at random, as an owner could.
+    /// Changes random mutable properties to other valid values.
     Random {
         #[command(flatten)]
         remote: Remote,
@@ -80,51 +82,47 @@ pub(crate) enum Drift {
         /// Only resources of this type.
         #[arg(long = "type", value_name = "TYPE")]
         type_name: Option<String>,
-        /// How many properties.
+        /// The number of properties to change.
         #[arg(long, default_value_t = 1)]
         count: u64,
-        /// Chooses them.
+        /// The seed that selects the changes.
         #[arg(long, default_value_t = 1)]
         seed: u64,
     },
 }
 
-/// Rules of misbehavior.
+/// Fault rule management.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Rules {
-    /// Shows the rules in force with their counters.
+    /// Lists the active rules and their counters.
     List {
         #[command(flatten)]
         remote: Remote,
     },
-    /// Puts rules in force: a rule or a list of them, as in a profile.
+    /// Adds a rule or a list of rules, in profile syntax.
     Add {
         #[command(flatten)]
         remote: Remote,
-        /// A file, or the rule itself.
+        /// A file name or an inline rule.
         rule: String,
     },
-    /// Takes a rule away; all without a name.
+    /// Removes one rule, or all rules if no id is given.
     Remove {
         #[command(flatten)]
         remote: Remote,
-        /// Its name.
+        /// The rule's id.
         id: Option<String>,
     },
 }
 
-/// Does what a verb says, and gives the answer as lines of JSON.
-///
-/// # Errors
-///
-/// What is wrong with what was said, or what the emulator said.
-pub(crate) fn drift(verb: Drift) -> Result<String, String> {
-    let (remote, asked): (Remote, Asked) = match verb {
+/// Runs a `drift` subcommand and returns the response as JSON lines.
+pub(crate) fn drift(subcommand: Drift) -> Result<String, String> {
+    let (remote, request): (Remote, AdminRequest) = match subcommand {
         Drift::Set { remote, scope, type_name, identifier, set, remove, check } => {
             let patch = patch(&set, &remove)?;
-            let page = if check { "drift?check=on" } else { "drift" };
+            let endpoint = if check { "drift?check=on" } else { "drift" };
             let body = named(&scope, &type_name, &identifier, json!({"patch": patch}));
-            (remote, (Method::POST, page.to_owned(), body))
+            (remote, (Method::POST, endpoint.to_owned(), body))
         }
         Drift::Remove { remote, scope, type_name, identifier } => {
             let pairs = [
@@ -133,7 +131,9 @@ pub(crate) fn drift(verb: Drift) -> Result<String, String> {
                 ("type", Some(type_name)),
                 ("identifier", Some(identifier)),
             ];
-            let given = pairs.into_iter().filter_map(|(name, value)| Some(format!("{name}={}", encoded(&value?))));
+            let given = pairs
+                .into_iter()
+                .filter_map(|(name, value)| Some(format!("{name}={}", utf8_percent_encode(&value?, NON_ALPHANUMERIC))));
             let query = given.collect::<Vec<_>>().join("&");
             (remote, (Method::DELETE, format!("resources?{query}"), String::new()))
         }
@@ -141,7 +141,7 @@ pub(crate) fn drift(verb: Drift) -> Result<String, String> {
             let mut body = json!({"account": account, "region": region, "type": type_name});
             if let (Some(model), Some(members)) = (model, body.as_object_mut()) {
                 let model: Value =
-                    serde_json::from_str(&model).map_err(|error| format!("--model is no JSON: {error}"))?;
+                    serde_json::from_str(&model).map_err(|error| format!("--model is not valid JSON: {error}"))?;
                 members.insert("model".to_owned(), model);
             }
             (remote, (Method::POST, "resources".to_owned(), body.to_string()))
@@ -151,53 +151,54 @@ pub(crate) fn drift(verb: Drift) -> Result<String, String> {
             (remote, (Method::POST, "drift/random".to_owned(), body.to_string()))
         }
     };
-    ask(&remote, asked)
+    call(&remote, request)
 }
 
-/// As [`drift`].
-pub(crate) fn rules(verb: Rules) -> Result<String, String> {
-    let (remote, asked) = match verb {
+/// Runs a `rules` subcommand and returns the response as JSON lines.
+pub(crate) fn rules(subcommand: Rules) -> Result<String, String> {
+    let (remote, request) = match subcommand {
         Rules::List { remote } => (remote, (Method::GET, "rules".to_owned(), String::new())),
         Rules::Add { remote, rule } => {
             let text = match Path::new(&rule).is_file() {
                 true => std::fs::read_to_string(&rule).map_err(|error| format!("{rule}: {error}"))?,
-                // Every rule has a member, and so a colon.
+                // Every inline rule contains a colon.
                 false if !rule.contains(':') => {
-                    return Err(format!(
-                        "{rule}: there is no such file, and it is no rule; a rule is like 'then: twice'"
-                    ));
+                    return Err(format!("{rule}: no such file; expected a file or an inline rule like 'then: twice'"));
                 }
                 false => rule,
             };
             (remote, (Method::POST, "rules".to_owned(), text))
         }
         Rules::Remove { remote, id } => {
-            let page = id.map_or_else(|| "rules".to_owned(), |id| format!("rules/{}", encoded(&id)));
-            (remote, (Method::DELETE, page, String::new()))
+            let endpoint = id.map_or_else(
+                || "rules".to_owned(),
+                |id| format!("rules/{}", utf8_percent_encode(&id, NON_ALPHANUMERIC)),
+            );
+            (remote, (Method::DELETE, endpoint, String::new()))
         }
     };
-    ask(&remote, asked)
+    call(&remote, request)
 }
 
-/// The operations that flags ask for.
+/// Converts `--set` and `--remove` to patch operations.
 fn patch(set: &[String], remove: &[String]) -> Result<Vec<Value>, String> {
     let mut operations = Vec::new();
     for text in set {
-        let (path, value) = text.split_once('=').ok_or_else(|| format!("--set {text}: /PATH=VALUE is wanted"))?;
+        let (path, value) = text.split_once('=').ok_or_else(|| format!("--set {text}: expected /PATH=VALUE"))?;
         let value = match serde_json::from_str(value) {
             Ok(value) => value,
             Err(error) if value.trim_start().starts_with(['{', '[', '"']) => {
-                return Err(format!("--set {text}: the value begins like JSON and is none: {error}"));
+                return Err(format!("--set {text}: the value is not valid JSON: {error}"));
             }
             Err(_) => Value::from(value),
         };
         operations.push(json!({"op": "add", "path": path, "value": value}));
     }
     operations.extend(remove.iter().map(|path| json!({"op": "remove", "path": path})));
-    if operations.is_empty() { Err("nothing to change: give --set or --remove".to_owned()) } else { Ok(operations) }
+    if operations.is_empty() { Err("nothing to change: pass --set or --remove".to_owned()) } else { Ok(operations) }
 }
 
-/// A body that names a resource.
+/// Adds the fields that select a resource to a request body.
 fn named(scope: &Scope, type_name: &str, identifier: &str, mut body: Value) -> String {
     if let Some(members) = body.as_object_mut() {
         let given = [
@@ -209,10 +210,4 @@ fn named(scope: &Scope, type_name: &str, identifier: &str, mut body: Value) -> S
         members.extend(given.into_iter().filter_map(|(name, value)| Some((name.to_owned(), json!(value?)))));
     }
     body.to_string()
-}
-
-/// A text as a step of a path or a value of a query.
-fn encoded(text: &str) -> String {
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
-    text.bytes().map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }).collect()
 }

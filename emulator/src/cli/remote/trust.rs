@@ -1,4 +1,4 @@
-//! Which certificate of a server is taken for that of the emulator.
+//! Verifies the emulator's TLS certificate.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -11,61 +11,60 @@ use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::{ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
 use tokio_rustls::TlsConnector;
 
-/// Trusts the certificates of a file, and what they signed.
-///
-/// # Errors
-///
-/// What is wrong with the file.
+/// Builds a connector that trusts the certificates in a file and those they have signed.
 pub(super) fn connector(file: &Path) -> Result<TlsConnector, String> {
-    let wrong = |reason: &dyn std::fmt::Display| format!("--tls-ca {}: {reason}", file.display());
-    let certificates: Result<Vec<_>, _> = CertificateDer::pem_file_iter(file).map_err(|error| wrong(&error))?.collect();
-    let certificates = certificates.map_err(|error| wrong(&error))?;
+    let invalid = |reason: &dyn std::fmt::Display| format!("--tls-ca {}: {reason}", file.display());
+    let certificates: Result<Vec<_>, _> =
+        CertificateDer::pem_file_iter(file).map_err(|error| invalid(&error))?.collect();
+    let certificates = certificates.map_err(|error| invalid(&error))?;
     if certificates.is_empty() {
-        return Err(wrong(&"there is no certificate in it"));
+        return Err(invalid(&"the file contains no certificate"));
     }
     let mut roots = RootCertStore::empty();
     for certificate in &certificates {
-        roots.add(certificate.clone()).map_err(|error| wrong(&error))?;
+        roots.add(certificate.clone()).map_err(|error| invalid(&error))?;
     }
     let provider = Arc::new(ring::default_provider());
     let signed = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
-    let verifier = Trust { certificates, signed: signed.map_err(|error| wrong(&error))? };
+    let verifier = PinningVerifier { certificates, signed: signed.map_err(|error| invalid(&error))? };
     let config = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
-        .map_err(|error| wrong(&error))?
+        .map_err(|error| invalid(&error))?
         .dangerous()
         .with_custom_certificate_verifier(Arc::new(verifier))
         .with_no_client_auth();
     Ok(TlsConnector::from(Arc::new(config)))
 }
 
-/// The name in `HOST:PORT`.
+/// Extracts the host from `HOST:PORT`.
 pub(super) fn server_name(authority: &str) -> Option<ServerName<'static>> {
     let host = authority.rsplit_once(':').map_or(authority, |(host, _)| host);
     ServerName::try_from(host.trim_start_matches('[').trim_end_matches(']').to_owned()).ok()
 }
 
-/// Takes a server whose certificate is one of these, whatever its name and purpose, or is signed by one of them and made
-/// out for the server. A certificate that signs itself can be an authority, which no server may be otherwise.
+/// Accepts a certificate that is listed exactly or passes normal verification.
+///
+/// The exact match is needed because self-signed certificates are often marked as CAs, which webpki rejects for
+/// servers.
 #[derive(Debug)]
-struct Trust {
+struct PinningVerifier {
     certificates: Vec<CertificateDer<'static>>,
     signed: Arc<WebPkiServerVerifier>,
 }
 
-impl ServerCertVerifier for Trust {
+impl ServerCertVerifier for PinningVerifier {
     fn verify_server_cert(
         &self,
-        shown: &CertificateDer<'_>,
+        certificate: &CertificateDer<'_>,
         others: &[CertificateDer<'_>],
         name: &ServerName<'_>,
         ocsp: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        if self.certificates.iter().any(|known| known.as_ref() == shown.as_ref()) {
+        if self.certificates.iter().any(|known| known.as_ref() == certificate.as_ref()) {
             return Ok(ServerCertVerified::assertion());
         }
-        self.signed.verify_server_cert(shown, others, name, ocsp, now)
+        self.signed.verify_server_cert(certificate, others, name, ocsp, now)
     }
 
     fn verify_tls12_signature(
@@ -96,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_stand_before_the_port() {
+    fn server_name_excludes_the_port() {
         let named = |authority: &str| server_name(authority).map(|name| name.to_str().into_owned());
         assert_eq!(named("localhost:90").as_deref(), Some("localhost"));
         assert_eq!(named("[::1]:90").as_deref(), Some("::1"));

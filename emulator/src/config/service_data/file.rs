@@ -1,9 +1,8 @@
-//! The form of a namespace file: what is known about a service and its types beyond the schemas.
+//! The format of the files in `data/services/`.
 //!
-//! Every entry of a type rests on a public observation, named in `reason` and, where there is a page, in `link`. Unknown
-//! keys are errors.
+//! Every type entry cites a public observation in `reason` and, if possible, `link`. Unknown keys are errors.
 
-#![allow(dead_code, reason = "reasons and links are for those who read the files")]
+#![allow(dead_code, reason = "`reason` and `link` only document the data")]
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -11,25 +10,25 @@ use std::sync::Arc;
 
 use schemars::JsonSchema;
 use serde::de::{SeqAccess, Visitor};
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
 use super::template::Template;
 use crate::config::Detail;
 use crate::faults::action::Class;
 
-/// What is known about one service.
+/// Behavior of one service that its schemas do not describe.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct ServiceFacts {
     /// The second part of the type names.
     pub(crate) namespace: String,
-    /// The service segment of ARNs; the namespace in lower case without it.
+    /// The service segment of ARNs. Defaults to the lowercase namespace.
     pub(crate) arn: Option<String>,
-    /// How the service spells names that it makes.
+    /// The letter case of generated names.
     #[serde(default)]
     pub(crate) names: Names,
-    /// Whether resources exist once per account and ARNs carry no region.
+    /// Whether resources are global, with no region in their ARNs.
     #[serde(default)]
     pub(crate) global: bool,
     #[serde(default)]
@@ -38,14 +37,14 @@ pub(crate) struct ServiceFacts {
     pub(crate) link: Option<String>,
     #[serde(default)]
     pub(crate) ids: Ids,
-    /// Values that the service makes for any of its types, by the name of the property.
+    /// Templates of generated values for all types of the service, by property name.
     #[serde(default)]
     pub(crate) values: BTreeMap<String, ValueRule>,
-    /// The ARN of a resource by the last part of its type name, as the service authorization reference prints it:
-    /// placeholders other than partition, region and account are that page's words for a name or an id.
+    /// ARN formats from the Service Authorization Reference, keyed by the last part of the type name. Placeholders
+    /// other than partition, region and account use that reference's names.
     #[serde(default)]
     pub(crate) arns: BTreeMap<String, Template>,
-    /// By the last part of the type name.
+    /// Per-type data, keyed by the last part of the type name.
     #[serde(default, deserialize_with = "shared")]
     #[schemars(with = "BTreeMap<String, TypeFacts>")]
     pub(crate) types: BTreeMap<String, Arc<TypeFacts>>,
@@ -66,58 +65,58 @@ pub(crate) enum Names {
     Lower,
 }
 
-/// Prefixes of ids that are followed by seventeen hexadecimal digits.
+/// Prefixes of IDs that end with 17 hexadecimal digits.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Ids {
     #[serde(default)]
     pub(crate) reason: Option<String>,
-    /// By the name of the property.
+    /// Prefixes by property name.
     #[serde(default)]
     pub(crate) properties: BTreeMap<String, String>,
-    /// By the last part of the type name.
+    /// Prefixes by the last part of the type name.
     #[serde(default)]
     pub(crate) types: BTreeMap<String, String>,
 }
 
-/// What is known about one type.
+/// Behavior of one type that its schema does not describe.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub(crate) struct TypeFacts {
     pub(crate) reason: Option<String>,
     pub(crate) link: Option<String>,
-    /// Values that the service makes, by pointer.
+    /// Templates of generated values, by property pointer.
     pub(crate) values: BTreeMap<String, ValueRule>,
-    /// Values that the service fills in where the caller gave none.
+    /// Defaults for omitted properties.
     pub(crate) defaults: Vec<DefaultRule>,
-    /// Forms in which the service keeps what it is given.
+    /// Normalization that the service applies to inputs.
     pub(crate) normalize: Vec<Normalize>,
     pub(crate) latency: Latencies,
-    /// What lists show.
+    /// The detail of models in lists.
     pub(crate) list: Option<Detail>,
-    /// What events show.
+    /// The detail of models in events.
     pub(crate) event: Option<Detail>,
-    /// Pointers of values that the service takes and does not keep.
+    /// Pointers of properties that the service accepts but does not store.
     pub(crate) drops: Vec<String>,
-    /// Whether a resource exists once per account, whatever its service does.
+    /// Whether the type is global even if its service is regional.
     pub(crate) global: bool,
-    /// Whether names are unique over all accounts and regions.
+    /// Whether names are unique across all accounts and regions.
     pub(crate) everywhere: bool,
-    /// What forbids a delete.
+    /// Property values that prevent deletion.
     pub(crate) protection: Vec<Protection>,
-    /// Properties that can be changed under conditions only.
+    /// Update rules for conditionally create-only properties.
     pub(crate) conditional: Vec<ConditionalChange>,
-    /// Inputs of lists that are no properties, with the property that each stands for.
+    /// Maps list inputs that are not properties to the properties they filter.
     pub(crate) list_inputs: BTreeMap<String, String>,
     /// Whether an update with an empty list of tags fails.
     pub(crate) refuses_empty_tags: bool,
-    /// Types of resources that go with this one.
+    /// Types of dependent resources whose references do not block a delete.
     pub(crate) deletes_with: Vec<String>,
-    /// Properties that name another resource by a bare identifier.
+    /// Properties that reference another resource by a bare identifier.
     pub(crate) plain_identifiers: Vec<String>,
 }
 
-/// What a value that the service makes looks like: one template, or several of which the first that applies is used.
+/// A template for a generated value, or a list of cases of which the first applicable one is used.
 #[derive(Debug, Clone, JsonSchema)]
 #[schemars(untagged)]
 pub(crate) enum ValueRule {
@@ -125,12 +124,12 @@ pub(crate) enum ValueRule {
     Cases(Vec<ValueCase>),
 }
 
-/// One of several templates.
+/// A conditional template.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ValueCase {
     pub(crate) value: Template,
-    /// Under which condition; always without it.
+    /// An optional condition.
     #[serde(default)]
     pub(crate) when: Option<When>,
 }
@@ -163,13 +162,13 @@ impl<'de> Visitor<'de> for ValueRuleVisitor {
     }
 }
 
-/// A value that the service fills in.
+/// A default value.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct DefaultRule {
     pub(crate) path: String,
     pub(crate) value: Value,
-    /// Under which condition; always without it.
+    /// An optional condition.
     #[serde(default)]
     pub(crate) when: Option<When>,
     #[serde(default)]
@@ -178,7 +177,7 @@ pub(crate) struct DefaultRule {
     pub(crate) link: Option<String>,
 }
 
-/// A condition on another property; one of the three is given.
+/// A condition on another property. Set one of `is`, `absent` and `present`.
 #[derive(Debug, Clone, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct When {
@@ -191,18 +190,18 @@ pub(crate) struct When {
     pub(crate) present: bool,
 }
 
-/// The form in which the service keeps a value.
+/// A normalization rule for one property.
 #[derive(Debug, Clone, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Normalize {
     pub(crate) path: String,
-    pub(crate) to: Form,
+    pub(crate) to: Conversion,
 }
 
-/// A form of a value.
+/// A conversion that a service applies to a value.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Form {
+pub(crate) enum Conversion {
     Lower,
     Upper,
     NoTrailingSlash,
@@ -214,7 +213,7 @@ pub(crate) enum Form {
     Text,
     /// A bare name becomes an ARN; `{value}` in the template is the name.
     Arn(Template),
-    /// A key's id, or an alias, becomes the ARN of the key.
+    /// A KMS key ID or alias becomes the key's ARN.
     KeyArn,
     /// An ARN becomes the name after its resource type.
     NameOfArn,
@@ -227,19 +226,19 @@ pub(crate) enum Form {
     },
 }
 
-/// How long operations take, as far as it is known.
+/// Latency classes by operation.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Latencies {
-    /// Creates.
+    /// The class of creates.
     pub create: Option<Class>,
-    /// Updates.
+    /// The class of updates.
     pub update: Option<Class>,
-    /// Deletes.
+    /// The class of deletes.
     pub delete: Option<Class>,
 }
 
-/// A value that forbids a delete.
+/// A property value that prevents deletion.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Protection {
@@ -247,7 +246,7 @@ pub(crate) struct Protection {
     pub(crate) is: Value,
 }
 
-/// A property that can be changed under a condition only.
+/// An update rule for a conditionally create-only property.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ConditionalChange {
@@ -255,7 +254,7 @@ pub(crate) struct ConditionalChange {
     pub(crate) rule: ChangeRule,
 }
 
-/// Which changes are allowed.
+/// The changes that a property allows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum ChangeRule {
@@ -264,12 +263,12 @@ pub(crate) enum ChangeRule {
     NeverIncreases,
 }
 
-/// What holds for every type.
+/// Data that applies to every type.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct CommonFacts {
     pub(crate) reason: String,
     pub(crate) protection: Vec<Protection>,
-    /// Values of other services' resources, by the name of the property.
+    /// Templates for references to other services' resources, by property name.
     pub(crate) values: BTreeMap<String, ValueRule>,
 }

@@ -1,4 +1,4 @@
-//! What the editors of those who write data files are told about forms that are read by hand.
+//! JSON schemas of the types that have custom deserializers.
 
 use std::borrow::Cow;
 
@@ -14,7 +14,7 @@ impl JsonSchema for Template {
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
         json_schema!({
-            "description": "A text with placeholders in braces: a property, {region}, {account}, {hex:17} and others.",
+            "description": "A string with placeholders in braces: a property, {region}, {account}, {hex:17} and others.",
             "type": "string",
         })
     }
@@ -26,6 +26,6 @@ impl JsonSchema for Detail {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        json_schema!({"description": "How much of a model is shown.", "type": "string", "enum": Detail::NAMES})
+        json_schema!({"description": "The level of detail of a model.", "type": "string", "enum": Detail::NAMES})
     }
 }

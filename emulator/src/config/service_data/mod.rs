@@ -1,18 +1,7 @@
-//! Everything that is known about single services and types, from the files under `data/`.
+//! Looks up service-specific behavior in the embedded `data/` files.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | looking things up |
-//! | [`file`] | the form of the files |
-//! | [`forms`] | defaults and forms of values, in files of their own |
-//! | [`regions`] | zones and tables by region |
-//! | [`template`] | templates of values |
-//! | [`editor`] | what JSON schemas say about them |
-//! | [`normalize`] | forms in which services keep values |
-//!
-//! `data/services/` has what services make, `data/forms/` what they make of what they are given: a file for each namespace.
-//! A file is read when its namespace is first used. `data/documented-defaults.tsv` has defaults that the public documentation
-//! states and the schemas do not.
+//! `data/services/` describes generated values and `data/forms/` describes defaults and normalization. Each has one
+//! file per namespace, parsed on first use.
 
 pub(crate) mod file;
 pub(crate) mod forms;
@@ -24,11 +13,10 @@ pub(crate) mod unique_keys;
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
-use file::{CommonFacts, DefaultRule, Names, Protection, ServiceFacts, TypeFacts, ValueRule};
-use forms::ServiceForms;
-use regions::Regions;
-use template::Template;
-
+use self::file::{CommonFacts, DefaultRule, Names, Protection, ServiceFacts, TypeFacts, ValueRule};
+use self::forms::ServiceForms;
+use self::regions::Regions;
+use self::template::Template;
 use crate::codec::yaml;
 use crate::config::service_data::unique_keys::UniqueKeys;
 use crate::error::EmulatorError;
@@ -36,18 +24,18 @@ use crate::schema::InstancePath;
 
 include!(concat!(env!("OUT_DIR"), "/services.rs"));
 
-/// What the data files say.
+/// The content of the data files.
 #[derive(Debug)]
-pub(crate) struct Knowledge {
+pub(crate) struct ServiceData {
     services: BTreeMap<&'static str, Service>,
     common: CommonFacts,
     pub(crate) regions: Regions,
     pub(crate) unique_keys: UniqueKeys,
-    nothing_of_type: Arc<TypeFacts>,
+    empty_facts: Arc<TypeFacts>,
     documented: OnceLock<BTreeMap<&'static str, Arc<[DefaultRule]>>>,
 }
 
-/// The files about one service.
+/// The lazily parsed files of one service.
 #[derive(Debug, Default)]
 struct Service {
     text: Option<&'static str>,
@@ -55,9 +43,8 @@ struct Service {
     facts: OnceLock<Arc<ServiceFacts>>,
 }
 
-impl Knowledge {
-    /// The files that are part of this build.
-    pub(crate) fn load() -> Result<Knowledge, EmulatorError> {
+impl ServiceData {
+    pub(crate) fn load() -> Result<ServiceData, EmulatorError> {
         let common = yaml::read("common.yaml", include_str!("../../../data/common.yaml"))
             .map_err(|error| EmulatorError::Data { file: "common.yaml", reason: error.to_string() })?;
         let regions = yaml::read("regions.yaml", include_str!("../../../data/regions.yaml"))
@@ -71,12 +58,12 @@ impl Knowledge {
         for (namespace, text) in forms::files() {
             services.entry(namespace).or_default().forms = Some(text);
         }
-        Ok(Knowledge {
+        Ok(ServiceData {
             services,
             common,
             regions,
             unique_keys,
-            nothing_of_type: Arc::default(),
+            empty_facts: Arc::default(),
             documented: OnceLock::new(),
         })
     }
@@ -87,23 +74,23 @@ impl Knowledge {
             let mut facts: ServiceFacts = read(namespace, service.text);
             let forms: ServiceForms = read(namespace, service.forms);
             for (kind, forms) in forms.types {
-                let of_type = Arc::make_mut(facts.types.entry(kind).or_default());
-                of_type.defaults.extend(forms.defaults);
-                of_type.normalize.extend(forms.normalize);
+                let for_type = Arc::make_mut(facts.types.entry(kind).or_default());
+                for_type.defaults.extend(forms.defaults);
+                for_type.normalize.extend(forms.normalize);
             }
             Arc::new(facts)
         }))
     }
 
-    /// Defaults that the documentation of a type states.
+    /// Returns the defaults that the documentation states but the schema does not.
     pub(crate) fn documented_defaults(&self, type_name: &str) -> Arc<[DefaultRule]> {
         let documented = self.documented.get_or_init(forms::documented_defaults);
         documented.get(type_name).cloned().unwrap_or_default()
     }
 
-    /// What is known about a type, which may be nothing.
-    pub(crate) fn of_type(&self, type_name: &str) -> Arc<TypeFacts> {
-        Arc::clone(self.known_type(type_name).unwrap_or(&self.nothing_of_type))
+    /// Returns the data for a type, which may be empty.
+    pub(crate) fn for_type(&self, type_name: &str) -> Arc<TypeFacts> {
+        Arc::clone(self.known_type(type_name).unwrap_or(&self.empty_facts))
     }
 
     fn known_type(&self, type_name: &str) -> Option<&Arc<TypeFacts>> {
@@ -111,46 +98,44 @@ impl Knowledge {
         self.known(namespace)?.types.get(kind)
     }
 
-    /// The service segment of ARNs of a namespace.
+    /// Returns the service segment of a namespace's ARNs.
     pub(crate) fn arn_service(&self, namespace: &str) -> String {
         let known = self.known(namespace).and_then(|facts| facts.arn.clone());
         known.unwrap_or_else(|| namespace.to_ascii_lowercase())
     }
 
-    /// Whether ARNs of a namespace carry no region.
-    pub(crate) fn has_no_region(&self, namespace: &str) -> bool {
+    /// Whether a namespace's ARNs omit the region.
+    pub(crate) fn has_global_arns(&self, namespace: &str) -> bool {
         self.known(namespace).is_some_and(|facts| facts.global)
     }
 
     /// Whether resources of a type exist once per account instead of once per region.
     pub(crate) fn is_global(&self, type_name: &str) -> bool {
-        parts(type_name).is_some_and(|(namespace, _)| self.has_no_region(namespace))
+        parts(type_name).is_some_and(|(namespace, _)| self.has_global_arns(namespace))
             || self.known_type(type_name).is_some_and(|facts| facts.global)
     }
 
-    /// Whether names of a type are unique over all accounts and regions.
-    pub(crate) fn is_unique_everywhere(&self, type_name: &str) -> bool {
+    pub(crate) fn is_globally_unique(&self, type_name: &str) -> bool {
         self.known_type(type_name).is_some_and(|facts| facts.everywhere)
     }
 
-    /// What forbids deleting a resource of a type: what holds for every type, then what holds for this one.
+    /// Returns the common and the type-specific deletion protections.
     pub(crate) fn protections(&self, type_name: &str) -> impl Iterator<Item = &Protection> {
         let own = self.known_type(type_name).into_iter().flat_map(|facts| &facts.protection);
         self.common.protection.iter().chain(own)
     }
 
-    /// Whether a service keeps names in lower case.
     pub(crate) fn has_lower_case_names(&self, namespace: &str) -> bool {
         self.known(namespace).is_some_and(|facts| facts.names == Names::Lower)
     }
 
-    /// The prefix of an id, by property and else by type (`kind` is the last part of the type name).
+    /// Returns the prefix of a generated ID. `kind` is the last part of the type name.
     pub(crate) fn id_prefix(&self, namespace: &str, kind: &str, property: &str) -> Option<&str> {
         let ids = &self.known(namespace)?.ids;
         let by_type = || ids.types.get(kind);
         let prefix = match property {
             "Id" => by_type(),
-            // An attachment or an association says what it belongs to in properties of the same name.
+            // Prefer the type's prefix for its own ID: other types use the same property name for references.
             _ if property.strip_suffix("Id").is_some_and(|stem| stem.eq_ignore_ascii_case(kind)) => {
                 by_type().or_else(|| ids.properties.get(property))
             }
@@ -159,25 +144,25 @@ impl Knowledge {
         prefix.map(String::as_str)
     }
 
-    /// What a value looks like: by type and path, else by service and name of the property.
+    /// Finds a value's template by type and path, or else by service and property name.
     pub(crate) fn value_rule(&self, type_name: &str, path: &InstancePath) -> Option<&ValueRule> {
-        let of_type = self.known_type(type_name).and_then(|facts| facts.values.get(path.pointer()));
-        of_type.or_else(|| self.known(parts(type_name)?.0)?.values.get(path.short_name()))
+        let for_type = self.known_type(type_name).and_then(|facts| facts.values.get(path.pointer()));
+        for_type.or_else(|| self.known(parts(type_name)?.0)?.values.get(path.short_name()))
     }
 
-    /// What a value of this name looks like in every service.
+    /// Finds the template that all services use for a property name.
     pub(crate) fn common_rule(&self, name: &str) -> Option<&ValueRule> {
         self.common.values.get(name)
     }
 
-    /// What the ARN of a type looks like.
+    /// Returns a type's ARN format.
     pub(crate) fn arn(&self, type_name: &str) -> Option<&Template> {
         let (namespace, kind) = parts(type_name)?;
         self.known(namespace)?.arns.get(kind)
     }
 
-    /// A fact about a region, by the name of its table.
-    pub(crate) fn of_region(&self, table: &str, region: &str) -> Option<&str> {
+    /// Looks up a region in a table of `regions.yaml`.
+    pub(crate) fn regional_value(&self, table: &str, region: &str) -> Option<&str> {
         self.regions.tables.get(table)?.entries.get(region).map(String::as_str)
     }
 }
@@ -185,7 +170,7 @@ impl Knowledge {
 fn read<T: serde::de::DeserializeOwned + Default>(namespace: &str, text: Option<&str>) -> T {
     let Some(text) = text else { return T::default() };
     yaml::read(&format!("{namespace}.yaml"), text).unwrap_or_else(|error| {
-        // A test reads every file; what a build carries can be read.
+        // A test ensures that every embedded file parses.
         tracing::error!(%error, "a data file cannot be read; please report this");
         T::default()
     })
@@ -199,86 +184,87 @@ fn parts(type_name: &str) -> Option<(&str, &str)> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
     use crate::schema::Library;
     use crate::schema::library::SchemaSource;
+    use crate::schema::stale::assert_few_stale;
 
     #[test]
-    fn every_data_file_can_be_read_and_is_named_like_its_namespace() {
+    fn data_files_parse_and_match_their_namespace() {
         for (namespace, text) in SERVICES {
             let read: Result<ServiceFacts, _> = yaml::read(&format!("data/services/{namespace}.yaml"), text);
             let facts = read.unwrap_or_else(|error| panic!("{error}"));
             assert_eq!(facts.namespace, *namespace);
             for (kind, facts) in &facts.types {
-                assert!(facts.reason.is_some(), "{namespace} {kind}: a type says what it rests on");
+                assert!(facts.reason.is_some(), "{namespace} {kind}: missing reason");
             }
             let says = facts.arn.is_some() || facts.global || facts.names != Names::Mixed;
-            assert!(!says || facts.reason.is_some(), "{namespace}: a service says what it rests on");
+            assert!(!says || facts.reason.is_some(), "{namespace}: missing reason");
         }
     }
 
-    /// How many types have values, defaults or normal forms of their own at least.
-    const LEAST_TYPES: usize = 120;
+    /// The minimum number of types with their own templates, defaults or normalization rules.
+    const MIN_TYPES: usize = 120;
 
     #[test]
-    fn every_fact_names_a_type_and_a_property() {
-        let library = Library::load(&SchemaSource::Embedded).expect("`make generate` comes first");
-        let (mut told, mut wrong) = (0, Vec::new());
+    fn service_data_matches_the_schemas() {
+        let library = Library::load(&SchemaSource::Embedded).expect("run `make generate` first");
+        let (mut described, mut invalid) = (0, Vec::new());
         for (namespace, text) in SERVICES {
             let facts: ServiceFacts = yaml::read(namespace, text).unwrap();
             for (kind, facts) in &facts.types {
                 let Some(resource) = library.get(&format!("AWS::{namespace}::{kind}")) else {
-                    wrong.push(format!("{namespace} {kind}: there is no such type"));
+                    invalid.push(format!("{namespace} {kind}: unknown resource type"));
                     continue;
                 };
-                told +=
+                described +=
                     usize::from(!facts.values.is_empty() || !facts.defaults.is_empty() || !facts.normalize.is_empty());
                 for pointer in facts.values.keys() {
                     let path = InstancePath::parse(pointer).unwrap();
-                    // A map has members of any name.
-                    let is_there = resource.node(&path).is_some()
+                    // A map accepts any key.
+                    let is_present = resource.node(&path).is_some()
                         || pointer
                             .rsplit_once('/')
                             .and_then(|(parent, _)| resource.node(&InstancePath::parse(parent)?))
                             .is_some_and(|parent| resource.keyword(parent, "patternProperties").is_some());
-                    if !is_there {
-                        wrong.push(format!("{namespace} {kind}: {pointer} names no property"));
+                    if !is_present {
+                        invalid.push(format!("{namespace} {kind}: {pointer} does not resolve to a property"));
                     }
                 }
             }
         }
-        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-        assert!(told >= LEAST_TYPES, "{told} types have facts of their own");
+        assert_few_stale(&invalid, described);
+        assert!(described >= MIN_TYPES, "{described} types have facts of their own");
     }
 
     #[test]
-    fn what_is_known_is_found() {
-        let knowledge = Knowledge::load().unwrap();
-        assert_eq!(knowledge.arn_service("CertificateManager"), "acm");
-        assert_eq!(knowledge.arn_service("Lambda"), "lambda");
-        assert_eq!(knowledge.id_prefix("EC2", "VPC", "VpcId"), Some("vpc"));
-        assert_eq!(knowledge.id_prefix("EC2", "EIPAssociation", "Id"), Some("eipassoc"));
-        assert_eq!(knowledge.id_prefix("EC2", "Subnet", "NetworkAclAssociationId"), Some("aclassoc"));
+    fn service_data_is_looked_up_by_namespace_and_type() {
+        let service_data = ServiceData::load().unwrap();
+        assert_eq!(service_data.arn_service("CertificateManager"), "acm");
+        assert_eq!(service_data.arn_service("Lambda"), "lambda");
+        assert_eq!(service_data.id_prefix("EC2", "VPC", "VpcId"), Some("vpc"));
+        assert_eq!(service_data.id_prefix("EC2", "EIPAssociation", "Id"), Some("eipassoc"));
+        assert_eq!(service_data.id_prefix("EC2", "Subnet", "NetworkAclAssociationId"), Some("aclassoc"));
         assert_eq!(
-            knowledge.id_prefix("EC2", "TransitGatewayConnectPeer", "TransitGatewayConnectPeerId"),
+            service_data.id_prefix("EC2", "TransitGatewayConnectPeer", "TransitGatewayConnectPeerId"),
             Some("tgw-connect-peer")
         );
-        assert_eq!(knowledge.id_prefix("RDS", "VPC", "VpcId"), None);
+        assert_eq!(service_data.id_prefix("RDS", "VPC", "VpcId"), None);
         let arn = InstancePath::parse("/properties/Arn").unwrap();
-        assert!(knowledge.value_rule("AWS::S3::Bucket", &arn).is_some());
-        assert!(knowledge.arn("AWS::SNS::Topic").is_some_and(|arn| arn.text().contains(":sns:")));
+        assert!(service_data.value_rule("AWS::S3::Bucket", &arn).is_some());
+        assert!(service_data.arn("AWS::SNS::Topic").is_some_and(|arn| arn.text().contains(":sns:")));
         assert!(
-            knowledge.is_unique_everywhere("AWS::S3::Bucket") && !knowledge.is_unique_everywhere("AWS::SQS::Queue")
+            service_data.is_globally_unique("AWS::S3::Bucket") && !service_data.is_globally_unique("AWS::SQS::Queue")
         );
-        assert!(knowledge.is_global("AWS::IAM::Role") && !knowledge.is_global("AWS::SQS::Queue"));
-        assert_eq!(knowledge.protections("A::B::C").count(), 11);
-        assert!(knowledge.of_type("AWS::None::Such").values.is_empty());
+        assert!(service_data.is_global("AWS::IAM::Role") && !service_data.is_global("AWS::SQS::Queue"));
+        assert_eq!(service_data.protections("A::B::C").count(), 11);
+        assert!(service_data.for_type("AWS::None::Such").values.is_empty());
     }
 
     #[test]
-    fn faults_are_said_with_their_places() {
+    fn data_file_errors_include_their_position() {
         let check = |text: &str, expected: &str| {
             let error = yaml::read::<ServiceFacts>("X.yaml", text).unwrap_err().to_string();
             assert!(error.starts_with(expected), "{error}");

@@ -1,6 +1,6 @@
-//! What there is and differs by region: availability zones, and tables such as hosted zones of load balancers.
+//! Regional data: availability zones and lookup tables, such as the hosted zones of load balancers.
 
-#![allow(dead_code, reason = "reasons and links are for those who read the files")]
+#![allow(dead_code, reason = "`reason` and `link` only document the data")]
 
 use std::collections::BTreeMap;
 
@@ -8,26 +8,26 @@ use serde::Deserialize;
 
 use crate::api::scope::Scope;
 
-/// The file about regions.
+/// The content of `data/regions.yaml`.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Regions {
-    pub(crate) regions: Listed,
+    pub(crate) regions: KnownRegions,
     pub(crate) zones: Zones,
-    /// By the name that templates use.
+    /// Keyed by the name used in `{table:NAME}`.
     pub(crate) tables: BTreeMap<String, Table>,
 }
 
-/// The regions that there are.
+/// The known regions.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Listed {
+pub(crate) struct KnownRegions {
     pub(crate) reason: String,
     pub(crate) link: String,
     pub(crate) entries: Vec<String>,
 }
 
-/// A zone.
+/// An availability zone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Zone {
     /// `eu-west-1a`.
@@ -36,25 +36,24 @@ pub(crate) struct Zone {
     pub(crate) id: String,
 }
 
-/// Availability zones.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Zones {
     pub(crate) reason: String,
     pub(crate) link: String,
-    /// Regions whose zones are not `a`, `b`, `c` with the numbers 1, 2, 3: letters, and numbers in the same order.
-    pub(crate) entries: BTreeMap<String, Lettered>,
+    /// Regions whose zones differ from the default `a`, `b`, `c` with the IDs 1, 2, 3.
+    pub(crate) entries: BTreeMap<String, ZoneLetters>,
 }
 
-/// Letters of zones and the numbers in their ids.
+/// Zone letters and the corresponding numbers in zone IDs.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Lettered {
+pub(crate) struct ZoneLetters {
     pub(crate) letters: String,
     pub(crate) numbers: Vec<u8>,
 }
 
-/// One value for each of some regions.
+/// Values by region.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Table {
@@ -64,15 +63,15 @@ pub(crate) struct Table {
 }
 
 impl Regions {
-    /// The regions of the partition that a scope is in, by name.
-    pub(crate) fn beside(&self, scope: &Scope) -> Vec<&str> {
+    /// Returns the regions in a scope's partition.
+    pub(crate) fn in_partition(&self, scope: &Scope) -> Vec<&str> {
         let names = self.regions.entries.iter().map(String::as_str);
         names.filter(|name| Scope::new("", *name).partition() == scope.partition()).collect()
     }
 
-    /// The availability zones of a region. A region that nobody has heard of has three.
+    /// Returns a region's availability zones. An unknown region has three.
     pub(crate) fn zones(&self, region: &str) -> Vec<Zone> {
-        let usual = || Lettered { letters: "abc".to_owned(), numbers: vec![1, 2, 3] };
+        let usual = || ZoneLetters { letters: "abc".to_owned(), numbers: vec![1, 2, 3] };
         let lettered = self.zones.entries.get(region).cloned().unwrap_or_else(usual);
         let code = code(region);
         let zone =
@@ -81,18 +80,16 @@ impl Regions {
     }
 }
 
-/// The short form of a region in ids of zones: `us-east-1` is `use1`, `ap-northeast-2` is `apne2`, `us-gov-west-1` is `usgw1`.
-///
-/// Words after the first give their first letter, those made of two directions the first letters of both.
+/// Abbreviates a region as in zone IDs: `us-east-1` is `use1`, `ap-northeast-2` is `apne2`, `us-gov-west-1` is `usgw1`.
 pub(crate) fn code(region: &str) -> String {
     let mut words = region.split('-');
     let mut code = words.next().unwrap_or_default().to_owned();
-    for word in words {
-        let second = ["north", "south"].iter().find_map(|first| word.strip_prefix(first)?.chars().next());
-        if word.bytes().all(|byte| byte.is_ascii_digit()) {
-            code.push_str(word);
+    for function in words {
+        let second = ["north", "south"].iter().find_map(|first| function.strip_prefix(first)?.chars().next());
+        if function.bytes().all(|byte| byte.is_ascii_digit()) {
+            code.push_str(function);
         } else {
-            code.extend(word.chars().next());
+            code.extend(function.chars().next());
             code.extend(second);
         }
     }
@@ -101,13 +98,13 @@ pub(crate) fn code(region: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
-    use crate::config::service_data::Knowledge;
+    use crate::config::service_data::ServiceData;
 
     #[test]
-    fn codes_of_regions() {
+    fn regions_are_abbreviated_as_in_zone_ids() {
         for (region, expected) in [
             ("us-east-1", "use1"),
             ("eu-central-1", "euc1"),
@@ -123,19 +120,19 @@ mod tests {
 
     #[test]
     fn zones_have_names_and_ids() {
-        let regions = Knowledge::load().unwrap().regions;
+        let regions = ServiceData::load().unwrap().regions;
         let zones = |region: &str| regions.zones(region);
         assert_eq!(zones("eu-west-1")[1], Zone { name: "eu-west-1b".to_owned(), id: "euw1-az2".to_owned() });
         assert_eq!(zones("us-east-1").len(), 6);
         assert_eq!(zones("us-west-1")[1].id, "usw1-az3");
-        assert_eq!(regions.beside(&Scope::new("1", "cn-north-1")), ["cn-north-1", "cn-northwest-1"]);
-        assert_eq!(regions.beside(&Scope::new("1", "eu-west-1")).len(), 34);
+        assert_eq!(regions.in_partition(&Scope::new("1", "cn-north-1")), ["cn-north-1", "cn-northwest-1"]);
+        assert_eq!(regions.in_partition(&Scope::new("1", "eu-west-1")).len(), 34);
         assert_eq!(zones("zz-new-9").len(), 3, "an unknown region has zones too");
         for (region, lettered) in &regions.zones.entries {
             assert_eq!(lettered.letters.len(), lettered.numbers.len(), "{region}");
         }
         for (name, table) in &regions.tables {
-            assert!(table.link.starts_with("https://docs.aws.amazon.com/"), "{name} says where it is from");
+            assert!(table.link.starts_with("https://docs.aws.amazon.com/"), "{name} must cite its source");
         }
     }
 }

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::engine::index_keys;
 use crate::entropy::{Digest, digest_values};
 use crate::schema::ResourceType;
 
@@ -51,7 +50,7 @@ fn create_only_name(resource: &ResourceType) -> Option<Vec<&str>> {
     let is_parent = |input: &&str| {
         *input != name
             && SCOPE_SUFFIXES.iter().any(|suffix| input.ends_with(suffix))
-            && !["Role", "Key"].iter().any(|word| input.contains(word))
+            && !["Role", "Key"].iter().any(|function| input.contains(function))
     };
     Some(std::iter::once(name).chain(inputs.filter(is_parent)).collect())
 }

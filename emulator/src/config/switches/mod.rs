@@ -1,88 +1,86 @@
-//! What can be switched about the behavior of an emulator, with the defaults, and setting a switch by its name. How each
-//! is called, read and shown is in [`table`].
+//! Behavior switches and their defaults. [`table`] defines their names and parsers.
 
 mod table;
 
 use std::path::PathBuf;
 use std::time::Duration;
 
-pub use table::{SWITCHES, Switch};
-
+pub use self::table::{SWITCHES, Switch};
 use super::choices::{
-    Auth, Coerce, Conditional, Defaults, Detail, Durability, FirstStatus, Nulls, OnReadOnly, References, RetryAfter,
-    Told, Unprovisionable,
+    Auth, Coerce, Conditional, ConflictReporting, Defaults, Detail, Durability, FirstStatus, Nulls, OnReadOnly,
+    References, RetryAfter, Unprovisionable,
 };
 use super::deny::Denial;
 use super::values::Throttle;
 
-/// What can be switched about the behavior of an emulator.
+/// Switches that select among behaviors seen on AWS.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Switches {
-    /// Enforces requiredXor, requiredOr, dependentRequired and dependentExcluded. Default off.
+    /// Enforces requiredXor, requiredOr, dependentRequired and dependentExcluded. Off by default.
     pub linter_keywords: bool,
-    /// Ends with exit code 5 when the schemas give any warning. Default off.
+    /// Treats schema warnings as start-up errors. Off by default.
     pub strict_schemas: bool,
-    /// What becomes of types that cannot be provisioned. Default [`Unprovisionable::default`].
+    /// Handling of non-provisionable types.
     pub unprovisionable: Unprovisionable,
-    /// The regions that exist, separated by commas; all when it is empty. Default none.
+    /// The enabled regions. Empty, the default, enables all.
     pub regions: Vec<String>,
-    /// A file, or a folder with a file for each region, that says which types each region has. Default none.
+    /// A file, or a directory with one file per region, listing the types available in each region.
     pub region_types: Option<PathBuf>,
-    /// What becomes of scalars of the wrong JSON type. Default [`Coerce::default`].
+    /// Handling of scalars with the wrong JSON type.
     pub coerce: Coerce,
-    /// What becomes of nulls in a desired state. Default [`Nulls::default`].
+    /// Handling of nulls in a desired state.
     pub nulls: Nulls,
-    /// What becomes of read-only properties in a desired state. Default [`OnReadOnly::default`].
+    /// Handling of read-only properties in a desired state.
     pub readonly_on_create: OnReadOnly,
-    /// Minutes for which a client token means the same request. Default 2160.
+    /// The lifetime of client tokens. Defaults to 36 hours.
     pub client_token_ttl: Duration,
-    /// Minutes for which requests can be asked about. Default 10080.
+    /// The retention time of finished requests. Defaults to 7 days.
     pub request_ttl: Duration,
-    /// How a taken identifier is told. Default [`Told::default`].
-    pub already_exists: Told,
-    /// How deleting what does not exist is told. Default [`Told::default`].
-    pub delete_missing: Told,
-    /// Which defaults reads show. Default [`Defaults::default`].
+    /// Reporting of a duplicate identifier on create.
+    pub already_exists: ConflictReporting,
+    /// Reporting of a missing resource on delete.
+    pub delete_missing: ConflictReporting,
+    /// The defaults that reads return.
     pub defaults: Defaults,
-    /// Stores values as the services' own transformations make them. Default on.
+    /// Applies property transforms and service normalization. On by default.
     pub transforms: bool,
-    /// Reads show arrays without order in another order than they were written. Default off.
+    /// Reorders unordered arrays. Off by default.
     pub reorder: bool,
-    /// Adds a tag of the service to resources that carry such tags. Default off.
+    /// Adds an `aws:` tag to resources that support system tags. Off by default.
     pub system_tags: bool,
-    /// What lists show of a resource. Default [`Detail::default`].
+    /// The detail of models in lists.
     pub list_model: Detail,
-    /// What events show of a resource. Default [`Detail::default`].
+    /// The detail of models in events.
     pub event_model: Detail,
-    /// Updates keep write-only values that are not sent again. Default off.
+    /// Preserves write-only values that an update does not resend. Off by default.
     pub writeonly_merge: bool,
-    /// What becomes of changes to conditionally create-only properties. Default [`Conditional::default`].
+    /// Handling of changes to conditionally create-only properties.
     pub conditional: Conditional,
-    /// What becomes of deleting a resource that another one names. Default [`References::default`].
+    /// Handling of deletes of referenced resources.
     pub refs: References,
-    /// Resources on a page of a list. Default 50.
+    /// The default page size of ListResources. Defaults to 50.
     pub page_size: usize,
-    /// Pages have as many entries as the caller asks for. Default on.
+    /// Uses `MaxResults` as the page size. On by default.
     pub honour_max_results: bool,
-    /// The status of the first event. Default [`FirstStatus::default`].
+    /// The status of the first event.
     pub first_status: FirstStatus,
-    /// Requests of an account and region that run at once. Default 32.
+    /// The maximum number of running requests per account and region. Defaults to 32.
     pub concurrency: usize,
-    /// Whether events say when to ask again. Default [`RetryAfter::default`].
+    /// The `RetryAfter` field of events.
     pub retry_after: RetryAfter,
-    /// How probably a cancelled create leaves part of a resource, 0 to 1. Default 0.
+    /// The probability that a cancelled create leaves a partial resource. Defaults to 0.
     pub cancel_leaves: f64,
-    /// What signatures are held to. Default [`Auth::default`].
+    /// The level of signature checking.
     pub auth: Auth,
-    /// What callers and handlers may not do, ACTION[@PRINCIPAL],… Default nothing.
+    /// Actions denied to callers and handlers.
     pub deny: Vec<Denial>,
-    /// Calls with a role act in the account of the role. Default off.
+    /// Runs calls with a `RoleArn` in the role's account. Off by default.
     pub role_switches_account: bool,
-    /// Calls a second that each operation of an account and region serves, RATE[/BURST], or off. Default off.
+    /// The rate limit for each operation, account and region. Off by default.
     pub throttle: Option<Throttle>,
-    /// What the state folder survives; os for profile test, else fsync. Default by profile.
+    /// The durability of the state directory. Defaults to `os` for the test profile, otherwise `fsync`.
     pub durability: Option<Durability>,
-    /// S3 serves buckets that were never created. Default off.
+    /// Treats every S3 bucket as existing. Off by default.
     pub s3_auto_bucket: bool,
 }
 
@@ -99,8 +97,8 @@ impl Default for Switches {
             readonly_on_create: OnReadOnly::default(),
             client_token_ttl: Duration::from_secs(2160 * 60),
             request_ttl: Duration::from_secs(10080 * 60),
-            already_exists: Told::default(),
-            delete_missing: Told::default(),
+            already_exists: ConflictReporting::default(),
+            delete_missing: ConflictReporting::default(),
             defaults: Defaults::default(),
             transforms: true,
             reorder: false,
@@ -127,20 +125,20 @@ impl Default for Switches {
 }
 
 impl Switches {
-    /// Sets a switch by its name, without dashes before it.
+    /// Sets a switch by its flag name, without the leading dashes.
     ///
     /// # Errors
     ///
-    /// What is wrong with name or value, and what would be right.
+    /// Fails on an unknown name or invalid value.
     pub fn set(&mut self, name: &str, text: &str) -> Result<(), String> {
-        // The name that goes with sparse events; lists have no other word for it.
+        // `sparse` is an alias for events only.
         let text = if (name, text) == ("event-model", "sparse") { "identifier" } else { text };
         let known = SWITCHES.iter().find(|switch| switch.name == name);
-        let switch = known.ok_or_else(|| format!("there is no switch {name}"))?;
+        let switch = known.ok_or_else(|| format!("unknown switch {name}"))?;
         (switch.set)(self, text).map_err(|reason| format!("{name}: {reason}"))
     }
 
-    /// Every switch by name with its present value as text, in order.
+    /// Returns the name and current value of every switch.
     pub fn all(&self) -> impl Iterator<Item = (&'static str, String)> {
         SWITCHES.iter().map(|switch| (switch.name, (switch.get)(self)))
     }
@@ -148,12 +146,12 @@ impl Switches {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
     #[test]
-    fn every_switch_takes_back_what_it_shows() {
+    fn switch_values_round_trip() {
         let defaults = Switches::default();
         let mut switches = defaults.clone();
         for (name, text) in defaults.all() {
@@ -169,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn every_named_value_can_be_chosen_and_others_cannot() {
+    fn switches_accept_only_their_listed_values() {
         for switch in SWITCHES {
             let mut switches = Switches::default();
             for value in switch.values {

@@ -1,30 +1,29 @@
-//! Every switch of behavior: its name and how a text sets it. The command's flags, the variables
-//! `CLOUDCONTROL_EMULATOR_NAME` and the `switches` of a profile are all made from [`SWITCHES`].
+//! The switch table, from which flags, environment variables and profile keys are generated.
 
 use std::path::PathBuf;
 
 use super::Switches;
 use crate::config::choices::{
-    Auth, Coerce, Conditional, Defaults, Detail, Durability, FirstStatus, Nulls, OnReadOnly, References, RetryAfter,
-    Told, Unprovisionable,
+    Auth, Coerce, Conditional, ConflictReporting, Defaults, Detail, Durability, FirstStatus, Nulls, OnReadOnly,
+    References, RetryAfter, Unprovisionable,
 };
 use crate::config::deny::Denial;
-use crate::config::values::{Throttle, count, minutes, on_off, one_of, regions, share};
+use crate::config::values::{Throttle, count, fraction, minutes, on_off, one_of, regions};
 
-/// One switch.
+/// The definition of a switch.
 #[derive(Debug)]
 pub struct Switch {
     /// The flag without dashes.
     pub name: &'static str,
-    /// The values that there are; empty when any text of the right kind will do.
+    /// The allowed values; empty if they are not enumerated.
     pub values: &'static [&'static str],
-    /// What the value is called in the help.
+    /// The value's placeholder in the help.
     pub value_name: &'static str,
-    /// One sentence without its period.
+    /// The help text, without a final period.
     pub help: &'static str,
-    /// Sets it from a text.
+    /// Parses and stores a value.
     pub set: fn(&mut Switches, &str) -> Result<(), String>,
-    /// Its value as text.
+    /// Formats the current value.
     pub get: fn(&Switches) -> String,
 }
 
@@ -60,7 +59,7 @@ macro_rules! on_off {
     };
 }
 
-macro_rules! of_text {
+macro_rules! parsed {
     ($name:literal, $field:ident, $values:expr, $value_name:literal, $help:literal, |$text:ident| $read:expr, |$value:ident| $show:expr) => {
         Switch {
             name: $name,
@@ -86,114 +85,125 @@ pub const SWITCHES: &[Switch] = &[
         linter_keywords,
         "Enforces requiredXor, requiredOr, dependentRequired and dependentExcluded"
     ),
-    on_off!("strict-schemas", strict_schemas, "Ends with exit code 5 when the schemas give any warning"),
-    choice!("unprovisionable", unprovisionable, Unprovisionable, "What becomes of types that cannot be provisioned"),
-    of_text!(
+    on_off!("strict-schemas", strict_schemas, "Exits with code 5 if the schemas have warnings"),
+    choice!("unprovisionable", unprovisionable, Unprovisionable, "Handling of non-provisionable types"),
+    parsed!(
         "regions",
         regions,
         &[],
         "A,B",
-        "The regions that exist, separated by commas; all when it is empty",
+        "Comma-separated enabled regions; empty enables all",
         |text| regions(text),
         |value| value.join(",")
     ),
-    of_text!(
+    parsed!(
         "region-types",
         region_types,
         &[],
         "FILE|DIR",
-        "A file, or a folder with a file for each region, that says which types each region has",
+        "File, or directory of per-region files, listing the types available in each region",
         |text| Ok::<_, String>(Some(PathBuf::from(text)).filter(|path| !path.as_os_str().is_empty())),
         |value| value.as_ref().map_or_else(String::new, |path| path.display().to_string())
     ),
-    choice!("coerce", coerce, Coerce, "What becomes of scalars of the wrong JSON type"),
-    choice!("nulls", nulls, Nulls, "What becomes of nulls in a desired state"),
+    choice!("coerce", coerce, Coerce, "Handling of scalars of the wrong JSON type"),
+    choice!("nulls", nulls, Nulls, "Handling of nulls in a desired state"),
     choice!(
         "readonly-on-create",
         readonly_on_create,
         OnReadOnly,
-        "What becomes of read-only properties in a desired state"
+        "Handling of read-only properties in a desired state"
     ),
-    of_text!(
+    parsed!(
         "client-token-ttl",
         client_token_ttl,
         &[],
         "MINUTES",
-        "Minutes for which a client token means the same request",
+        "Lifetime of client tokens",
         |text| minutes(text),
         |value| (value.as_secs() / 60).to_string()
     ),
-    of_text!(
+    parsed!(
         "request-ttl",
         request_ttl,
         &[],
         "MINUTES",
-        "Minutes for which requests can be asked about",
+        "Retention time of finished requests",
         |text| minutes(text),
         |value| (value.as_secs() / 60).to_string()
     ),
-    choice!("already-exists", already_exists, Told, "How a taken identifier is told"),
-    choice!("delete-missing", delete_missing, Told, "How deleting what does not exist is told"),
-    choice!("defaults", defaults, Defaults, "Which defaults reads show"),
-    on_off!("transforms", transforms, "Stores values as the services' own transformations make them"),
-    on_off!("reorder", reorder, "Reads show arrays without order in another order than they were written"),
-    on_off!("system-tags", system_tags, "Adds a tag of the service to resources that carry such tags"),
-    choice!("list-model", list_model, Detail, "What lists show of a resource"),
-    choice!("event-model", event_model, Detail, "What events show of a resource"),
-    on_off!("writeonly-merge", writeonly_merge, "Updates keep write-only values that are not sent again"),
-    choice!("conditional", conditional, Conditional, "What becomes of changes to conditionally create-only properties"),
-    choice!("refs", refs, References, "What becomes of deleting a resource that another one names"),
-    of_text!("page-size", page_size, &[], "COUNT", "Resources on a page of a list", |text| count(text), |value| value
-        .to_string()),
-    on_off!("honour-max-results", honour_max_results, "Pages have as many entries as the caller asks for"),
-    choice!("first-status", first_status, FirstStatus, "The status of the first event"),
-    of_text!(
+    choice!(
+        "already-exists",
+        already_exists,
+        ConflictReporting,
+        "Reports a duplicate identifier as a FAILED event (async) or an API error (sync)"
+    ),
+    choice!(
+        "delete-missing",
+        delete_missing,
+        ConflictReporting,
+        "Reports deleting a missing resource as a FAILED event (async) or an API error (sync)"
+    ),
+    choice!("defaults", defaults, Defaults, "Defaults that reads return"),
+    on_off!("transforms", transforms, "Applies property transforms and service normalization"),
+    on_off!("reorder", reorder, "Reorders unordered arrays"),
+    on_off!("system-tags", system_tags, "Adds an aws: tag to resources that support system tags"),
+    choice!("list-model", list_model, Detail, "Detail of models in lists"),
+    choice!("event-model", event_model, Detail, "Detail of models in events"),
+    on_off!("writeonly-merge", writeonly_merge, "Preserves write-only values that an update does not resend"),
+    choice!("conditional", conditional, Conditional, "Handling of changes to conditionally create-only properties"),
+    choice!("refs", refs, References, "Handling of deletes of referenced resources"),
+    parsed!("page-size", page_size, &[], "COUNT", "Default page size of ListResources", |text| count(text), |value| {
+        value.to_string()
+    }),
+    on_off!("honour-max-results", honour_max_results, "Uses MaxResults as the page size of ListResources"),
+    choice!("first-status", first_status, FirstStatus, "Status of the first event"),
+    parsed!(
         "concurrency",
         concurrency,
         &[],
         "COUNT",
-        "Requests of an account and region that run at once",
+        "Maximum running requests per account and region",
         |text| count(text),
         |value| value.to_string()
     ),
-    choice!("retry-after", retry_after, RetryAfter, "Whether events say when to ask again"),
-    of_text!(
+    choice!("retry-after", retry_after, RetryAfter, "RetryAfter field of events"),
+    parsed!(
         "cancel-leaves",
         cancel_leaves,
         &[],
-        "SHARE",
-        "How probably a cancelled create leaves part of a resource, 0 to 1",
-        |text| share(text),
+        "PROBABILITY",
+        "Probability that a cancelled create leaves a partial resource",
+        |text| fraction(text),
         |value| value.to_string()
     ),
-    choice!("auth", auth, Auth, "What signatures are held to"),
-    of_text!(
+    choice!("auth", auth, Auth, "Level of signature checking"),
+    parsed!(
         "deny",
         deny,
         &[],
         "ACTION[@PRINCIPAL],…",
-        "What callers (cloudformation:CreateResource) and handlers (sqs:CreateQueue) may not do; * stands for anything",
+        "Actions denied to callers (cloudformation:CreateResource) or handlers (sqs:CreateQueue); * is a wildcard",
         |text| Denial::parse_list(text),
         |value| value.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
     ),
-    on_off!("role-switches-account", role_switches_account, "Calls with a role act in the account of the role"),
-    of_text!(
+    on_off!("role-switches-account", role_switches_account, "Runs calls with a RoleArn in the role's account"),
+    parsed!(
         "throttle",
         throttle,
         &[],
         "RATE[/BURST]",
-        "Calls a second that each operation of an account and region serves, RATE[/BURST], or off",
+        "Calls per second for each operation, account and region, or off",
         |text| Throttle::parse(text),
         |value| value.map_or_else(|| "off".to_owned(), |throttle| throttle.to_string())
     ),
-    of_text!(
+    parsed!(
         "durability",
         durability,
         Durability::NAMES,
         "VALUE",
-        "What the state folder survives; os for profile test, else fsync",
+        "Durability of the state directory; os for the test profile, otherwise fsync",
         |text| Durability::parse(text).map(Some).ok_or_else(|| one_of(Durability::NAMES)),
         |value| value.map_or_else(String::new, |value| value.name().to_owned())
     ),
-    on_off!("s3-auto-bucket", s3_auto_bucket, "S3 serves buckets that were never created"),
+    on_off!("s3-auto-bucket", s3_auto_bucket, "Treats every S3 bucket as existing"),
 ];

@@ -1,56 +1,56 @@
-//! Calls that are refused: before anything of them is looked at, or by the handler of a read.
+//! Injects synchronous errors, either before a call executes or in a read or list handler.
 
-use super::rules::ask;
-use super::{Front, Subject};
+use super::rules::evaluate;
+use super::{Admission, Subject};
 use crate::api::error::{ApiError, Code};
 use crate::api::handler_error::HandlerErrorCode;
 use crate::engine::store::Txn;
 use crate::faults::action::Action;
 use crate::faults::stage::Stage;
 
-/// Asked for every call once its shape is right.
-pub(crate) fn front(txn: &mut Txn<'_>, subject: &Subject<'_>) -> Front {
-    let Some(fired) = ask(txn, Stage::Front, subject).pop() else { return Front::Pass };
+/// Evaluates the rules for a well-formed call before it executes.
+pub(crate) fn admit(txn: &mut Txn<'_>, subject: &Subject<'_>) -> Admission {
+    let Some(fired) = evaluate(txn, Stage::Admission, subject).pop() else { return Admission::Pass };
     let (code, status, message) = match fired.then {
         Action::Throttle(throttling) => (Code::Throttling, None, Some(throttling.message)),
         Action::Error(error) => (error.code, error.status, error.message),
         Action::PollError(error) => (error.code, error.status, error.message),
-        _ => return Front::Pass,
+        _ => return Admission::Pass,
     };
     let message = message.unwrap_or_else(|| text(code, subject));
-    Front::Error(ApiError::new(code, message), status.unwrap_or_else(|| code.status()))
+    Admission::Error(ApiError::new(code, message), status.unwrap_or_else(|| code.status()))
 }
 
-/// Asked by a read or a list once it has found its handler: what that fails with.
+/// Returns the injected failure of a read or list handler, if any.
 pub(crate) fn handler(txn: &mut Txn<'_>, subject: &Subject<'_>) -> Option<ApiError> {
-    let mut fired = ask(txn, Stage::Handler, subject).pop()?;
+    let mut fired = evaluate(txn, Stage::Handler, subject).pop()?;
     let Action::Fail(failure) = fired.then else { return None };
     let uuid = fired.entropy.within("token").uuid();
-    let text = failure.message.unwrap_or_else(|| failure.code.text(&subject.matter(), INJECTED));
+    let text = failure.message.unwrap_or_else(|| failure.code.text(&subject.message_context(), INJECTED));
     let trailer =
         if failure.service { trailer(subject.type_name, failure.code, &mut fired.entropy) } else { String::new() };
-    Some(ApiError::of_handler(failure.code, subject.type_name, &format!("{text}{trailer}"), &uuid))
+    Some(ApiError::from_handler(failure.code, subject.type_name, &format!("{text}{trailer}"), &uuid))
 }
 
-/// The reason in default texts that have a place for one.
+/// The reason inserted into default messages.
 pub(super) const INJECTED: &str = "injected by a rule";
 
-/// What services add to the messages that they fail with.
+/// Formats the suffix that AWS SDKs append to service errors.
 pub(super) fn trailer(type_name: &str, code: HandlerErrorCode, entropy: &mut crate::entropy::Entropy) -> String {
     let service = type_name.split("::").nth(1).unwrap_or_default();
     format!(" (Service: {service}, Status Code: {}, Request ID: {})", code.exception().status(), entropy.uuid())
 }
 
-/// The text of an error that a rule does not give: that of the service where it is known.
+/// Returns the AWS message for an error code, or a generic one.
 fn text(code: Code, subject: &Subject<'_>) -> String {
     let handler = HandlerErrorCode::ALL.iter().find(|handler| handler.exception() == code);
     match (code, handler) {
         (Code::Throttling, _) => "Rate exceeded".to_owned(),
-        (Code::TypeNotFound, _) => format!("The type '{}' cannot be found.", subject.type_name),
+        (Code::TypeNotFound, _) => ApiError::type_not_found(subject.type_name).message,
         (Code::UnsupportedAction, _) => {
-            ApiError::unsupported_action(subject.type_name, subject.matter().action).message
+            ApiError::unsupported_action(subject.type_name, subject.message_context().action).message
         }
-        (_, Some(handler)) => handler.text(&subject.matter(), INJECTED),
+        (_, Some(handler)) => handler.text(&subject.message_context(), INJECTED),
         (_, None) => format!("{} was injected by a rule", code.name()),
     }
 }

@@ -1,23 +1,23 @@
-//! What happens to connections.
+//! Selects connection faults.
 
-use super::rules::ask;
-use super::{Subject, WireFault};
+use super::rules::evaluate;
+use super::{ConnectionFault, Subject};
 use crate::engine::store::Txn;
 use crate::faults::action::{Action, Moment};
 use crate::faults::stage::Stage;
 
-/// Asked for every call before it is executed.
-pub(crate) fn on_the_wire(txn: &mut Txn<'_>, subject: &Subject<'_>) -> Option<WireFault> {
-    let fired = ask(txn, Stage::Wire, subject).pop()?;
+/// Evaluates the connection rules for a call before it executes.
+pub(crate) fn connection_fault(txn: &mut Txn<'_>, subject: &Subject<'_>) -> Option<ConnectionFault> {
+    let fired = evaluate(txn, Stage::Connection, subject).pop()?;
     match fired.then {
-        Action::Delay(wait) => Some(WireFault::Delay(wait.lasting.0)),
-        Action::Hang(hang) => Some(WireFault::Hang(hang.lasting.0)),
+        Action::Delay(wait) => Some(ConnectionFault::Delay(wait.lasting.0)),
+        Action::Hang(hang) => Some(ConnectionFault::Hang(hang.lasting.0)),
         Action::Reset(reset) => Some(match reset.when {
-            Moment::Before => WireFault::Reset,
-            Moment::After => WireFault::ResetAfter,
+            Moment::Before => ConnectionFault::Reset,
+            Moment::After => ConnectionFault::ResetAfter,
         }),
-        Action::Truncate(truncate) => Some(WireFault::Truncate { bytes: truncate.bytes }),
-        Action::Twice => Some(WireFault::Twice),
+        Action::Truncate(truncate) => Some(ConnectionFault::Truncate { bytes: truncate.bytes }),
+        Action::Twice => Some(ConnectionFault::Twice),
         _ => None,
     }
 }

@@ -12,35 +12,33 @@ mod token_bucket;
 
 use std::time::{Duration, SystemTime};
 
-pub(crate) use call_errors::{front, handler};
-pub(crate) use connection::on_the_wire;
-pub(crate) use reads::{in_form, reading, refuses_readback};
-pub(crate) use requests::shape;
-pub(crate) use rules::Rules;
-
+pub(crate) use self::call_errors::{admit, handler};
+pub(crate) use self::connection::connection_fault;
+pub(crate) use self::reads::{apply_variations, read_fault, rejected_readback};
+pub(crate) use self::requests::modify_plan;
+pub(crate) use self::rules::Rules;
 use crate::api::error::ApiError;
-use crate::api::handler_error::Matter;
+use crate::api::handler_error::MessageContext;
 use crate::api::scope::Scope;
 use crate::entropy::Digest;
 
-/// What a rule is asked about: one call.
+/// A call, as fault rules see it.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Subject<'a> {
-    /// `CreateResource`, or `sts:AssumeRole` of another service.
+    /// For example `CreateResource`, or `sts:AssumeRole` for a companion service.
     pub(crate) operation: &'a str,
-    /// Empty for calls that name no type.
+    /// Empty for calls without a type.
     pub(crate) type_name: &'a str,
     pub(crate) scope: &'a Scope,
-    /// As the caller wrote it, or the primary identifier where it is known.
+    /// The primary identifier if known, otherwise the identifier in the request.
     pub(crate) identifier: Option<&'a str>,
-    /// The content of the call: desired state, patch or token.
+    /// A digest of the desired state, patch or token.
     pub(crate) digest: Digest,
     pub(crate) now: SystemTime,
 }
 
 impl<'a> Subject<'a> {
-    /// The same for the default texts of handler errors.
-    pub(crate) fn matter(&self) -> Matter<'a> {
+    pub(crate) fn message_context(&self) -> MessageContext<'a> {
         let action = match self.operation {
             "CreateResource" => "CREATE",
             "UpdateResource" => "UPDATE",
@@ -48,49 +46,49 @@ impl<'a> Subject<'a> {
             "ListResources" => "LIST",
             _ => "READ",
         };
-        Matter { type_name: self.type_name, identifier: self.identifier.unwrap_or_default(), action }
+        MessageContext { type_name: self.type_name, identifier: self.identifier.unwrap_or_default(), action }
     }
 }
 
-/// What becomes of a call before anything of it is looked at.
+/// Whether a call may execute.
 #[derive(Debug)]
-pub(crate) enum Front {
+pub(crate) enum Admission {
     Pass,
-    /// The error, and the HTTP status that it is sent with.
+    /// The error and its HTTP status.
     Error(ApiError, u16),
 }
 
-/// What a read sees of a resource.
+/// The effect of fault rules on one read.
 #[derive(Debug, PartialEq)]
-pub(crate) enum Reading {
+pub(crate) enum ReadFault {
     AsIs,
     Missing,
-    /// This model instead of the stored one.
+    /// A model to return instead of the stored one.
     Text(Box<str>),
-    With(Vec<ReadForm>),
+    With(Vec<ReadVariation>),
 }
 
-/// How a model that is read differs from the stored one in form only.
+/// A change to the presentation of a model in a read.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum ReadForm {
+pub(crate) enum ReadVariation {
     Sparse,
     Reorder,
     Recase { paths: Vec<String>, to_upper: bool },
 }
 
-/// What happens to the connection instead of, or beside, the answer.
+/// A fault on the connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum WireFault {
+pub(crate) enum ConnectionFault {
     Delay(Duration),
-    /// After the call took effect, for this much real time; then the connection ends.
+    /// Executes the call, waits this much real time, then closes the connection.
     Hang(Duration),
-    /// Before the call took effect.
+    /// Resets the connection before the call takes effect.
     Reset,
-    /// After it did: the answer is lost.
+    /// Resets the connection after the call takes effect.
     ResetAfter,
     Truncate {
         bytes: usize,
     },
-    /// The call is executed twice and the second answer sent.
+    /// Executes the call twice and sends the second response.
     Twice,
 }

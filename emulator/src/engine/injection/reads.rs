@@ -1,68 +1,69 @@
-//! Reads that do not show what there is.
+//! Injects faults into reads and lists.
 
 use serde_json::Value;
 
-use super::rules::ask;
-use super::{ReadForm, Reading, Subject};
+use super::rules::evaluate;
+use super::{ReadFault, ReadVariation, Subject};
 use crate::engine::store::{Resource, Txn};
 use crate::faults::action::{Action, Case};
 use crate::faults::stage::Stage;
 use crate::model::read;
 use crate::schema::{InstancePath, ResourceType};
 
-/// Asked for every resource that a get or a list is about to show.
-pub(crate) fn reading(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource) -> Reading {
-    if let Some(reading) = haunted(txn, subject, resource) {
-        return reading;
+/// Evaluates the rules for a resource that a get or list is about to return.
+pub(crate) fn read_fault(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource) -> ReadFault {
+    if let Some(read_fault) = apply_read_lag(txn, subject, resource) {
+        return read_fault;
     }
-    let fired = ask(txn, Stage::Reading, subject);
+    let fired = evaluate(txn, Stage::Read, subject);
     let forms = fired.into_iter().filter_map(|fired| match fired.then {
-        Action::Sparse => Some(ReadForm::Sparse),
-        Action::Reorder => Some(ReadForm::Reorder),
-        Action::Recase(recase) => Some(ReadForm::Recase { paths: recase.paths, to_upper: recase.to == Case::Upper }),
+        Action::Sparse => Some(ReadVariation::Sparse),
+        Action::Reorder => Some(ReadVariation::Reorder),
+        Action::Recase(recase) => {
+            Some(ReadVariation::Recase { paths: recase.paths, to_upper: recase.to == Case::Upper })
+        }
         _ => None,
     });
-    let forms: Vec<ReadForm> = forms.collect();
-    if forms.is_empty() { Reading::AsIs } else { Reading::With(forms) }
+    let forms: Vec<ReadVariation> = forms.collect();
+    if forms.is_empty() { ReadFault::AsIs } else { ReadFault::With(forms) }
 }
 
-/// What an earlier request has left in the way of reads.
-fn haunted(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource) -> Option<Reading> {
-    let haunt = resource.haunted.as_deref()?;
+/// Applies the read lag that an earlier request left on the resource.
+fn apply_read_lag(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource) -> Option<ReadFault> {
+    let read_lag = resource.read_lag.as_deref()?;
     let now = txn.now_ms();
     let is_get = subject.operation == "GetResource";
     let is_hidden =
-        if is_get { now < haunt.missing_until || haunt.missing_reads > 0 } else { now < haunt.unlisted_until };
-    let reading = match is_hidden {
-        true => Reading::Missing,
-        false if now < haunt.stale_until => Reading::Text(haunt.stale.clone()?),
+        if is_get { now < read_lag.missing_until || read_lag.missing_reads > 0 } else { now < read_lag.unlisted_until };
+    let read_fault = match is_hidden {
+        true => ReadFault::Missing,
+        false if now < read_lag.stale_until => ReadFault::Text(read_lag.stale.clone()?),
         false => return None,
     };
-    if let Some(rule) = &haunt.rule {
+    if let Some(rule) = &read_lag.rule {
         txn.fired(rule);
     }
-    if is_get && haunt.missing_reads > 0 {
-        let shelf = txn.core().shelf_key(subject.scope, subject.type_name);
-        txn.haunt(&shelf, &resource.identifier, |haunt| haunt.missing_reads -= 1);
+    if is_get && read_lag.missing_reads > 0 {
+        let table = txn.core().table_key(subject.scope, subject.type_name);
+        txn.update_read_lag(&table, &resource.identifier, |read_lag| read_lag.missing_reads -= 1);
     }
-    Some(reading)
+    Some(read_fault)
 }
 
-/// Asked by an update: the pointer of a value of the patched model that the service returns but does not take back.
-pub(crate) fn refuses_readback(txn: &mut Txn<'_>, subject: &Subject<'_>, patched: &Value) -> Option<String> {
-    let fired = ask(txn, Stage::Readback, subject).pop()?;
+/// Returns the pointer of a value in the patched model that a `reject-readback` rule forbids.
+pub(crate) fn rejected_readback(txn: &mut Txn<'_>, subject: &Subject<'_>, patched: &Value) -> Option<String> {
+    let fired = evaluate(txn, Stage::Readback, subject).pop()?;
     let Action::RejectReadback(readback) = fired.then else { return None };
     let path = InstancePath::parse(&readback.path)?;
     (!path.find(patched).is_empty()).then_some(readback.path)
 }
 
-/// A visible model in other forms.
-pub(crate) fn in_form(resource: &ResourceType, mut visible: Value, forms: &[ReadForm]) -> Value {
+pub(crate) fn apply_variations(resource: &ResourceType, mut visible: Value, forms: &[ReadVariation]) -> Value {
     for form in forms {
         match form {
-            ReadForm::Sparse => visible = read::identifier_only(resource, &visible),
-            ReadForm::Reorder => reorder(resource, &mut visible),
-            ReadForm::Recase { paths, to_upper } => recase(&mut visible, paths, *to_upper),
+            ReadVariation::Sparse => visible = read::identifier_only(resource, &visible),
+            ReadVariation::Reorder => reorder(resource, &mut visible),
+            ReadVariation::Recase { paths, to_upper } => recase(&mut visible, paths, *to_upper),
         }
     }
     visible
@@ -79,7 +80,7 @@ fn recase(visible: &mut Value, paths: &[String], to_upper: bool) {
     }
 }
 
-/// Turns the arrays around that the schema gives no order to.
+/// Reverses top-level arrays that have `insertionOrder: false`.
 fn reorder(resource: &ResourceType, visible: &mut Value) {
     let Some(properties) = resource.schema.get("properties").and_then(Value::as_object) else { return };
     for (name, schema) in properties {

@@ -1,25 +1,25 @@
-//! Requests that do not go as they were planned.
+//! Injects faults into the plans of asynchronous requests.
 
 use std::time::Duration;
 
 use super::Subject;
 use super::call_errors::{INJECTED, trailer};
-use super::rules::{Fired, ask};
+use super::rules::{Fired, evaluate};
 use crate::api::handler_error::HandlerErrorCode;
-use crate::engine::lifecycle::latency::{drawn, seconds};
-use crate::engine::lifecycle::plan::{HookRun, Left, Outcome, Plan, Shown};
-use crate::engine::store::{Haunt, Status, Txn};
+use crate::engine::lifecycle::latency::{random, seconds};
+use crate::engine::lifecycle::plan::{EventIdentifier, HookRun, Outcome, PartialEffect, Plan};
+use crate::engine::store::{ReadLag, Status, Txn};
 use crate::faults::action::{Action, Hook, Slow, Stuck, StuckIn};
 use crate::faults::stage::Stage;
 use crate::faults::{Named, Part, Remnant};
 
-/// Longer than any handler may take.
+/// Longer than any handler timeout.
 const FOREVER: Duration = Duration::from_secs(365 * 86_400);
 
-/// Asked when a request is accepted: changes what was planned for it.
-pub(crate) fn shape(txn: &mut Txn<'_>, subject: &Subject<'_>, plan: &mut Plan) {
+/// Applies the matching rules to the plan of a newly accepted request.
+pub(crate) fn modify_plan(txn: &mut Txn<'_>, subject: &Subject<'_>, plan: &mut Plan) {
     let scale = txn.core().options.time_scale();
-    for fired in ask(txn, Stage::Plan, subject) {
+    for fired in evaluate(txn, Stage::Plan, subject) {
         plan.rules.push(fired.id.clone());
         apply(subject, plan, fired, scale);
     }
@@ -30,12 +30,13 @@ fn apply(subject: &Subject<'_>, plan: &mut Plan, fired: Fired, scale: f64) {
     match then {
         Action::Fail(failure) => {
             let code = failure.code;
-            let has_detail = code.text(&subject.matter(), "").len() != code.text(&subject.matter(), "x").len();
-            let named = failure.message.or_else(|| has_detail.then(|| code.text(&subject.matter(), INJECTED)));
+            let has_detail =
+                code.text(&subject.message_context(), "").len() != code.text(&subject.message_context(), "x").len();
+            let named = failure.message.or_else(|| has_detail.then(|| code.text(&subject.message_context(), INJECTED)));
             let message = match failure.service {
                 false => named,
                 true => {
-                    let text = named.unwrap_or_else(|| code.text(&subject.matter(), ""));
+                    let text = named.unwrap_or_else(|| code.text(&subject.message_context(), ""));
                     Some(text + &trailer(subject.type_name, code, &mut entropy))
                 }
             };
@@ -47,23 +48,23 @@ fn apply(subject: &Subject<'_>, plan: &mut Plan, fired: Fired, scale: f64) {
                 code: HandlerErrorCode::AlreadyExists,
                 message: None,
                 at: lie.at,
-                left: Left::Everything,
-                // The caller hears of what stands in its way, as with any resource that exists.
-                identifier: Shown::Ghost,
+                left: PartialEffect::Everything,
+                // A real AlreadyExists event also names the conflicting resource.
+                identifier: EventIdentifier::Ghost,
             }
         }
         Action::Drop(discarded) => plan.outcome = Outcome::Dropped { paths: discarded.paths },
         Action::NotFoundAfterCreate(lag) => {
-            let haunt = plan.haunt.get_or_insert_with(Haunt::default);
-            haunt.missing_until = lag.lasting.millis();
-            haunt.missing_reads = lag.reads;
-            haunt.unlisted_until = lag.list_for.millis();
-            haunt.rule = Some(id);
+            let read_lag = plan.read_lag.get_or_insert_with(ReadLag::default);
+            read_lag.missing_until = lag.lasting.millis();
+            read_lag.missing_reads = lag.reads;
+            read_lag.unlisted_until = lag.list_for.millis();
+            read_lag.rule = Some(id);
         }
         Action::StaleRead(stale) => {
-            let haunt = plan.haunt.get_or_insert_with(Haunt::default);
-            haunt.stale_until = stale.lasting.millis();
-            haunt.rule = Some(id);
+            let read_lag = plan.read_lag.get_or_insert_with(ReadLag::default);
+            read_lag.stale_until = stale.lasting.millis();
+            read_lag.rule = Some(id);
         }
         Action::Stuck(Stuck { status, timeout }) => {
             if status == StuckIn::Pending {
@@ -78,13 +79,13 @@ fn apply(subject: &Subject<'_>, plan: &mut Plan, fired: Fired, scale: f64) {
         Action::Hook(hook) => run(subject, plan, hook),
         Action::Slow(Slow { factor, class }) => {
             if let Some(class) = class {
-                plan.duration = drawn(class, scale, entropy.within("duration"));
+                plan.duration = random(class, scale, entropy.within("duration"));
             }
             plan.duration = seconds(plan.duration.as_secs_f64() * factor.max(0.0));
             plan.identifier_at = plan.duration.mul_f64(0.3);
         }
         Action::Sparse => plan.is_sparse = true,
-        // They act elsewhere.
+        // These apply at other stages.
         Action::Throttle(_)
         | Action::Error(_)
         | Action::RejectReadback(_)
@@ -99,16 +100,16 @@ fn apply(subject: &Subject<'_>, plan: &mut Plan, fired: Fired, scale: f64) {
     }
 }
 
-/// Plans a hook. One that fails the request does so before its handler begins; the event says which, and no more.
+/// Adds a hook to the plan. A failing hook ends the request before its handler starts.
 fn run(subject: &Subject<'_>, plan: &mut Plan, hook: Hook) {
-    let action = subject.matter().action;
+    let action = subject.message_context().action;
     if hook.fails() {
         plan.outcome = Outcome::Failed {
             code: HandlerErrorCode::GeneralServiceException,
             message: Some(format!("The following hook(s) failed: [{}]", hook.type_name)),
             at: 0.0,
-            left: Left::Nothing,
-            identifier: Shown::AsReal,
+            left: PartialEffect::Nothing,
+            identifier: EventIdentifier::AsReal,
         };
     }
     plan.hooks.push(HookRun {
@@ -120,22 +121,22 @@ fn run(subject: &Subject<'_>, plan: &mut Plan, hook: Hook) {
     });
 }
 
-impl From<Remnant> for Left {
-    fn from(remnant: Remnant) -> Left {
+impl From<Remnant> for PartialEffect {
+    fn from(remnant: Remnant) -> PartialEffect {
         match remnant {
-            Remnant::Nothing => Left::Nothing,
-            Remnant::Everything => Left::Everything,
-            Remnant::Part(Part { fraction, status }) => Left::Part { fraction, status },
+            Remnant::Nothing => PartialEffect::Nothing,
+            Remnant::Everything => PartialEffect::Everything,
+            Remnant::Part(Part { fraction, status }) => PartialEffect::Part { fraction, status },
         }
     }
 }
 
-impl From<Named> for Shown {
-    fn from(named: Named) -> Shown {
+impl From<Named> for EventIdentifier {
+    fn from(named: Named) -> EventIdentifier {
         match named {
-            Named::AsReal => Shown::AsReal,
-            Named::Ghost => Shown::Ghost,
-            Named::Nobody => Shown::Nobody,
+            Named::AsReal => EventIdentifier::AsReal,
+            Named::Ghost => EventIdentifier::Ghost,
+            Named::Nobody => EventIdentifier::Nobody,
         }
     }
 }

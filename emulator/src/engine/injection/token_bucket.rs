@@ -1,24 +1,24 @@
-//! Token buckets: so many calls a second on average, so many at once.
+//! Token buckets for rate limiting.
 
 use std::collections::HashMap;
 
 use crate::entropy::Digest;
 
-/// Buckets by what they are for.
+/// Token buckets, keyed by a digest of rule, scope and operation.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(super) struct Buckets(HashMap<Digest, Bucket>);
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 struct Bucket {
     tokens: f64,
-    /// When the tokens were counted, in milliseconds.
+    /// The time of the last refill, in milliseconds.
     at: u64,
 }
 
 impl Buckets {
-    /// Takes a token out of a bucket of this rate and burst, if there is one.
-    pub(super) fn take(&mut self, place: Digest, (rate, burst): (f64, f64), now: u64) -> bool {
-        let bucket = self.0.entry(place).or_insert(Bucket { tokens: burst, at: now });
+    /// Takes a token. Returns false if the bucket is empty.
+    pub(super) fn take(&mut self, slot: Digest, (rate, burst): (f64, f64), now: u64) -> bool {
+        let bucket = self.0.entry(slot).or_insert(Bucket { tokens: burst, at: now });
         let passed = now.saturating_sub(bucket.at) as f64 / 1000.0;
         bucket.tokens = (bucket.tokens + passed * rate).min(burst);
         bucket.at = now.max(bucket.at);
@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn buckets_fill_with_time_and_never_over_their_edge() {
+    fn buckets_refill_up_to_their_burst_size() {
         let mut buckets = Buckets::default();
         let (one, other) = (Digest(1), Digest(2));
         for (now, expected) in [

@@ -1,4 +1,4 @@
-//! A request as a ProgressEvent.
+//! Formats a request as a ProgressEvent.
 
 use std::time::{Duration, SystemTime};
 
@@ -6,30 +6,29 @@ use serde_json::{Map, Value, json};
 
 use super::is_identifier_known;
 use super::plan::{HookRun, Outcome};
-use crate::clock::{millis, milliseconds, time};
+use crate::clock::{from_unix_millis, millis, unix_millis};
 use crate::config::{RetryAfter, Switches};
 use crate::engine::store::{Request, Status};
 
-/// The shortest time that a client is asked to wait between two looks.
-const SHORTEST_PAUSE: u64 = 10;
+/// The minimum `RetryAfter` delay.
+const MIN_RETRY_DELAY_MS: u64 = 10;
 
-/// The event that a call about a request shows.
 pub(crate) fn event(request: &Request, now: SystemTime, switches: &Switches) -> Value {
-    let now = milliseconds(now);
+    let now = unix_millis(now);
     let mut event = Map::new();
     let mut set = |name: &str, value: Value| event.insert(name.to_owned(), value);
-    set("TypeName", json!(&*request.shelf.type_name));
+    set("TypeName", json!(&*request.table.type_name));
     set("RequestToken", json!(request.token.to_string()));
     set("Operation", json!(request.operation.name()));
     set("OperationStatus", json!(request.status.name()));
-    set("EventTime", timestamp(time(request.event_time)));
+    set("EventTime", timestamp(from_unix_millis(request.event_time)));
     if let Some(token) = request.hooks_token {
         set("HooksRequestToken", json!(token.to_string()));
     }
     if shows_identifier(request, now) {
         set("Identifier", json!(request.identifier));
     }
-    if let (Status::Success, Some(model)) = (request.status, &request.shown) {
+    if let (Status::Success, Some(model)) = (request.status, &request.event_model) {
         set("ResourceModel", json!(model));
     }
     if let Some((code, message)) = &request.error {
@@ -37,29 +36,29 @@ pub(crate) fn event(request: &Request, now: SystemTime, switches: &Switches) -> 
         set("StatusMessage", json!(message));
     }
     if !request.status.is_final() && switches.retry_after == RetryAfter::Past {
-        set("RetryAfter", timestamp(time(now.saturating_sub(1_000))));
+        set("RetryAfter", timestamp(from_unix_millis(now.saturating_sub(1_000))));
     } else if !request.status.is_final() && switches.retry_after == RetryAfter::On {
         let remaining = request.ready_at().map_or(u64::MAX, |ready_at| ready_at.saturating_sub(now));
-        let pause = remaining.min(millis(request.plan.interval)).max(SHORTEST_PAUSE);
-        set("RetryAfter", timestamp(time(now.saturating_add(pause))));
+        let pause = remaining.min(millis(request.plan.interval)).max(MIN_RETRY_DELAY_MS);
+        set("RetryAfter", timestamp(from_unix_millis(now.saturating_add(pause))));
     }
     Value::Object(event)
 }
 
-/// A resource that the caller named is known at once; one that the service named some way into the work.
+/// A caller-chosen identifier appears immediately, a generated one partway through the operation.
 fn shows_identifier(request: &Request, now: u64) -> bool {
     if request.identifier.is_empty() {
         return false;
     }
     request.is_named_by_caller
         || request.status == Status::Success
-        || ((request.looks > 0 || request.status.is_final()) && is_identifier_known(request, now))
+        || ((request.polls > 0 || request.status.is_final()) && is_identifier_known(request, now))
 }
 
-/// The hooks of a request, as they stand beside its event.
+/// Builds the `HooksProgressEvent` list.
 pub(crate) fn hooks(request: &Request) -> Value {
-    let shown = |run: &HookRun| {
-        // Hooks run before the handler; while that has not decided anything, the one that will is still running.
+    let format = |run: &HookRun| {
+        // A hook that will fail the request appears to be running until the request ends.
         let (has_begun, fails) = (request.started.is_some(), matches!(request.plan.outcome, Outcome::Failed { .. }));
         let status = match (has_begun, fails && !request.status.is_final()) {
             (false, _) => "HOOK_PENDING",
@@ -75,7 +74,7 @@ pub(crate) fn hooks(request: &Request) -> Value {
             ),
             "InvocationPoint": run.point,
             "HookStatus": status,
-            "HookEventTime": timestamp(time(request.event_time)),
+            "HookEventTime": timestamp(from_unix_millis(request.event_time)),
             "FailureMode": run.failure_mode,
         });
         if let (Some(message), Some(members)) = (&run.message, event.as_object_mut()) {
@@ -83,10 +82,10 @@ pub(crate) fn hooks(request: &Request) -> Value {
         }
         event
     };
-    request.plan.hooks.iter().map(shown).collect()
+    request.plan.hooks.iter().map(format).collect()
 }
 
-/// A time as the protocol writes it: seconds with three decimals.
+/// Formats a time as Unix seconds with millisecond precision.
 pub(crate) fn timestamp(time: SystemTime) -> Value {
     let since = time.duration_since(SystemTime::UNIX_EPOCH).unwrap_or(Duration::ZERO);
     json!(since.as_millis() as f64 / 1000.0)

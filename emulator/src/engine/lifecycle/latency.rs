@@ -1,4 +1,4 @@
-//! How long operations take: a class, a draw within its bounds, and the limit that the handler sets.
+//! Chooses the duration of an operation from its latency class.
 
 use std::time::Duration;
 
@@ -6,21 +6,20 @@ use super::plan::Submission;
 use crate::config::Profile;
 use crate::config::service_data::file::{Latencies, TypeFacts};
 use crate::engine::core::Core;
-use crate::engine::store::Kind;
+use crate::engine::store::Operation;
 use crate::entropy::Entropy;
 use crate::faults::action::Class;
 use crate::schema::{Handler, ResourceType};
 
-/// How an operation proceeds. Everything is scaled.
+/// The timing of an operation, after scaling.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct Pace {
-    /// How long the work takes.
+pub(crate) struct Timing {
     pub(crate) duration: Duration,
-    /// The longest that a client is asked to wait between two looks.
+    /// The maximum `RetryAfter` delay.
     pub(crate) interval: Duration,
 }
 
-/// The least and the most of a class, and the longest pause between two looks, in seconds.
+/// Returns the minimum duration, maximum duration and maximum poll interval of a class, in seconds.
 fn bounds(class: Class) -> (f64, f64, f64) {
     match class {
         Class::Instant => (0.0, 0.0, 1.0),
@@ -31,23 +30,22 @@ fn bounds(class: Class) -> (f64, f64, f64) {
     }
 }
 
-/// The handler that a request runs.
-fn handler(operation: Kind) -> Handler {
+fn handler(operation: Operation) -> Handler {
     match operation {
-        Kind::Create => Handler::Create,
-        Kind::Update => Handler::Update,
-        Kind::Delete => Handler::Delete,
+        Operation::Create => Handler::Create,
+        Operation::Update => Handler::Update,
+        Operation::Delete => Handler::Delete,
     }
 }
 
-/// The class of an operation: what the profile says, else what is known about the type, else what its handler allows itself.
+/// Selects the latency class from the profile, then the service data, then the handler's timeout.
 ///
-/// Handlers with the longest limits may still be quick, so nothing is glacial by its limit alone.
-fn class(profile: &Profile, facts: &TypeFacts, resource: &ResourceType, operation: Kind) -> Class {
+/// A handler with a long timeout may still be quick, so a timeout alone never implies `Glacial`.
+fn class(profile: &Profile, facts: &TypeFacts, resource: &ResourceType, operation: Operation) -> Class {
     let of = |latencies: Latencies| match operation {
-        Kind::Create => latencies.create,
-        Kind::Update => latencies.update,
-        Kind::Delete => latencies.delete,
+        Operation::Create => latencies.create,
+        Operation::Update => latencies.update,
+        Operation::Delete => latencies.delete,
     };
     let known = profile.latency(&resource.name).and_then(of).or_else(|| of(facts.latency));
     let by_limit = || match resource.timeout(handler(operation)).as_secs() / 60 {
@@ -58,27 +56,25 @@ fn class(profile: &Profile, facts: &TypeFacts, resource: &ResourceType, operatio
     known.unwrap_or_else(by_limit)
 }
 
-/// Draws how an operation proceeds.
-pub(crate) fn pace(core: &Core, submission: &Submission<'_>, mut entropy: Entropy) -> Pace {
-    let facts = core.knowledge.of_type(&submission.resource.name);
-    let (least, most, interval) =
-        bounds(class(&core.options.profile, &facts, submission.resource, submission.operation));
+pub(crate) fn timing(core: &Core, submission: &Submission<'_>, mut entropy: Entropy) -> Timing {
+    let facts = core.service_data.for_type(&submission.resource.name);
+    let (min, max, interval) = bounds(class(&core.options.profile, &facts, submission.resource, submission.operation));
     let scale = core.options.time_scale();
-    Pace { duration: seconds(entropy.log_normal(least, most) * scale), interval: seconds(interval * scale) }
+    Timing { duration: seconds(entropy.log_normal(min, max) * scale), interval: seconds(interval * scale) }
 }
 
-/// A duration of a class, scaled.
-pub(crate) fn drawn(class: Class, scale: f64, mut entropy: Entropy) -> Duration {
-    let (least, most, _) = bounds(class);
-    seconds(entropy.log_normal(least, most) * scale)
+/// Samples a scaled duration from a class.
+pub(crate) fn random(class: Class, scale: f64, mut entropy: Entropy) -> Duration {
+    let (min, max, _) = bounds(class);
+    seconds(entropy.log_normal(min, max) * scale)
 }
 
-/// The longest that an operation may take, scaled.
-pub(crate) fn limit(core: &Core, resource: &ResourceType, operation: Kind) -> Duration {
+/// Returns the handler's scaled timeout.
+pub(crate) fn limit(core: &Core, resource: &ResourceType, operation: Operation) -> Duration {
     seconds(resource.timeout(handler(operation)).as_secs_f64() * core.options.time_scale())
 }
 
-/// A duration in whole milliseconds; nothing that cannot be one.
+/// Rounds seconds to a duration in whole milliseconds. Invalid values become zero.
 pub(crate) fn seconds(seconds: f64) -> Duration {
     Duration::try_from_secs_f64((seconds * 1000.0).round() / 1000.0).unwrap_or(Duration::ZERO)
 }
@@ -99,14 +95,14 @@ mod tests {
             ..TypeFacts::default()
         };
         for (minutes, operation, facts, expected) in [
-            (json!(null), Kind::Create, TypeFacts::default(), Class::Normal),
-            (json!(2), Kind::Create, TypeFacts::default(), Class::Fast),
-            (json!(5), Kind::Update, TypeFacts::default(), Class::Fast),
-            (json!(6), Kind::Delete, TypeFacts::default(), Class::Normal),
-            (json!(120), Kind::Delete, TypeFacts::default(), Class::Normal),
-            (json!(2160), Kind::Delete, TypeFacts::default(), Class::Slow),
-            (json!(2), Kind::Create, slow_create.clone(), Class::Glacial),
-            (json!(2), Kind::Delete, slow_create, Class::Fast),
+            (json!(null), Operation::Create, TypeFacts::default(), Class::Normal),
+            (json!(2), Operation::Create, TypeFacts::default(), Class::Fast),
+            (json!(5), Operation::Update, TypeFacts::default(), Class::Fast),
+            (json!(6), Operation::Delete, TypeFacts::default(), Class::Normal),
+            (json!(120), Operation::Delete, TypeFacts::default(), Class::Normal),
+            (json!(2160), Operation::Delete, TypeFacts::default(), Class::Slow),
+            (json!(2), Operation::Create, slow_create.clone(), Class::Glacial),
+            (json!(2), Operation::Delete, slow_create, Class::Fast),
         ] {
             let handlers = ["create", "update", "delete"].map(|name| (name, json!({"timeoutInMinutes": minutes})));
             let schema = json!({"handlers": handlers.into_iter().collect::<std::collections::BTreeMap<_, _>>()});

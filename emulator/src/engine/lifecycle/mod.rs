@@ -1,15 +1,6 @@
-//! What requests do over time: nothing runs until somebody looks; then everything happens that has fallen due, in order.
+//! The request lifecycle.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | what happens to requests when time passes or somebody looks |
-//! | [`plan`] | everything about a request that is decided when it is accepted |
-//! | [`latency`] | how long operations take |
-//! | [`queue`] | how many requests run at once |
-//! | [`outcome`] | what is left of an operation that goes wrong |
-//! | [`protection`], [`references`] | what forbids a delete |
-//! | [`uniqueness`] | names and other values that only one resource can hold |
-//! | [`event`] | a request as the wire shows it |
+//! There are no background workers. Each transaction first processes, in order, the transitions that are due.
 
 pub(crate) mod event;
 pub(crate) mod latency;
@@ -24,50 +15,49 @@ mod uniqueness;
 
 use std::time::SystemTime;
 
-use plan::{Effect, Left, Outcome, Shown};
-
+use self::plan::{Effect, EventIdentifier, Outcome, PartialEffect};
 use crate::api::error;
-use crate::api::handler_error::{HandlerErrorCode, Matter};
-use crate::clock::{millis, milliseconds};
+use crate::api::handler_error::{HandlerErrorCode, MessageContext};
+use crate::clock::{millis, unix_millis};
 use crate::engine::core::Core;
-use crate::engine::store::{Cause, NewResource, Request, ShelfKey, Status, Token, Txn};
+use crate::engine::store::{Cause, NewResource, Request, Status, TableKey, Token, Txn};
 use crate::entropy::Entropy;
 
-/// Does everything that has fallen due by `now`, and forgets what is too old.
+/// Processes all transitions due by `now` and expires old records.
 pub(crate) fn advance(txn: &mut Txn<'_>, now: SystemTime) {
-    let now = milliseconds(now);
+    let now = unix_millis(now);
     while let Some((at, token)) = txn.pop_due(now) {
         let Some((status, scope)) = txn.request_at(token).map(|request| (request.status, request.scope.clone())) else {
             continue;
         };
         match status {
-            // It may have to wait for a worker; who frees one looks for it.
+            // Started by the queue once a worker is free.
             Status::Pending => {}
             Status::InProgress | Status::CancelInProgress => end(txn, token, at),
             Status::Success | Status::Failed | Status::CancelComplete => continue,
         }
         queue::fill(txn, &scope, at);
     }
-    // Work that is over and not looked at yet has freed its worker without falling due.
-    for scope in txn.scopes_waiting() {
+    // A request that has finished its work but awaits a poll frees its worker before it is due.
+    for scope in txn.scopes_with_pending() {
         queue::fill(txn, &scope, now);
     }
     let switches = &txn.core().options.switches;
     txn.expire(switches.request_ttl, switches.client_token_ttl);
 }
 
-/// Looks at a request, which may end it.
-pub(crate) fn look<'t>(txn: &'t mut Txn<'_>, token: &str) -> Option<&'t Request> {
+/// Records a poll, which may finish the request.
+pub(crate) fn poll<'t>(txn: &'t mut Txn<'_>, token: &str) -> Option<&'t Request> {
     let token = Token::parse(token)?;
     let now = txn.now_ms();
-    txn.look(token);
+    txn.poll(token);
     if txn.request_at(token)?.may_end(now) {
         end(txn, token, now);
     }
     txn.request_at(token)
 }
 
-/// The handler of a waiting request begins.
+/// Moves a pending request to IN_PROGRESS.
 fn start(txn: &mut Txn<'_>, token: Token, at: u64) {
     txn.change_at(token, |request| {
         request.status = Status::InProgress;
@@ -76,12 +66,12 @@ fn start(txn: &mut Txn<'_>, token: Token, at: u64) {
     });
 }
 
-/// Lets a request go on that was stuck.
+/// Lets a stuck request continue.
 pub(crate) fn release(txn: &mut Txn<'_>, token: Token) {
     txn.change_at(token, |request| request.plan.stuck = false);
 }
 
-/// Ends a request now: well, or with this code and text. A cancellation that is completed is through.
+/// Finishes a request now, successfully or with the given failure. A pending cancellation completes instead.
 pub(crate) fn complete(txn: &mut Txn<'_>, token: Token, failure: Option<(HandlerErrorCode, Option<String>)>) {
     let now = txn.now_ms();
     txn.change_at(token, |request| {
@@ -93,18 +83,22 @@ pub(crate) fn complete(txn: &mut Txn<'_>, token: Token, failure: Option<(Handler
         request.started.get_or_insert(now);
         request.plan.outcome = match failure {
             None => Outcome::Success,
-            Some((code, message)) => {
-                Outcome::Failed { code, message, at: 0.0, left: Left::Nothing, identifier: Shown::AsReal }
-            }
+            Some((code, message)) => Outcome::Failed {
+                code,
+                message,
+                at: 0.0,
+                left: PartialEffect::Nothing,
+                identifier: EventIdentifier::AsReal,
+            },
         };
     });
     end(txn, token, now);
 }
 
-/// How long a running handler takes to stop, before scaling.
+/// The time that cancelling a running handler takes, before scaling.
 const CANCEL_SECONDS: f64 = 1.0;
 
-/// Asks a request to stop.
+/// Starts cancelling a request.
 pub(crate) fn cancel(txn: &mut Txn<'_>, token: Token) {
     let now = txn.now_ms();
     let pause = millis(latency::seconds(CANCEL_SECONDS * txn.core().options.time_scale()));
@@ -124,35 +118,33 @@ pub(crate) fn cancel(txn: &mut Txn<'_>, token: Token) {
     });
 }
 
-/// How a request ends.
 enum End {
-    Well,
+    Succeeded,
     Cancelled,
-    Badly(Failure),
+    Failed(Failure),
 }
 
-/// Why an accepted request failed.
 struct Failure {
     code: HandlerErrorCode,
-    /// The code's default text when it is `None`.
+    /// `None` selects the code's default message.
     message: Option<String>,
     identifier: Option<Box<str>>,
-    shown: Shown,
+    visibility: EventIdentifier,
 }
 
 impl Failure {
     fn new(code: HandlerErrorCode, message: Option<String>) -> Failure {
-        Failure { code, message, identifier: None, shown: Shown::AsReal }
+        Failure { code, message, identifier: None, visibility: EventIdentifier::AsReal }
     }
 }
 
-/// Ends a request: its effect happens, or it fails.
+/// Applies a request's planned outcome and sets its final status.
 fn end(txn: &mut Txn<'_>, token: Token, at: u64) {
     let Some((effect, request)) = txn.change_at(token, |request| (request.effect.take(), request.clone())) else {
         return;
     };
     let end = if request.status == Status::CancelInProgress {
-        leave_part(txn, &request, effect);
+        apply_cancelled_effect(txn, &request, effect);
         End::Cancelled
     } else {
         take_effect(txn, &request, effect, at)
@@ -160,96 +152,98 @@ fn end(txn: &mut Txn<'_>, token: Token, at: u64) {
     txn.change_at(token, |request| {
         request.event_time = at;
         match end {
-            End::Well => request.status = Status::Success,
+            End::Succeeded => request.status = Status::Success,
             End::Cancelled => request.status = Status::CancelComplete,
-            End::Badly(failure) => {
+            End::Failed(failure) => {
                 request.status = Status::Failed;
-                request.shown = None;
-                match (failure.identifier, failure.shown) {
+                request.event_model = None;
+                match (failure.identifier, failure.visibility) {
                     (Some(identifier), _) => {
                         request.identifier = identifier;
                         request.is_named_by_caller = true;
                     }
-                    (None, Shown::Ghost) => request.is_named_by_caller = true,
-                    (None, Shown::Nobody) => request.identifier = "".into(),
-                    (None, Shown::AsReal) => {}
+                    (None, EventIdentifier::Ghost) => request.is_named_by_caller = true,
+                    (None, EventIdentifier::Nobody) => request.identifier = "".into(),
+                    (None, EventIdentifier::AsReal) => {}
                 }
                 let action = request.operation.name();
-                let matter = Matter { type_name: &request.shelf.type_name, identifier: &request.identifier, action };
-                let message = failure.message.unwrap_or_else(|| failure.code.text(&matter, ""));
-                request.error = Some((failure.code, error::cut(message).into()));
+                let message_context =
+                    MessageContext { type_name: &request.table.type_name, identifier: &request.identifier, action };
+                let message = failure.message.unwrap_or_else(|| failure.code.text(&message_context, ""));
+                request.error = Some((failure.code, error::truncate_message(message).into()));
             }
         }
     });
 }
 
-/// A create that is cancelled may leave part of its resource.
-fn leave_part(txn: &mut Txn<'_>, request: &Request, effect: Option<Effect>) {
+/// A cancelled create may leave a partial resource.
+fn apply_cancelled_effect(txn: &mut Txn<'_>, request: &Request, effect: Option<Effect>) {
     let probability = txn.core().options.switches.cancel_leaves;
     let is_left = Entropy::new(&["cancel", &request.token.to_string()]).chance(probability);
     if let Some(effect @ Effect::Create { .. }) = effect.filter(|_| is_left) {
-        let part = outcome::part(txn.core(), &request.shelf, effect, 0.5, None, request.token);
-        // What stands in its place stays.
+        let part = outcome::part(txn.core(), &request.table, effect, 0.5, None, request.token);
+        // On a conflict, the existing resource wins.
         let _ = part.map(|part| apply(txn, request, part));
     }
 }
 
 fn take_effect(txn: &mut Txn<'_>, request: &Request, effect: Option<Effect>, at: u64) -> End {
-    // Requests are accepted with an effect, and it is taken once; nothing is left to happen.
-    let Some(mut effect) = effect else { return End::Well };
-    if let Some(haunt) = request.plan.haunt.clone()
+    // The effect is applied at most once.
+    let Some(mut effect) = effect else { return End::Succeeded };
+    if let Some(read_lag) = request.plan.read_lag.clone()
         && let Effect::Create { resource, .. } | Effect::Update { resource, .. } = &mut effect
     {
-        resource.haunted = Some(Box::new(haunt.from(at)));
+        resource.read_lag = Some(Box::new(read_lag.from(at)));
     }
     if let Effect::Update { resource, before } = &mut effect
-        && let Some(haunt) = resource.haunted.as_deref_mut().filter(|haunt| haunt.stale_until > 0)
+        && let Some(read_lag) = resource.read_lag.as_deref_mut().filter(|read_lag| read_lag.stale_until > 0)
     {
-        haunt.stale.get_or_insert_with(|| before.clone());
+        read_lag.stale.get_or_insert_with(|| before.clone());
     }
     match &request.plan.outcome {
-        Outcome::Success => apply(txn, request, effect).map_or_else(End::Badly, |()| End::Well),
+        Outcome::Success => apply(txn, request, effect).map_or_else(End::Failed, |()| End::Succeeded),
         Outcome::Dropped { paths } => {
-            let effect = outcome::without(txn.core(), &request.shelf, effect, paths);
-            apply(txn, request, effect).map_or_else(End::Badly, |()| End::Well)
+            let effect = outcome::without(txn.core(), &request.table, effect, paths);
+            apply(txn, request, effect).map_or_else(End::Failed, |()| End::Succeeded)
         }
         Outcome::Failed { code, message, left, identifier, .. } => {
             let left = match left {
-                Left::Nothing => None,
-                Left::Everything => Some(effect),
-                Left::Part { fraction, status } => {
-                    outcome::part(txn.core(), &request.shelf, effect, *fraction, status.as_deref(), request.token)
+                PartialEffect::Nothing => None,
+                PartialEffect::Everything => Some(effect),
+                PartialEffect::Part { fraction, status } => {
+                    outcome::part(txn.core(), &request.table, effect, *fraction, status.as_deref(), request.token)
                 }
             };
-            // What cannot be left behind, because something stands in its place, is not.
+            // On a conflict, the existing resource wins.
             let _ = left.map(|effect| apply(txn, request, effect));
-            End::Badly(Failure { shown: *identifier, ..Failure::new(*code, message.clone()) })
+            End::Failed(Failure { visibility: *identifier, ..Failure::new(*code, message.clone()) })
         }
     }
 }
 
 fn apply(txn: &mut Txn<'_>, request: &Request, effect: Effect) -> Result<(), Failure> {
-    let (shelf, identifier) = (&request.shelf, &request.identifier);
+    let (table, identifier) = (&request.table, &request.identifier);
     let cause = Cause::Request(request.token);
     if let Effect::Create { resource, .. } | Effect::Update { resource, .. } = &effect
-        && let Err(message) = uniqueness::check(txn, shelf, resource)
+        && let Err(message) = uniqueness::check(txn, table, resource)
     {
         // A rejected create never received an identifier.
-        let shown = if matches!(effect, Effect::Create { .. }) { Shown::Nobody } else { Shown::AsReal };
-        return Err(Failure { shown, ..Failure::new(HandlerErrorCode::AlreadyExists, Some(message)) });
+        let visibility =
+            if matches!(effect, Effect::Create { .. }) { EventIdentifier::Nobody } else { EventIdentifier::AsReal };
+        return Err(Failure { visibility, ..Failure::new(HandlerErrorCode::AlreadyExists, Some(message)) });
     }
     match effect {
-        Effect::Create { resource, everywhere } => create(txn, shelf, resource, everywhere, cause),
+        Effect::Create { resource, everywhere } => create(txn, table, resource, everywhere, cause),
         Effect::Update { resource, .. } => {
-            txn.resource(shelf, identifier).ok_or_else(|| Failure::new(HandlerErrorCode::NotFound, None))?;
-            txn.put_resource(shelf, resource, cause);
+            txn.resource(table, identifier).ok_or_else(|| Failure::new(HandlerErrorCode::NotFound, None))?;
+            txn.put_resource(table, resource, cause);
             Ok(())
         }
         Effect::Delete => {
             let core: &Core = txn.core();
             let stored =
-                txn.resource(shelf, identifier).ok_or_else(|| Failure::new(HandlerErrorCode::NotFound, None))?;
-            if let Some(protection) = protection::in_force(core, &shelf.type_name, &stored.model) {
+                txn.resource(table, identifier).ok_or_else(|| Failure::new(HandlerErrorCode::NotFound, None))?;
+            if let Some(protection) = protection::active(core, &table.type_name, &stored.model) {
                 let (name, value) = (&protection.property, &protection.is);
                 let message =
                     format!("Invalid request provided: {identifier} cannot be deleted while {name} is {value}");
@@ -258,7 +252,7 @@ fn apply(txn: &mut Txn<'_>, request: &Request, effect: Effect) -> Result<(), Fai
             let model = stored.model.clone();
             references::check(txn, request, &model)
                 .map_err(|message| Failure::new(HandlerErrorCode::ResourceConflict, Some(message)))?;
-            txn.remove_resource(shelf, identifier, cause);
+            txn.remove_resource(table, identifier, cause);
             Ok(())
         }
     }
@@ -266,23 +260,23 @@ fn apply(txn: &mut Txn<'_>, request: &Request, effect: Effect) -> Result<(), Fai
 
 fn create(
     txn: &mut Txn<'_>,
-    shelf: &ShelfKey,
+    table: &TableKey,
     resource: NewResource,
     everywhere: bool,
     cause: Cause,
 ) -> Result<(), Failure> {
-    match txn.clash(shelf, &resource, everywhere) {
+    match txn.find_conflict(table, &resource, everywhere) {
         Some(identifier) => {
             Err(Failure { identifier: Some(identifier), ..Failure::new(HandlerErrorCode::AlreadyExists, None) })
         }
         None => {
-            txn.put_resource(shelf, resource, cause);
+            txn.put_resource(table, resource, cause);
             Ok(())
         }
     }
 }
 
-/// The part of a duration after which an identifier that the service chose is known, in milliseconds.
+/// Whether the request has run long enough to reveal a generated identifier.
 pub(crate) fn is_identifier_known(request: &Request, now: u64) -> bool {
     let Some(started) = request.started else { return false };
     let until = if request.status.is_final() { request.event_time } else { now };

@@ -1,4 +1,4 @@
-//! Everything about a request that is decided when it is accepted, and kept with it, so that a restart changes nothing.
+//! Plans a request's timing and outcome at acceptance. The plan is persisted, so a restart does not change it.
 
 use std::time::Duration;
 
@@ -9,40 +9,39 @@ use crate::api::handler_error::HandlerErrorCode;
 use crate::api::scope::Scope;
 use crate::config::FirstStatus;
 use crate::engine::core::Core;
-use crate::engine::store::{Haunt, Kind, NewResource, ShelfKey, Status, Token};
+use crate::engine::store::{NewResource, Operation, ReadLag, Status, TableKey, Token};
 use crate::entropy::{Digest, Entropy};
 use crate::faults::RuleId;
-use crate::operations::idempotency::Claim;
 use crate::schema::ResourceType;
 
 /// A request that is about to be accepted.
 pub(crate) struct Submission<'s> {
     pub(crate) scope: &'s Scope,
-    pub(crate) shelf: ShelfKey,
+    pub(crate) table: TableKey,
     pub(crate) resource: &'s ResourceType,
-    pub(crate) operation: Kind,
+    pub(crate) operation: Operation,
     pub(crate) identifier: Box<str>,
     pub(crate) is_named_by_caller: bool,
     pub(crate) effect: Effect,
-    /// The model that the last event shows, as JSON text.
-    pub(crate) shown: Option<Box<str>>,
-    /// The content: operation, type, identifier, document.
+    /// The JSON model for the final event.
+    pub(crate) event_model: Option<Box<str>>,
+    /// A digest of the operation, type, identifier and document.
     pub(crate) digest: Digest,
-    /// How many requests of this content were accepted before in the scope.
+    /// The number of earlier requests with the same digest.
     pub(crate) occurrence: u64,
-    /// Why the handler will refuse what it is given, if it will.
-    pub(crate) refusal: Option<HandlerRefusal>,
+    /// The error that the handler will report, if any.
+    pub(crate) rejection: Option<HandlerError>,
 }
 
-/// What a handler answers to a request that it cannot serve.
+/// An error that a handler reports after its request was accepted.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct HandlerRefusal {
+pub(crate) struct HandlerError {
     pub(crate) code: HandlerErrorCode,
-    /// The default text of the code when it is absent.
+    /// `None` selects the code's default message.
     pub(crate) message: Option<String>,
 }
 
-/// The source of everything that is drawn for a request.
+/// Creates the random generator for a request.
 fn entropy(seed: u64, scope: &Scope, digest: Digest, occurrence: u64) -> Entropy {
     Entropy::new(&[
         "request",
@@ -54,103 +53,106 @@ fn entropy(seed: u64, scope: &Scope, digest: Digest, occurrence: u64) -> Entropy
     ])
 }
 
-/// The token of a request of this content, the given number of which were accepted before.
+/// Derives a request token from the request's content and occurrence count.
 pub(crate) fn token(seed: u64, scope: &Scope, digest: Digest, occurrence: u64) -> Token {
-    Token::drawn(&mut entropy(seed, scope, digest, occurrence))
+    Token::random(&mut entropy(seed, scope, digest, occurrence))
 }
 
 impl Submission<'_> {
-    /// The source of everything that is drawn for the request.
     fn entropy(&self, seed: u64) -> Entropy {
         entropy(seed, self.scope, self.digest, self.occurrence)
     }
 
-    /// The token of the request.
     pub(crate) fn token(&self, seed: u64) -> Token {
         token(seed, self.scope, self.digest, self.occurrence)
     }
 }
 
-/// What a request changes once it ends well.
+/// The change that a successful request applies.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Effect {
-    /// The resource begins to exist; `everywhere` when no other account or region may have its identifier.
-    Create { resource: NewResource, everywhere: bool },
-    /// The resource gets this model instead of `before`.
-    Update { resource: NewResource, before: Box<str> },
-    /// The resource ceases to exist.
+    /// `everywhere` is set if the identifier must be unique across accounts and regions.
+    Create {
+        resource: NewResource,
+        everywhere: bool,
+    },
+    /// `before` is the model being replaced.
+    Update {
+        resource: NewResource,
+        before: Box<str>,
+    },
     Delete,
 }
 
-/// What will happen to a request.
+/// The timing and outcome of a request.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Plan {
-    /// IN_PROGRESS, or PENDING while it waits for its handler to begin.
+    /// The initial status: IN_PROGRESS or PENDING.
     pub(crate) first: Status,
-    /// How long the work takes once it has begun, scaled.
+    /// The scaled running time.
     pub(crate) duration: Duration,
-    /// How often it must be looked at before it may end.
-    pub(crate) looks: u32,
-    /// When an identifier that the service chose is known.
+    /// The number of polls required before the request can finish.
+    #[serde(rename = "looks")]
+    pub(crate) polls: u32,
+    /// The running time after which a generated identifier is revealed.
     pub(crate) identifier_at: Duration,
-    /// The longest that a client is asked to wait between two looks, scaled.
+    /// The scaled maximum `RetryAfter` delay.
     pub(crate) interval: Duration,
     pub(crate) outcome: Outcome,
-    /// It stays as it is until somebody releases it.
+    /// Whether the request is held until it is released.
     pub(crate) stuck: bool,
     pub(crate) hooks: Vec<HookRun>,
-    /// What reads see once it has ended well.
-    pub(crate) haunt: Option<Haunt>,
-    /// Its events show the identifier only.
+    /// The read lag to apply after success.
+    #[serde(rename = "haunt")]
+    pub(crate) read_lag: Option<ReadLag>,
+    /// Whether events include only the identifier.
     #[serde(default)]
     pub(crate) is_sparse: bool,
-    /// The rules that shaped it.
+    /// The fault rules that modified this plan.
     pub(crate) rules: Vec<RuleId>,
 }
 
-/// How a request ends.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Outcome {
     Success,
-    /// SUCCESS, but the values at these pointers were not taken over.
+    /// SUCCESS, but the values at these pointers are ignored.
     Dropped {
         paths: Vec<String>,
     },
     Failed {
         code: HandlerErrorCode,
-        /// The default text of the code when it is absent.
+        /// `None` selects the code's default message.
         message: Option<String>,
-        /// The share of the duration after which it fails, from 0 to 1.
+        /// The fraction of the duration after which the request fails.
         at: f64,
-        left: Left,
-        identifier: Shown,
+        left: PartialEffect,
+        identifier: EventIdentifier,
     },
 }
 
-/// What a failed request leaves behind.
+/// The part of its effect that a failed request applies. This is the persisted form of `Remnant`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Left {
+pub(crate) enum PartialEffect {
     Nothing,
-    /// The whole effect.
     Everything,
-    /// This share of the top-level properties; `status` is what the resource shows as its state.
+    /// A fraction of the top-level properties, and a value for the status property.
     Part {
         fraction: f64,
         status: Option<String>,
     },
 }
 
-/// The identifier in a FAILED event.
+/// Whether a FAILED event includes the identifier. This is the persisted form of `Named`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Shown {
-    /// As it would be without the failure.
+pub(crate) enum EventIdentifier {
+    /// Only if the event would include it without the failure.
     AsReal,
-    /// Always, whether anything exists or not.
+    /// Always, even if the resource does not exist.
     Ghost,
     Nobody,
 }
 
-/// One hook that ran before the handler, as HookProgressEvent shows it.
+/// The data of one HookProgressEvent.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct HookRun {
     pub(crate) type_name: String,
@@ -160,55 +162,61 @@ pub(crate) struct HookRun {
     pub(crate) message: Option<String>,
 }
 
-/// Plans a request; it goes well unless its handler refuses it.
+/// Plans a request, which succeeds unless its handler rejects it.
 pub(crate) fn plan(core: &Core, submission: &Submission<'_>) -> Plan {
     let entropy = submission.entropy(core.options.seed);
-    let pace = latency::pace(core, submission, entropy.within("duration"));
+    let timing = latency::timing(core, submission, entropy.within("duration"));
     let is_pending = match core.options.switches.first_status {
         FirstStatus::InProgress => false,
         FirstStatus::Pending => true,
         FirstStatus::Mixed => entropy.within("first").chance(0.5),
     };
-    let outcome = match &submission.refusal {
+    let outcome = match &submission.rejection {
         None => Outcome::Success,
-        Some(HandlerRefusal { code, message }) => Outcome::Failed {
+        Some(HandlerError { code, message }) => Outcome::Failed {
             code: *code,
             message: message.clone(),
             at: 1.0,
-            left: Left::Nothing,
-            // What the service would have named does not exist.
-            identifier: if submission.is_named_by_caller { Shown::AsReal } else { Shown::Nobody },
+            left: PartialEffect::Nothing,
+            // A rejected create never receives a generated identifier.
+            identifier: if submission.is_named_by_caller { EventIdentifier::AsReal } else { EventIdentifier::Nobody },
         },
     };
     Plan {
         first: if is_pending { Status::Pending } else { Status::InProgress },
-        duration: pace.duration,
-        looks: core.options.profile.looks,
-        identifier_at: pace.duration.mul_f64(0.3),
-        interval: pace.interval,
+        duration: timing.duration,
+        polls: core.options.profile.looks,
+        identifier_at: timing.duration.mul_f64(0.3),
+        interval: timing.interval,
         outcome,
         stuck: false,
         hooks: Vec::new(),
-        haunt: None,
+        read_lag: None,
         is_sparse: false,
         rules: Vec::new(),
     }
 }
 
-/// Ends work that takes longer than its handler may: a create did not stabilize, anything else timed out.
-pub(crate) fn bound(plan: &mut Plan, operation: Kind, limit: Duration) {
-    let share = match &plan.outcome {
+/// Fails a plan that exceeds the handler's timeout: NotStabilized for a create, otherwise ServiceTimeout.
+pub(crate) fn apply_timeout(plan: &mut Plan, operation: Operation, limit: Duration) {
+    let fraction = match &plan.outcome {
         Outcome::Failed { at, .. } => at.clamp(0.0, 1.0),
         Outcome::Success | Outcome::Dropped { .. } => 1.0,
     };
-    if plan.duration.mul_f64(share) <= limit {
+    if plan.duration.mul_f64(fraction) <= limit {
         return;
     }
     let code = match operation {
-        Kind::Create => HandlerErrorCode::NotStabilized,
-        Kind::Update | Kind::Delete => HandlerErrorCode::ServiceTimeout,
+        Operation::Create => HandlerErrorCode::NotStabilized,
+        Operation::Update | Operation::Delete => HandlerErrorCode::ServiceTimeout,
     };
-    plan.outcome = Outcome::Failed { code, message: None, at: 1.0, left: Left::Nothing, identifier: Shown::AsReal };
+    plan.outcome = Outcome::Failed {
+        code,
+        message: None,
+        at: 1.0,
+        left: PartialEffect::Nothing,
+        identifier: EventIdentifier::AsReal,
+    };
     plan.duration = limit;
 }
 
@@ -217,37 +225,37 @@ mod tests {
     use super::*;
 
     #[test]
-    fn work_that_takes_too_long_ends_at_the_limit() {
+    fn slow_operations_fail_at_the_handler_timeout() {
         let failed = |at| Outcome::Failed {
             code: HandlerErrorCode::InvalidRequest,
             message: None,
             at,
-            left: Left::Nothing,
-            identifier: Shown::AsReal,
+            left: PartialEffect::Nothing,
+            identifier: EventIdentifier::AsReal,
         };
         let limit = Duration::from_secs(120);
         for (seconds, operation, outcome, expected) in [
-            (120, Kind::Create, Outcome::Success, None),
-            (121, Kind::Create, Outcome::Success, Some(HandlerErrorCode::NotStabilized)),
-            (121, Kind::Update, Outcome::Success, Some(HandlerErrorCode::ServiceTimeout)),
-            (121, Kind::Delete, Outcome::Success, Some(HandlerErrorCode::ServiceTimeout)),
-            (200, Kind::Create, failed(0.5), Some(HandlerErrorCode::InvalidRequest)),
-            (200, Kind::Delete, failed(1.0), Some(HandlerErrorCode::ServiceTimeout)),
+            (120, Operation::Create, Outcome::Success, None),
+            (121, Operation::Create, Outcome::Success, Some(HandlerErrorCode::NotStabilized)),
+            (121, Operation::Update, Outcome::Success, Some(HandlerErrorCode::ServiceTimeout)),
+            (121, Operation::Delete, Outcome::Success, Some(HandlerErrorCode::ServiceTimeout)),
+            (200, Operation::Create, failed(0.5), Some(HandlerErrorCode::InvalidRequest)),
+            (200, Operation::Delete, failed(1.0), Some(HandlerErrorCode::ServiceTimeout)),
         ] {
             let mut plan = Plan {
                 first: Status::InProgress,
                 duration: Duration::from_secs(seconds),
-                looks: 0,
+                polls: 0,
                 identifier_at: Duration::ZERO,
                 interval: Duration::ZERO,
                 outcome,
                 stuck: false,
                 hooks: Vec::new(),
-                haunt: None,
+                read_lag: None,
                 is_sparse: false,
                 rules: Vec::new(),
             };
-            bound(&mut plan, operation, limit);
+            apply_timeout(&mut plan, operation, limit);
             let code = match plan.outcome {
                 Outcome::Failed { code, .. } => Some(code),
                 Outcome::Success | Outcome::Dropped { .. } => None,

@@ -1,17 +1,17 @@
-//! The workers of an account and region: so many requests run at once, the others are PENDING.
+//! Limits concurrent requests per account and region. Excess requests stay PENDING.
 //!
-//! A request whose work is over and that only waits to be looked at holds no worker.
+//! A request that has finished its work and only awaits a poll does not occupy a worker.
 
 use crate::api::scope::Scope;
 use crate::engine::store::{Token, Txn};
 
-/// Whether a request of the scope could begin at `at`.
+/// Whether a worker is free at time `at`.
 pub(crate) fn has_worker(txn: &Txn<'_>, scope: &Scope, at: u64) -> bool {
     let workers = txn.core().options.switches.concurrency.max(1);
     txn.working(scope, at).take(workers).count() < workers
 }
 
-/// Lets requests of a scope begin that have waited long enough, oldest first, while there are workers.
+/// Starts pending requests that are due, oldest first, while workers are free.
 pub(super) fn fill(txn: &mut Txn<'_>, scope: &Scope, at: u64) {
     while has_worker(txn, scope, at) {
         let is_ready = |token: &Token| {

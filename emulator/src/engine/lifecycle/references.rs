@@ -1,16 +1,13 @@
-//! References between resources: what is named in another model cannot be deleted, where that is switched on.
+//! Implements the `refs` switch, which prevents deleting a resource that another resource references.
 
 use serde_json::Value;
 
-use crate::api::handler_error::{HandlerErrorCode, Matter};
+use crate::api::handler_error::{HandlerErrorCode, MessageContext};
+use crate::codec::json;
 use crate::config::References;
 use crate::engine::store::{Request, Txn};
 
-/// Looks for a resource of the same account whose model names the one that is about to be deleted.
-///
-/// # Errors
-///
-/// The text of the failed request, which names the referrer.
+/// Returns a handler error message if another resource in the account references the one being deleted.
 pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(), String> {
     let core = txn.core();
     let mode = core.options.switches.refs;
@@ -18,46 +15,46 @@ pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(),
         return Ok(());
     }
     let names = names(&request.identifier, model);
-    let facts = core.knowledge.of_type(&request.shelf.type_name);
-    for (shelf, resources) in txn.shelves() {
-        let goes_with_it = facts.deletes_with.iter().any(|type_name| **type_name == *shelf.type_name);
-        if shelf.account != request.shelf.account || goes_with_it {
+    let facts = core.service_data.for_type(&request.table.type_name);
+    for (table, resources) in txn.tables() {
+        let goes_with_it = facts.deletes_with.iter().any(|type_name| **type_name == *table.type_name);
+        if table.account != request.table.account || goes_with_it {
             continue;
         }
         for other in resources {
-            let is_itself = *shelf == request.shelf && other.identifier == request.identifier;
+            let is_itself = *table == request.table && other.identifier == request.identifier;
             if is_itself || !names.iter().any(|name| has_value(&other.model, name)) {
                 continue;
             }
             if mode == References::Warn {
                 tracing::warn!(
-                    type_name = &*request.shelf.type_name,
+                    type_name = &*request.table.type_name,
                     identifier = &*request.identifier,
-                    referrer_type = &*shelf.type_name,
+                    referrer_type = &*table.type_name,
                     referrer = &*other.identifier,
-                    "a resource is deleted that another one names"
+                    "deleting a resource that another resource references"
                 );
                 return Ok(());
             }
-            let (type_name, identifier) = (&*request.shelf.type_name, &*request.identifier);
-            let matter = Matter { type_name, identifier, action: request.operation.name() };
+            let (type_name, identifier) = (&*request.table.type_name, &*request.identifier);
+            let message_context = MessageContext { type_name, identifier, action: request.operation.name() };
             let reason = format!(
                 "it is used by the resource of type '{}' with identifier '{}'",
-                shelf.type_name, other.identifier
+                table.type_name, other.identifier
             );
-            return Err(HandlerErrorCode::ResourceConflict.text(&matter, &reason));
+            return Err(HandlerErrorCode::ResourceConflict.text(&message_context, &reason));
         }
     }
     Ok(())
 }
 
-/// The texts that name a resource, as JSON: its identifier and its ARNs.
+/// Returns the resource's identifier and ARNs as quoted JSON strings.
 fn names(identifier: &str, model: &str) -> Vec<String> {
-    let model = crate::codec::json::stored(model);
+    let model = json::stored(model);
     let members = model.as_object().into_iter().flatten();
     let arns =
         members.filter(|(name, _)| *name == "Arn" || name.ends_with("Arn")).filter_map(|(_, value)| value.as_str());
-    // An ARN elsewhere in the model names somebody else unless it ends like the identifier.
+    // An ARN that does not end with the identifier belongs to another resource.
     let own = arns.filter(|arn| arn.starts_with("arn:") && (arn.ends_with(identifier) || *arn == identifier));
     let mut names: Vec<String> =
         std::iter::once(identifier).chain(own).map(|name| Value::from(name).to_string()).collect();
@@ -65,7 +62,7 @@ fn names(identifier: &str, model: &str) -> Vec<String> {
     names
 }
 
-/// Whether a JSON text has this string as a value; `quoted` is the string as JSON. Names of members do not count.
+/// Whether the JSON contains `quoted` as a value rather than as a key.
 fn has_value(model: &str, quoted: &str) -> bool {
     let ends = model.match_indices(quoted).map(|(at, found)| at + found.len());
     ends.into_iter().any(|end| !model.get(end..).is_some_and(|rest| rest.starts_with(':')))
@@ -76,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_count_and_names_of_members_do_not() {
+    fn references_match_values_but_not_keys() {
         for (model, name, expected) in [
             (r#"{"KeyId":"k1"}"#, "k1", true),
             (r#"{"Keys":["k1"]}"#, "k1", true),

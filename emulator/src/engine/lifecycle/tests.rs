@@ -1,22 +1,22 @@
-//! Every way in which a request can go, whoever planned it.
+//! Tests each planned outcome of a request.
 
-#![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+#![allow(clippy::unwrap_used, reason = "tests may panic")]
 
 use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::plan::{Left, Outcome, Plan, Shown};
+use super::plan::{EventIdentifier, Outcome, PartialEffect, Plan};
 use super::*;
 use crate::api::scope::Scope;
 use crate::clock::Clock;
 use crate::config::{Options, Profile};
-use crate::engine::store::{Gathered, Haunt};
+use crate::engine::store::{CallTrace, ReadLag};
 use crate::schema::library::SchemaSource;
 
 const TYPE: &str = "Test::Life::Thing";
 
-/// An emulator in which operations take one to five seconds, and the clock that moves them.
+/// Creates an emulator whose operations take one to five seconds on a manual clock.
 fn core() -> (Core, Clock) {
     let text = json!({"type": "string"});
     let schema = json!({
@@ -26,28 +26,27 @@ fn core() -> (Core, Clock) {
         "readOnlyProperties": ["/properties/Arn", "/properties/Status"],
         "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}},
     });
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
     let options = Options { clock: clock.clone(), profile: Profile::realistic(), ..Options::default() };
     (Core::new(&SchemaSource::Texts(vec![schema.to_string()]), options).unwrap(), clock)
 }
 
 fn send(core: &Core, operation: &str, body: Value) -> Value {
     let scope = Scope::new("123456789012", "eu-west-1");
-    let (gathered, wire) = (Gathered::default(), std::cell::Cell::new(None));
-    let call =
-        crate::operations::Call { core, scope: &scope, operation, principal: "", gathered: &gathered, wire: &wire };
+    let (trace, fault) = (CallTrace::default(), std::cell::Cell::new(None));
+    let call = crate::operations::Call { core, scope: &scope, operation, principal: "", trace: &trace, fault: &fault };
     crate::operations::call(&call, &body).unwrap_or_else(|error| json!({"error": error.to_string()}))
 }
 
 fn create(core: &Core, desired: Value) -> String {
-    let answer = send(core, "CreateResource", json!({"TypeName": TYPE, "DesiredState": desired.to_string()}));
-    answer["ProgressEvent"]["RequestToken"].as_str().unwrap_or_else(|| panic!("{answer}")).to_owned()
+    let response = send(core, "CreateResource", json!({"TypeName": TYPE, "DesiredState": desired.to_string()}));
+    response["ProgressEvent"]["RequestToken"].as_str().unwrap_or_else(|| panic!("{response}")).to_owned()
 }
 
 fn update(core: &Core, patch: Value) -> String {
     let body = json!({"TypeName": TYPE, "Identifier": "n", "PatchDocument": patch.to_string()});
-    let answer = send(core, "UpdateResource", body);
-    answer["ProgressEvent"]["RequestToken"].as_str().unwrap_or_else(|| panic!("{answer}")).to_owned()
+    let response = send(core, "UpdateResource", body);
+    response["ProgressEvent"]["RequestToken"].as_str().unwrap_or_else(|| panic!("{response}")).to_owned()
 }
 
 fn look_at(core: &Core, token: &str) -> Value {
@@ -55,20 +54,20 @@ fn look_at(core: &Core, token: &str) -> Value {
 }
 
 fn model(core: &Core) -> Option<Value> {
-    let answer = send(core, "GetResource", json!({"TypeName": TYPE, "Identifier": "n"}));
-    serde_json::from_str(answer["ResourceDescription"]["Properties"].as_str()?).ok()
+    let response = send(core, "GetResource", json!({"TypeName": TYPE, "Identifier": "n"}));
+    serde_json::from_str(response["ResourceDescription"]["Properties"].as_str()?).ok()
 }
 
 fn replan(core: &Core, token: &str, change: impl FnOnce(&mut Plan)) {
     core.txn().change(token, |request| change(&mut request.plan)).unwrap();
 }
 
-fn failed(left: Left, identifier: Shown) -> Outcome {
+fn failed(left: PartialEffect, identifier: EventIdentifier) -> Outcome {
     Outcome::Failed { code: HandlerErrorCode::NotStabilized, message: None, at: 0.5, left, identifier }
 }
 
-/// What is left of a create of `Name`, A, B, C and D, and the identifier in its last event.
-fn left_of_create(outcome: Outcome, desired: Value) -> (Value, Option<Value>) {
+/// Runs a create with the given outcome and returns its final event and the stored model.
+fn run_create(outcome: Outcome, desired: Value) -> (Value, Option<Value>) {
     let (core, clock) = core();
     let token = create(&core, desired);
     replan(&core, &token, |plan| plan.outcome = outcome);
@@ -81,16 +80,16 @@ fn full() -> Value {
 }
 
 #[test]
-fn a_failed_create_leaves_what_was_planned() {
-    let part = |fraction| Left::Part { fraction, status: Some("CREATE_FAILED".to_owned()) };
+fn failed_create_applies_the_planned_changes() {
+    let part = |fraction| PartialEffect::Part { fraction, status: Some("CREATE_FAILED".to_owned()) };
     for (left, count, status) in [
-        (Left::Nothing, None, None),
-        (Left::Everything, Some(4), None),
+        (PartialEffect::Nothing, None, None),
+        (PartialEffect::Everything, Some(4), None),
         (part(0.5), Some(2), Some("CREATE_FAILED")),
         (part(0.0), Some(0), Some("CREATE_FAILED")),
         (part(1.0), Some(4), Some("CREATE_FAILED")),
     ] {
-        let (event, model) = left_of_create(failed(left.clone(), Shown::AsReal), full());
+        let (event, model) = run_create(failed(left.clone(), EventIdentifier::AsReal), full());
         assert_eq!(
             (&event["OperationStatus"], &event["ErrorCode"], &event["Identifier"], &event["StatusMessage"]),
             (
@@ -102,8 +101,8 @@ fn a_failed_create_leaves_what_was_planned() {
             "{left:?}"
         );
         assert_eq!(event.get("ResourceModel"), None);
-        let letters = |model: &Value| ["A", "B", "C", "D"].iter().filter(|name| model.get(**name).is_some()).count();
-        assert_eq!(model.as_ref().map(letters), count, "{left:?}: {model:?}");
+        let characters = |model: &Value| ["A", "B", "C", "D"].iter().filter(|name| model.get(**name).is_some()).count();
+        assert_eq!(model.as_ref().map(characters), count, "{left:?}: {model:?}");
         if let Some(model) = model {
             assert_eq!((&model["Name"], model["Arn"].is_string()), (&json!("n"), true), "{model}");
             assert!(status.is_none_or(|status| model["Status"] == status), "{model}");
@@ -112,27 +111,27 @@ fn a_failed_create_leaves_what_was_planned() {
 }
 
 #[test]
-fn identifiers_of_failures_are_shown_as_planned() {
+fn failure_events_include_identifiers_as_planned() {
     let unnamed = || json!({"A": "1"});
-    for (desired, shown, expected) in [
-        (full(), Shown::AsReal, true),
-        (full(), Shown::Ghost, true),
-        (full(), Shown::Nobody, false),
-        (unnamed(), Shown::Ghost, true),
-        (unnamed(), Shown::Nobody, false),
+    for (desired, visibility, expected) in [
+        (full(), EventIdentifier::AsReal, true),
+        (full(), EventIdentifier::Ghost, true),
+        (full(), EventIdentifier::Nobody, false),
+        (unnamed(), EventIdentifier::Ghost, true),
+        (unnamed(), EventIdentifier::Nobody, false),
     ] {
-        let (event, _) = left_of_create(failed(Left::Nothing, shown), desired.clone());
-        assert_eq!(event.get("Identifier").is_some(), expected, "{desired} {shown:?}: {event}");
+        let (event, _) = run_create(failed(PartialEffect::Nothing, visibility), desired.clone());
+        assert_eq!(event.get("Identifier").is_some(), expected, "{desired} {visibility:?}: {event}");
     }
 }
 
 #[test]
-fn failures_come_at_their_share_of_the_duration() {
+fn failures_occur_at_their_fraction_of_the_duration() {
     let (core, clock) = core();
     let token = create(&core, full());
     replan(&core, &token, |plan| {
         plan.duration = Duration::from_secs(4);
-        plan.outcome = failed(Left::Nothing, Shown::AsReal);
+        plan.outcome = failed(PartialEffect::Nothing, EventIdentifier::AsReal);
     });
     clock.advance(Duration::from_millis(1_999));
     assert_eq!(look_at(&core, &token)["OperationStatus"], "IN_PROGRESS");
@@ -142,11 +141,11 @@ fn failures_come_at_their_share_of_the_duration() {
 }
 
 #[test]
-fn dropped_values_are_as_before() {
+fn dropped_values_stay_unchanged() {
     let dropped = || Outcome::Dropped { paths: vec!["/properties/B".to_owned(), "/properties/Name".to_owned()] };
-    let (event, made) = left_of_create(Outcome::Dropped { paths: vec!["/properties/B".to_owned()] }, full());
+    let (event, created) = run_create(Outcome::Dropped { paths: vec!["/properties/B".to_owned()] }, full());
     assert_eq!(event["OperationStatus"], "SUCCESS");
-    assert_eq!(made.unwrap().get("B"), None);
+    assert_eq!(created.unwrap().get("B"), None);
     let (core, clock) = core();
     create(&core, full());
     clock.advance(Duration::from_secs(5));
@@ -160,15 +159,18 @@ fn dropped_values_are_as_before() {
 }
 
 #[test]
-fn a_failed_update_leaves_a_share_of_the_changes() {
-    for (left, changed) in [(Left::Nothing, 0), (Left::Part { fraction: 0.5, status: None }, 2), (Left::Everything, 4)]
-    {
+fn failed_update_applies_a_fraction_of_the_changes() {
+    for (left, changed) in [
+        (PartialEffect::Nothing, 0),
+        (PartialEffect::Part { fraction: 0.5, status: None }, 2),
+        (PartialEffect::Everything, 4),
+    ] {
         let (core, clock) = core();
         create(&core, full());
         clock.advance(Duration::from_secs(5));
         let operation = |name: &str| json!({"op": "replace", "path": format!("/{name}"), "value": "2"});
         let token = update(&core, ["A", "B", "C", "D"].iter().map(|name| operation(name)).collect());
-        replan(&core, &token, |plan| plan.outcome = failed(left.clone(), Shown::AsReal));
+        replan(&core, &token, |plan| plan.outcome = failed(left.clone(), EventIdentifier::AsReal));
         clock.advance(Duration::from_secs(5));
         assert_eq!(look_at(&core, &token)["OperationStatus"], "FAILED");
         let model = model(&core).unwrap();
@@ -178,7 +180,7 @@ fn a_failed_update_leaves_a_share_of_the_changes() {
 }
 
 #[test]
-fn a_waiting_request_starts_ends_and_can_be_cancelled_at_once() {
+fn pending_request_runs_or_is_cancelled_immediately() {
     let (core, clock) = core();
     let pending = |token: &str| {
         core.txn().change(token, |request| {
@@ -219,7 +221,7 @@ fn a_stuck_request_stays_until_it_is_released() {
 }
 
 #[test]
-fn identifiers_that_the_service_chose_are_known_some_way_into_the_work() {
+fn generated_identifiers_appear_partway_through() {
     let (core, clock) = core();
     let token = create(&core, json!({}));
     replan(&core, &token, |plan| {
@@ -238,15 +240,15 @@ fn identifiers_that_the_service_chose_are_known_some_way_into_the_work() {
 }
 
 #[test]
-fn a_haunted_resource_is_marked_from_its_end_on() {
+fn read_lag_starts_when_the_request_finishes() {
     let (core, clock) = core();
     let token = create(&core, full());
     replan(&core, &token, |plan| {
         plan.duration = Duration::from_secs(1);
-        plan.haunt = Some(Haunt { missing_until: 2_000, ..Haunt::default() });
+        plan.read_lag = Some(ReadLag { missing_until: 2_000, ..ReadLag::default() });
     });
     clock.advance(Duration::from_secs(60));
-    let shelf = core.shelf_key(&Scope::new("123456789012", "eu-west-1"), TYPE);
-    let haunt = core.txn().resource(&shelf, "n").and_then(|resource| resource.haunted.clone()).unwrap();
-    assert_eq!((haunt.missing_until, haunt.unlisted_until), (1_700_000_003_000, 0));
+    let table = core.table_key(&Scope::new("123456789012", "eu-west-1"), TYPE);
+    let read_lag = core.txn().resource(&table, "n").and_then(|resource| resource.read_lag.clone()).unwrap();
+    assert_eq!((read_lag.missing_until, read_lag.unlisted_until), (1_700_000_003_000, 0));
 }

@@ -1,4 +1,4 @@
-//! A file that is full after so many bytes, for tests.
+//! A storage backend that simulates a full disk in tests.
 
 use std::io::{self, ErrorKind};
 use std::sync::Arc;
@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use redb::StorageBackend;
 use redb::backends::FileBackend;
 
-/// The file of a state folder on a disk that has room for so many more bytes.
+/// A file whose writes fail after `room` bytes.
 #[derive(Debug)]
 pub(super) struct Failing {
     pub(super) file: FileBackend,

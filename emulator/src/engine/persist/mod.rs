@@ -1,16 +1,7 @@
-//! Where the state goes so that it outlives the process: key and value writes, committed before an answer leaves.
+//! Persists state as key-value records.
 //!
-//! State is served from memory alone; a [`Backing`] is written behind it and read once, at the start. The router holds an
-//! answer back until what the call wrote or saw is durable ([`crate::engine::store::Needed`]).
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | what a backing is, and the one without a folder |
-//! | [`kept`] | the one with a folder |
-//! | [`writer`] | the thread that commits to it |
-//! | `folder` | the folder: lock, format, database |
-//! | `nosync` | a file that is not synced |
-//! | `failing` | for tests: a file on a full disk |
+//! Calls are served from memory; a [`Backend`] is read only at start-up. A response is held back until everything that
+//! its call read or wrote is durable ([`RequiredVersion`]).
 
 mod disk;
 #[cfg(test)]
@@ -22,10 +13,13 @@ mod writer;
 use std::sync::Arc;
 use std::time::Duration;
 
-pub(crate) use disk::Kept;
 use tokio::sync::watch;
 
-use crate::engine::store::Needed;
+pub(crate) use self::disk::DiskBackend;
+use crate::engine::store::RequiredVersion;
+
+/// Mutating calls are throttled while more versions than this await a commit.
+pub(crate) const MAX_BACKLOG: u64 = 10_000;
 
 /// The kinds of records.
 #[repr(u8)]
@@ -81,7 +75,7 @@ impl Table {
     }
 }
 
-/// One record set or, without a value, removed.
+/// An insert or, without a value, a delete.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Write {
     pub(crate) table: Table,
@@ -89,96 +83,88 @@ pub(crate) struct Write {
     pub(crate) value: Option<Box<[u8]>>,
 }
 
-/// Why state could not be read or written.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum PersistError {
-    /// A record is not what this version writes.
+    /// A record cannot be decoded.
     #[error("the record {key} of {table} cannot be read: {reason}")]
     Record {
-        /// The table's name.
         table: &'static str,
         /// The key, with unprintable bytes replaced.
         key: String,
-        /// What the reader found.
         reason: String,
     },
-    /// The folder cannot be used.
+    /// The state directory is unusable.
     #[error("{path} {reason}", path = path.display())]
-    Folder {
-        /// The folder or the file in it.
+    StateDirectory {
         path: std::path::PathBuf,
-        /// Why not, as the rest of a sentence that begins with the path.
+        /// The rest of a sentence that starts with the path.
         reason: String,
     },
-    /// The storage failed.
     #[error("{0}")]
     Storage(String),
 }
 
-/// Does something with the storage, which ends the thread where it finds a page that cannot be.
-///
-/// # Errors
-///
-/// What the storage said then.
-fn guarded<T>(work: impl FnOnce() -> T) -> Result<T, PersistError> {
-    std::panic::catch_unwind(std::panic::AssertUnwindSafe(work)).map_err(|said| {
-        let said = said.downcast_ref::<String>().map(String::as_str).or_else(|| said.downcast_ref::<&str>().copied());
-        PersistError::Storage(format!("state.redb is damaged: {}", said.unwrap_or("no reason was given")))
+/// Converts a panic into an error, because redb panics on some corrupt pages.
+fn catch_corruption<T>(work: impl FnOnce() -> T) -> Result<T, PersistError> {
+    std::panic::catch_unwind(std::panic::AssertUnwindSafe(work)).map_err(|message| {
+        let message =
+            message.downcast_ref::<String>().map(String::as_str).or_else(|| message.downcast_ref::<&str>().copied());
+        PersistError::Storage(format!("state.redb is corrupt: {}", message.unwrap_or("unknown cause")))
     })
 }
 
-/// What has been committed.
+/// The progress of commits.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Durable {
-    /// The newest version that survives the process.
+    /// The newest durable version.
     pub(crate) version: u64,
-    /// Why nothing more will be committed, if so.
+    /// The error that permanently stopped commits, if any.
     pub(crate) failed: Option<Arc<str>>,
 }
 
-/// Takes one record: table, key, value.
-pub(crate) type Each<'e> = dyn FnMut(Table, &[u8], &[u8]) -> Result<(), PersistError> + 'e;
+/// A callback for a record's table, key and value.
+pub(crate) type RecordVisitor<'e> = dyn FnMut(Table, &[u8], &[u8]) -> Result<(), PersistError> + 'e;
 
-/// Somewhere that outlives the process.
-pub(crate) trait Backing: Send + Sync + 'static {
-    /// Hands out every record, table by table, in key order. Called once, before serving.
-    fn load(&self, each: &mut Each<'_>) -> Result<(), PersistError>;
+/// A storage backend.
+pub(crate) trait Backend: Send + Sync + 'static {
+    /// Visits every record, by table and in key order. Called once at start-up.
+    fn load(&self, visit: &mut RecordVisitor<'_>) -> Result<(), PersistError>;
 
-    /// Takes the writes of one version. Never blocks; versions ascend because the caller holds the state lock.
+    /// Queues the writes of one version without blocking. Versions ascend because the caller holds the state lock.
     fn submit(&self, version: u64, writes: Vec<Write>);
 
-    /// Whether records are wanted at all; otherwise none is encoded.
+    /// If false, transactions skip encoding their records.
     fn wants_writes(&self) -> bool;
 
-    /// What has been committed, and whether committing has failed for good.
+    /// Subscribes to the progress of commits.
     fn durable(&self) -> watch::Receiver<Durable>;
 
-    /// How many versions wait to be committed.
+    /// Returns the number of versions awaiting a commit.
     fn backlog(&self) -> u64;
 
-    /// How many commits there were, and how long they took together.
+    /// Returns the number and total duration of commits.
     fn commits(&self) -> (u64, Duration) {
         (0, Duration::ZERO)
     }
 
-    /// Commits what is left and closes.
+    /// Commits pending writes and closes the backend.
     fn close(&self) -> Result<(), PersistError>;
 }
 
-/// No backing: everything counts as durable, and is gone with the process.
+/// A backend that stores nothing and reports every version as durable.
 #[derive(Debug)]
-pub(crate) struct Memory {
+pub(crate) struct MemoryBackend {
     durable: watch::Sender<Durable>,
 }
 
-impl Default for Memory {
-    fn default() -> Memory {
-        Memory { durable: watch::Sender::new(Durable { version: u64::MAX, failed: None }) }
+impl Default for MemoryBackend {
+    fn default() -> MemoryBackend {
+        MemoryBackend { durable: watch::Sender::new(Durable { version: u64::MAX, failed: None }) }
     }
 }
 
-impl Backing for Memory {
-    fn load(&self, _: &mut Each<'_>) -> Result<(), PersistError> {
+impl Backend for MemoryBackend {
+    fn load(&self, _: &mut RecordVisitor<'_>) -> Result<(), PersistError> {
         Ok(())
     }
 
@@ -201,17 +187,17 @@ impl Backing for Memory {
     }
 }
 
-/// Waits until a version is durable.
-///
-/// # Errors
-///
-/// Why it never will be.
-pub(crate) async fn committed(backing: &dyn Backing, needed: Needed) -> Result<(), Arc<str>> {
-    let mut durable = backing.durable();
-    let reached = durable.wait_for(|durable| durable.version >= needed.0 || durable.failed.is_some()).await;
+/// Waits until a version is durable or commits have failed.
+pub(crate) async fn committed(backend: &dyn Backend, required_version: RequiredVersion) -> Result<(), Arc<str>> {
+    let mut durable = backend.durable();
+    let reached = durable.wait_for(|durable| durable.version >= required_version.0 || durable.failed.is_some()).await;
     match reached {
-        Ok(durable) if durable.version >= needed.0 => Ok(()),
-        Ok(durable) => Err(durable.failed.clone().unwrap_or_else(|| "the state folder is closed".into())),
-        Err(_) => Err("the state folder is closed".into()),
+        Ok(durable) if durable.version >= required_version.0 => Ok(()),
+        Ok(durable) => Err(durable.failed.clone().unwrap_or_else(|| "the state directory is closed".into())),
+        Err(_) => Err("the state directory is closed".into()),
     }
+}
+
+fn storage_error(error: impl ToString) -> PersistError {
+    PersistError::Storage(error.to_string())
 }

@@ -1,4 +1,4 @@
-//! A file that is written but never synced: it survives the end of the process, not that of the machine.
+//! A storage backend that skips `fsync`, so data survives a process crash but not a power loss.
 
 use std::io;
 use std::ops::Bound;
@@ -6,8 +6,7 @@ use std::ops::Bound;
 use redb::backends::FileBackend;
 use redb::{BackendError, StorageBackend};
 
-/// The file of a state folder with durability `os`. The system has every write once it is made, and in the order in
-/// which they were made, so a killed process leaves what it would have read back.
+/// The file for durability `os`. The kernel applies writes in order, so a killed process leaves a consistent file.
 #[derive(Debug)]
 pub(super) struct Unsynced(pub(super) FileBackend);
 

@@ -1,4 +1,4 @@
-//! The thread that commits: what waits goes into one transaction, up to a limit.
+//! The writer thread, which commits queued versions in batches.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,40 +8,39 @@ use std::time::{Duration, Instant};
 
 use tokio::sync::watch;
 
-use super::folder::{Folder, definition};
-use super::{Durable, Table, Write, guarded};
+use super::folder::{StateDirectory, definition};
+use super::{Durable, Table, Write, catch_corruption};
 use crate::config::Durability;
 
-/// The most versions and bytes that one commit takes together.
-const MOST_VERSIONS: usize = 512;
-const MOST_BYTES: usize = 4 << 20;
+/// The limits of one batch.
+const MAX_BATCH_VERSIONS: usize = 512;
+const MAX_BATCH_BYTES: usize = 4 << 20;
 
-/// How long records of durability `none` may be in memory only.
-const LAZY: Duration = Duration::from_secs(1);
+/// The maximum time that records stay unflushed with durability `none`.
+const FLUSH_INTERVAL: Duration = Duration::from_secs(1);
 
-/// One version on its way to the writer.
+/// A version number and its writes.
 pub(super) type Version = (u64, Vec<Write>);
 
-/// How many commits there were, and the microseconds they took.
+/// The number and total duration of commits.
 #[derive(Debug, Default)]
 pub(super) struct Commits {
     pub(super) count: AtomicU64,
     pub(super) micros: AtomicU64,
 }
 
-/// The thread that commits.
 pub(super) struct Writer {
-    pub(super) folder: Arc<Folder>,
+    pub(super) directory: Arc<StateDirectory>,
     pub(super) durability: Durability,
     pub(super) durable: watch::Sender<Durable>,
     pub(super) waiting: Arc<AtomicU64>,
     pub(super) commits: Arc<Commits>,
-    /// Whether something was committed to memory only.
-    pub(super) is_lazy: bool,
+    /// Whether some commits exist only in memory.
+    pub(super) has_unflushed: bool,
 }
 
 impl Writer {
-    /// Commits until nobody hands over versions any more, or a commit fails.
+    /// Commits until the channel closes or a commit fails.
     pub(super) fn run(mut self, receiver: &Receiver<Version>) {
         let mut flushed = Instant::now();
         loop {
@@ -50,16 +49,17 @@ impl Writer {
                 Err(RecvTimeoutError::Timeout) => None,
                 Err(RecvTimeoutError::Disconnected) => break,
             };
-            let is_flush = flushed.elapsed() >= LAZY;
-            let (version, count, writes) = gather(first, receiver);
+            let is_flush = flushed.elapsed() >= FLUSH_INTERVAL;
+            let (version, count, writes) = collect_batch(first, receiver);
             let began = Instant::now();
-            let outcome = guarded(|| self.commit(writes, is_flush)).unwrap_or_else(|error| Err(error.to_string()));
+            let outcome =
+                catch_corruption(|| self.commit(writes, is_flush)).unwrap_or_else(|error| Err(error.to_string()));
             self.commits.count.fetch_add(1, Ordering::Relaxed);
             let micros = u64::try_from(began.elapsed().as_micros()).unwrap_or(u64::MAX);
             self.commits.micros.fetch_add(micros, Ordering::Relaxed);
             self.waiting.fetch_sub(count, Ordering::Relaxed);
             if let Err(reason) = outcome {
-                tracing::error!(reason, "the state folder cannot be written");
+                tracing::error!(reason, "failed to write to the state directory");
                 fail(&self.durable, reason.into());
                 return;
             }
@@ -70,18 +70,18 @@ impl Writer {
                 self.durable.send_modify(|durable| durable.version = version);
             }
         }
-        if self.is_lazy
+        if self.has_unflushed
             && let Err(reason) =
-                guarded(|| self.commit(BTreeMap::new(), true)).unwrap_or_else(|error| Err(error.to_string()))
+                catch_corruption(|| self.commit(BTreeMap::new(), true)).unwrap_or_else(|error| Err(error.to_string()))
         {
             fail(&self.durable, reason.into());
         }
     }
 
-    /// The next version; a timeout when something has been in memory only for long enough.
+    /// Waits for the next version, timing out when a flush is due.
     fn next(&self, receiver: &Receiver<Version>, flushed: Instant) -> Result<Version, RecvTimeoutError> {
-        if self.is_lazy {
-            receiver.recv_timeout(LAZY.saturating_sub(flushed.elapsed()))
+        if self.has_unflushed {
+            receiver.recv_timeout(FLUSH_INTERVAL.saturating_sub(flushed.elapsed()))
         } else {
             receiver.recv().map_err(|_| RecvTimeoutError::Disconnected)
         }
@@ -89,12 +89,12 @@ impl Writer {
 
     fn commit(&mut self, writes: Records, is_flush: bool) -> Result<(), String> {
         let text = |error: &dyn std::fmt::Display| error.to_string();
-        let mut transaction = self.folder.database.begin_write().map_err(|error| text(&error))?;
-        self.is_lazy = self.durability == Durability::None && !is_flush;
-        if self.is_lazy {
+        let mut transaction = self.directory.database.begin_write().map_err(|error| text(&error))?;
+        self.has_unflushed = self.durability == Durability::None && !is_flush;
+        if self.has_unflushed {
             transaction.set_durability(redb::Durability::None).map_err(|error| text(&error))?;
         } else {
-            // After a crash the folder opens at once instead of being walked through.
+            // Avoids a full scan when the database is opened after a crash.
             transaction.set_quick_repair(true);
         }
         for (kind, records) in writes {
@@ -110,7 +110,7 @@ impl Writer {
     }
 }
 
-/// Notes why nothing will be committed any more; the first reason counts.
+/// Records a permanent failure. The first reason wins.
 pub(super) fn fail(durable: &watch::Sender<Durable>, reason: Arc<str>) {
     durable.send_modify(|durable| {
         durable.failed.get_or_insert(reason);
@@ -120,8 +120,8 @@ pub(super) fn fail(durable: &watch::Sender<Durable>, reason: Arc<str>) {
 /// The last value of every record that a commit changes.
 type Records = BTreeMap<Table, BTreeMap<Box<[u8]>, Option<Box<[u8]>>>>;
 
-/// What waits, up to the limits of one commit: its last version, how many there are, and what they leave.
-fn gather(first: Option<Version>, receiver: &Receiver<Version>) -> (Option<u64>, u64, Records) {
+/// Merges queued versions into one batch. Returns the last version, the number of versions and their records.
+fn collect_batch(first: Option<Version>, receiver: &Receiver<Version>) -> (Option<u64>, u64, Records) {
     let mut records = Records::new();
     let (mut last, mut count, mut bytes) = (None, 0, 0);
     let mut next = first;
@@ -132,7 +132,7 @@ fn gather(first: Option<Version>, receiver: &Receiver<Version>) -> (Option<u64>,
             bytes += key.len() + value.as_ref().map_or(0, |value| value.len());
             records.entry(table).or_default().insert(key, value);
         }
-        if count < MOST_VERSIONS as u64 && bytes < MOST_BYTES {
+        if count < MAX_BATCH_VERSIONS as u64 && bytes < MAX_BATCH_BYTES {
             next = receiver.try_recv().ok();
         }
     }
@@ -141,7 +141,7 @@ fn gather(first: Option<Version>, receiver: &Receiver<Version>) -> (Option<u64>,
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use std::sync::mpsc::channel;
 
@@ -156,15 +156,15 @@ mod tests {
     }
 
     #[test]
-    fn a_commit_takes_what_waits_and_no_more() {
+    fn batches_are_limited_in_size() {
         let (sender, receiver) = channel();
-        for version in 1..=MOST_VERSIONS as u64 + 1 {
+        for version in 1..=MAX_BATCH_VERSIONS as u64 + 1 {
             sender.send((version, vec![write(version)])).unwrap();
         }
         let first = receiver.recv().ok();
-        let (last, count, records) = gather(first, &receiver);
+        let (last, count, records) = collect_batch(first, &receiver);
         assert_eq!((last, count, records.len()), (Some(512), 512, 1));
-        let (last, count, _) = gather(receiver.recv().ok(), &receiver);
+        let (last, count, _) = collect_batch(receiver.recv().ok(), &receiver);
         assert_eq!((last, count), (Some(513), 1));
     }
 }

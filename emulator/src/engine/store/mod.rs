@@ -1,15 +1,4 @@
-//! What exists: resources, requests, client tokens, counters.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | where resources live, and the version that an answer waits for |
-//! | [`state`] | everything that an emulator remembers, behind one lock |
-//! | [`txn`] | the only way to read and change it |
-//! | [`shelf`] | the resources of one type in one place, with indexes |
-//! | [`resource`], [`request`], [`token`] | the records |
-//! | [`record`] | records as bytes and back |
-//!
-//! What requests do over time is in [`crate::engine::lifecycle`]; where records go is in [`crate::engine::persist`].
+//! The in-memory store of resources, requests, client tokens and counters. All access goes through [`Txn`].
 
 pub(crate) mod record;
 pub(crate) mod request;
@@ -21,35 +10,35 @@ mod tests;
 pub(crate) mod token;
 pub(crate) mod txn;
 
-pub(crate) use request::{ClientToken, Kind, Request, Status};
-pub(crate) use resource::{Haunt, NewResource, Resource};
 use serde::{Deserialize, Serialize};
-pub(crate) use state::State;
-pub(crate) use token::Token;
-pub(crate) use txn::{Gathered, Txn};
 
+pub(crate) use self::request::{ClientToken, Operation, Request, Status};
+pub(crate) use self::resource::{NewResource, ReadLag, Resource};
+pub(crate) use self::state::State;
+pub(crate) use self::token::Token;
+pub(crate) use self::txn::{CallTrace, Txn};
 use crate::api::name::Name;
 
-/// Where resources of one type live; the region is empty for types that exist once per account.
+/// The key of a resource table. The region is empty for global types.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct ShelfKey {
+pub(crate) struct TableKey {
     pub(crate) account: Name,
     pub(crate) region: Name,
     pub(crate) type_name: Name,
 }
 
-/// The state version that must be durable before an answer may leave: the newest that its call wrote or saw.
+/// The newest state version that a call read or wrote. It must be durable before the response is sent.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[must_use]
-pub(crate) struct Needed(pub(crate) u64);
+pub(crate) struct RequiredVersion(pub(crate) u64);
 
-/// Who changed something.
+/// The source of a change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Cause {
     /// An accepted request.
     Request(Token),
-    /// Somebody behind the owner's back.
+    /// The admin API.
     Admin,
     /// A snapshot.
     Import,

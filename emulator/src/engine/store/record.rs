@@ -1,50 +1,49 @@
-//! Records as bytes and back: readable JSON under keys that sort.
+//! Encodes and restores persisted records: JSON values under sortable keys.
 //!
-//! Resources lie under account, region and type, each ended by a zero byte, and eight bytes of their sequence; requests
-//! under their token; client tokens under account, region and token.
+//! A resource's key is its NUL-terminated account, region and type, followed by an eight-byte sequence number. Requests
+//! are keyed by token, and client tokens by account, region and token.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::{ClientToken, Request, Resource, ShelfKey, State, Token};
+use super::{ClientToken, Request, Resource, State, TableKey, Token};
 use crate::api::name::Name;
 use crate::api::scope::Scope;
 use crate::engine::persist::{PersistError, Table, Write};
 use crate::entropy::Digest;
 use crate::faults::RuleId;
 
-/// What a record is filed under.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Key {
     Meta(Box<str>),
-    Resource(ShelfKey, u64),
+    Resource(TableKey, u64),
     Request(Token),
     ClientToken(Scope, Box<str>),
     Occurrence(Digest),
     Rules,
     /// The counters of a rule.
     RuleCount(RuleId),
-    /// How often rules saw a content.
+    /// The number of times that rules have seen a call's content.
     Seen(Digest),
     Blob(Table, Box<str>),
 }
 
-/// The name of sequence, version and time in the table of settings; written with every version.
+/// The metadata key of the sequence number, version and time. Written with every version.
 pub(super) const COUNTERS: &str = "counters";
 
-/// Before the id of a rule in the keys of its counters.
+/// The key prefix of rule counters.
 const COUNT: &str = "count/";
 
-/// Before the digest of a content in the keys of how often rules saw it.
+/// The key prefix of call content counters.
 const SEEN: &str = "seen/";
 
-/// The write that brings a record to its present state; a record that is not there any more is removed.
+/// Encodes the current value of a record, or a delete if it no longer exists.
 pub(super) fn encode(key: &Key, state: &State) -> Write {
     let (table, key, value) = match key {
         Key::Meta(name) => (Table::Meta, name.as_bytes().to_vec(), meta(state, name)),
-        Key::Resource(shelf, sequence) => {
-            let value = state.shelves.get(shelf).and_then(|shelf| shelf.at(*sequence)).map(json);
-            (Table::Resources, resource_key(shelf, *sequence), value)
+        Key::Resource(table_key, sequence) => {
+            let value = state.tables.get(table_key).and_then(|table_key| table_key.at(*sequence)).map(json);
+            (Table::Resources, resource_key(table_key, *sequence), value)
         }
         Key::Request(token) => (Table::Requests, token.to_string().into_bytes(), state.requests.get(token).map(json)),
         Key::ClientToken(scope, token) => {
@@ -77,33 +76,33 @@ fn meta(state: &State, name: &str) -> Option<Vec<u8>> {
     }
 }
 
-/// Records hold nothing that JSON cannot say: texts, whole numbers, finite fractions.
+/// Cannot fail: records contain only values that JSON can represent.
 fn json(value: &impl Serialize) -> Vec<u8> {
     serde_json::to_vec(value).unwrap_or_default()
 }
 
-fn resource_key(shelf: &ShelfKey, sequence: u64) -> Vec<u8> {
-    let parts = [shelf.account.as_bytes(), shelf.region.as_bytes(), shelf.type_name.as_bytes()];
+fn resource_key(table_key: &TableKey, sequence: u64) -> Vec<u8> {
+    let parts = [table_key.account.as_bytes(), table_key.region.as_bytes(), table_key.type_name.as_bytes()];
     let mut key: Vec<u8> = parts.into_iter().flat_map(|part| part.iter().copied().chain([0])).collect();
     key.extend(sequence.to_be_bytes());
     key
 }
 
 impl State {
-    /// Takes in one record of a backing; `is_everywhere` tells which types have names that are unique everywhere.
+    /// Restores one record. `is_globally_unique` identifies types whose names are unique across all scopes.
     pub(crate) fn restore(
         &mut self,
         table: Table,
         key: &[u8],
         value: &[u8],
-        is_everywhere: &dyn Fn(&str) -> bool,
+        is_globally_unique: &dyn Fn(&str) -> bool,
     ) -> Result<(), PersistError> {
         let unreadable = |reason: String| PersistError::Record {
             table: table.name(),
             key: String::from_utf8_lossy(key).replace('\0', "/"),
             reason,
         };
-        self.restore_one(table, key, value, is_everywhere).map_err(unreadable)
+        self.restore_one(table, key, value, is_globally_unique).map_err(unreadable)
     }
 
     fn restore_one(
@@ -111,7 +110,7 @@ impl State {
         table: Table,
         key: &[u8],
         value: &[u8],
-        is_everywhere: &dyn Fn(&str) -> bool,
+        is_globally_unique: &dyn Fn(&str) -> bool,
     ) -> Result<(), String> {
         match table {
             Table::Meta if key == COUNTERS.as_bytes() => {
@@ -123,10 +122,10 @@ impl State {
                 self.meta.insert(text(key)?.into(), text(value)?.to_owned());
             }
             Table::Resources => {
-                let shelf = shelf_of(key)?;
+                let table_key = parse_table_key(key)?;
                 let resource: Resource = read(value)?;
                 self.seen(resource.sequence, resource.version);
-                self.insert_resource(&shelf, resource, is_everywhere(&shelf.type_name));
+                self.insert_resource(&table_key, resource, is_globally_unique(&table_key.type_name));
             }
             Table::Requests => {
                 let request: Request = read(value)?;
@@ -135,12 +134,14 @@ impl State {
             }
             Table::ClientTokens => {
                 let parts: Vec<&str> = text(key)?.splitn(3, '\0').collect();
-                let [account, region, token] = parts.as_slice() else { return Err("the key has three parts".into()) };
+                let [account, region, token] = parts.as_slice() else {
+                    return Err("expected a key with three parts".into());
+                };
                 let known: ClientToken = read(value)?;
                 self.insert_client_token(&Scope::new(*account, *region), token, known);
             }
             Table::Occurrences => {
-                let digest = Digest::parse(text(key)?).ok_or("the key is no digest")?;
+                let digest = Digest::parse(text(key)?).ok_or("the key is not a digest")?;
                 self.occurrences.insert(digest, read(value)?);
             }
             Table::Rules => self.restore_rules(text(key)?, value)?,
@@ -156,12 +157,12 @@ impl State {
         Ok(())
     }
 
-    /// Takes in rules or one of their counters; counters come before the rules, by the order of keys.
+    /// Restores the rules or a counter. Rule counters sort before the rules.
     fn restore_rules(&mut self, key: &str, value: &[u8]) -> Result<(), String> {
         if let Some(id) = key.strip_prefix(COUNT) {
             self.rules.restore_count(id, read(value)?);
         } else if let Some(digest) = key.strip_prefix(SEEN) {
-            let digest = Digest::parse(digest).ok_or("the key is no digest")?;
+            let digest = Digest::parse(digest).ok_or("the key is not a digest")?;
             self.rules.seen.insert(digest, read(value)?);
         } else {
             self.rules.restore(read(value)?);
@@ -169,7 +170,7 @@ impl State {
         Ok(())
     }
 
-    /// Later numbers follow after those of what was read.
+    /// Raises the sequence number and version to those of a restored record.
     fn seen(&mut self, sequence: u64, version: u64) {
         self.sequence = self.sequence.max(sequence);
         self.version = self.version.max(version);
@@ -185,10 +186,12 @@ fn text(bytes: &[u8]) -> Result<&str, String> {
     std::str::from_utf8(bytes).map_err(|_| "not UTF-8".to_owned())
 }
 
-fn shelf_of(key: &[u8]) -> Result<ShelfKey, String> {
+fn parse_table_key(key: &[u8]) -> Result<TableKey, String> {
     let (names, _sequence) = key.split_at_checked(key.len().saturating_sub(8)).ok_or("the key is too short")?;
     let parts: Vec<&str> = text(names)?.split('\0').collect();
-    let [account, region, type_name, ""] = parts.as_slice() else { return Err("the key has four parts".into()) };
+    let [account, region, type_name, ""] = parts.as_slice() else {
+        return Err("expected a key with four parts".into());
+    };
     let name = |text: &str| Name::from(text);
-    Ok(ShelfKey { account: name(account), region: name(region), type_name: name(type_name) })
+    Ok(TableKey { account: name(account), region: name(region), type_name: name(type_name) })
 }

@@ -1,44 +1,41 @@
-//! One asynchronous request as plain data; what happens to it is in [`crate::engine::lifecycle`].
-
-use std::time::Duration;
+//! The stored record of an asynchronous request. `lifecycle` implements its transitions.
 
 use serde::{Deserialize, Serialize};
 
-use super::{ShelfKey, Token};
+use super::{TableKey, Token};
 use crate::api::handler_error::HandlerErrorCode;
 use crate::api::scope::Scope;
 use crate::clock::millis;
 use crate::engine::lifecycle::plan::{Effect, Outcome, Plan};
 
-/// What a request does.
+/// The operation of a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) enum Kind {
+pub(crate) enum Operation {
     Create,
     Update,
     Delete,
 }
 
-impl Kind {
+impl Operation {
     /// The name in events.
     pub(crate) fn name(self) -> &'static str {
         match self {
-            Kind::Create => "CREATE",
-            Kind::Update => "UPDATE",
-            Kind::Delete => "DELETE",
+            Operation::Create => "CREATE",
+            Operation::Update => "UPDATE",
+            Operation::Delete => "DELETE",
         }
     }
 
-    /// The name of the call that makes such a request.
+    /// The name of the API operation.
     pub(crate) fn call(self) -> &'static str {
         match self {
-            Kind::Create => "CreateResource",
-            Kind::Update => "UpdateResource",
-            Kind::Delete => "DeleteResource",
+            Operation::Create => "CreateResource",
+            Operation::Update => "UpdateResource",
+            Operation::Delete => "DeleteResource",
         }
     }
 }
 
-/// How far a request is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) enum Status {
     Pending,
@@ -50,7 +47,6 @@ pub(crate) enum Status {
 }
 
 impl Status {
-    /// Every status.
     pub(crate) const ALL: [Status; 6] = [
         Status::Pending,
         Status::InProgress,
@@ -72,7 +68,6 @@ impl Status {
         }
     }
 
-    /// Whether nothing more will happen.
     pub(crate) fn is_final(self) -> bool {
         match self {
             Status::Success | Status::Failed | Status::CancelComplete => true,
@@ -86,64 +81,66 @@ impl Status {
 pub(crate) struct Request {
     pub(crate) token: Token,
     pub(crate) scope: Scope,
-    pub(crate) shelf: ShelfKey,
-    pub(crate) operation: Kind,
+    #[serde(rename = "shelf")]
+    pub(crate) table: TableKey,
+    pub(crate) operation: Operation,
     pub(crate) identifier: Box<str>,
-    /// Whether the caller named the resource, so that even the first event can.
+    /// Whether the caller chose the identifier, so that the first event can include it.
     pub(crate) is_named_by_caller: bool,
-    /// What happens at the end; taken then.
+    /// The pending change, taken when the request finishes.
     pub(crate) effect: Option<Effect>,
     pub(crate) plan: Plan,
     pub(crate) status: Status,
     pub(crate) accepted: u64,
     pub(crate) started: Option<u64>,
-    /// The last transition.
+    /// The time of the last transition.
     pub(crate) event_time: u64,
-    /// When a cancellation is through.
+    /// The time at which a cancellation completes.
     pub(crate) cancel_at: Option<u64>,
-    /// How often it was looked at. Not durable: after a restart a request needs its looks again.
+    /// The number of polls so far. Not persisted, so it starts at zero after a restart.
     #[serde(skip)]
-    pub(crate) looks: u32,
+    pub(crate) polls: u32,
     pub(crate) error: Option<(HandlerErrorCode, Box<str>)>,
-    /// The model that a successful event shows, as JSON text.
-    pub(crate) shown: Option<Box<str>>,
+    /// The JSON model for the SUCCESS event.
+    #[serde(rename = "shown")]
+    pub(crate) event_model: Option<Box<str>>,
     pub(crate) hooks_token: Option<Token>,
-    /// The order of acceptance.
+    /// The position in acceptance order.
     pub(crate) sequence: u64,
     /// The state version of the last change.
     pub(crate) version: u64,
 }
 
-/// How long a request waits for looks that do not come.
-const PATIENCE: u64 = 2_000;
+/// The time after which a request finishes even without its required polls.
+const POLL_GRACE_MS: u64 = 2_000;
 
 impl Request {
-    /// When the work is over, if it has begun.
+    /// Returns the time at which the work is done, if it has started.
     pub(crate) fn ready_at(&self) -> Option<u64> {
-        let share = match &self.plan.outcome {
+        let fraction = match &self.plan.outcome {
             Outcome::Failed { at, .. } => at.clamp(0.0, 1.0),
             Outcome::Success | Outcome::Dropped { .. } => 1.0,
         };
-        let work = millis(self.plan.duration) as f64 * share;
+        let work = millis(self.plan.duration) as f64 * fraction;
         match self.status {
             Status::CancelInProgress => self.cancel_at,
             _ => self.started.map(|started| started.saturating_add(work as u64)),
         }
     }
 
-    /// When something happens to it whether anybody looks or not; `None` when nothing will.
+    /// Returns the time of the next transition that needs no poll, if any.
     pub(crate) fn due(&self) -> Option<u64> {
-        let patience = if self.plan.looks > 0 { PATIENCE } else { 0 };
+        let grace = if self.plan.polls > 0 { POLL_GRACE_MS } else { 0 };
         match self.status {
             Status::Success | Status::Failed | Status::CancelComplete => None,
-            Status::CancelInProgress => Some(self.cancel_at?.saturating_add(patience)),
+            Status::CancelInProgress => Some(self.cancel_at?.saturating_add(grace)),
             Status::Pending | Status::InProgress if self.plan.stuck => None,
             Status::Pending => Some(self.accepted.saturating_add(millis(self.plan.interval))),
-            Status::InProgress => Some(self.ready_at()?.saturating_add(patience)),
+            Status::InProgress => Some(self.ready_at()?.saturating_add(grace)),
         }
     }
 
-    /// Until when it keeps a worker busy; `None` before it has started and after it has ended.
+    /// Returns the time until which a running request occupies a worker.
     pub(crate) fn works_until(&self) -> Option<u64> {
         match self.status {
             Status::InProgress if self.plan.stuck => Some(u64::MAX),
@@ -152,9 +149,9 @@ impl Request {
         }
     }
 
-    /// Whether it may end at `now`, being looked at.
+    /// Whether a poll at `now` finishes the request.
     pub(crate) fn may_end(&self, now: u64) -> bool {
-        let is_over = self.ready_at().is_some_and(|ready_at| now >= ready_at) && self.looks >= self.plan.looks;
+        let is_over = self.ready_at().is_some_and(|ready_at| now >= ready_at) && self.polls >= self.plan.polls;
         match self.status {
             Status::InProgress => is_over && !self.plan.stuck,
             Status::CancelInProgress => is_over,
@@ -162,18 +159,18 @@ impl Request {
         }
     }
 
-    /// Whether no other request may run on its resource. A create that lets the service choose the name holds none.
-    pub(crate) fn holds_resource(&self) -> bool {
-        !self.status.is_final() && (self.is_named_by_caller || self.operation != Kind::Create)
+    /// Whether the request locks its resource. A create with a generated name does not.
+    pub(crate) fn locks_resource(&self) -> bool {
+        !self.status.is_final() && (self.is_named_by_caller || self.operation != Operation::Create)
     }
 }
 
 /// A client token in use.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct ClientToken {
-    /// What the request was.
+    /// A digest of the request's parameters.
     pub(crate) digest: crate::entropy::Digest,
     pub(crate) request: Token,
-    /// Milliseconds of the emulator's clock.
+    /// Unix milliseconds on the emulator's clock.
     pub(crate) first_used: u64,
 }

@@ -1,67 +1,68 @@
-//! A resource that exists: its model as text, and what it can be found by.
+//! The stored record of a resource.
 
 use serde::{Deserialize, Serialize};
 
 use crate::entropy::Digest;
 use crate::faults::RuleId;
 
-/// A resource that exists.
+/// A resource's serialized model and index keys.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Resource {
-    /// The text of the primary identifier.
+    /// The primary identifier.
     pub(crate) identifier: Box<str>,
     /// The whole model as compact JSON, write-only values included.
     pub(crate) model: Box<str>,
     /// A digest of the values of each additional identifier, `None` where the model lacks one.
     pub(crate) additional: Box<[Option<Digest>]>,
-    /// A digest of the values that the list handler asks for, when all of them are in the model.
+    /// A digest of the list handler's required inputs, if the model has all of them.
     pub(crate) list_key: Option<Digest>,
-    /// Milliseconds of the emulator's clock.
+    /// Unix milliseconds on the emulator's clock.
     pub(crate) created: u64,
-    /// As `created`; the last change.
+    /// The time of the last change.
     pub(crate) changed: u64,
-    /// The order of creation, which lists follow.
+    /// The position in creation order, by which lists are sorted.
     pub(crate) sequence: u64,
     /// The state version of the last change.
     pub(crate) version: u64,
-    /// What reads see instead for a while.
-    pub(crate) haunted: Option<Box<Haunt>>,
+    #[serde(rename = "haunted")]
+    pub(crate) read_lag: Option<Box<ReadLag>>,
 }
 
-/// A resource as a caller hands it in; the store adds sequence, version and times.
+/// A resource to insert. The store adds the sequence number, version and timestamps.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct NewResource {
     pub(crate) identifier: Box<str>,
     pub(crate) model: Box<str>,
     pub(crate) additional: Box<[Option<Digest>]>,
     pub(crate) list_key: Option<Digest>,
-    pub(crate) haunted: Option<Box<Haunt>>,
+    #[serde(rename = "haunted")]
+    pub(crate) read_lag: Option<Box<ReadLag>>,
 }
 
-/// What reads see of a resource that exists: nothing, or an older model. In a plan the times count from the end of the
-/// request, on a resource they are milliseconds of the emulator's clock.
+/// Simulated eventual consistency. Times are milliseconds: relative to the request's end in a plan, and absolute on a
+/// resource.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Haunt {
-    /// GetResource does not find it before this.
+pub(crate) struct ReadLag {
+    /// GetResource misses the resource until this time.
     pub(crate) missing_until: u64,
-    /// Nor for this many reads.
+    /// The number of further reads that miss it.
     pub(crate) missing_reads: u32,
-    /// ListResources leaves it out before this.
+    /// ListResources omits it until this time.
     pub(crate) unlisted_until: u64,
-    /// Reads show `stale` before this.
+    /// Reads return `stale` until this time.
     pub(crate) stale_until: u64,
-    /// The model that was there before.
+    /// The previous model.
     pub(crate) stale: Option<Box<str>>,
-    /// The rule behind it.
+    /// The rule that caused the lag.
     #[serde(default)]
     pub(crate) rule: Option<RuleId>,
 }
 
-impl Haunt {
-    /// The times of a plan as times of the clock.
-    pub(crate) fn from(self, at: u64) -> Haunt {
+impl ReadLag {
+    /// Converts relative times to absolute ones.
+    pub(crate) fn from(self, at: u64) -> ReadLag {
         let moved = |time: u64| if time == 0 { 0 } else { at.saturating_add(time) };
-        Haunt {
+        ReadLag {
             missing_until: moved(self.missing_until),
             unlisted_until: moved(self.unlisted_until),
             stale_until: moved(self.stale_until),

@@ -1,4 +1,4 @@
-//! The resources of one type in one place, in order of creation, with what they can be found by.
+//! An indexed table of resources in creation order.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -7,23 +7,22 @@ use crate::entropy::{Digest, digest};
 
 /// The resources of one type in one account and region.
 #[derive(Debug, Default)]
-pub(crate) struct Shelf {
+pub(crate) struct ResourceTable {
     resources: BTreeMap<u64, Resource>,
     by_identifier: HashMap<Digest, u64>,
     by_additional: HashMap<(u8, Digest), u64>,
-    /// Only of types whose list handler asks for something.
+    /// Used only for types whose list handler has required inputs.
     by_list_key: HashMap<Digest, BTreeSet<u64>>,
-    /// The state version at which something was last removed; who misses a resource has seen this.
+    /// The version of the last removal, on which every not-found result depends.
     pub(super) last_removal: u64,
 }
 
-impl Shelf {
+impl ResourceTable {
     pub(crate) fn get(&self, identifier: &str) -> Option<&Resource> {
         let sequence = self.by_identifier.get(&digest(&[identifier]))?;
         self.resources.get(sequence).filter(|resource| *resource.identifier == *identifier)
     }
 
-    /// The resource made at `sequence`.
     pub(crate) fn at(&self, sequence: u64) -> Option<&Resource> {
         self.resources.get(&sequence)
     }
@@ -38,7 +37,7 @@ impl Shelf {
         self.resources.get(self.by_additional.get(&(index, digest))?)
     }
 
-    /// Resources made after `sequence`, oldest first; only those with `list_key` if one is given.
+    /// Returns the resources created after `sequence`, oldest first, optionally filtered by `list_key`.
     pub(crate) fn after(&self, sequence: u64, list_key: Option<Digest>) -> Box<dyn Iterator<Item = &Resource> + '_> {
         let from = sequence.saturating_add(1)..;
         match list_key {
@@ -51,7 +50,7 @@ impl Shelf {
     }
 
     /// A resource that shares an identifier with `other`.
-    pub(crate) fn clash(&self, other: &NewResource) -> Option<&Resource> {
+    pub(crate) fn find_conflict(&self, other: &NewResource) -> Option<&Resource> {
         let by_additional = || {
             let mut digests = other.additional.iter().enumerate();
             digests.find_map(|(index, digest)| self.find_additional(index, (*digest)?))
@@ -59,10 +58,10 @@ impl Shelf {
         self.get(&other.identifier).or_else(by_additional)
     }
 
-    /// Puts a resource at its sequence, in the place of what is there.
+    /// Inserts a resource, replacing any with the same sequence number.
     pub(super) fn insert(&mut self, resource: Resource) {
         let sequence = resource.sequence;
-        self.forget(sequence);
+        self.remove_at(sequence);
         self.by_identifier.insert(digest(&[&resource.identifier]), sequence);
         for (index, digest) in keyed(&resource) {
             self.by_additional.insert((index, digest), sequence);
@@ -75,15 +74,15 @@ impl Shelf {
 
     pub(super) fn remove(&mut self, identifier: &str) -> Option<Resource> {
         let sequence = self.get(identifier)?.sequence;
-        self.forget(sequence)
+        self.remove_at(sequence)
     }
 
-    /// Takes a resource and its entries in the indexes away.
-    fn forget(&mut self, sequence: u64) -> Option<Resource> {
+    /// Removes a resource and its index entries.
+    fn remove_at(&mut self, sequence: u64) -> Option<Resource> {
         let resource = self.resources.remove(&sequence)?;
         self.by_identifier.remove(&digest(&[&resource.identifier]));
         for (index, digest) in keyed(&resource) {
-            // Another resource may have taken the value over while this one drifted to it.
+            // After drift, the entry may belong to another resource with the same value.
             if self.by_additional.get(&(index, digest)) == Some(&sequence) {
                 self.by_additional.remove(&(index, digest));
             }
@@ -100,7 +99,7 @@ impl Shelf {
     }
 }
 
-/// The digests of the additional identifiers, numbered. No schema has more than a handful.
+/// Enumerates the digests of the additional identifiers. No schema has more than a few.
 fn keyed(resource: &Resource) -> impl Iterator<Item = (u8, Digest)> {
     resource.additional.iter().enumerate().filter_map(|(index, digest)| Some((u8::try_from(index).ok()?, (*digest)?)))
 }

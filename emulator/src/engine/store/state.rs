@@ -1,10 +1,10 @@
-//! Everything that an emulator remembers. Only [`Txn`](super::Txn) touches it.
+//! The mutable state of an emulator, accessed only through [`Txn`](super::Txn).
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 use std::time::Duration;
 
-use super::resource_table::Shelf;
-use super::{ClientToken, Request, Resource, ShelfKey, Token};
+use super::resource_table::ResourceTable;
+use super::{ClientToken, Request, Resource, TableKey, Token};
 use crate::api::name::Name;
 use crate::api::scope::Scope;
 use crate::clock::ClockState;
@@ -12,63 +12,61 @@ use crate::engine::injection::Rules;
 use crate::engine::persist::Table;
 use crate::entropy::{Digest, digest};
 
-/// Everything that an emulator remembers. What follows from the records (`due`, `busy`, the indexes of shelves) is kept
-/// beside them and made anew at a start.
+/// All records and their indexes. Indexes are not persisted but rebuilt at start-up.
 #[derive(Debug, Default)]
 pub(crate) struct State {
     names: HashSet<Name>,
-    pub(super) shelves: HashMap<ShelfKey, Shelf>,
+    pub(super) tables: HashMap<TableKey, ResourceTable>,
     /// Identifiers of types whose names are unique over all accounts and regions.
-    pub(super) everywhere: HashMap<(Name, Digest), ShelfKey>,
-    /// Boxed, since a table that grows leaves room for as many again.
+    pub(super) everywhere: HashMap<(Name, Digest), TableKey>,
+    /// Boxed to reduce the cost of the map's spare capacity.
     pub(super) requests: HashMap<Token, Box<Request>>,
     /// Requests in the order of acceptance.
     pub(super) order: BTreeMap<u64, Token>,
-    /// Open requests by the time at which something happens to them.
+    /// Unfinished requests by the time of their next transition.
     pub(super) due: BTreeSet<(u64, Token)>,
-    /// The open request of each resource.
-    pub(super) busy: HashMap<(ShelfKey, Digest), Token>,
+    /// The unfinished request of each resource.
+    pub(super) busy: HashMap<(TableKey, Digest), Token>,
     /// Requests that have not started, in the order of acceptance.
     pub(super) waiting: HashMap<Scope, VecDeque<Token>>,
-    /// Requests that have started, by the time at which their work is over.
+    /// Running requests by the time at which their work is done.
     pub(super) working: HashMap<Scope, BTreeSet<(u64, Token)>>,
     pub(super) client_tokens: HashMap<(Scope, Box<str>), ClientToken>,
-    /// Client tokens by first use, so that old ones are found without a search.
+    /// Client tokens by first use, for expiry.
     pub(super) client_token_ages: BTreeSet<(u64, Scope, Box<str>)>,
-    /// How many requests of a content were accepted.
+    /// The number of accepted requests per content digest.
     pub(super) occurrences: HashMap<Digest, u64>,
     pub(super) rules: Rules,
     /// The data of companion services.
     pub(super) blobs: HashMap<Table, BTreeMap<Box<str>, Vec<u8>>>,
-    /// Settings of the state itself, as text.
+    /// Metadata such as the seed and clock offset.
     pub(super) meta: BTreeMap<Box<str>, String>,
-    /// Counts resources and requests.
+    /// The last sequence number given to a resource or request.
     pub(super) sequence: u64,
-    /// Counts transactions that changed something.
+    /// The number of write transactions.
     pub(super) version: u64,
     /// The time of the last version, in milliseconds.
     pub(super) time: u64,
-    /// The version that was read at the start; nobody has to wait for it.
+    /// The version restored at start-up, which is already durable.
     pub(super) loaded: u64,
 }
 
-/// The names of settings.
+/// Metadata keys.
 pub(crate) const SEED: &str = "seed";
 pub(crate) const CLOCK: &str = "clock";
 
 impl State {
-    /// The seed with which the state was made, if it was kept.
+    /// Returns the persisted seed.
     pub(crate) fn seed(&self) -> Option<u64> {
         self.meta.get(SEED)?.parse().ok()
     }
 
-    /// Where the clock was, if time has passed at all.
+    /// Returns the persisted clock state.
     pub(crate) fn clock(&self) -> Option<ClockState> {
         let offset = self.meta.get(CLOCK).and_then(|millis| millis.parse().ok()).unwrap_or_default();
         (self.time > 0).then(|| ClockState { offset: Duration::from_millis(offset), now: self.time })
     }
 
-    /// The one copy of a text.
     pub(super) fn intern(&mut self, name: &Name) -> Name {
         match self.names.get(name) {
             Some(known) => known.clone(),
@@ -79,8 +77,8 @@ impl State {
         }
     }
 
-    pub(super) fn intern_key(&mut self, key: &ShelfKey) -> ShelfKey {
-        ShelfKey {
+    pub(super) fn intern_key(&mut self, key: &TableKey) -> TableKey {
+        TableKey {
             account: self.intern(&key.account),
             region: self.intern(&key.region),
             type_name: self.intern(&key.type_name),
@@ -91,18 +89,18 @@ impl State {
         Scope { account: self.intern(&scope.account), region: self.intern(&scope.region) }
     }
 
-    /// Puts a resource on its shelf; `everywhere` when its identifier is taken in all accounts and regions.
-    pub(super) fn insert_resource(&mut self, key: &ShelfKey, resource: Resource, everywhere: bool) {
+    /// Inserts a resource. `everywhere` reserves its identifier in all accounts and regions.
+    pub(super) fn insert_resource(&mut self, key: &TableKey, resource: Resource, everywhere: bool) {
         let key = self.intern_key(key);
         if everywhere {
             let identifier = digest(&[&resource.identifier]);
             self.everywhere.insert((key.type_name.clone(), identifier), key.clone());
         }
-        self.shelves.entry(key).or_default().insert(resource);
+        self.tables.entry(key).or_default().insert(resource);
     }
 
-    pub(super) fn remove_resource(&mut self, key: &ShelfKey, identifier: &str) -> Option<Resource> {
-        let removed = self.shelves.get_mut(key)?.remove(identifier)?;
+    pub(super) fn remove_resource(&mut self, key: &TableKey, identifier: &str) -> Option<Resource> {
+        let removed = self.tables.get_mut(key)?.remove(identifier)?;
         let taken = (key.type_name.clone(), digest(&[identifier]));
         if self.everywhere.get(&taken) == Some(key) {
             self.everywhere.remove(&taken);
@@ -110,10 +108,10 @@ impl State {
         Some(removed)
     }
 
-    /// Puts a request in, with everything that follows from it.
+    /// Inserts and indexes a request.
     pub(super) fn insert_request(&mut self, mut request: Request) {
         request.scope = self.intern_scope(&request.scope);
-        request.shelf = self.intern_key(&request.shelf);
+        request.table = self.intern_key(&request.table);
         self.order.insert(request.sequence, request.token);
         self.index_request(&request);
         self.requests.insert(request.token, Box::new(request));
@@ -126,13 +124,12 @@ impl State {
         Some(request)
     }
 
-    /// Enters what follows from the present state of a request.
     pub(super) fn index_request(&mut self, request: &Request) {
         if let Some(at) = request.due() {
             self.due.insert((at, request.token));
         }
-        if request.holds_resource() {
-            self.busy.insert((request.shelf.clone(), digest(&[&request.identifier])), request.token);
+        if request.locks_resource() {
+            self.busy.insert((request.table.clone(), digest(&[&request.identifier])), request.token);
         }
         if let Some(until) = request.works_until() {
             self.working.entry(request.scope.clone()).or_default().insert((until, request.token));
@@ -145,14 +142,14 @@ impl State {
         }
     }
 
-    /// Takes away what [`State::index_request`] entered for this state of the request.
+    /// Reverses [`State::index_request`]. Must be called before the request is modified.
     pub(super) fn unindex_request(&mut self, request: &Request) {
         if let Some(at) = request.due() {
             self.due.remove(&(at, request.token));
         }
-        let place = (request.shelf.clone(), digest(&[&request.identifier]));
-        if self.busy.get(&place) == Some(&request.token) {
-            self.busy.remove(&place);
+        let slot = (request.table.clone(), digest(&[&request.identifier]));
+        if self.busy.get(&slot) == Some(&request.token) {
+            self.busy.remove(&slot);
         }
         if let Some(until) = request.works_until()
             && let Some(working) = self.working.get_mut(&request.scope)

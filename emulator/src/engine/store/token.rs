@@ -1,4 +1,4 @@
-//! Request tokens: UUIDs, kept as their sixteen bytes.
+//! Request tokens.
 
 use std::fmt;
 
@@ -7,22 +7,22 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::entropy::Entropy;
 
-/// The token of a request, written as a UUID in lower case.
+/// A request token, formatted as a lowercase UUID.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Token(u128);
 
 impl Token {
-    /// The token that no other comes before.
+    /// The smallest token, for range queries.
     pub(crate) const FIRST: Token = Token(0);
 
-    /// A token of version 4.
-    pub(crate) fn drawn(entropy: &mut Entropy) -> Token {
+    /// Generates a version 4 UUID.
+    pub(crate) fn random(entropy: &mut Entropy) -> Token {
         let digits = entropy.uuid();
         let digits = digits.chars().filter_map(|character| character.to_digit(16));
         Token(digits.fold(0, |value, digit| value << 4 | u128::from(digit)))
     }
 
-    /// Reads a UUID in lower case; nothing else names a request.
+    /// Parses a lowercase, hyphenated UUID. Other spellings are not valid tokens.
     pub fn parse(text: &str) -> Option<Token> {
         let mut value = 0u128;
         for (index, byte) in text.bytes().enumerate() {

@@ -1,24 +1,24 @@
-//! Connections that are late or break.
+//! Settings of connection faults.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::faults::span::Span;
 
-/// A time to wait.
+/// Settings of the `delay` action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Wait {
-    /// Real time, whatever the emulator's clock does.
+    /// The delay in real time, independent of the emulator's clock.
     #[serde(rename = "for")]
     pub lasting: Span,
 }
 
-/// A silence.
+/// Settings of the `hang` action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Hang {
-    /// Real time after which the connection ends; it ends with the emulator too.
+    /// The real time until the connection closes. Shutdown also closes it.
     #[serde(rename = "for")]
     pub lasting: Span,
 }
@@ -29,30 +29,30 @@ impl Default for Hang {
     }
 }
 
-/// A broken connection.
+/// Settings of the `reset` action.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Reset {
-    /// Whether the call has taken effect by then.
+    /// Whether the reset happens before or after the call takes effect.
     pub when: Moment,
 }
 
-/// When a connection breaks.
+/// The timing of a connection reset.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Moment {
     /// Before the call takes effect.
     #[default]
     Before,
-    /// After it: only the answer is lost.
+    /// After the call takes effect, so only the response is lost.
     After,
 }
 
-/// An answer that breaks off.
+/// Settings of the `truncate` action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Truncate {
-    /// So many bytes of the body come.
+    /// The number of body bytes to send.
     pub bytes: usize,
 }
 

@@ -1,63 +1,63 @@
-//! Requests that fail: when, with what, and what is left of them.
+//! Settings of handler failures.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::handler_error::HandlerErrorCode;
-use crate::faults::rule::share;
+use crate::faults::rule::fraction;
 
-/// A failure of a handler.
+/// Settings of the `fail` action.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Failure {
-    /// The code.
+    /// The handler error code.
     pub code: HandlerErrorCode,
-    /// The share of the duration after which it fails, 0 to 1.
-    #[serde(default = "half", deserialize_with = "share")]
+    /// The fraction of the duration after which the request fails, from 0 to 1.
+    #[serde(default = "half", deserialize_with = "fraction")]
     pub at: f64,
-    /// The message; the default text of the code without it.
+    /// The message. Defaults to the code's standard message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// Whether the message ends with service, status code and request id.
+    /// Whether to append the service name, status code and request ID to the message.
     #[serde(default)]
     pub service: bool,
-    /// What is left of the operation.
+    /// The changes that remain applied after the failure.
     #[serde(default)]
     pub left: Remnant,
-    /// The identifier in the event.
+    /// Whether the FAILED event includes the identifier.
     #[serde(default)]
     pub identifier: Named,
 }
 
 impl Failure {
-    /// A failure in the middle that leaves nothing.
+    /// Creates a failure that occurs halfway and applies no changes.
     pub fn new(code: HandlerErrorCode) -> Failure {
         let (left, identifier) = (Remnant::Nothing, Named::AsReal);
         Failure { code, at: half(), message: None, service: false, left, identifier }
     }
 }
 
-/// What is left of an operation that failed.
+/// The changes that remain applied after a failed operation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Remnant {
-    /// Everything is as before.
+    /// No changes.
     #[default]
     Nothing,
-    /// Everything that was asked for.
+    /// All requested changes.
     Everything,
     /// Some of the top-level properties.
     Part(Part),
 }
 
-/// A part of a resource.
+/// A partially applied operation.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Part {
-    /// The share of the top-level properties that was applied.
-    #[serde(deserialize_with = "share")]
+    /// The fraction of top-level properties to apply.
+    #[serde(deserialize_with = "fraction")]
     pub fraction: f64,
-    /// What the resource shows as its state, where its type has one.
+    /// The value of the resource's status property, if the type has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub status: Option<String>,
 }
@@ -68,25 +68,25 @@ impl Default for Part {
     }
 }
 
-/// The identifier in the event of a failure.
+/// Whether a FAILED event includes the identifier.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Named {
-    /// As without the failure.
+    /// Only if the event would include it without the failure.
     #[default]
     AsReal,
-    /// Always, whether anything exists or not.
+    /// Always, even if the resource does not exist.
     Ghost,
     /// Never.
     Nobody,
 }
 
-/// A failure that is none.
+/// Settings of the `already-exists-lie` action.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Lie {
-    /// The share of the duration after which it is told.
-    #[serde(default = "one", deserialize_with = "share")]
+    /// The fraction of the duration after which the failure is reported.
+    #[serde(default = "one", deserialize_with = "fraction")]
     pub at: f64,
 }
 

@@ -1,4 +1,4 @@
-//! A hook that runs before a handler.
+//! Settings of simulated CloudFormation hooks.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -7,16 +7,16 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub struct Hook {
-    /// The type of the hook.
+    /// The hook's type name.
     pub type_name: String,
-    /// How it ends.
+    /// The hook's final status.
     pub status: HookStatus,
-    /// Whether its failure fails the request.
+    /// Whether a failed hook fails the request.
     pub failure_mode: FailureMode,
-    /// When it runs; `CREATE_PRE_PROVISION` for creates without it, and so on.
+    /// The invocation point. Defaults to the operation's, such as `CREATE_PRE_PROVISION`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub point: Option<String>,
-    /// What it says.
+    /// The hook's status message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
 }
@@ -41,19 +41,19 @@ impl Hook {
     }
 }
 
-/// How a hook ends.
+/// The status of a hook.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum HookStatus {
-    /// It has not begun.
+    /// The hook has not started.
     HookPending,
-    /// It runs.
+    /// The hook is running.
     HookInProgress,
-    /// It has nothing against the operation.
+    /// The hook allowed the operation.
     HookCompleteSucceeded,
-    /// It is against the operation.
+    /// The hook rejected the operation.
     HookCompleteFailed,
-    /// It could not decide.
+    /// The hook itself failed.
     HookFailed,
 }
 
@@ -69,13 +69,13 @@ impl HookStatus {
     }
 }
 
-/// What the failure of a hook does.
+/// The effect of a failed hook.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum FailureMode {
     /// The request fails.
     Fail,
-    /// It goes on.
+    /// The request continues.
     Warn,
 }
 

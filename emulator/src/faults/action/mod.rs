@@ -1,16 +1,4 @@
-//! What rules do, as people write it: every action, with its settings in a file for each kind of misbehavior.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | the actions |
-//! | [`refusal`] | calls and polls that are refused |
-//! | [`failure`] | requests that fail, and what they leave |
-//! | [`course`] | requests that get stuck or take longer |
-//! | [`hook`] | hooks before a handler |
-//! | [`view`] | resources that look different from what they are |
-//! | [`connection`] | connections that are late or break |
-//!
-//! When an action acts is in `stage`.
+//! Fault actions and their settings. `stage` defines when each action applies.
 
 mod connection;
 mod failure;
@@ -19,58 +7,59 @@ mod reads;
 mod rejection;
 mod timing;
 
-pub use connection::{Hang, Moment, Reset, Truncate, Wait};
-pub use failure::{Failure, Lie, Named, Part, Remnant};
-pub use hook::{FailureMode, Hook, HookStatus};
-pub use reads::{Case, Discarded, Lag, Readback, Recase, Stale};
-pub use rejection::{CallError, PollError, Throttling};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-pub use timing::{Class, Slow, Stuck, StuckIn};
 
-/// What happens when a rule fires.
+pub use self::connection::{Hang, Moment, Reset, Truncate, Wait};
+pub use self::failure::{Failure, Lie, Named, Part, Remnant};
+pub use self::hook::{FailureMode, Hook, HookStatus};
+pub use self::reads::{Case, Discarded, Lag, Readback, Recase, Stale};
+pub use self::rejection::{CallError, PollError, Throttling};
+pub use self::timing::{Class, Slow, Stuck, StuckIn};
+
+/// The fault that a rule injects.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Action {
-    /// The call is refused with ThrottlingException, always or when a bucket is empty.
+    /// Rejects the call with ThrottlingException, either always or above a rate.
     Throttle(Throttling),
-    /// The call is refused with any error.
+    /// Rejects the call with the given error.
     Error(CallError),
-    /// A create, update or delete is accepted and ends FAILED; a read or list fails in its handler.
+    /// Accepts a create, update or delete and ends it as FAILED, or fails the handler of a read or list.
     Fail(Failure),
-    /// A create makes its resource and ends FAILED with AlreadyExists.
+    /// Creates the resource but reports FAILED with AlreadyExists.
     AlreadyExistsLie(Lie),
-    /// A create succeeds, and reads do not find its resource for a while.
+    /// Hides a successfully created resource from reads for a while.
     NotFoundAfterCreate(Lag),
-    /// An update succeeds, and reads show the model before it for a while.
+    /// Returns the previous model for a while after a successful update.
     StaleRead(Stale),
-    /// A request stays as it is until it is released.
+    /// Holds a request in its status until it is released.
     Stuck(Stuck),
-    /// A create or update reports SUCCESS and does not take over some values.
+    /// Reports SUCCESS for a create or update but ignores some values.
     Drop(Discarded),
-    /// An update is refused for a value that reads show.
+    /// Rejects an update whose model contains a value that reads return.
     RejectReadback(Readback),
-    /// Reads, lists and events show the identifier only.
+    /// Returns only the identifier in reads, lists and events.
     Sparse,
-    /// Reads show arrays without order in another order.
+    /// Reverses unordered arrays in reads.
     Reorder,
-    /// Reads show texts in another case.
+    /// Changes the letter case of strings in reads.
     Recase(Recase),
-    /// A hook runs before the handler, and may fail the request.
+    /// Runs a hook before the handler. The hook may fail the request.
     Hook(Hook),
-    /// A poll is refused while its request goes on.
+    /// Rejects a status poll while the request continues.
     PollError(PollError),
-    /// The answer comes late.
+    /// Delays the response.
     Delay(Wait),
-    /// The call takes effect and is not answered; the connection ends after a while.
+    /// Executes the call, sends no response and eventually closes the connection.
     Hang(Hang),
-    /// The connection is reset.
+    /// Resets the connection.
     Reset(Reset),
-    /// The answer breaks off.
+    /// Truncates the response body.
     Truncate(Truncate),
-    /// The call is executed twice, as after a duplicated delivery, and the second answer sent.
+    /// Executes the call twice, like a duplicate delivery, and sends the second response.
     Twice,
-    /// An operation takes longer.
+    /// Increases the duration of an operation.
     Slow(Slow),
 }

@@ -1,20 +1,20 @@
-//! Resources that look different from what they are: too new, too old, in another form, or without what was sent.
+//! Settings of faults that make reads differ from what was written.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::faults::span::Span;
 
-/// For how long a new resource is not found.
+/// Settings of the `not-found-after-create` action.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub struct Lag {
-    /// By reads, in the emulator's time after SUCCESS.
+    /// The emulator time after SUCCESS during which reads miss the resource.
     #[serde(rename = "for")]
     pub lasting: Span,
-    /// By so many reads, whatever the time.
+    /// The number of reads that miss the resource, regardless of time.
     pub reads: u32,
-    /// By lists.
+    /// The emulator time after SUCCESS during which lists omit the resource.
     pub list_for: Span,
 }
 
@@ -24,11 +24,11 @@ impl Default for Lag {
     }
 }
 
-/// For how long reads show what was there before.
+/// Settings of the `stale-read` action.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Stale {
-    /// In the emulator's time after SUCCESS.
+    /// The emulator time after SUCCESS during which reads return the previous model.
     #[serde(rename = "for")]
     pub lasting: Span,
 }
@@ -39,38 +39,38 @@ impl Default for Stale {
     }
 }
 
-/// Values that are not taken over.
+/// Settings of the `drop` action.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Discarded {
-    /// Where they are: `/properties/Tags`.
+    /// The properties to ignore, such as `/properties/Tags`.
     pub paths: Vec<String>,
 }
 
-/// A value that the service returns and does not take back.
+/// Settings of the `reject-readback` action.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Readback {
-    /// Where it is: `/properties/Name`. Updates are refused as long as the patched model has it.
+    /// A property such as `/properties/Name`. Updates are rejected if the patched model contains it.
     pub path: String,
 }
 
-/// Texts in another case.
+/// Settings of the `recase` action.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Recase {
-    /// Where they are: `/properties/Name`, `/properties/Rules/*/Protocol`.
+    /// The properties to convert, such as `/properties/Rules/*/Protocol`.
     pub paths: Vec<String>,
-    /// The case.
+    /// The target case.
     pub to: Case,
 }
 
-/// A case of letters.
+/// A letter case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Case {
-    /// A to Z.
+    /// Uppercase.
     Upper,
-    /// a to z.
+    /// Lowercase.
     Lower,
 }

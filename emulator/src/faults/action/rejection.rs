@@ -1,20 +1,20 @@
-//! Calls and polls that are refused.
+//! Settings of faults that reject calls.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::error::Code;
 
-/// A refusal for too many calls.
+/// Settings of the `throttle` action.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Throttling {
-    /// The message, which the service leaves empty at times. Default `Rate exceeded`.
+    /// The message. Defaults to `Rate exceeded`; AWS sometimes sends an empty one.
     pub message: String,
-    /// Calls a second, on average, that each operation of an account and region serves; without it every call is refused.
+    /// Average calls per second for each operation, account and region. If omitted, every call is rejected.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rate: Option<f64>,
-    /// Calls at once. Default the rate, and at least one.
+    /// The burst size. Defaults to the rate, but at least 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub burst: Option<f64>,
 }
@@ -26,38 +26,38 @@ impl Default for Throttling {
 }
 
 impl Throttling {
-    /// The calls at once of a rate that says no number: less than one would serve none.
-    pub(crate) fn usual_burst(rate: f64) -> f64 {
+    /// A burst below 1 would reject every call.
+    pub(crate) fn default_burst(rate: f64) -> f64 {
         rate.max(1.0)
     }
 }
 
-/// A refusal of a call.
+/// Settings of the `error` action.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CallError {
-    /// The error.
+    /// The error code.
     pub code: Code,
-    /// The HTTP status; that of the error without it.
+    /// The HTTP status. Defaults to the code's status.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 400, max = 599))]
     pub status: Option<u16>,
-    /// The message; without it the one that the service has for the error, as far as it is known.
+    /// The message. Defaults to the AWS message for the code, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
 }
 
-/// A refusal of a poll.
+/// Settings of the `poll-error` action.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct PollError {
-    /// The error. Default ThrottlingException.
+    /// The error code. Defaults to ThrottlingException.
     pub code: Code,
-    /// The HTTP status; that of the error without it.
+    /// The HTTP status. Defaults to the code's status.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 400, max = 599))]
     pub status: Option<u16>,
-    /// The message; as for `error` without it.
+    /// The message. Defaults to the AWS message for the code, if known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
 }

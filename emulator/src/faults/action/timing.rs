@@ -1,38 +1,38 @@
-//! Requests that do not end when they should.
+//! Settings of faults that stall or slow down requests.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// How a request gets stuck.
+/// Settings of the `stuck` action.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Stuck {
-    /// The status in which it stays.
+    /// The status in which the request stays.
     #[serde(rename = "in")]
     pub status: StuckIn,
-    /// Whether the time that its handler allows itself ends it nevertheless.
+    /// Whether the handler's timeout still ends the request.
     pub timeout: bool,
 }
 
-/// A status that a request can stay in.
+/// The status of a stuck request.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum StuckIn {
-    /// Its handler does not come to an end.
+    /// The handler never finishes.
     #[default]
     InProgress,
-    /// Its handler does not begin.
+    /// The handler never starts.
     Pending,
 }
 
-/// How much longer an operation takes.
+/// Settings of the `slow` action.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Slow {
     /// Multiplies the duration.
     #[schemars(range(min = 0.0, max = 1000.0))]
     pub factor: f64,
-    /// A class instead of that of the type.
+    /// Overrides the type's latency class.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub class: Option<Class>,
 }
@@ -43,11 +43,11 @@ impl Default for Slow {
     }
 }
 
-/// A class of durations.
+/// A range of operation durations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Class {
-    /// No time.
+    /// No delay.
     Instant,
     /// 0.2 to 1 second.
     Fast,

@@ -1,10 +1,4 @@
-//! Hiding what only the service may read: write-only values in everything that leaves the process for people to see.
-
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | models, and patches of them |
-//! | [`request`] | the members of requests |
+//! Masks write-only values in models and patches before they leave the process.
 
 pub(crate) mod request;
 
@@ -14,80 +8,78 @@ use serde_json::Value;
 use crate::model::patch;
 use crate::schema::{InstancePath, ResourceType};
 
-/// What stands in place of a hidden value.
-pub(crate) const HIDDEN: &str = "***";
+pub(crate) const MASK: &str = "***";
 
-/// Hides the write-only values of a model. Of a type that is not known nothing is shown.
+/// Masks the write-only values of a model, or the whole model if its type is unknown.
 pub(crate) fn model(resource: Option<&ResourceType>, model: &mut Value) {
     let Some(resource) = resource else {
-        *model = Value::from(HIDDEN);
+        *model = Value::from(MASK);
         return;
     };
     for path in &resource.write_only {
-        hide(path, model);
+        mask_path(path, model);
     }
 }
 
-fn hide(path: &InstancePath, document: &mut Value) {
+fn mask_path(path: &InstancePath, document: &mut Value) {
     let found: Vec<String> = path.find(document).into_iter().map(|(pointer, _)| pointer).collect();
     for pointer in found {
         if let Some(value) = document.pointer_mut(&pointer) {
-            *value = Value::from(HIDDEN);
+            *value = Value::from(MASK);
         }
     }
 }
 
-/// Hides what is secret of a model that a client sent: write-only values, and what the type does not know at a place where
-/// it could be one of them by another spelling.
-pub(crate) fn sent(resource: Option<&ResourceType>, document: &mut Value) {
+/// Masks a client-supplied model, including unknown properties that could be misspelled write-only ones.
+pub(crate) fn client_model(resource: Option<&ResourceType>, document: &mut Value) {
     if let Some(resource) = resource {
-        // On its own, as a model must be an object whatever is write-only.
-        known_only(resource, Some(&resource.schema), &[Segment::Name(String::new())], document);
+        // Check the top level even if the type has no write-only properties.
+        mask_unknown(resource, Some(&resource.schema), &[Segment::Name(String::new())], document);
         for path in &resource.write_only {
-            known_only(resource, Some(&resource.schema), path.segments(), document);
+            mask_unknown(resource, Some(&resource.schema), path.segments(), document);
         }
     }
     model(resource, document);
 }
 
-/// Hides what the type does not know along the way to a write-only value; `node` is the schema of the value.
-fn known_only(resource: &ResourceType, node: Option<&Value>, way: &[Segment], value: &mut Value) {
-    let Some((segment, rest)) = way.split_first() else { return };
+/// Masks unknown properties along the path to a write-only value. `node` is the schema of `value`.
+fn mask_unknown(resource: &ResourceType, node: Option<&Value>, prefix: &[Segment], value: &mut Value) {
+    let Some((segment, rest)) = prefix.split_first() else { return };
     match (value, segment) {
-        (Value::Object(members), Segment::Each) => {
+        (Value::Object(fields), Segment::Each) => {
             let each = node.and_then(|node| resource.child(node, None));
-            members.values_mut().for_each(|member| known_only(resource, each, rest, member));
+            fields.values_mut().for_each(|field| mask_unknown(resource, each, rest, field));
         }
-        (Value::Object(members), Segment::Name(name)) => {
-            // A keyword that slipped into the path stands for no step.
-            if matches!(name.as_str(), "properties" | "items") && !members.contains_key(name) {
-                let mut whole = Value::Object(std::mem::take(members));
-                known_only(resource, node, rest, &mut whole);
+        (Value::Object(fields), Segment::Name(name)) => {
+            // Skip a schema keyword that appears in the path by mistake.
+            if matches!(name.as_str(), "properties" | "items") && !fields.contains_key(name) {
+                let mut whole = Value::Object(std::mem::take(fields));
+                mask_unknown(resource, node, rest, &mut whole);
                 if let Value::Object(back) = whole {
-                    *members = back;
+                    *fields = back;
                 }
                 return;
             }
-            for (key, member) in members {
+            for (key, field) in fields {
                 let of_member = node.and_then(|node| member_node(resource, node, key, 0));
                 if of_member.is_none() {
-                    *member = Value::from(HIDDEN);
+                    *field = Value::from(MASK);
                 } else if key == name {
-                    known_only(resource, of_member, rest, member);
+                    mask_unknown(resource, of_member, rest, field);
                 }
             }
         }
         (Value::Array(items), _) => {
             let each = node.and_then(|node| resource.child(node, None));
-            let rest = if *segment == Segment::Each { rest } else { way };
-            items.iter_mut().for_each(|item| known_only(resource, each, rest, item));
+            let rest = if *segment == Segment::Each { rest } else { prefix };
+            items.iter_mut().for_each(|item| mask_unknown(resource, each, rest, item));
         }
-        // There is no way through it to what is known.
-        (value, _) => *value = Value::from(HIDDEN),
+        // A scalar where a container is expected could be a misplaced secret.
+        (value, _) => *value = Value::from(MASK),
     }
 }
 
-/// The schema of a member, which may stand in a branch.
+/// Finds the schema of a property, also searching `oneOf`, `anyOf` and `allOf`.
 fn member_node<'n>(resource: &'n ResourceType, node: &'n Value, name: &str, depth: usize) -> Option<&'n Value> {
     if depth > 8 {
         return None;
@@ -98,35 +90,35 @@ fn member_node<'n>(resource: &'n ResourceType, node: &'n Value, name: &str, dept
     own.or_else(|| branches.flatten().find_map(|branch| member_node(resource, branch, name, depth + 1)))
 }
 
-/// Hides the write-only values that a patch brings, and what is no member of an operation. What is no patch is not shown.
+/// Masks write-only values and unknown fields in a patch. A malformed patch is masked entirely.
 pub(crate) fn document(resource: Option<&ResourceType>, document: &mut Value) {
     let (Some(resource), Value::Array(operations)) = (resource, &mut *document) else {
-        *document = Value::from(HIDDEN);
+        *document = Value::from(MASK);
         return;
     };
     for operation in operations {
         let path = operation.get("path").and_then(Value::as_str).map(str::to_owned);
-        let Value::Object(members) = operation else {
-            *operation = Value::from(HIDDEN);
+        let Value::Object(fields) = operation else {
+            *operation = Value::from(MASK);
             continue;
         };
-        for (name, member) in members {
+        for (name, field) in fields {
             match (name.as_str(), &path) {
-                ("op" | "path" | "from", _) if member.is_string() => {}
-                ("value", Some(path)) => brought(resource, path, member),
-                _ => *member = Value::from(HIDDEN),
+                ("op" | "path" | "from", _) if field.is_string() => {}
+                ("value", Some(path)) => mask_patch_value(resource, path, field),
+                _ => *field = Value::from(MASK),
             }
         }
     }
 }
 
-/// Hides what is secret of a value that a patch puts at a place: the whole of it below a write-only path, its members above.
-fn brought(resource: &ResourceType, path: &str, value: &mut Value) {
+/// Masks the value of a patch operation: entirely at or below a write-only path, otherwise property by property.
+fn mask_patch_value(resource: &ResourceType, path: &str, value: &mut Value) {
     let steps: Vec<String> = patch::steps(path);
     if steps.is_empty() {
-        return sent(Some(resource), value);
+        return client_model(Some(resource), value);
     }
-    // The value at its place, and nothing else.
+    // Wrap the value in a minimal model, so that the rules for models apply.
     let mut whole = std::mem::take(value);
     for step in steps.iter().rev() {
         whole = match step.parse::<usize>().is_ok() || step == "-" {
@@ -138,14 +130,14 @@ fn brought(resource: &ResourceType, path: &str, value: &mut Value) {
         (1..steps.len()).any(|count| write_only.matches(steps.get(..count).unwrap_or_default()))
     };
     if resource.write_only.iter().any(|path| is_below(&path)) {
-        *value = Value::from(HIDDEN);
+        *value = Value::from(MASK);
         return;
     }
-    sent(Some(resource), &mut whole);
+    client_model(Some(resource), &mut whole);
     for step in &steps {
         whole = match whole {
             Value::Array(mut elements) => elements.pop().unwrap_or_default(),
-            Value::Object(mut members) => members.remove(step).unwrap_or_default(),
+            Value::Object(mut fields) => fields.remove(step).unwrap_or_default(),
             other => other,
         };
     }
@@ -159,7 +151,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_write_only_is_hidden_in_models_and_patches() {
+    fn write_only_values_are_masked_in_models_and_patches() {
         let key = json!({"properties": {"Key": {"type": "string"}, "Id": {"type": "integer"}}});
         let schema = json!({
             "primaryIdentifier": ["/properties/Name"],
@@ -191,7 +183,7 @@ mod tests {
             (json!(["s"]), json!(["***"])),
             (json!("s"), json!("***")),
         ] {
-            sent(Some(&resource), &mut shown);
+            client_model(Some(&resource), &mut shown);
             assert_eq!(shown, expected);
         }
         for (path, value, expected) in [

@@ -1,78 +1,79 @@
-//! Members of requests as pages show them. Who misspells a member or puts it into the wrong place sends secrets that no
-//! schema names; so what is not known to be harmless is hidden.
+//! Masks request members for the call log.
+//!
+//! A misspelled or misplaced member can contain secrets, so everything not known to be safe is masked.
 
 use std::borrow::Cow;
 
 use serde_json::Value;
 
-use super::{HIDDEN, document, sent};
-use crate::api::members::knows;
+use super::{MASK, client_model, document};
+use crate::api::members::has_member;
+use crate::codec::json;
 use crate::schema::{InstancePath, ResourceType};
 
-/// The members that hold documents as JSON text.
+/// The members that contain serialized JSON.
 pub(crate) const DOCUMENTS: [&str; 3] = ["DesiredState", "PatchDocument", "ResourceModel"];
 
-/// A call whose members are shown.
-pub(crate) struct Shown<'r> {
-    /// Its API name.
+/// The context for masking one call.
+pub(crate) struct CallContext<'r> {
     pub(crate) operation: &'r str,
-    /// The type that it is about, if that is known.
+    /// The call's resource type, if known.
     pub(crate) resource: Option<&'r ResourceType>,
-    /// Whether it was answered with an error: then its model may be anything.
-    pub(crate) is_refused: bool,
+    /// Whether the call failed, in which case its model could contain anything.
+    pub(crate) is_rejected: bool,
 }
 
-impl Shown<'_> {
-    /// A member without its secrets. Documents come as what their texts say, where these can be read.
+impl CallContext<'_> {
+    /// Masks one member. Embedded documents must already be parsed.
     pub(crate) fn member(&self, name: &str, mut member: Value) -> Value {
-        let is_harmless = knows(self.operation, name)
+        let is_safe = has_member(self.operation, name)
             && match (name, &mut member) {
                 ("Identifier", Value::String(text)) => {
                     let hidden = self.resource.map(|resource| identifier(resource, text).into_owned());
                     match hidden {
                         Some(hidden) => *text = hidden,
-                        None if text.trim_start().starts_with('{') => HIDDEN.clone_into(text),
+                        None if text.trim_start().starts_with('{') => MASK.clone_into(text),
                         None => {}
                     }
                     true
                 }
-                // A refused patch still says where it was meant to go.
+                // The paths of a rejected patch stay visible.
                 ("PatchDocument", patch) => {
                     document(self.resource, patch);
-                    if let (true, Value::Array(operations)) = (self.is_refused, patch) {
+                    if let (true, Value::Array(operations)) = (self.is_rejected, patch) {
                         let values = operations.iter_mut().filter_map(|operation| operation.get_mut("value"));
-                        values.for_each(|value| *value = Value::from(HIDDEN));
+                        values.for_each(|value| *value = Value::from(MASK));
                     }
                     true
                 }
                 ("DesiredState" | "ResourceModel", model) => {
-                    sent(self.resource, model);
-                    model.is_object() && !self.is_refused
+                    client_model(self.resource, model);
+                    model.is_object() && !self.is_rejected
                 }
-                ("ResourceRequestStatusFilter", filter) => filter.is_object() && !self.is_refused,
+                ("ResourceRequestStatusFilter", filter) => filter.is_object() && !self.is_rejected,
                 ("MaxResults", count) => count.is_number(),
                 (_, text) => text.is_string(),
             };
-        if is_harmless { member } else { Value::from(HIDDEN) }
+        if is_safe { member } else { Value::from(MASK) }
     }
 }
 
-/// An identifier without what is no part of one; others than JSON texts as they are.
+/// Masks the fields of a JSON identifier that are not identifier properties. Plain identifiers are unchanged.
 pub(crate) fn identifier<'t>(resource: &ResourceType, given: &'t str) -> Cow<'t, str> {
     if !given.trim_start().starts_with('{') {
         return Cow::Borrowed(given);
     }
-    let Ok(Value::Object(mut members)) = crate::codec::json::parse(given) else { return Cow::Borrowed(HIDDEN) };
-    let paths = || resource.primary_identifier.iter().chain(resource.additional_identifiers.iter().flatten());
+    let Ok(Value::Object(mut fields)) = json::parse(given) else { return Cow::Borrowed(MASK) };
+    let paths = || resource.identifier_paths();
     let is_part = |name: &str| paths().any(|path: &InstancePath| path.short_name() == name || path.pointer() == name);
     let mut is_hidden = false;
-    for (name, member) in &mut members {
+    for (name, member) in &mut fields {
         if !is_part(name) || member.is_object() || member.is_array() {
-            *member = Value::from(HIDDEN);
+            *member = Value::from(MASK);
             is_hidden = true;
         }
     }
-    if is_hidden { Cow::Owned(Value::Object(members).to_string()) } else { Cow::Borrowed(given) }
+    if is_hidden { Cow::Owned(Value::Object(fields).to_string()) } else { Cow::Borrowed(given) }
 }
 
 #[cfg(test)]
@@ -82,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn members_are_shown_when_they_are_harmless() {
+    fn only_safe_members_are_shown() {
         let schema = json!({
             "primaryIdentifier": ["/properties/Name"],
             "additionalIdentifiers": [["/properties/Arn"]],
@@ -92,7 +93,7 @@ mod tests {
         let resource = ResourceType::new("T::T::T".to_owned(), schema);
         let model = json!({"Name": "n", "Secret": "s"});
         let patch = json!([{"op": "add", "path": "/Name", "value": "n"}]);
-        for (operation, is_refused, name, member, expected) in [
+        for (operation, is_rejected, name, member, expected) in [
             ("CreateResource", false, "TypeName", json!("T::T::T"), json!("T::T::T")),
             ("CreateResource", true, "TypeName", json!({"Secret": "s"}), json!("***")),
             ("CreateResource", false, "desiredState", model.clone(), json!("***")),
@@ -110,10 +111,10 @@ mod tests {
             ("GetResource", true, "Identifier", json!("{\"Name\":[\"s\"]}"), json!("{\"Name\":\"***\"}")),
             ("GetResource", true, "Identifier", json!(" {\"Secret\":\"s\""), json!("***")),
         ] {
-            let shown = Shown { operation, resource: Some(&resource), is_refused }.member(name, member.clone());
+            let shown = CallContext { operation, resource: Some(&resource), is_rejected }.member(name, member.clone());
             assert_eq!(shown, expected, "{operation} {name} {member}");
         }
-        let unknown = Shown { operation: "GetResource", resource: None, is_refused: true };
+        let unknown = CallContext { operation: "GetResource", resource: None, is_rejected: true };
         assert_eq!(unknown.member("Identifier", json!("{\"Secret\":\"s\"}")), "***");
     }
 }

@@ -1,14 +1,12 @@
-//! Texts that a server-made property of a certain name is likely to have, best first.
-//!
-//! Nothing here is certain: the caller takes the first that the schema accepts.
+//! Proposes plausible strings for a generated property, best first. The caller takes the first valid one.
 
 use serde_json::Value;
 
 use super::context::Context;
 use crate::entropy::Entropy;
 
-/// Enum members that a resource shows once it is ready.
-const SETTLED: [&str; 14] = [
+/// Enum members that indicate a ready resource.
+const READY_STATES: [&str; 14] = [
     "ACTIVE",
     "AVAILABLE",
     "ENABLED",
@@ -25,93 +23,93 @@ const SETTLED: [&str; 14] = [
     "HEALTHY",
 ];
 
-/// The member of an enum that a finished resource would show, else the first.
-pub(super) fn settled(allowed: &[Value]) -> Option<&Value> {
+/// Returns the enum member that indicates readiness, or else the first.
+pub(super) fn ready_state(allowed: &[Value]) -> Option<&Value> {
     let is = |value: &Value, wanted: &str| value.as_str().is_some_and(|text| text.eq_ignore_ascii_case(wanted));
-    SETTLED.iter().find_map(|wanted| allowed.iter().find(|value| is(value, wanted))).or_else(|| allowed.first())
+    READY_STATES.iter().find_map(|wanted| allowed.iter().find(|value| is(value, wanted))).or_else(|| allowed.first())
 }
 
-/// What a node says about the texts it accepts.
+/// The string constraints of a schema node.
 pub(super) struct Hints<'h> {
     pub(super) pattern: Option<&'h str>,
     pub(super) format: Option<&'h str>,
-    /// The shortest length.
-    pub(super) least: usize,
+    /// The minimum length.
+    pub(super) min: usize,
 }
 
-/// Texts for a property by name, pattern and format.
-pub(super) fn texts(
+/// Proposes strings based on a property's name, pattern and format.
+pub(super) fn strings(
     context: &Context<'_>,
     name: &str,
     own_name: &str,
     hints: &Hints<'_>,
     entropy: &Entropy,
 ) -> Vec<String> {
-    let Hints { pattern: node_pattern, format, least } = *hints;
+    let Hints { pattern: node_pattern, format, min } = *hints;
     let mut source = entropy.clone();
-    let mut texts = Vec::new();
-    let patterned = node_pattern.map(|pattern| patterned(pattern, least, entropy)).unwrap_or_default();
+    let mut strings = Vec::new();
+    let from_pattern = node_pattern.map(|pattern| from_pattern(pattern, min, entropy)).unwrap_or_default();
     let ends = |suffixes: &[&str]| suffixes.iter().any(|suffix| name.to_ascii_lowercase().ends_with(suffix));
-    if let Some(prefix) = context.knowledge.id_prefix(context.namespace, context.kind, name) {
-        texts.push(format!("{prefix}-{}", source.hex(17)));
+    if let Some(prefix) = context.service_data.id_prefix(context.namespace, context.kind, name) {
+        strings.push(format!("{prefix}-{}", source.hex(17)));
     }
     if ends(&["arn"]) || format.is_some_and(|format| format.ends_with(".Arn")) {
-        // Where the pattern leaves the service or a parent open, short texts would leave it empty.
-        let long = by_length(&patterned, 64);
-        let service = context.knowledge.arn_service(context.namespace);
+        // Prefer long matches: short ones leave optional ARN segments empty.
+        let long = by_length(&from_pattern, 64);
+        let service = context.service_data.arn_service(context.namespace);
         for service in [service.as_str(), ""] {
-            for (has_place, name) in [(true, own_name), (true, ""), (false, own_name), (false, "")] {
-                texts.extend(long.iter().filter_map(|text| fitted_arn(context, text, (service, has_place), name)));
+            for (fills_scope, name) in [(true, own_name), (true, ""), (false, own_name), (false, "")] {
+                strings.extend(long.iter().filter_map(|text| adapt_arn(context, text, (service, fills_scope), name)));
             }
         }
-        texts.extend(arns(context, own_name));
+        strings.extend(arns(context, own_name));
     } else if format == Some("date-time")
         || ends(&["time", "date", "timestamp", "createdat", "updatedat", "modifiedat"])
     {
-        texts.push(context.time_text());
-        texts.push(context.time_text().get(..19).map(|text| format!("{text}Z")).unwrap_or_default());
+        strings.push(context.iso_time());
+        strings.push(context.iso_time().get(..19).map(|text| format!("{text}Z")).unwrap_or_default());
     } else if ends(&["accountid", "account", "ownerid", "owner"]) {
-        texts.push(context.scope.account.to_string());
+        strings.push(context.scope.account.to_string());
     } else if ends(&["region"]) {
-        texts.push(context.scope.region.to_string());
+        strings.push(context.scope.region.to_string());
     } else if ends(&["url", "uri"]) || format == Some("uri") {
-        texts.push(format!(
+        strings.push(format!(
             "https://{}.{}.{}/{own_name}",
-            context.knowledge.arn_service(context.namespace),
+            context.service_data.arn_service(context.namespace),
             context.scope.region,
             context.scope.suffix()
         ));
     } else if ends(&["ip", "ipaddress", "ipv4address"]) {
-        texts.push(format!("10.0.{}.{}", source.below(256), source.below(254) + 1));
+        strings.push(format!("10.0.{}.{}", source.below(256), source.below(254) + 1));
     } else if ends(&["endpoint", "address", "domainname", "dnsname", "hostname", "domain"]) {
-        let service = context.knowledge.arn_service(context.namespace);
-        texts.push(format!("{}.{}.{service}.{}", source.lower(12), context.scope.region, context.scope.suffix()));
+        let service = context.service_data.arn_service(context.namespace);
+        strings.push(format!("{}.{}.{service}.{}", source.lower(12), context.scope.region, context.scope.suffix()));
     } else if ends(&["port"]) {
-        texts.push("443".to_owned());
+        strings.push("443".to_owned());
     } else if ends(&["version"]) || ends(&["revision", "count"]) {
-        texts.push("1".to_owned());
+        strings.push("1".to_owned());
     } else if ends(&["id", "identifier"]) {
-        texts.extend(by_length(&patterned, LIKELY_ID));
-        texts.extend([source.uuid(), source.lower(20), source.lower(10), source.hex(32)]);
+        strings.extend(by_length(&from_pattern, MIN_ID_LENGTH));
+        strings.extend([source.uuid(), source.lower(20), source.lower(10), source.hex(32)]);
     } else if ends(&["status", "state"]) {
-        texts.extend(["ACTIVE", "AVAILABLE", "ENABLED"].map(str::to_owned));
+        strings.extend(["ACTIVE", "AVAILABLE", "ENABLED"].map(str::to_owned));
     } else if ends(&["name"]) {
-        texts.push(own_name.to_owned());
+        strings.push(own_name.to_owned());
     }
-    texts.extend(patterned);
+    strings.extend(from_pattern);
     if let Some(format) = format.filter(|format| format.ends_with(".Id")) {
         let kind = format.rsplit("::").next().and_then(|tail| tail.split('.').next()).unwrap_or_default();
-        texts.extend(
-            context.knowledge.id_prefix("EC2", kind, "Id").map(|prefix| format!("{prefix}-{}", source.hex(17))),
+        strings.extend(
+            context.service_data.id_prefix("EC2", kind, "Id").map(|prefix| format!("{prefix}-{}", source.hex(17))),
         );
     }
     let mut tail = entropy.within("fallback");
-    if least > 4 {
+    if min > 4 {
         let mut exact = entropy.within("exact");
-        texts.extend([exact.lower(least), exact.hex(least), exact.digits(least), exact.upper(least)]);
+        strings.extend([exact.lower(min), exact.hex(min), exact.digits(min), exact.upper(min)]);
     }
     let kind = context.kind.to_ascii_lowercase();
-    texts.extend([
+    strings.extend([
         format!("{kind}-{}", tail.lower(12)),
         tail.lower(12),
         tail.hex(32),
@@ -120,19 +118,19 @@ pub(super) fn texts(
         tail.lower(3),
         tail.lower(64),
     ]);
-    texts.extend(
+    strings.extend(
         ["10.0.0.0/16", "10.0.0.1", "2026-01-01T00:00:00Z", "12:00", "a", "{}", "https://example.com/", "rate(1 day)"]
             .map(str::to_owned),
     );
-    texts
+    strings
 }
 
-/// Names for an identifier that the caller left to the service: the kind and twelve drawn characters.
+/// Proposes names for an unnamed resource, mostly the type's name plus 12 random characters.
 pub(super) fn names(context: &Context<'_>, hints: &Hints<'_>, entropy: &Entropy) -> Vec<String> {
-    let Hints { pattern: node_pattern, format: _, least } = *hints;
+    let Hints { pattern: node_pattern, format: _, min } = *hints;
     let random = entropy.clone().lower(12);
     let lower = context.kind.to_ascii_lowercase();
-    let mut texts = vec![
+    let mut strings = vec![
         format!("{}-{random}", context.kind),
         format!("{lower}-{random}"),
         format!("{lower}_{random}"),
@@ -140,32 +138,32 @@ pub(super) fn names(context: &Context<'_>, hints: &Hints<'_>, entropy: &Entropy)
         format!("/{lower}/{random}"),
         random,
     ];
-    if context.knowledge.has_lower_case_names(context.namespace) {
-        texts.remove(0);
+    if context.service_data.has_lower_case_names(context.namespace) {
+        strings.remove(0);
     }
-    texts.extend(node_pattern.map(|pattern| patterned(pattern, least, entropy)).unwrap_or_default());
-    texts
+    strings.extend(node_pattern.map(|pattern| from_pattern(pattern, min, entropy)).unwrap_or_default());
+    strings
 }
 
-/// Texts that a pattern finds, each with draws of its own.
-pub(super) fn patterned(pattern: &str, least: usize, entropy: &Entropy) -> Vec<String> {
-    cfn::pattern::texts(pattern, least, |attempt| {
+/// Generates strings that match a pattern.
+pub(super) fn from_pattern(pattern: &str, min: usize, entropy: &Entropy) -> Vec<String> {
+    cfn::pattern::samples(pattern, min, |attempt| {
         let mut entropy = entropy.within(&attempt.to_string());
         move |limit| entropy.below(limit)
     })
 }
 
-/// The length from which an id tells resources apart.
-const LIKELY_ID: usize = 12;
+/// The length at which random IDs are unlikely to collide.
+const MIN_ID_LENGTH: usize = 12;
 
-/// Texts of at least a length, shortest first, then those below, longest first: short texts tell resources apart badly.
-fn by_length(texts: &[String], least: usize) -> Vec<String> {
-    let mut sorted = texts.to_vec();
-    sorted.sort_by_key(|text| if text.len() >= least { text.len() - least } else { 4_096 + least - text.len() });
+/// Sorts strings of at least `min` bytes first, shortest first, followed by the rest, longest first.
+fn by_length(strings: &[String], min: usize) -> Vec<String> {
+    let mut sorted = strings.to_vec();
+    sorted.sort_by_key(|text| if text.len() >= min { text.len() - min } else { 4_096 + min - text.len() });
     sorted
 }
 
-/// ARNs in the shapes that services use, with the resource's own name.
+/// Proposes ARNs in the common formats.
 fn arns(context: &Context<'_>, own_name: &str) -> Vec<String> {
     let head = arn_head(context);
     let kind = kebab(context.kind);
@@ -173,20 +171,20 @@ fn arns(context: &Context<'_>, own_name: &str) -> Vec<String> {
 }
 
 fn arn_head(context: &Context<'_>) -> String {
-    let service = context.knowledge.arn_service(context.namespace);
+    let service = context.service_data.arn_service(context.namespace);
     format!("arn:{}:{service}:{}:{}", context.scope.partition(), context.arn_region(), context.scope.account)
 }
 
-/// A generated ARN with the partition, region and account of the scope, and the resource's own name in the place of its
-/// last segment. The place is a service, which takes the place of the generated one unless it is empty, and whether
-/// region and account are filled in where the generated text has none.
-fn fitted_arn(context: &Context<'_>, generated: &str, place: (&str, bool), own_name: &str) -> Option<String> {
-    let (own_service, has_place) = place;
+/// Adapts an ARN generated from a pattern to the scope and the resource's name.
+///
+/// `overrides` has a replacement service (empty for none) and whether to fill in an empty region and account.
+fn adapt_arn(context: &Context<'_>, generated: &str, overrides: (&str, bool), own_name: &str) -> Option<String> {
+    let (own_service, fills_scope) = overrides;
     let segments: Vec<&str> = generated.splitn(6, ':').collect();
     let [_, _, service, region, account, resource] = segments.as_slice() else { return None };
     let service = if own_service.is_empty() { service } else { own_service };
-    let region = if has_place || !region.is_empty() { context.arn_region() } else { "" };
-    let account = if has_place || !account.is_empty() { &*context.scope.account } else { "" };
+    let region = if fills_scope || !region.is_empty() { context.arn_region() } else { "" };
+    let account = if fills_scope || !account.is_empty() { &*context.scope.account } else { "" };
     let resource = match (own_name, resource.rfind(['/', ':'])) {
         ("", _) => (*resource).to_owned(),
         (own_name, Some(at)) => format!("{}{own_name}", resource.get(..=at).unwrap_or_default()),
@@ -195,7 +193,7 @@ fn fitted_arn(context: &Context<'_>, generated: &str, place: (&str, bool), own_n
     Some(format!("arn:{}:{service}:{region}:{account}:{resource}", context.scope.partition()))
 }
 
-/// `SecurityGroup` as `security-group`, `DBInstance` as `db-instance`.
+/// Converts `SecurityGroup` to `security-group` and `DBInstance` to `db-instance`.
 fn kebab(kind: &str) -> String {
     let characters: Vec<char> = kind.chars().collect();
     let mut text = String::new();
@@ -215,14 +213,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn long_texts_come_first() {
-        let texts = ["a", "abcd", "abc", "abcde"].map(str::to_owned);
-        assert_eq!(by_length(&texts, 3), ["abc", "abcd", "abcde", "a"]);
-        assert_eq!(by_length(&texts, 9), ["abcde", "abcd", "abc", "a"]);
+    fn sufficiently_long_strings_come_first() {
+        let strings = ["a", "abcd", "abc", "abcde"].map(str::to_owned);
+        assert_eq!(by_length(&strings, 3), ["abc", "abcd", "abcde", "a"]);
+        assert_eq!(by_length(&strings, 9), ["abcde", "abcd", "abc", "a"]);
     }
 
     #[test]
-    fn kinds_in_arns() {
+    fn type_names_become_kebab_case() {
         for (kind, expected) in
             [("SecurityGroup", "security-group"), ("DBInstance", "db-instance"), ("VPC", "vpc"), ("Table", "table")]
         {

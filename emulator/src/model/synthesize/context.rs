@@ -1,4 +1,4 @@
-//! What a server-made value is made of: where the resource lives, what it is, when it was made.
+//! The inputs of value generation.
 
 use std::time::SystemTime;
 
@@ -6,13 +6,13 @@ use serde_json::Value;
 
 use crate::api::scope::Scope;
 use crate::codec::date;
-use crate::config::service_data::Knowledge;
-use crate::entropy::{Entropy, digest_text};
+use crate::config::service_data::ServiceData;
+use crate::entropy::{Entropy, digest_hex};
 
-/// Everything that decides the server-made values of one resource.
+/// The scope, type, seed and time that determine a resource's generated values.
 #[derive(Debug)]
 pub(crate) struct Context<'c> {
-    pub(crate) knowledge: &'c Knowledge,
+    pub(crate) service_data: &'c ServiceData,
     pub(crate) scope: &'c Scope,
     /// The second part of the type name.
     pub(crate) namespace: &'c str,
@@ -24,10 +24,10 @@ pub(crate) struct Context<'c> {
 }
 
 impl<'c> Context<'c> {
-    /// `count` is how many resources with the same desired state were made before in the scope, so that a replacement
-    /// gets other ids than what it replaces.
+    /// `key` is the seed, the desired state and the number of earlier identical creates. The count gives a replacement
+    /// different IDs from the original.
     pub(crate) fn new(
-        knowledge: &'c Knowledge,
+        service_data: &'c ServiceData,
         scope: &'c Scope,
         type_name: &'c str,
         key: (u64, &Value, u64),
@@ -36,7 +36,7 @@ impl<'c> Context<'c> {
         let (seed, desired, count) = key;
         let mut parts = type_name.split("::").skip(1);
         Context {
-            knowledge,
+            service_data,
             scope,
             namespace: parts.next().unwrap_or_default(),
             kind: parts.next().unwrap_or_default(),
@@ -46,21 +46,21 @@ impl<'c> Context<'c> {
                 &scope.account,
                 &scope.region,
                 type_name,
-                &digest_text(&[&desired.to_string()]),
+                &digest_hex(&[&desired.to_string()]),
                 &count.to_string(),
             ]),
             now,
         }
     }
 
-    /// Draws that are the same for everything of `what` in this account and region.
+    /// Returns a generator shared by all resources in this account and region.
     pub(crate) fn shared(&self, what: &str) -> Entropy {
         Entropy::new(&["shared", &self.seed.to_string(), &self.scope.account, &self.scope.region, what])
     }
 
     /// The region segment of an ARN, empty for services without one.
     pub(crate) fn arn_region(&self) -> &str {
-        if self.knowledge.has_no_region(self.namespace) { "" } else { &self.scope.region }
+        if self.service_data.has_global_arns(self.namespace) { "" } else { &self.scope.region }
     }
 
     /// The time in seconds since 1970.
@@ -69,7 +69,7 @@ impl<'c> Context<'c> {
     }
 
     /// The time as ISO 8601 in UTC with milliseconds.
-    pub(crate) fn time_text(&self) -> String {
+    pub(crate) fn iso_time(&self) -> String {
         date::iso_millis(self.now)
     }
 }

@@ -1,22 +1,20 @@
-//! Counts that the service makes: they match the lists that they count.
+//! Derives count properties from the lists that they count.
 
 use serde_json::{Map, Value};
 
-/// How many elements a property of this name counts, `None` when it counts no list of the model.
-///
-/// `NumberOfRules`, `RuleCount` and `RulesCount` count `Rules`; an absent list of that name has no count here.
+/// Returns the length of `Rules` for `NumberOfRules`, `RuleCount` or `RulesCount`, if that list is present.
 pub(super) fn count(name: &str, model: &Value) -> Option<u64> {
     let counted = name.strip_prefix("NumberOf").or_else(|| name.strip_suffix("Count"))?;
-    let members = model.as_object()?;
-    let list = list(counted, members)?;
+    let fields = model.as_object()?;
+    let list = list(counted, fields)?;
     Some(list.len() as u64)
 }
 
-fn list<'m>(counted: &str, members: &'m Map<String, Value>) -> Option<&'m Vec<Value>> {
+fn list<'m>(counted: &str, fields: &'m Map<String, Value>) -> Option<&'m Vec<Value>> {
     let names =
         [counted.to_owned(), format!("{counted}s"), format!("{}ies", counted.strip_suffix('y').unwrap_or(counted))];
     let named = |known: &str| names.iter().any(|name| name.eq_ignore_ascii_case(known));
-    members.iter().find(|(known, _)| named(known)).and_then(|(_, value)| value.as_array())
+    fields.iter().find(|(known, _)| named(known)).and_then(|(_, value)| value.as_array())
 }
 
 #[cfg(test)]

@@ -1,30 +1,30 @@
-//! Objects inside lists: what the service makes for an element follows the element, not its place.
+//! Seeds generated values in list elements by content rather than position.
 
 use std::collections::HashMap;
 
 use cfn::Segment;
 use serde_json::{Map, Value};
 
-use crate::entropy::{Entropy, digest_text};
+use crate::entropy::{Entropy, digest_hex};
 use crate::schema::{InstancePath, ResourceType};
 
-/// Called with draws for one object, and the object.
+/// A callback for an object and its random generator.
 type Visit<'f> = dyn FnMut(Entropy, &mut Map<String, Value>) + 'f;
 
-/// Calls `visit` for every object that could have the last member of a path.
+/// Visits every object that could contain the path's last property.
 ///
-/// The draws of an element are those of its digest without the values that the service makes, so that another order
-/// keeps them; equal elements are told apart by how many came before.
+/// An element's generator is keyed by its writable content, so reordering preserves generated values. Duplicates are
+/// distinguished by occurrence.
 pub(super) fn parents(
     resource: &ResourceType,
     path: &InstancePath,
     model: &mut Value,
-    draws: &Entropy,
+    base_entropy: &Entropy,
     visit: &mut Visit<'_>,
 ) {
     let walk = Walk { resource, path };
-    let Some((Segment::Name(_), way)) = path.segments().split_last() else { return };
-    walk.at(model, 0, way.len(), draws.clone(), visit);
+    let Some((Segment::Name(_), prefix)) = path.segments().split_last() else { return };
+    walk.at(model, 0, prefix.len(), base_entropy.clone(), visit);
 }
 
 struct Walk<'w> {
@@ -33,50 +33,50 @@ struct Walk<'w> {
 }
 
 impl Walk<'_> {
-    /// `done` steps lead to `value`; the object is reached after `until` of them.
-    fn at(&self, value: &mut Value, done: usize, until: usize, draws: Entropy, visit: &mut Visit<'_>) {
+    /// `done` segments lead to `value`, and `until` segments lead to the target objects.
+    fn at(&self, value: &mut Value, done: usize, until: usize, base_entropy: Entropy, visit: &mut Visit<'_>) {
         let step = if done < until { self.path.segments().get(done) } else { None };
         match (value, step) {
-            (Value::Object(members), None) => visit(draws, members),
-            (Value::Object(members), Some(Segment::Name(name))) => {
-                if let Some(member) = members.get_mut(name) {
-                    self.at(member, done + 1, until, draws.within(name), visit);
+            (Value::Object(fields), None) => visit(base_entropy, fields),
+            (Value::Object(fields), Some(Segment::Name(name))) => {
+                if let Some(field) = fields.get_mut(name) {
+                    self.at(field, done + 1, until, base_entropy.within(name), visit);
                 }
             }
-            (Value::Object(members), Some(Segment::Each)) => {
-                for (key, member) in members {
-                    self.at(member, done + 1, until, draws.within(key), visit);
+            (Value::Object(fields), Some(Segment::Each)) => {
+                for (key, field) in fields {
+                    self.at(field, done + 1, until, base_entropy.within(key), visit);
                 }
             }
-            // A path may leave out the `*` before the members of elements.
+            // The path may omit the `*`.
             (Value::Array(items), step) => {
                 let done = done + usize::from(matches!(step, Some(Segment::Each)));
                 let mut earlier: HashMap<String, usize> = HashMap::new();
                 for item in items {
                     let digest = self.digest(item, done);
                     let count = earlier.entry(digest.clone()).and_modify(|count| *count += 1).or_default();
-                    let draws = draws.within(&digest).within(&count.to_string());
-                    self.at(item, done, until, draws, visit);
+                    let base_entropy = base_entropy.within(&digest).within(&count.to_string());
+                    self.at(item, done, until, base_entropy, visit);
                 }
             }
             (Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_), _) => {}
         }
     }
 
-    /// What an element is without the values that the service makes.
+    /// Returns a digest of an element without its read-only values.
     fn digest(&self, item: &Value, done: usize) -> String {
-        let way = self.path.segments().get(..done).unwrap_or_default();
+        let prefix = self.path.segments().get(..done).unwrap_or_default();
         let mut own = item.clone();
-        for below in self.resource.read_only.iter().filter_map(|path| path.below(way)) {
+        for below in self.resource.read_only.iter().filter_map(|path| path.below(prefix)) {
             below.remove(&mut own);
         }
-        digest_text(&[&own.to_string()])
+        digest_hex(&[&own.to_string()])
     }
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use serde_json::json;
 
@@ -86,8 +86,8 @@ mod tests {
         let schema = json!({"readOnlyProperties": ["/properties/Rules/*/Id", "/properties/Rules/*/Parts/*/No"]});
         let resource = ResourceType::new("A::B::C".to_owned(), schema);
         for path in resource.read_only.clone() {
-            parents(&resource, &path, &mut model, &Entropy::new(&["e"]), &mut |mut draws, members| {
-                members.entry(path.short_name().to_owned()).or_insert_with(|| Value::from(draws.hex(8)));
+            parents(&resource, &path, &mut model, &Entropy::new(&["e"]), &mut |mut base_entropy, fields| {
+                fields.entry(path.short_name().to_owned()).or_insert_with(|| Value::from(base_entropy.hex(8)));
             });
         }
         model

@@ -1,4 +1,4 @@
-//! Values for a node of a schema: the smallest that the schema accepts, named and shaped as likely as possible.
+//! Generates small, plausible values that satisfy a schema node.
 
 use serde_json::Value;
 
@@ -8,50 +8,50 @@ use crate::entropy::Entropy;
 use crate::schema::ResourceType;
 use crate::schema::validate::Validator;
 
-/// The deepest level at which members are filled in; recursive definitions end here at the latest.
-const DEPTH: usize = 8;
-/// The longest text that is made to satisfy a minimum length.
-const LONGEST_TEXT: u64 = 2048;
-/// Makes values for one type.
+/// Bounds the expansion of recursive definitions.
+const MAX_DEPTH: usize = 8;
+/// Caps the `minLength` of generated strings.
+const MAX_STRING_LENGTH: u64 = 2048;
+/// Generates values for one type.
 pub(crate) struct Generator<'g> {
     pub(crate) resource: &'g ResourceType,
     pub(crate) validator: Validator<'g>,
     pub(crate) context: &'g Context<'g>,
-    /// What the resource is called, for names and ARNs.
+    /// The resource's name, used in names and ARNs.
     pub(crate) own_name: String,
-    /// How many levels get members and elements that may be absent; 0 for the smallest value.
-    pub(crate) full_to: usize,
+    /// The depth to which optional properties and elements are included; 0 for a minimal value.
+    pub(crate) optional_depth: usize,
 }
 
 impl Generator<'_> {
-    /// A value for a node, `None` when nothing that was tried is accepted.
+    /// Generates a value, or returns `None` if no candidate is valid.
     pub(crate) fn value(&self, node: &Value, name: &str, entropy: &Entropy) -> Option<Value> {
         self.value_at(node, name, entropy, 0)
     }
 
-    /// The same for a value that nobody needs: nothing is filled in that would be more than four levels deep.
+    /// Generates an optional value, at most four levels deep.
     pub(crate) fn shallow(&self, node: &Value, name: &str, entropy: &Entropy) -> Option<Value> {
-        self.value_at(node, name, entropy, DEPTH - 4)
+        self.value_at(node, name, entropy, MAX_DEPTH - 4)
     }
 
     pub(super) fn value_at(&self, node: &Value, name: &str, entropy: &Entropy, depth: usize) -> Option<Value> {
-        if depth > DEPTH {
+        if depth > MAX_DEPTH {
             return None;
         }
         let keyword = |keyword: &str| self.resource.keyword(node, keyword);
         if let Some(only) = keyword("const") {
             return Some(only.clone());
         }
-        // Letter case does not count in the linter's lists; values outside of them are accepted by nobody but a schema.
+        // Also respect cfn-lint's case-insensitive enums: the real service rejects other values.
         let allowed = ["enum", "enumCaseInsensitive"].into_iter().find_map(|name| keyword(name)?.as_array());
-        if let Some(settled) = allowed.and_then(|allowed| candidates::settled(allowed)) {
-            return Some(settled.clone());
+        if let Some(ready_state) = allowed.and_then(|allowed| candidates::ready_state(allowed)) {
+            return Some(ready_state.clone());
         }
         if let Some(default) = keyword("default").filter(|default| self.validator.accepts(node, default)) {
             return Some(default.clone());
         }
         for kind in self.kinds(node) {
-            let made = match kind {
+            let generated = match kind {
                 "string" => self.text(node, name, entropy),
                 "integer" | "number" => self.number(node, name, kind == "integer"),
                 "boolean" => Some(Value::Bool(false)),
@@ -59,17 +59,17 @@ impl Generator<'_> {
                 "object" => self.object(node, entropy, depth),
                 _ => None,
             };
-            if made.is_some() {
-                return made;
+            if generated.is_some() {
+                return generated;
             }
         }
         self.branches(node).find_map(|branch| {
-            let made = self.value_at(branch, name, entropy, depth + 1)?;
-            self.validator.accepts(node, &made).then_some(made)
+            let generated = self.value_at(branch, name, entropy, depth + 1)?;
+            self.validator.accepts(node, &generated).then_some(generated)
         })
     }
 
-    /// The types that a node allows, guessed from its keywords when it does not say.
+    /// Returns a node's types, inferred from its keywords if `type` is missing.
     fn kinds<'n>(&'n self, node: &'n Value) -> Vec<&'n str> {
         match self.resource.keyword(node, "type") {
             Some(Value::String(one)) => vec![one],
@@ -97,30 +97,31 @@ impl Generator<'_> {
             own.or_else(|| self.branches(node).find_map(|branch| self.resource.keyword(branch, keyword)))
         };
         let text = |name: &str| keyword(name).and_then(Value::as_str);
-        let least = keyword("minLength").and_then(Value::as_u64).unwrap_or(0).min(LONGEST_TEXT) as usize;
-        Hints { pattern: text("pattern"), format: text("format"), least }
+        let min = keyword("minLength").and_then(Value::as_u64).unwrap_or(0).min(MAX_STRING_LENGTH) as usize;
+        Hints { pattern: text("pattern"), format: text("format"), min }
     }
 
     fn text(&self, node: &Value, name: &str, entropy: &Entropy) -> Option<Value> {
-        let texts = candidates::texts(self.context, name, &self.own_name, &self.hints(node), entropy);
-        self.first_accepted(node, texts)
+        let strings = candidates::strings(self.context, name, &self.own_name, &self.hints(node), entropy);
+        self.first_accepted(node, strings)
     }
 
-    /// A name that the service would make up for an identifier.
+    /// Generates a resource name.
     pub(crate) fn name(&self, node: &Value, entropy: &Entropy) -> Option<Value> {
-        let longest = self.resource.keyword(node, "maxLength").and_then(Value::as_u64).unwrap_or(LONGEST_TEXT) as usize;
+        let max_length =
+            self.resource.keyword(node, "maxLength").and_then(Value::as_u64).unwrap_or(MAX_STRING_LENGTH) as usize;
         let mut names = candidates::names(self.context, &self.hints(node), entropy);
-        // The end of a name is what tells it from others.
-        let cut = |name: &String| name.chars().skip(name.chars().count().saturating_sub(longest)).collect();
+        // Truncate from the front to preserve the random suffix.
+        let cut = |name: &String| name.chars().skip(name.chars().count().saturating_sub(max_length)).collect();
         let shortened: Vec<String> = names.iter().map(cut).collect();
         names.extend(shortened);
         self.first_accepted(node, names)
     }
 
-    /// The first text that the schema accepts; the empty one last, since it can identify nothing.
-    fn first_accepted(&self, node: &Value, mut texts: Vec<String>) -> Option<Value> {
-        texts.sort_by_key(String::is_empty);
-        texts.into_iter().map(Value::String).find(|text| self.validator.accepts(node, text))
+    /// Returns the first valid candidate. The empty string is tried last because it cannot be an identifier.
+    fn first_accepted(&self, node: &Value, mut strings: Vec<String>) -> Option<Value> {
+        strings.sort_by_key(String::is_empty);
+        strings.into_iter().map(Value::String).find(|text| self.validator.accepts(node, text))
     }
 
     fn number(&self, node: &Value, name: &str, is_integer: bool) -> Option<Value> {
@@ -135,12 +136,12 @@ impl Generator<'_> {
         } else {
             0.0
         };
-        let least = bound("minimum").or_else(|| bound("exclusiveMinimum").map(|least| least + 1.0));
+        let min = bound("minimum").or_else(|| bound("exclusiveMinimum").map(|min| min + 1.0));
         let unit = bound("multipleOf");
         let tries = [
             Some(named),
-            least,
-            least.zip(unit).map(|(least, unit)| (least / unit).ceil() * unit),
+            min,
+            min.zip(unit).map(|(min, unit)| (min / unit).ceil() * unit),
             unit,
             bound("maximum"),
             Some(0.0),
@@ -157,21 +158,21 @@ impl Generator<'_> {
     }
 
     fn array(&self, node: &Value, name: &str, entropy: &Entropy, depth: usize) -> Option<Value> {
-        let mut least = self.resource.keyword(node, "minItems").and_then(Value::as_u64).unwrap_or(0).min(64);
-        let is_full = least == 0 && depth < self.full_to;
+        let mut min = self.resource.keyword(node, "minItems").and_then(Value::as_u64).unwrap_or(0).min(64);
+        let is_full = min == 0 && depth < self.optional_depth;
         if is_full && self.resource.keyword(node, "maxItems").and_then(Value::as_u64) != Some(0) {
-            least = 1;
+            min = 1;
         }
         let each = self.resource.keyword(node, "items");
         let singular = name.strip_suffix('s').unwrap_or(name);
         let mut items = Vec::new();
-        for index in 0..least {
+        for index in 0..min {
             let item = match each {
                 Some(each) => {
                     let entropy = entropy.within(&index.to_string());
                     match self.distinct(each, singular, &entropy, depth, &items) {
                         Some(item) => item,
-                        // An element that nobody asked for may be too deep or too odd to make.
+                        // Omit an optional element that cannot be generated.
                         None if is_full => break,
                         None => return None,
                     }
@@ -183,7 +184,7 @@ impl Generator<'_> {
         Some(Value::Array(items))
     }
 
-    /// An element that is not there yet, where the enum or the draw allows one.
+    /// Generates an element that differs from `items`, if possible.
     fn distinct(&self, each: &Value, name: &str, entropy: &Entropy, depth: usize, items: &[Value]) -> Option<Value> {
         let first = self.value_at(each, name, entropy, depth + 1)?;
         if !items.contains(&first) {
@@ -195,10 +196,10 @@ impl Generator<'_> {
         }
         let renamed = Generator { own_name: entropy.clone().lower(12), ..*self };
         let other = renamed.value_at(each, name, entropy, depth + 1)?;
-        if !items.contains(&other) || self.full_to > depth {
+        if !items.contains(&other) || self.optional_depth > depth {
             return Some(other);
         }
-        // Elements without required members differ only in members that may be absent.
-        Generator { full_to: depth + 3, ..renamed }.value_at(each, name, entropy, depth + 1)
+        // Elements without required properties can differ only in optional ones.
+        Generator { optional_depth: depth + 3, ..renamed }.value_at(each, name, entropy, depth + 1)
     }
 }

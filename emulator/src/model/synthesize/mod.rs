@@ -1,22 +1,6 @@
-//! Values that the service makes: names, ids, ARNs, endpoints, times, states.
+//! Generates the values that a service assigns: names, IDs, ARNs, endpoints, timestamps and statuses.
 //!
-//! Deterministic: the same seed, scope, type, desired state and number of earlier equal creates give the same values.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | which values a model needs, and in which order they are made |
-//! | [`rules`] | values that the data files describe |
-//! | [`placeholders`] | filling in their templates |
-//! | [`arns`] | the ARN of a resource |
-//! | [`counts`], [`echoes`] | values that repeat what the caller gave |
-//! | [`elements`] | draws that follow the elements of lists |
-//! | [`generate`], [`objects`] | a value for a node of a schema |
-//! | [`candidates`] | likely texts by property name |
-//! | [`touch`](mod@touch) | what an update moves |
-//! | [`context`] | where and when |
-//! | [`sample`] | desired states that a schema accepts, small and large |
-//!
-//! What is known about single types is in [`crate::config::service_data`].
+//! Random values depend only on the seed, scope, type, desired state and number of earlier identical creates.
 
 mod arns;
 mod candidates;
@@ -33,11 +17,12 @@ pub(crate) mod sample;
 #[cfg(test)]
 mod tests;
 
-use context::Context;
-use generate::Generator;
-use rules::{Made, by_common_rule, by_rule};
 use serde_json::{Map, Value};
 
+use self::context::Context;
+use self::generate::Generator;
+use self::rules::{RuleResult, by_common_rule, by_rule};
+use crate::codec::json;
 use crate::config::service_data::file::ValueRule;
 use crate::entropy::Entropy;
 use crate::model::identifier;
@@ -45,11 +30,10 @@ use crate::schema::patterns::Patterns;
 use crate::schema::validate::Validator;
 use crate::schema::{InstancePath, ResourceType};
 
-/// Adds everything to a model that the service would make, leaving what is there.
+/// Adds missing service-generated values to a model.
 ///
-/// Identifiers that the caller may choose get a name when they are absent, and so do names that the ARN is made of.
-/// Read-only values inside a member exist only where that member does. Lists, reasons and messages are left out: a
-/// healthy resource has nothing to say.
+/// Omitted identifiers and names used in the ARN are generated. Nested read-only values are added only if their parent
+/// exists. Optional lists and failure details are omitted, as for a healthy resource.
 pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &Context<'_>, model: &mut Value) {
     let mut generator = generator(resource, patterns, context);
     for path in &resource.primary_identifier {
@@ -65,7 +49,7 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
     name_by_template(&generator, model);
     name_by_arn(&generator, model);
     generator.own_name = own_name(resource, context, model);
-    // Ids first, since ARNs and endpoints are made of them; what has a template after what it is made of.
+    // Generate IDs first, because ARNs and endpoints contain them.
     let is_arn = |path: &InstancePath| path.short_name().to_ascii_lowercase().ends_with("arn");
     for path in resource.read_only.iter().filter(|path| path.segments().len() == 1 && !is_arn(path) && is_id(path)) {
         add(&generator, path, model, false);
@@ -74,20 +58,20 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
     for path in resource.read_only.iter().filter(|path| path.segments().len() == 1 && is_arn(path)) {
         add(&generator, path, model, false);
     }
-    // Twice, since a template may be made of what another one makes.
+    // Two passes, because one template may use the result of another.
     for _ in 0..2 {
-        add_described(&generator, model);
+        add_templated_fields(&generator, model);
     }
     for path in &resource.read_only {
         add(&generator, path, model, true);
     }
 }
 
-/// Moves what an update moves; see [`touch`](mod@touch).
-pub(crate) fn touch(resource: &ResourceType, patterns: &Patterns, context: &Context<'_>, model: &mut Value) {
+/// Refreshes the generated values that an update changes.
+pub(crate) fn refresh(resource: &ResourceType, patterns: &Patterns, context: &Context<'_>, model: &mut Value) {
     let mut generator = generator(resource, patterns, context);
     generator.own_name = own_name(resource, context, model);
-    on_update::touch(&generator, model);
+    on_update::refresh(&generator, model);
 }
 
 pub(crate) fn generator<'g>(
@@ -95,7 +79,13 @@ pub(crate) fn generator<'g>(
     patterns: &'g Patterns,
     context: &'g Context<'g>,
 ) -> Generator<'g> {
-    Generator { resource, validator: Validator::new(resource, patterns), context, own_name: String::new(), full_to: 0 }
+    Generator {
+        resource,
+        validator: Validator::new(resource, patterns),
+        context,
+        own_name: String::new(),
+        optional_depth: 0,
+    }
 }
 
 fn is_id(path: &InstancePath) -> bool {
@@ -103,19 +93,19 @@ fn is_id(path: &InstancePath) -> bool {
     name.ends_with("id") || name.ends_with("identifier") || name.ends_with("name")
 }
 
-/// What the data files say about a value, if they say that there is one.
+/// Returns the value that service data defines for a path, if any.
 fn known(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Option<Value> {
     match by_rule(generator, path, model, |_| true) {
-        Made::Value(value) => Some(value),
-        Made::Unknown | Made::Absent | Made::Unfit => None,
+        RuleResult::Value(value) => Some(value),
+        RuleResult::Unknown | RuleResult::Absent | RuleResult::Invalid => None,
     }
 }
 
-/// Names that are no identifier but that other values are made of have a template of their own.
+/// Generates omitted writable properties that have a template, since other values may depend on them.
 fn name_by_template(generator: &Generator<'_>, model: &mut Value) {
-    let facts = generator.context.knowledge.of_type(&generator.resource.name);
+    let facts = generator.context.service_data.for_type(&generator.resource.name);
     let paths = facts.values.keys().filter_map(|pointer| InstancePath::parse(pointer));
-    for path in paths.filter(|path| path.segments().len() == 1 && !path.has_each()) {
+    for path in paths.filter(|path| path.segments().len() == 1 && !path.has_wildcard()) {
         if path.get(model).is_none()
             && !generator.resource.is_read_only(&path)
             && let Some(value) = known(generator, &path, model)
@@ -125,10 +115,10 @@ fn name_by_template(generator: &Generator<'_>, model: &mut Value) {
     }
 }
 
-/// A name that the ARN ends with is made by the service when the caller chose none.
+/// Generates an omitted name if the ARN ends with it.
 fn name_by_arn(generator: &Generator<'_>, model: &mut Value) {
     let resource = generator.resource;
-    let word = generator.context.knowledge.arn(&resource.name).and_then(|arn| arns::name_word(arn.text()));
+    let word = generator.context.service_data.arn(&resource.name).and_then(|arn| arns::name_word(arn.text()));
     let (Some(word), Some(properties)) = (word, resource.schema.get("properties").and_then(Value::as_object)) else {
         return;
     };
@@ -149,12 +139,12 @@ fn name_by_arn(generator: &Generator<'_>, model: &mut Value) {
     }
 }
 
-/// Values inside objects that the service makes as a whole: the schema lists the object, the data files its members.
-fn add_described(generator: &Generator<'_>, model: &mut Value) {
-    let facts = generator.context.knowledge.of_type(&generator.resource.name);
+/// Adds the properties of read-only objects that have templates in the service data.
+fn add_templated_fields(generator: &Generator<'_>, model: &mut Value) {
+    let facts = generator.context.service_data.for_type(&generator.resource.name);
     for path in facts.values.keys().filter_map(|pointer| InstancePath::parse(pointer)) {
-        let is_made = generator.resource.read_only.iter().any(|known| path.below(known.segments()).is_some());
-        if is_made
+        let is_generated = generator.resource.read_only.iter().any(|known| path.below(known.segments()).is_some());
+        if is_generated
             && path.get(model).is_none()
             && let Some(value) = known(generator, &path, model)
         {
@@ -163,7 +153,7 @@ fn add_described(generator: &Generator<'_>, model: &mut Value) {
     }
 }
 
-/// What the resource is called: the identifier part that says most, else a property named like the type.
+/// Returns the resource's name: the last identifier part that is not an ARN, or else a name or ID property.
 fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> String {
     let text = |value: Option<&Value>| {
         value.and_then(Value::as_str).filter(|text| !text.is_empty() && !text.starts_with("arn:")).map(str::to_owned)
@@ -181,36 +171,36 @@ fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> St
     .unwrap_or_else(|| context.entropy.within("own name").lower(12))
 }
 
-/// Adds the value of one read-only path; `is_last_round` when everything that it could be made of is there.
+/// Generates one read-only property. In the last round, all values that it may depend on are present.
 fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_last_round: bool) {
     let resource = generator.resource;
-    let is_identifier = resource.primary_identifier.iter().any(|part| part.segments() == path.segments());
-    if !path.has_each() && path.get(model).is_none() {
+    let is_identifier = resource.is_primary_identifier(path);
+    if !path.has_wildcard() && path.get(model).is_none() {
         match by_rule(generator, path, model, |_| true) {
-            Made::Value(value) => {
+            RuleResult::Value(value) => {
                 path.set(model, value);
                 return;
             }
-            // What the data files do not make for this model does not exist, but for an identifier.
-            Made::Absent if !is_identifier => return,
-            Made::Absent if !is_last_round => return,
-            Made::Absent | Made::Unfit | Made::Unknown => {}
+            // If no template applies, the property is omitted unless it is an identifier.
+            RuleResult::Absent if !is_identifier => return,
+            RuleResult::Absent if !is_last_round => return,
+            RuleResult::Absent | RuleResult::Invalid | RuleResult::Unknown => {}
         }
         if let Some(arn) = arns::own(generator, path, model) {
             path.set(model, arn);
             return;
         }
-    } else if !path.has_each() && vanishes(generator, path, model) {
+    } else if !path.has_wildcard() && is_obsolete(generator, path, model) {
         path.remove(model);
         return;
     }
     if is_identifier && path.get(model).is_none() {
         let entropy = generator.context.entropy.within(path.pointer());
-        let made = resource.node(path).and_then(|node| generator.value(node, path.short_name(), &entropy));
-        path.set(model, made.unwrap_or_else(|| Value::String(entropy.clone().lower(20))));
+        let generated = resource.node(path).and_then(|node| generator.value(node, path.short_name(), &entropy));
+        path.set(model, generated.unwrap_or_else(|| Value::String(entropy.clone().lower(20))));
         return;
     }
-    if is_silent(path.short_name()) {
+    if is_failure_detail(path.short_name()) {
         return;
     }
     let Some(node) = resource.node(path) else { return };
@@ -227,47 +217,47 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
     }
     let counted = counts::count(path.short_name(), model).map(Value::from);
     let counted = counted.filter(|count| generator.validator.accepts(node, count));
-    let echoed = nested_ids::echo(resource, path, model).filter(|value| generator.validator.accepts(node, value));
-    // What the caller gave says more than what a name means.
-    let echoed = echoed.or_else(|| by_common_rule(generator, path, model).filter(|_| !path.has_each()));
-    let draws = draws(generator, path, model);
+    let nested_id = nested_ids::find(resource, path, model).filter(|value| generator.validator.accepts(node, value));
+    // Prefer the caller's value to a generic template.
+    let nested_id = nested_id.or_else(|| by_common_rule(generator, path, model).filter(|_| !path.has_wildcard()));
+    let base_entropy = base_entropy(generator, path, model);
     let last = path.short_name();
-    elements::parents(resource, path, model, &draws, &mut |entropy, members: &mut Map<String, Value>| {
-        if members.contains_key(last) {
+    elements::parents(resource, path, model, &base_entropy, &mut |entropy, fields: &mut Map<String, Value>| {
+        if fields.contains_key(last) {
             return;
         }
-        let made = || generator.shallow(node, last, &entropy);
-        if let Some(value) = counted.clone().or_else(|| echoed.clone()).or_else(made)
-            && !crate::codec::json::is_empty(&value)
+        let generated = || generator.shallow(node, last, &entropy);
+        if let Some(value) = counted.clone().or_else(|| nested_id.clone()).or_else(generated)
+            && !json::is_empty(&value)
         {
-            members.insert(last.to_owned(), value);
+            fields.insert(last.to_owned(), value);
         }
     });
 }
 
-/// The draws for a path: those of the create that made the resource, but those of the resource for elements, which an
-/// update may bring along anew.
-fn draws(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Entropy {
+/// Returns the generator for a path. List elements are keyed by identifier, so they stay stable when an update resends
+/// them.
+fn base_entropy(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Entropy {
     let context = generator.context;
-    let identifier = identifier::of_model(generator.resource, model).filter(|_| path.has_each());
+    let identifier = identifier::from_model(generator.resource, model).filter(|_| path.has_wildcard());
     match identifier {
         Some(identifier) => context.shared(&generator.resource.name).within(&identifier).within(path.pointer()),
         None => context.entropy.within(path.pointer()),
     }
 }
 
-/// Whether a value that is there does not exist any more, since the property that it depends on is gone.
-fn vanishes(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> bool {
-    let rule = generator.context.knowledge.value_rule(&generator.resource.name, path);
+/// Whether a generated value must be removed because the property that it depends on is gone.
+fn is_obsolete(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> bool {
+    let rule = generator.context.service_data.value_rule(&generator.resource.name, path);
     let is_conditional = rule.is_some_and(|rule| match rule {
         ValueRule::One(template) => template.text().starts_with("{?"),
         ValueRule::Cases(_) => false,
     });
-    is_conditional && matches!(by_rule(generator, path, model, |_| true), Made::Absent)
+    is_conditional && matches!(by_rule(generator, path, model, |_| true), RuleResult::Absent)
 }
 
-/// Names of values that only a resource in trouble has.
-fn is_silent(name: &str) -> bool {
+/// Whether a property is present only on failed or deleted resources.
+fn is_failure_detail(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     ["reason", "message", "error", "failure", "failed", "deletiontime", "deletedat", "nexttoken"]
         .iter()

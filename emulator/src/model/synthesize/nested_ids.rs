@@ -1,15 +1,13 @@
-//! Values that the service repeats: an id that the caller named inside another property shows at the root as well.
+//! Copies an ID from a nested input to the top-level read-only property of the same name.
 
 use serde_json::Value;
 
 use crate::schema::{InstancePath, ResourceType};
 
-/// How deep the caller's values are looked into.
-const DEPTH: usize = 4;
+const MAX_DEPTH: usize = 4;
 
-/// The one value that the caller gave under the name of a read-only property of the root, for ids of other resources:
-/// `VpcId`, `SubnetId`. `Id` and `Name` alone say too little, and several different values say nothing.
-pub(super) fn echo(resource: &ResourceType, path: &InstancePath, model: &Value) -> Option<Value> {
+/// Returns the nested value for a reference such as `VpcId`, if it is unambiguous. The resource's own ID is excluded.
+pub(super) fn find(resource: &ResourceType, path: &InstancePath, model: &Value) -> Option<Value> {
     let name = path.short_name();
     let is_reference = name.len() > 2 && name.ends_with("Id");
     if path.segments().len() != 1 || !is_reference {
@@ -29,16 +27,16 @@ pub(super) fn echo(resource: &ResourceType, path: &InstancePath, model: &Value) 
 }
 
 fn collect<'m>(value: &'m Value, name: &str, depth: usize, found: &mut Vec<&'m Value>) {
-    if depth > DEPTH {
+    if depth > MAX_DEPTH {
         return;
     }
     match value {
-        Value::Object(members) => {
-            for (known, member) in members {
-                if known == name && member.is_string() {
-                    found.push(member);
+        Value::Object(fields) => {
+            for (known, field) in fields {
+                if known == name && field.is_string() {
+                    found.push(field);
                 }
-                collect(member, name, depth + 1, found);
+                collect(field, name, depth + 1, found);
             }
         }
         Value::Array(items) => items.iter().for_each(|item| collect(item, name, depth + 1, found)),
@@ -48,18 +46,18 @@ fn collect<'m>(value: &'m Value, name: &str, depth: usize, found: &mut Vec<&'m V
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use serde_json::json;
 
     use super::*;
 
     #[test]
-    fn ids_of_others_are_repeated() {
+    fn nested_ids_are_copied_to_the_top_level() {
         let resource = ResourceType::new("A::B::Cluster".to_owned(), json!({}));
         let model = json!({"Network": {"VpcId": "vpc-1", "SubnetIds": ["s"]}, "Items": [{"HostId": "a"}, {"HostId": "b"}],
             "Nested": {"ClusterId": "c"}});
-        let check = |pointer: &str| echo(&resource, &InstancePath::parse(pointer).unwrap(), &model);
+        let check = |pointer: &str| find(&resource, &InstancePath::parse(pointer).unwrap(), &model);
         assert_eq!(check("/properties/VpcId"), Some(json!("vpc-1")));
         assert_eq!(check("/properties/HostId"), None, "two values say nothing");
         assert_eq!(check("/properties/ClusterId"), None, "that is its own id");

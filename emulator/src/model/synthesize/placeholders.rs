@@ -1,22 +1,4 @@
-//! Filling in the placeholders of a template.
-//!
-//! | placeholder | what stands for it |
-//! |---|---|
-//! | `{Name}`, `{ref:Endpoint/Address}` | a property of the model, by name or by path |
-//! | `{Name\|x}` | a property, or `x` |
-//! | `{/Name}` | a property with exactly one leading slash |
-//! | `{?Name}` | nothing, but the property must be there |
-//! | `{last:Path}` | what follows the last `/` or `:` of a property |
-//! | `{after:MARK:Path}` | what follows the first `MARK` of a property |
-//! | `{lowered:Path}`, `{dashed:Path}` | a property in lower case, with dashes for dots |
-//! | `{count:Path}` | the number of its elements |
-//! | `{partition}`, `{region}`, `{account}`, `{suffix}` | where the resource is; `suffix` ends domain names |
-//! | `{code}`, `{zone}`, `{zone-id:Path}` | the region's short form, one of its zones, the id of the zone named by a property |
-//! | `{table:NAME}` | the region's value in a table of `regions.yaml` |
-//! | `{label}`, `{epoch}` | the time, without zone and in seconds |
-//! | `{hex:17}`, `{upperhex:32}`, `{lower:12}`, `{upper:20}`, `{digits:10}`, `{byte}`, `{uuid}` | drawn |
-//! | `{same:lower:26}` | drawn once for the resource: the same in all its templates |
-//! | `{shared:lower:12}` | drawn once for the service in the account and region |
+//! Expands value templates. `docs/emulator/values.md` lists the placeholders.
 
 use serde_json::Value;
 
@@ -25,7 +7,7 @@ use crate::config::service_data::regions;
 use crate::entropy::Entropy;
 
 impl Context<'_> {
-    /// Fills in a template; `None` when it names something that the model or the region lacks.
+    /// Expands a template. Returns `None` if it refers to a missing property or regional value.
     pub(crate) fn fill(&self, template: &str, model: &Value, entropy: &mut Entropy) -> Option<String> {
         let mut text = String::new();
         let mut rest = template;
@@ -44,31 +26,31 @@ impl Context<'_> {
             return at(model, name.strip_prefix("ref:").unwrap_or(name)).map(|_| String::new());
         }
         if let Some(name) = placeholder.strip_prefix('/') {
-            return plain(at(model, name)?).map(|text| format!("/{}", text.trim_start_matches('/')));
+            return scalar_string(at(model, name)?).map(|text| format!("/{}", text.trim_start_matches('/')));
         }
         if let Some((name, substitute)) = placeholder.split_once('|') {
             return Some(self.placeholder(name, model, entropy).unwrap_or_else(|| substitute.to_owned()));
         }
         if let Some((what, of)) = placeholder.split_once(':') {
             return match what {
-                "ref" => plain(at(model, of)?),
-                "last" => plain(at(model, of)?).map(|text| last(&text).to_owned()),
+                "ref" => scalar_string(at(model, of)?),
+                "last" => scalar_string(at(model, of)?).map(|text| last(&text).to_owned()),
                 "after" => {
                     let (mark, path) = of.rsplit_once(':')?;
-                    plain(at(model, path)?)?.split_once(mark).map(|(_, text)| text.to_owned())
+                    scalar_string(at(model, path)?)?.split_once(mark).map(|(_, text)| text.to_owned())
                 }
-                "dashed" => plain(at(model, of)?).map(|text| text.replace('.', "-")),
-                "lowered" => plain(at(model, of)?).map(|text| text.to_lowercase()),
+                "dashed" => scalar_string(at(model, of)?).map(|text| text.replace('.', "-")),
+                "lowered" => scalar_string(at(model, of)?).map(|text| text.to_lowercase()),
                 "count" => Some(at(model, of)?.as_array()?.len().to_string()),
-                "table" => self.knowledge.of_region(of, &self.scope.region).map(str::to_owned),
-                "zone-id" => self.zone_id(&plain(at(model, of)?)?),
+                "table" => self.service_data.regional_value(of, &self.scope.region).map(str::to_owned),
+                "zone-id" => self.zone_id(&scalar_string(at(model, of)?)?),
                 "same" | "shared" => {
                     let (alphabet, length) = of.split_once(':')?;
                     let own = || self.entropy.within("same").within(of);
                     let mut entropy = if what == "same" { own() } else { self.shared(self.namespace) };
-                    drawn(&mut entropy, alphabet, length)
+                    random(&mut entropy, alphabet, length)
                 }
-                _ => drawn(entropy, what, of),
+                _ => random(entropy, what, of),
             };
         }
         match placeholder {
@@ -78,28 +60,28 @@ impl Context<'_> {
             "suffix" => Some(self.scope.suffix().to_owned()),
             "code" => Some(regions::code(&self.scope.region)),
             "zone" => self.zone(entropy),
-            "label" => Some(self.time_text().trim_end_matches('Z').to_owned()),
+            "label" => Some(self.iso_time().trim_end_matches('Z').to_owned()),
             "byte" => Some(entropy.below(256).to_string()),
             "epoch" => Some(self.epoch().to_string()),
             "uuid" => Some(entropy.uuid()),
-            name => plain(at(model, name)?),
+            name => scalar_string(at(model, name)?),
         }
     }
 
     fn zone(&self, entropy: &mut Entropy) -> Option<String> {
-        let zones = self.knowledge.regions.zones(&self.scope.region);
+        let zones = self.service_data.regions.zones(&self.scope.region);
         zones.get(entropy.below(zones.len())).map(|zone| zone.name.clone())
     }
 
     fn zone_id(&self, name: &str) -> Option<String> {
-        let zones = self.knowledge.regions.zones(&self.scope.region);
+        let zones = self.service_data.regions.zones(&self.scope.region);
         zones.into_iter().find(|zone| zone.name == name).map(|zone| zone.id)
     }
 }
 
-/// Whether a template makes the same text every time: nothing in it is drawn or of the time.
+/// Whether a template has no random or time-dependent placeholders.
 pub(super) fn is_fixed(template: &str) -> bool {
-    const MOVING: [&str; 11] = [
+    const VOLATILE: [&str; 11] = [
         "{hex:",
         "{upperhex:",
         "{lower:",
@@ -112,7 +94,7 @@ pub(super) fn is_fixed(template: &str) -> bool {
         "{label}",
         "{epoch}",
     ];
-    !MOVING.iter().any(|moving| template.contains(moving))
+    !VOLATILE.iter().any(|volatile| template.contains(volatile))
 }
 
 /// The value at a path of names and indexes.
@@ -120,22 +102,21 @@ fn at<'m>(model: &'m Value, path: &str) -> Option<&'m Value> {
     model.pointer(&format!("/{path}"))
 }
 
-/// A scalar as text.
-pub(super) fn plain(value: &Value) -> Option<String> {
+pub(super) fn scalar_string(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),
         Value::Number(number) => Some(number.to_string()),
-        Value::Bool(flag) => Some(flag.to_string()),
+        Value::Bool(boolean) => Some(boolean.to_string()),
         Value::Null | Value::Array(_) | Value::Object(_) => None,
     }
 }
 
-/// What follows the last `/` or `:`.
+/// Returns the part after the last `/` or `:`.
 pub(super) fn last(text: &str) -> &str {
     text.rsplit(['/', ':']).next().unwrap_or(text)
 }
 
-fn drawn(entropy: &mut Entropy, alphabet: &str, length: &str) -> Option<String> {
+fn random(entropy: &mut Entropy, alphabet: &str, length: &str) -> Option<String> {
     let length = length.parse().ok()?;
     match alphabet {
         "hex" => Some(entropy.hex(length)),
@@ -149,7 +130,7 @@ fn drawn(entropy: &mut Entropy, alphabet: &str, length: &str) -> Option<String> 
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use std::time::{Duration, SystemTime};
 
@@ -157,13 +138,13 @@ mod tests {
 
     use super::*;
     use crate::api::scope::Scope;
-    use crate::config::service_data::Knowledge;
+    use crate::config::service_data::ServiceData;
 
     #[test]
     fn placeholders_are_filled_in() {
-        let (knowledge, scope) = (Knowledge::load().unwrap(), Scope::new("123456789012", "us-west-1"));
+        let (service_data, scope) = (ServiceData::load().unwrap(), Scope::new("123456789012", "us-west-1"));
         let now = SystemTime::UNIX_EPOCH + Duration::from_secs(951_782_400);
-        let context = Context::new(&knowledge, &scope, "AWS::RDS::DBInstance", (1, &Value::Null, 0), now);
+        let context = Context::new(&service_data, &scope, "AWS::RDS::DBInstance", (1, &Value::Null, 0), now);
         let model = json!({"Name": "Nest", "Port": 5, "Endpoint": {"Address": "a.b"}, "Path": "p", "Items": [1, 2],
             "Arn": "arn:aws:x:::kind/own", "Zone": "us-west-1c", "Flag": true});
         let check = |template: &str, expected: Option<&str>| {

@@ -1,4 +1,4 @@
-//! Values that the data files describe.
+//! Generates values from the templates in service data.
 
 use serde_json::Value;
 
@@ -7,47 +7,46 @@ use crate::config::service_data::file::{ValueRule, When};
 use crate::config::service_data::template::Template;
 use crate::schema::InstancePath;
 
-/// What the data files say about a value.
-pub(super) enum Made {
-    /// Nothing.
+/// The result of applying a value rule.
+pub(super) enum RuleResult {
+    /// There is no rule.
     Unknown,
-    /// This is it.
     Value(Value),
-    /// It does not exist for this model.
+    /// No template applies to this model.
     Absent,
-    /// The schema refuses what they say.
-    Unfit,
+    /// The schema rejects the result.
+    Invalid,
 }
 
-/// The value of a path by what is known about its type, else about its service; only of templates that are `wanted`.
+/// Applies the type's or service's rule for a path, using only the templates that `wanted` accepts.
 pub(super) fn by_rule(
     generator: &Generator<'_>,
     path: &InstancePath,
     model: &Value,
     wanted: impl Fn(&str) -> bool,
-) -> Made {
-    match generator.context.knowledge.value_rule(&generator.resource.name, path) {
-        Some(rule) => of_rule(generator, rule, path, model, wanted),
-        None => Made::Unknown,
+) -> RuleResult {
+    match generator.context.service_data.value_rule(&generator.resource.name, path) {
+        Some(rule) => apply_rule(generator, rule, path, model, wanted),
+        None => RuleResult::Unknown,
     }
 }
 
-/// The value of a path by what its name means in every service.
+/// Applies the rule that all services share for a property name.
 pub(super) fn by_common_rule(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Option<Value> {
-    let rule = generator.context.knowledge.common_rule(path.short_name())?;
-    match of_rule(generator, rule, path, model, |_| true) {
-        Made::Value(value) => Some(value),
-        Made::Unknown | Made::Absent | Made::Unfit => None,
+    let rule = generator.context.service_data.common_rule(path.short_name())?;
+    match apply_rule(generator, rule, path, model, |_| true) {
+        RuleResult::Value(value) => Some(value),
+        RuleResult::Unknown | RuleResult::Absent | RuleResult::Invalid => None,
     }
 }
 
-fn of_rule(
+fn apply_rule(
     generator: &Generator<'_>,
     rule: &ValueRule,
     path: &InstancePath,
     model: &Value,
     wanted: impl Fn(&str) -> bool,
-) -> Made {
+) -> RuleResult {
     let templates: Vec<&Template> = match rule {
         ValueRule::One(template) => vec![template],
         ValueRule::Cases(cases) => {
@@ -58,16 +57,16 @@ fn of_rule(
     let mut entropy = generator.context.entropy.within(path.pointer());
     let mut templates = templates.into_iter().map(Template::text).filter(|text| wanted(text));
     let Some(text) = templates.find_map(|text| generator.context.fill(text, model, &mut entropy)) else {
-        return Made::Absent;
+        return RuleResult::Absent;
     };
-    match fitting(generator, path, text) {
-        Some(value) => Made::Value(value),
-        None => Made::Unfit,
+    match first_valid(generator, path, text) {
+        Some(value) => RuleResult::Value(value),
+        None => RuleResult::Invalid,
     }
 }
 
-/// The text, or the number, flag, list or object that it writes, whichever the schema accepts.
-fn fitting(generator: &Generator<'_>, path: &InstancePath, text: String) -> Option<Value> {
+/// Returns the string itself or its parsed JSON value, whichever the schema accepts.
+fn first_valid(generator: &Generator<'_>, path: &InstancePath, text: String) -> Option<Value> {
     let Some(node) = generator.resource.node(path) else { return Some(Value::String(text)) };
     let written = serde_json::from_str(&text).ok().filter(|value: &Value| !value.is_null());
     [Some(Value::String(text)), written].into_iter().flatten().find(|value| generator.validator.accepts(node, value))

@@ -1,50 +1,50 @@
-//! Desired states that a schema accepts, for tests that need one of every type.
+//! Generates valid desired states for tests.
 
 use serde_json::{Map, Value};
 
 use super::context::Context;
 use super::generate::Generator;
+use crate::codec::json;
 use crate::entropy::Entropy;
 use crate::schema::patterns::Patterns;
 use crate::schema::validate::Validator;
 use crate::schema::{InstancePath, ResourceType};
 
-/// How large a generated desired state is.
+/// The size of a generated desired state.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Size {
-    /// Only what is required.
+    /// Required properties only.
     #[default]
     Minimal,
-    /// Everything that the schema accepts down to four levels: every property that a caller may set and that is not
-    /// deprecated, one element in each list.
+    /// Every writable, non-deprecated property down to four levels, with one element in each list.
     Maximal,
 }
 
-/// The levels of a maximal state that get members which may be absent. Lists and objects are a level each.
-const FULL_TO: usize = 6;
-/// The most members that are added to one object.
-const MOST_MEMBERS: usize = 256;
+/// The depth to which a maximal state includes optional properties. Each list and object counts as a level.
+const MAX_OPTIONAL_DEPTH: usize = 6;
+/// The maximum number of properties in one object.
+const MAX_PROPERTIES: usize = 256;
 
-/// A desired state that the schema accepts, `None` when none is found.
+/// Returns a valid desired state, or `None` if none is found.
 pub(crate) fn sample(resource: &ResourceType, patterns: &Patterns, context: &Context<'_>, size: Size) -> Option<Value> {
     let validator = Validator::new(resource, patterns);
     let own_name = context.entropy.within("own name").lower(12);
-    let made = |full_to: usize| {
-        let generator = Generator { resource, validator, context, own_name: own_name.clone(), full_to };
+    let generated = |optional_depth: usize| {
+        let generator = Generator { resource, validator, context, own_name: own_name.clone(), optional_depth };
         let desired = generator.value(&resource.schema, context.kind, &context.entropy)?;
-        settled(resource, &validator, desired)
+        make_valid(resource, &validator, desired)
     };
-    // Where the schema asks at its root for a member that a nested object may leave out, the smallest state is a full one.
+    // A root constraint may require an optional nested property, so even a minimal state may need more levels.
     let levels: &[usize] = match size {
         Size::Minimal => &[0, 2, 3],
-        Size::Maximal => &[FULL_TO, 4, 2, 0],
+        Size::Maximal => &[MAX_OPTIONAL_DEPTH, 4, 2, 0],
     };
-    levels.iter().find_map(|full_to| made(*full_to))
+    levels.iter().find_map(|optional_depth| generated(*optional_depth))
 }
 
-/// The state without what only the service may set; of members that do not go together as many as are accepted.
-fn settled(resource: &ResourceType, validator: &Validator<'_>, mut desired: Value) -> Option<Value> {
+/// Removes nested read-only values and, if needed for validity, one conflicting property.
+fn make_valid(resource: &ResourceType, validator: &Validator<'_>, mut desired: Value) -> Option<Value> {
     let nested = |path: &&InstancePath| path.segments().len() > 1;
     resource.read_only.iter().filter(nested).for_each(|path| path.remove(&mut desired));
     if validator.model(&desired).is_ok() {
@@ -59,21 +59,21 @@ fn settled(resource: &ResourceType, validator: &Validator<'_>, mut desired: Valu
 }
 
 impl Generator<'_> {
-    /// An object with as many members as the node accepts together.
+    /// Generates an object with as many compatible properties as possible.
     pub(super) fn full_object(&self, node: &Value, entropy: &Entropy, depth: usize) -> Option<Value> {
         let properties = self.resource.keyword(node, "properties").and_then(Value::as_object);
         let Some(properties) = properties.filter(|properties| !properties.is_empty()) else {
             let free_form = || self.free_form(node, entropy, depth);
             return self
                 .smallest_object(node, entropy, depth)
-                .filter(|made| !crate::codec::json::is_empty(made))
+                .filter(|generated| !json::is_empty(generated))
                 .or_else(free_form);
         };
-        let wanted = properties.keys().filter(|name| !self.is_deprecated(node, name)).take(MOST_MEMBERS);
+        let wanted = properties.keys().filter(|name| !self.is_deprecated(node, name)).take(MAX_PROPERTIES);
         let mut more: Map<String, Value> = Map::new();
         for name in wanted {
-            if let Some(made) = self.members(node, &[name.as_str()], entropy, depth) {
-                more.extend(made);
+            if let Some(generated) = self.fields(node, &[name.as_str()], entropy, depth) {
+                more.extend(generated);
             }
         }
         let all = Value::Object(more.clone());
@@ -81,34 +81,34 @@ impl Generator<'_> {
             return Some(all);
         }
         let smallest = self.smallest_object(node, entropy, depth)?;
-        Some(self.grown(node, smallest, more))
+        Some(self.add_compatible(node, smallest, more))
     }
 
-    /// Adds members one by one, leaving out those that are refused beside the others.
-    fn grown(&self, node: &Value, smallest: Value, more: Map<String, Value>) -> Value {
-        let Value::Object(mut members) = smallest else { return smallest };
+    /// Adds properties one at a time, skipping those that make the object invalid.
+    fn add_compatible(&self, node: &Value, smallest: Value, more: Map<String, Value>) -> Value {
+        let Value::Object(mut fields) = smallest else { return smallest };
         for (name, value) in more {
-            let before = members.insert(name.clone(), value);
-            let whole = Value::Object(std::mem::take(&mut members));
+            let before = fields.insert(name.clone(), value);
+            let whole = Value::Object(std::mem::take(&mut fields));
             let is_accepted = self.validator.accepts(node, &whole);
             if let Value::Object(back) = whole {
-                members = back;
+                fields = back;
             }
             match before {
                 _ if is_accepted => {}
                 Some(before) => {
-                    members.insert(name, before);
+                    fields.insert(name, before);
                 }
                 None => {
-                    members.remove(&name);
+                    fields.remove(&name);
                 }
             }
         }
-        Value::Object(members)
+        Value::Object(fields)
     }
 
     fn is_deprecated(&self, node: &Value, name: &str) -> bool {
-        let mut listed = crate::codec::json::texts(self.resource.schema.get("deprecatedProperties"));
+        let mut listed = json::strings(self.resource.schema.get("deprecatedProperties"));
         std::ptr::eq(node, &self.resource.schema)
             && listed.any(|pointer| pointer.strip_prefix("/properties/") == Some(name))
     }

@@ -1,19 +1,19 @@
-//! Whole models: which values are made, from which source, and which are left out.
+//! Tests value generation on whole models.
 
-#![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+#![allow(clippy::unwrap_used, reason = "tests may panic")]
 
 use std::time::{Duration, SystemTime};
 
 use serde_json::{Value, json};
 
 use super::context::Context;
-use super::{complete, touch};
+use super::{complete, refresh};
 use crate::api::scope::Scope;
-use crate::config::service_data::Knowledge;
+use crate::config::service_data::ServiceData;
 use crate::schema::ResourceType;
 use crate::schema::patterns::Patterns;
 
-/// Completes a desired state of a type that is made of `schema`, at a fixed time.
+/// Completes a desired state for `schema` at a fixed time.
 fn completed(type_name: &str, schema: &Value, desired: &Value) -> (ResourceType, Value) {
     let resource = ResourceType::new(type_name.to_owned(), schema.clone());
     let mut model = desired.clone();
@@ -22,26 +22,26 @@ fn completed(type_name: &str, schema: &Value, desired: &Value) -> (ResourceType,
 }
 
 fn with_context(resource: &ResourceType, later: u64, act: impl FnOnce(&Patterns, &Context<'_>)) {
-    let (knowledge, scope) = (Knowledge::load().unwrap(), Scope::new("123456789012", "eu-west-1"));
+    let (service_data, scope) = (ServiceData::load().unwrap(), Scope::new("123456789012", "eu-west-1"));
     let now = SystemTime::UNIX_EPOCH + Duration::from_secs(1_767_225_600 + later);
-    let context = Context::new(&knowledge, &scope, &resource.name, (1, &Value::Null, 0), now);
+    let context = Context::new(&service_data, &scope, &resource.name, (1, &Value::Null, 0), now);
     act(&Patterns::default(), &context);
 }
 
 #[test]
-fn sources_are_asked_in_order() {
-    let check = |name: &str, node: Value, is_right: &dyn Fn(&Value) -> bool| {
+fn value_sources_apply_in_priority_order() {
+    let check = |name: &str, node: Value, is_valid: &dyn Fn(&Value) -> bool| {
         let schema = json!({
             "properties": {name: node, "Name": {"type": "string"}},
             "primaryIdentifier": ["/properties/Name"],
             "readOnlyProperties": [format!("/properties/{name}")],
         });
         let (_, model) = completed("AWS::Test::Thing", &schema, &json!({"Name": "n"}));
-        assert!(is_right(&model[name]), "{name} {node}: {model}");
+        assert!(is_valid(&model[name]), "{name} {node}: {model}");
     };
     let text = |expected: &'static str| move |value: &Value| value == expected;
     let like = |start: &'static str| move |value: &Value| value.as_str().is_some_and(|text| text.starts_with(start));
-    // What the data files say about a name goes before its pattern only where the pattern accepts it.
+    // A template is used only if the property's pattern accepts its result.
     check("VpcId", json!({"type": "string"}), &like("vpc-"));
     check("VpcId", json!({"type": "string", "pattern": "^net-[0-9]{4}$"}), &like("net-"));
     check("Kind", json!({"type": "string", "const": "fixed"}), &text("fixed"));
@@ -59,7 +59,7 @@ fn sources_are_asked_in_order() {
 }
 
 #[test]
-fn lists_are_left_out_and_objects_are_small() {
+fn lists_are_omitted_and_objects_are_minimal() {
     let deep = json!({"type": "object", "required": ["Next"], "properties": {"Next": {"$ref": "#/definitions/Deep"}}});
     let shallow = json!({"type": "object", "required": ["A"], "properties": {
         "A": {"type": "object", "required": ["B"], "properties": {"B": {"type": "string"}, "C": {"type": "string"}}},
@@ -93,18 +93,18 @@ fn elements_keep_their_values_when_they_move() {
         "primaryIdentifier": ["/properties/Name"],
         "readOnlyProperties": ["/properties/Rules/*/RuleId"],
     });
-    let made = |rules: Value| {
+    let generated = |rules: Value| {
         let desired = json!({"Name": "n", "Rules": rules});
         completed("AWS::Test::Thing", &schema, &desired).1["Rules"].clone()
     };
-    let first = made(json!([{"Port": 1}, {"Port": 2}]));
-    let moved = made(json!([{"Port": 2}, {"Port": 3}, {"Port": 1}]));
-    assert_eq!((&first[0], &first[1]), (&moved[2], &moved[0]));
-    assert_ne!(moved[1]["RuleId"], first[0]["RuleId"]);
+    let first = generated(json!([{"Port": 1}, {"Port": 2}]));
+    let refreshed = generated(json!([{"Port": 2}, {"Port": 3}, {"Port": 1}]));
+    assert_eq!((&first[0], &first[1]), (&refreshed[2], &refreshed[0]));
+    assert_ne!(refreshed[1]["RuleId"], first[0]["RuleId"]);
 }
 
 #[test]
-fn updates_move_what_changes_and_nothing_else() {
+fn updates_refresh_only_volatile_values() {
     let schema = json!({
         "properties": {
             "Name": {"type": "string"}, "Rules": {"type": "array", "items": {"type": "string"}},
@@ -124,7 +124,7 @@ fn updates_move_what_changes_and_nothing_else() {
     );
     let mut after = before.clone();
     after["Rules"] = json!(["a", "b"]);
-    with_context(&resource, 60, |patterns, context| touch(&resource, patterns, context, &mut after));
+    with_context(&resource, 60, |patterns, context| refresh(&resource, patterns, context, &mut after));
     for stays in ["Id", "Name", "EngineVersion", "CreatedAt"] {
         assert_eq!(after[stays], before[stays], "{stays}");
     }

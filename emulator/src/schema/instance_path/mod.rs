@@ -1,16 +1,16 @@
-//! Property paths matched against instance documents.
+//! Matches schema property paths against instance documents.
 //!
-//! Schemas in the field spell paths loosely: dots for slashes, a `properties` or `items` token in the middle, a missing
-//! `*` before the members of array elements, pointers into `oneOf` branches. Matching tokens against the document
-//! instead of the schema makes all of these mean what their author meant. [`walk`] does that.
+//! Published schemas contain irregular paths: dots for slashes, stray `properties` or `items` tokens, a missing `*`,
+//! pointers into `oneOf` branches. Matching against the document instead of the schema handles all of these.
 
 mod walk;
 
 use cfn::{PropertyPath, Segment};
 use serde_json::Value;
-use walk::{find_at, remove_at};
 
-/// A path of a schema, ready to be matched.
+use self::walk::{find_at, remove_at};
+
+/// A parsed property path.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct InstancePath {
     pointer: String,
@@ -18,7 +18,7 @@ pub(crate) struct InstancePath {
 }
 
 impl InstancePath {
-    /// Reads a pointer; `None` for one that leads into `/definitions`, which says nothing about an instance.
+    /// Parses a pointer. Returns `None` if it is empty or points into `/definitions`.
     pub(crate) fn parse(pointer: &str) -> Option<InstancePath> {
         let path = PropertyPath::parse(pointer);
         let segments: Vec<Segment> = path.segments().iter().flat_map(split_dots).collect();
@@ -30,75 +30,72 @@ impl InstancePath {
         Some(InstancePath { pointer: pointer.to_owned(), segments })
     }
 
-    /// The text in the schema, `/properties/Rules/*/Id`.
+    /// The original pointer, such as `/properties/Rules/*/Id`.
     pub(crate) fn pointer(&self) -> &str {
         &self.pointer
     }
 
-    /// The steps from the root of the instance.
     pub(crate) fn segments(&self) -> &[Segment] {
         &self.segments
     }
 
-    /// The last name on the path, which is what JSON identifiers call the property.
+    /// The last property name, as used in JSON identifiers.
     pub(crate) fn short_name(&self) -> &str {
         self.segments.iter().rev().find_map(Segment::name).unwrap_or_default()
     }
 
-    /// What is left of the path after the steps of another.
-    pub(crate) fn below(&self, way: &[Segment]) -> Option<InstancePath> {
-        let rest = self.segments.strip_prefix(way).filter(|rest| !rest.is_empty())?;
+    /// Returns the non-empty remainder of the path after a prefix.
+    pub(crate) fn below(&self, prefix: &[Segment]) -> Option<InstancePath> {
+        let rest = self.segments.strip_prefix(prefix).filter(|rest| !rest.is_empty())?;
         Some(InstancePath { pointer: self.pointer.clone(), segments: rest.to_vec() })
     }
 
-    /// Whether the path goes through every element of something.
-    pub(crate) fn has_each(&self) -> bool {
+    /// Whether the path contains `*`.
+    pub(crate) fn has_wildcard(&self) -> bool {
         self.segments.contains(&Segment::Each)
     }
 
-    /// The value of a path without `*`.
+    /// Returns the value at a path without `*`.
     pub(crate) fn get<'v>(&self, document: &'v Value) -> Option<&'v Value> {
         self.segments.iter().try_fold(document, |value, segment| value.get(segment.name()?))
     }
 
-    /// Sets the value of a path without `*`, making the objects on the way.
-    ///
-    /// Returns whether it could: something that is no object may stand in the way.
+    /// Sets the value at a path without `*`, creating parent objects. Returns false if a parent is not an object.
     pub(crate) fn set(&self, document: &mut Value, value: Value) -> bool {
-        let mut place = document;
+        let mut location = document;
         for segment in &self.segments {
-            let (Some(name), Value::Object(members)) = (segment.name(), place) else { return false };
-            place = members.entry(name).or_insert_with(|| Value::Object(serde_json::Map::new()));
+            let (Some(name), Value::Object(fields)) = (segment.name(), location) else { return false };
+            location = fields.entry(name).or_insert_with(|| Value::Object(serde_json::Map::new()));
         }
-        *place = value;
+        *location = value;
         true
     }
 
-    /// Every value that the path leads to, with its concrete pointer.
+    /// Returns every matching value with its concrete pointer.
     pub(crate) fn find<'v>(&self, document: &'v Value) -> Vec<(String, &'v Value)> {
         let mut found = Vec::new();
         find_at(document, &self.segments, &mut String::new(), &mut found);
         found
     }
 
-    /// Removes every value that the path leads to, and the members that became empty by that.
+    /// Removes every matching value and any properties that become empty as a result.
     pub(crate) fn remove(&self, document: &mut Value) {
         remove_at(document, &self.segments);
     }
 
-    /// Every object that has or could have the last member of the path, with its concrete pointer.
-    pub(crate) fn parent_places<'v>(&self, document: &'v Value) -> Vec<(String, &'v serde_json::Map<String, Value>)> {
-        let Some((Segment::Name(_), way)) = self.segments.split_last() else { return Vec::new() };
+    /// Returns every object that could contain the path's last property, with its concrete pointer.
+    pub(crate) fn parent_objects<'v>(&self, document: &'v Value) -> Vec<(String, &'v serde_json::Map<String, Value>)> {
+        let Some((Segment::Name(_), prefix)) = self.segments.split_last() else { return Vec::new() };
         let mut found = Vec::new();
-        find_at(document, way, &mut String::new(), &mut found);
+        find_at(document, prefix, &mut String::new(), &mut found);
         let mut parents = Vec::new();
         for (at, value) in found {
             match value {
-                Value::Object(members) => parents.push((at, members)),
-                // A missing `*`: the elements are meant.
+                Value::Object(fields) => parents.push((at, fields)),
+                // Assume a missing `*`.
                 Value::Array(items) => {
                     let objects = items.iter().enumerate().filter_map(|(index, item)| Some((index, item.as_object()?)));
-                    parents.extend(objects.map(|(index, members)| (format!("{at}/{index}"), members)));
+                    parents.extend(objects.map(|(index, fields)| (format!("{at}/{index}"), fields)));
                 }
                 Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
             }
@@ -106,20 +103,20 @@ impl InstancePath {
         parents
     }
 
-    /// Whether the path leads to `place`, array indexes standing for `*`.
-    pub(crate) fn matches(&self, place: &[String]) -> bool {
-        let mut places = place.iter();
+    /// Whether the path matches a concrete location. Array indexes match `*`.
+    pub(crate) fn matches(&self, location: &[String]) -> bool {
+        let mut locations = location.iter();
         for segment in &self.segments {
-            let Some(mut place) = places.next() else { return false };
-            if segment.name().is_some() && place.parse::<usize>().is_ok() {
-                let Some(next) = places.next() else { return false };
-                place = next;
+            let Some(mut location) = locations.next() else { return false };
+            if segment.name().is_some() && location.parse::<usize>().is_ok() {
+                let Some(next) = locations.next() else { return false };
+                location = next;
             }
-            if segment.name().is_some_and(|name| name != place) {
+            if segment.name().is_some_and(|name| name != location) {
                 return false;
             }
         }
-        places.next().is_none()
+        locations.next().is_none()
     }
 }
 
@@ -132,14 +129,14 @@ fn split_dots(segment: &Segment) -> Vec<Segment> {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use serde_json::json;
 
     use super::*;
 
     #[test]
-    fn loose_spellings_find_what_they_mean() {
+    fn irregular_paths_match_the_intended_values() {
         let document =
             json!({"Rules": [{"Id": "a", "To": {"Arn": "x"}}, {"Id": "b"}], "Map": {"k/1": {"V": 1}}, "One": {"A": 2}});
         for (pointer, expected) in [
@@ -159,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn parents_are_there_whether_they_have_the_member_or_not() {
+    fn parents_are_found_with_or_without_the_property() {
         let document = json!({"Rules": [{"Id": "a"}, {}, 1], "One": {}});
         for (pointer, expected) in [
             ("/properties/Rules/*/Id", vec!["/Rules/0", "/Rules/1"]),
@@ -169,13 +166,13 @@ mod tests {
             ("/properties/None/A", vec![]),
         ] {
             let path = InstancePath::parse(pointer).unwrap();
-            let found: Vec<String> = path.parent_places(&document).into_iter().map(|(at, _)| at).collect();
+            let found: Vec<String> = path.parent_objects(&document).into_iter().map(|(at, _)| at).collect();
             assert_eq!(found, expected, "{pointer}");
         }
     }
 
     #[test]
-    fn removing_takes_emptied_members_along() {
+    fn removal_prunes_emptied_parents() {
         for (pointer, document, expected) in [
             ("/properties/A/B", json!({"A": {"B": 1}}), json!({})),
             ("/properties/A/B", json!({"A": {"B": 1, "C": 2}}), json!({"A": {"C": 2}})),
@@ -194,8 +191,8 @@ mod tests {
     }
 
     #[test]
-    fn concrete_places_are_recognised() {
-        let place = |text: &str| text.split('/').map(str::to_owned).collect::<Vec<_>>();
+    fn concrete_locations_are_matched() {
+        let location = |text: &str| text.split('/').map(str::to_owned).collect::<Vec<_>>();
         for (pointer, at, expected) in [
             ("/properties/Rules/*/Id", "Rules/3/Id", true),
             ("/properties/Rules/Id", "Rules/3/Id", true),
@@ -204,7 +201,7 @@ mod tests {
             ("/properties/A", "A/B", false),
         ] {
             assert_eq!(
-                InstancePath::parse(pointer).map(|path| path.matches(&place(at))),
+                InstancePath::parse(pointer).map(|path| path.matches(&location(at))),
                 Some(expected),
                 "{pointer} {at}"
             );

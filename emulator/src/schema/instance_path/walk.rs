@@ -1,9 +1,11 @@
-//! Following a path through a document, with what schemas leave out or put in between.
+//! Traverses documents along possibly irregular property paths.
 
 use cfn::{Segment, escape_token};
 use serde_json::Value;
 
-/// Adds every value that the steps lead to, with its concrete pointer.
+use crate::codec::json;
+
+/// Collects every matching value with its concrete pointer.
 pub(super) fn find_at<'v>(
     value: &'v Value,
     segments: &[Segment],
@@ -25,23 +27,21 @@ pub(super) fn find_at<'v>(
         (Value::Array(items), Segment::Each) => {
             items.iter().enumerate().for_each(|(index, item)| descend(&index.to_string(), item, rest));
         }
-        // A missing `*`: the members meant are those of the elements.
+        // Assume a missing `*`.
         (Value::Array(items), Segment::Name(_)) => {
             items.iter().enumerate().for_each(|(index, item)| descend(&index.to_string(), item, segments));
         }
-        (Value::Object(members), Segment::Each) => members.iter().for_each(|(key, member)| descend(key, member, rest)),
-        (Value::Object(members), Segment::Name(name)) => match members.get(name) {
-            Some(member) => descend(name, member, rest),
-            None if is_keyword(name, members) => find_at(value, rest, at, found),
+        (Value::Object(fields), Segment::Each) => fields.iter().for_each(|(key, field)| descend(key, field, rest)),
+        (Value::Object(fields), Segment::Name(name)) => match fields.get(name) {
+            Some(field) => descend(name, field, rest),
+            None if is_keyword(name, fields) => find_at(value, rest, at, found),
             None => {}
         },
         (Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_), _) => {}
     }
 }
 
-/// Removes every value that the steps lead to, and the members that became empty by that.
-///
-/// Returns whether anything was removed.
+/// Removes every matching value and prunes emptied properties. Returns whether anything was removed.
 pub(super) fn remove_at(value: &mut Value, segments: &[Segment]) -> bool {
     let Some((segment, rest)) = segments.split_first() else { return false };
     match (value, segment) {
@@ -54,34 +54,34 @@ pub(super) fn remove_at(value: &mut Value, segments: &[Segment]) -> bool {
             remove_in_each(items, rest)
         }
         (Value::Array(items), Segment::Name(_)) => remove_in_each(items, segments),
-        (Value::Object(members), Segment::Each) => {
-            let before = members.len();
+        (Value::Object(fields), Segment::Each) => {
+            let before = fields.len();
             let mut any = false;
-            members.retain(|_, member| {
-                let removed = !rest.is_empty() && remove_at(member, rest);
+            fields.retain(|_, field| {
+                let removed = !rest.is_empty() && remove_at(field, rest);
                 any |= removed;
-                let is_emptied = removed && crate::codec::json::is_empty(member);
+                let is_emptied = removed && json::is_empty(field);
                 !rest.is_empty() && !is_emptied
             });
-            any || members.len() != before
+            any || fields.len() != before
         }
-        (Value::Object(members), Segment::Name(name)) => {
+        (Value::Object(fields), Segment::Name(name)) => {
             if rest.is_empty() {
-                return members.remove(name).is_some();
+                return fields.remove(name).is_some();
             }
-            let Some(member) = members.get_mut(name) else {
-                return is_keyword(name, members) && {
-                    let mut whole = Value::Object(std::mem::take(members));
+            let Some(field) = fields.get_mut(name) else {
+                return is_keyword(name, fields) && {
+                    let mut whole = Value::Object(std::mem::take(fields));
                     let removed = remove_at(&mut whole, rest);
                     if let Value::Object(back) = whole {
-                        *members = back;
+                        *fields = back;
                     }
                     removed
                 };
             };
-            let removed = remove_at(member, rest);
-            if removed && crate::codec::json::is_empty(member) {
-                members.remove(name);
+            let removed = remove_at(field, rest);
+            if removed && json::is_empty(field) {
+                fields.remove(name);
             }
             removed
         }
@@ -97,7 +97,7 @@ fn remove_in_each(items: &mut [Value], segments: &[Segment]) -> bool {
     any
 }
 
-/// Whether a token is a schema keyword that slipped into the path and that the instance has no member for.
-fn is_keyword(name: &str, members: &serde_json::Map<String, Value>) -> bool {
-    matches!(name, "properties" | "items" | "oneOf" | "anyOf" | "allOf") && !members.contains_key(name)
+/// Whether a segment is a stray schema keyword rather than a property of the object.
+fn is_keyword(name: &str, fields: &serde_json::Map<String, Value>) -> bool {
+    matches!(name, "properties" | "items" | "oneOf" | "anyOf" | "allOf") && !fields.contains_key(name)
 }

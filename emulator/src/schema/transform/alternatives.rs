@@ -1,4 +1,4 @@
-//! One expression of a schema: its alternatives, and what each of them is.
+//! Parses and evaluates the `$OR` alternatives of a property transform.
 
 use serde_json::Value;
 
@@ -6,59 +6,51 @@ use super::evaluate::{Outcome, evaluate};
 use super::expression::Expression;
 use super::parser::parse;
 
-/// One way in which the service may hold a value.
+/// One possible result of a transform.
 #[derive(Debug)]
 pub(super) struct Alternative {
     expression: Expression,
-    /// Whether it comes to a regular expression for what a read shows, not to the value.
+    /// Whether the result is a pattern for the stored value rather than the value itself.
     pub(super) is_pattern: bool,
 }
 
-/// What an expression may be evaluated on.
+/// A candidate input for an expression.
 pub(super) struct Context<'c> {
     pub(super) value: &'c Value,
-    /// Whether the schema gives it a member of this name.
-    pub(super) has_member: &'c dyn Fn(&str) -> bool,
+    /// Whether the input's schema defines a property.
+    pub(super) has_field: &'c dyn Fn(&str) -> bool,
 }
 
-/// What an alternative makes of a value.
+/// The result of evaluating an alternative.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) enum Made {
-    /// Nothing to say.
-    Nothing,
+pub(super) enum Candidate {
+    Undefined,
     Value(Value),
-    /// What is held is found by this regular expression as a whole.
+    /// A regular expression that the whole stored value matches.
     Pattern(String),
 }
 
 impl Alternative {
-    /// Reads the alternatives of an expression.
-    ///
-    /// # Errors
-    ///
-    /// What is wrong with the first that cannot be read.
+    /// Parses all alternatives, failing on the first invalid one.
     pub(super) fn all(text: &str) -> Result<Vec<Alternative>, String> {
         let one = |text: &str| {
             let expression = parse(text)?;
-            let mut written = Vec::new();
-            expression.written(&mut written);
-            let is_pattern = written.into_iter().any(is_of_pattern);
+            let mut literals = Vec::new();
+            expression.literals(&mut literals);
+            let is_pattern = literals.into_iter().any(has_regex_syntax);
             Ok(Alternative { expression, is_pattern })
         };
         text.split("$OR").map(one).collect()
     }
 
-    /// Evaluates on what is meant: some expressions name the full path of their property, others the property within its
-    /// parent. The one whose members the schema knows is it; the parent, then the root, when the schema does not tell.
+    /// Evaluates against the parent object or the root, since published transforms use both.
     ///
-    /// # Errors
-    ///
-    /// When an operation cannot do anything with the values.
-    pub(super) fn evaluate(&self, parent: &Context<'_>, root: &Context<'_>) -> Result<Made, String> {
-        let mut heads = Vec::new();
-        self.expression.heads(&mut heads);
-        let is_meant = |context: &Context<'_>| heads.iter().all(|name| (context.has_member)(name));
-        let contexts: &[&Context<'_>] = match (is_meant(parent), is_meant(root)) {
+    /// The input whose schema defines all referenced properties is used. If neither does, the parent is tried first.
+    pub(super) fn evaluate(&self, parent: &Context<'_>, root: &Context<'_>) -> Result<Candidate, String> {
+        let mut input_fields = Vec::new();
+        self.expression.input_fields(&mut input_fields);
+        let is_selected = |context: &Context<'_>| input_fields.iter().all(|name| (context.has_field)(name));
+        let contexts: &[&Context<'_>] = match (is_selected(parent), is_selected(root)) {
             (true, _) => &[parent],
             (false, true) => &[root],
             (false, false) => &[parent, root],
@@ -66,24 +58,24 @@ impl Alternative {
         let mut failure = None;
         for context in contexts {
             match evaluate(&self.expression, context.value) {
-                // A text of which a part was not there says nothing.
+                // Ignore a result that was built from missing parts.
                 Ok(Outcome { is_partial: true, .. } | Outcome { value: None | Some(Value::Null), .. }) => {}
                 Ok(Outcome { value: Some(value), .. }) => {
                     return Ok(match value {
-                        Value::String(pattern) if self.is_pattern => Made::Pattern(pattern),
-                        value => Made::Value(value),
+                        Value::String(pattern) if self.is_pattern => Candidate::Pattern(pattern),
+                        value => Candidate::Value(value),
                     });
                 }
                 Err(reason) => failure = Some(reason),
             }
         }
-        failure.map_or(Ok(Made::Nothing), Err)
+        failure.map_or(Ok(Candidate::Undefined), Err)
     }
 }
 
-/// Whether a text can only be part of a regular expression.
-fn is_of_pattern(text: &str) -> bool {
-    let has_count = text.split('{').skip(1).any(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()));
+/// Whether a literal contains regular expression syntax.
+fn has_regex_syntax(text: &str) -> bool {
+    let has_count = text.split('{').skip(1).any(|rest| rest.starts_with(|character: char| character.is_ascii_digit()));
     let has_class = text.split_once('[').is_some_and(|(_, rest)| rest.contains(']'));
     has_count || has_class || text.contains(".*") || text.contains(".+") || text.starts_with('^')
 }
@@ -95,27 +87,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn alternatives_make_values_or_patterns() {
+    fn alternatives_yield_values_or_patterns() {
         let root = json!({"Sse": {"Key": "k"}, "Name": "N", "Version": "8.0"});
-        let value = |text: &str| Ok(vec![Made::Value(json!(text))]);
+        let value = |text: &str| Ok(vec![Candidate::Value(json!(text))]);
         for (text, expected) in [
             ("$lowercase(Name)", value("n")),
             ("Sse.Key", value("k")),
             ("Key", value("k")),
             ("$join([\"x\", Key])", value("xk")),
-            // Not "x", which is what the other context would make of it.
+            // Evaluating against the parent would give "x".
             ("$join([\"x\", Sse.Key])", value("xk")),
-            ("Missing", Ok(vec![Made::Nothing])),
-            ("'x' & Missing", Ok(vec![Made::Nothing])),
-            ("null $OR Name", Ok(vec![Made::Nothing, Made::Value(json!("N"))])),
-            ("$join([Version, \".*\"])", Ok(vec![Made::Pattern("8.0.*".to_owned())])),
-            ("$number(Name)", Err("$number wants a text that is a number".to_owned())),
+            ("Missing", Ok(vec![Candidate::Undefined])),
+            ("'x' & Missing", Ok(vec![Candidate::Undefined])),
+            ("null $OR Name", Ok(vec![Candidate::Undefined, Candidate::Value(json!("N"))])),
+            ("$join([Version, \".*\"])", Ok(vec![Candidate::Pattern("8.0.*".to_owned())])),
+            ("$number(Name)", Err("$number expects a numeric string".to_owned())),
         ] {
-            let parent = Context { value: &root["Sse"], has_member: &|name| name == "Key" };
-            let whole = Context { value: &root, has_member: &|name| root.get(name).is_some() };
+            let parent = Context { value: &root["Sse"], has_field: &|name| name == "Key" };
+            let whole = Context { value: &root, has_field: &|name| root.get(name).is_some() };
             let all = Alternative::all(text).unwrap();
-            let made: Result<Vec<Made>, String> = all.iter().map(|one| one.evaluate(&parent, &whole)).collect();
-            assert_eq!(made, expected, "{text}");
+            let result: Result<Vec<Candidate>, String> = all.iter().map(|one| one.evaluate(&parent, &whole)).collect();
+            assert_eq!(result, expected, "{text}");
         }
     }
 }

@@ -1,15 +1,14 @@
-//! From a regular expression for what a read shows to a text that it finds: the ARN of a name, a version with one more
-//! part. What is made is checked against the expression; what cannot be made is left as it is.
+//! Expands an input to match a transform's pattern, for example a name to an ARN or `8.0` to `8.0.3`.
 
 use cfn::java_pattern;
 
 use crate::api::scope::Scope;
 use crate::entropy::Entropy;
 
-/// A text that the expression finds as a whole, made of the value that was given.
+/// Returns a string derived from `given` that fully matches the pattern, if one is found.
 pub(super) fn complete(pattern: &str, given: &str, scope: &Scope, entropy: &Entropy) -> Option<String> {
     let compiled = java_pattern::compile(&format!("^(?:{pattern})$"))?;
-    // A version that names its last part already is complete.
+    // A three-part version is already complete.
     let is_short = given.starts_with(|first: char| first.is_ascii_digit()) && given.matches('.').count() < 2;
     let longer = (is_short && pattern.ends_with(".*")).then(|| format!("{given}.{}", number(entropy)));
     let candidates = [longer, Some(given.to_owned())].into_iter().chain(candidates(pattern, given, scope, entropy));
@@ -27,7 +26,7 @@ fn candidates(pattern: &str, given: &str, scope: &Scope, entropy: &Entropy) -> V
     };
     let number = || number(entropy);
     let key = |id: &str| arn("kms", &scope.region, format!("key/{id}"));
-    // An alias stands for a key that has an id of its own.
+    // An alias resolves to a key with a different ID.
     let is_id = !given.contains(['/', ':']) && !given.is_empty();
     let has = |mark: &str| pattern.contains(mark);
     vec![
@@ -50,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_are_completed_and_checked() {
+    fn inputs_are_expanded_to_match_patterns() {
         let scope = Scope::new("123456789012", "eu-west-1");
         let entropy = Entropy::new(&["test"]);
         let key = "arn:aws:kms:eu-west-1:123456789012:key/abc";
@@ -82,8 +81,8 @@ mod tests {
             ),
             ("[[]CFN-[0-9A-Z]{8}[]] d", "d", "[CFN-"),
         ] {
-            let made = complete(pattern, given, &scope, &entropy).unwrap_or_default();
-            assert!(made.starts_with(start) && made != given && made.len() > start.len(), "{pattern}: {made}");
+            let result = complete(pattern, given, &scope, &entropy).unwrap_or_default();
+            assert!(result.starts_with(start) && result != given && result.len() > start.len(), "{pattern}: {result}");
         }
     }
 }

@@ -1,20 +1,19 @@
-//! Expressions as trees.
+//! The JSONata syntax tree.
 
 use super::regex::Regex;
 
-/// One expression.
 #[derive(Debug)]
 pub(super) enum Expression {
     Null,
     Boolean(bool),
     Number(f64),
-    Text(String),
+    String(String),
     Regex(Regex),
-    /// A member of what the expression is evaluated on.
+    /// A field of the context value.
     Name(String),
-    /// `$name`; empty for `$`, which is what the expression is evaluated on.
+    /// `$name`; empty for `$`, the context value.
     Variable(String),
-    /// `a.b.c`: every step on every value of the one before.
+    /// `a.b.c`: maps each step over the results of the previous one.
     Path(Vec<Expression>),
     /// `a[b]`: by position or by condition.
     Filter(Box<Expression>, Box<Expression>),
@@ -31,11 +30,10 @@ pub(super) enum Expression {
     Call(Box<Expression>, Vec<Expression>),
     /// `a ~> f`.
     Apply(Box<Expression>, Box<Expression>),
-    /// `| what | how |`: a copy in which every `what` has the members of `how`.
-    Change(Box<Expression>, Box<Expression>),
+    /// `| target | update |`: a copy with `update` merged into every `target`.
+    Transform(Box<Expression>, Box<Expression>),
 }
 
-/// A function that the expression defines.
 #[derive(Debug)]
 pub(super) struct Lambda {
     pub(super) parameters: Vec<String>,
@@ -62,50 +60,52 @@ pub(super) enum Operator {
 }
 
 impl Expression {
-    /// The names of members that are looked up in what the whole expression is evaluated on.
-    pub(super) fn heads<'e>(&'e self, names: &mut Vec<&'e str>) {
+    /// Collects the fields that the expression reads from its input.
+    pub(super) fn input_fields<'e>(&'e self, names: &mut Vec<&'e str>) {
         match self {
             Expression::Name(name) => names.push(name),
-            // What follows the first step, and conditions on it, are about its value.
-            Expression::Path(steps) => steps.first().into_iter().for_each(|step| step.heads(names)),
-            Expression::Filter(value, _) => value.heads(names),
-            Expression::Array(parts) | Expression::Block(parts) => parts.iter().for_each(|part| part.heads(names)),
-            Expression::Object(members) => members.iter().for_each(|(_, value)| value.heads(names)),
+            // Later steps and predicates are relative to the first step.
+            Expression::Path(steps) => steps.first().into_iter().for_each(|step| step.input_fields(names)),
+            Expression::Filter(value, _) => value.input_fields(names),
+            Expression::Array(parts) | Expression::Block(parts) => {
+                parts.iter().for_each(|part| part.input_fields(names))
+            }
+            Expression::Object(fields) => fields.iter().for_each(|(_, value)| value.input_fields(names)),
             Expression::Range(left, right) | Expression::Binary(_, left, right) | Expression::Apply(left, right) => {
-                left.heads(names);
-                right.heads(names);
+                left.input_fields(names);
+                right.input_fields(names);
             }
-            Expression::Negative(inner) | Expression::Bind(_, inner) => inner.heads(names),
+            Expression::Negative(inner) | Expression::Bind(_, inner) => inner.input_fields(names),
             Expression::Condition(condition, then, otherwise) => {
-                condition.heads(names);
-                then.heads(names);
-                otherwise.iter().for_each(|otherwise| otherwise.heads(names));
+                condition.input_fields(names);
+                then.input_fields(names);
+                otherwise.iter().for_each(|otherwise| otherwise.input_fields(names));
             }
-            Expression::Lambda(lambda) => lambda.body.heads(names),
-            Expression::Call(_, arguments) => arguments.iter().for_each(|argument| argument.heads(names)),
+            Expression::Lambda(lambda) => lambda.body.input_fields(names),
+            Expression::Call(_, arguments) => arguments.iter().for_each(|argument| argument.input_fields(names)),
             Expression::Null
             | Expression::Boolean(_)
             | Expression::Number(_)
-            | Expression::Text(_)
+            | Expression::String(_)
             | Expression::Regex(_)
             | Expression::Variable(_)
-            | Expression::Change(..) => {}
+            | Expression::Transform(..) => {}
         }
     }
 
-    /// Literal texts that end up in the result.
-    pub(super) fn written<'e>(&'e self, texts: &mut Vec<&'e str>) {
+    /// Collects the string literals that can appear in the result.
+    pub(super) fn literals<'e>(&'e self, strings: &mut Vec<&'e str>) {
         match self {
-            Expression::Text(text) => texts.push(text),
-            Expression::Array(parts) => parts.iter().for_each(|part| part.written(texts)),
-            Expression::Block(parts) => parts.last().into_iter().for_each(|part| part.written(texts)),
+            Expression::String(text) => strings.push(text),
+            Expression::Array(parts) => parts.iter().for_each(|part| part.literals(strings)),
+            Expression::Block(parts) => parts.last().into_iter().for_each(|part| part.literals(strings)),
             Expression::Binary(Operator::Join, left, right) => {
-                left.written(texts);
-                right.written(texts);
+                left.literals(strings);
+                right.literals(strings);
             }
             Expression::Condition(_, then, otherwise) => {
-                then.written(texts);
-                otherwise.iter().for_each(|otherwise| otherwise.written(texts));
+                then.literals(strings);
+                otherwise.iter().for_each(|otherwise| otherwise.literals(strings));
             }
             Expression::Call(function, arguments) => {
                 let Expression::Variable(name) = &**function else { return };
@@ -115,7 +115,7 @@ impl Expression {
                     "lowercase" | "uppercase" => &[0],
                     _ => &[],
                 };
-                positions.iter().filter_map(|at| arguments.get(*at)).for_each(|argument| argument.written(texts));
+                positions.iter().filter_map(|at| arguments.get(*at)).for_each(|argument| argument.literals(strings));
             }
             _ => {}
         }

@@ -1,30 +1,25 @@
-//! Words of an expression.
+//! The JSONata lexer.
 
-/// One word.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) enum Token {
     Number(f64),
-    Text(String),
+    String(String),
     /// The text between the slashes.
     Regex(String),
     Name(String),
     /// `$name`; empty for `$` alone.
     Variable(String),
     /// An operator or bracket.
-    Sign(&'static str),
+    Symbol(&'static str),
 }
 
-/// Longer ones come before what they begin with.
-const SIGNS: [&str; 31] = [
+/// Longer symbols precede their prefixes.
+const SYMBOLS: [&str; 31] = [
     ":=", "!=", "<=", ">=", "~>", "..", "(", ")", "[", "]", "{", "}", ",", ";", ":", "?", "=", "<", ">", "+", "-", "*",
     "/", "%", "&", "|", ".", "$", "!", "^", "@",
 ];
 
-/// The words of a text.
-///
-/// # Errors
-///
-/// What cannot be read, and where.
+/// Tokenizes an expression. Errors include the byte offset.
 pub(super) fn tokens(text: &str) -> Result<Vec<Token>, String> {
     let mut lexer = Lexer { rest: text, whole: text.len() };
     let mut tokens: Vec<Token> = Vec::new();
@@ -48,7 +43,7 @@ impl Lexer<'_> {
             '/' if begins_operand(before) => self.regex()?,
             '`' => {
                 let (_, after) = self.rest.split_at(1);
-                let (name, rest) = after.split_once('`').ok_or_else(|| self.fault("a name is not closed"))?;
+                let (name, rest) = after.split_once('`').ok_or_else(|| self.error("unterminated name"))?;
                 self.rest = rest;
                 Token::Name(name.to_owned())
             }
@@ -59,17 +54,17 @@ impl Lexer<'_> {
             '0'..='9' => self.number()?,
             _ if is_word(first) => Token::Name(self.word().to_owned()),
             _ => {
-                let sign = SIGNS.iter().find(|sign| self.rest.starts_with(**sign));
-                let sign = sign.ok_or_else(|| self.fault("there is no such sign"))?;
-                self.take(sign);
-                Token::Sign(sign)
+                let symbol = SYMBOLS.iter().find(|symbol| self.rest.starts_with(**symbol));
+                let symbol = symbol.ok_or_else(|| self.error("unexpected character"))?;
+                self.take(symbol);
+                Token::Symbol(symbol)
             }
         };
         Ok(Some(token))
     }
 
-    fn fault(&self, what: &str) -> String {
-        format!("{what}, at byte {}", self.whole - self.rest.len())
+    fn error(&self, message: &str) -> String {
+        format!("{message}, at byte {}", self.whole - self.rest.len())
     }
 
     fn take(&mut self, start: &str) {
@@ -77,7 +72,7 @@ impl Lexer<'_> {
     }
 
     fn word(&mut self) -> &str {
-        let end = self.rest.find(|letter| !is_word(letter)).unwrap_or(self.rest.len());
+        let end = self.rest.find(|character| !is_word(character)).unwrap_or(self.rest.len());
         let (word, rest) = self.rest.split_at(end);
         self.rest = rest;
         word
@@ -92,23 +87,23 @@ impl Lexer<'_> {
             end += 1 + digits(end + 1);
         }
         let (number, rest) = self.rest.split_at(end);
-        let value = number.parse().map_err(|_| self.fault("this is no number"))?;
+        let value = number.parse().map_err(|_| self.error("invalid number"))?;
         self.rest = rest;
         Ok(Token::Number(value))
     }
 
     fn text(&mut self, quote: char) -> Result<Token, String> {
         let mut text = String::new();
-        let mut letters = self.rest.char_indices().skip(1);
-        while let Some((at, letter)) = letters.next() {
-            match letter {
-                _ if letter == quote => {
+        let mut characters = self.rest.char_indices().skip(1);
+        while let Some((at, character)) = characters.next() {
+            match character {
+                _ if character == quote => {
                     let (_, rest) = self.rest.split_at(at + 1);
                     self.rest = rest;
-                    return Ok(Token::Text(text));
+                    return Ok(Token::String(text));
                 }
                 '\\' => {
-                    let (_, escaped) = letters.next().ok_or_else(|| self.fault("a text is not closed"))?;
+                    let (_, escaped) = characters.next().ok_or_else(|| self.error("unterminated string"))?;
                     text.push(match escaped {
                         '"' | '\\' | '/' | '\'' => escaped,
                         'b' => '\u{8}',
@@ -117,24 +112,24 @@ impl Lexer<'_> {
                         'r' => '\r',
                         't' => '\t',
                         'u' => {
-                            let digits: String = letters.by_ref().take(4).map(|(_, letter)| letter).collect();
+                            let digits: String = characters.by_ref().take(4).map(|(_, character)| character).collect();
                             let code = u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32);
-                            code.ok_or_else(|| self.fault("\\u wants the four digits of a character"))?
+                            code.ok_or_else(|| self.error("\\u expects four hexadecimal digits"))?
                         }
-                        _ => return Err(self.fault(&format!("there is no escape \\{escaped}"))),
+                        _ => return Err(self.error(&format!("unknown escape \\{escaped}"))),
                     });
                 }
-                _ => text.push(letter),
+                _ => text.push(character),
             }
         }
-        Err(self.fault("a text is not closed"))
+        Err(self.error("unterminated string"))
     }
 
-    /// Up to the first slash that is neither escaped nor within brackets.
+    /// Reads up to the first slash that is neither escaped nor inside brackets.
     fn regex(&mut self) -> Result<Token, String> {
         let (mut depth, mut is_escaped) = (0_i32, false);
-        for (at, letter) in self.rest.char_indices().skip(1) {
-            match letter {
+        for (at, character) in self.rest.char_indices().skip(1) {
+            match character {
                 _ if is_escaped => is_escaped = false,
                 '\\' => is_escaped = true,
                 '(' | '[' | '{' => depth += 1,
@@ -148,21 +143,21 @@ impl Lexer<'_> {
                 _ => {}
             }
         }
-        Err(self.fault("a regular expression is not closed"))
+        Err(self.error("unterminated regular expression"))
     }
 }
 
-fn is_word(letter: char) -> bool {
-    letter.is_alphanumeric() || letter == '_'
+fn is_word(character: char) -> bool {
+    character.is_alphanumeric() || character == '_'
 }
 
-/// Whether what follows a word is an operand, so that a slash begins a regular expression.
+/// Whether an operand is expected next, in which case a slash starts a regular expression.
 fn begins_operand(before: Option<&Token>) -> bool {
     match before {
         None => true,
-        Some(Token::Sign(sign)) => !matches!(*sign, ")" | "]" | "}"),
+        Some(Token::Symbol(symbol)) => !matches!(*symbol, ")" | "]" | "}"),
         Some(Token::Name(name)) => matches!(name.as_str(), "and" | "or" | "in"),
-        Some(Token::Number(_) | Token::Text(_) | Token::Regex(_) | Token::Variable(_)) => false,
+        Some(Token::Number(_) | Token::String(_) | Token::Regex(_) | Token::Variable(_)) => false,
     }
 }
 
@@ -171,15 +166,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_fall_into_words() {
+    fn expressions_are_tokenized() {
         let name = |text: &str| Token::Name(text.to_owned());
         for (text, expected) in [
-            ("a.b", vec![name("a"), Token::Sign("."), name("b")]),
-            ("a / 2", vec![name("a"), Token::Sign("/"), Token::Number(2.0)]),
-            ("(/[/]\\//", vec![Token::Sign("("), Token::Regex("[/]\\/".to_owned())]),
+            ("a.b", vec![name("a"), Token::Symbol("."), name("b")]),
+            ("a / 2", vec![name("a"), Token::Symbol("/"), Token::Number(2.0)]),
+            ("(/[/]\\//", vec![Token::Symbol("("), Token::Regex("[/]\\/".to_owned())]),
             (
                 "[0..3]",
-                vec![Token::Sign("["), Token::Number(0.0), Token::Sign(".."), Token::Number(3.0), Token::Sign("]")],
+                vec![
+                    Token::Symbol("["),
+                    Token::Number(0.0),
+                    Token::Symbol(".."),
+                    Token::Number(3.0),
+                    Token::Symbol("]"),
+                ],
             ),
             ("1.5", vec![Token::Number(1.5)]),
             (
@@ -187,11 +188,11 @@ mod tests {
                 vec![
                     Token::Variable(String::new()),
                     Token::Variable("x".to_owned()),
-                    Token::Sign(":="),
+                    Token::Symbol(":="),
                     Token::Number(1.0),
                 ],
             ),
-            (r#"'it\'s' "\u0041\n""#, vec![Token::Text("it's".to_owned()), Token::Text("A\n".to_owned())]),
+            (r#"'it\'s' "\u0041\n""#, vec![Token::String("it's".to_owned()), Token::String("A\n".to_owned())]),
             ("`a b`", vec![name("a b")]),
         ] {
             assert_eq!(tokens(text), Ok(expected), "{text}");
@@ -199,13 +200,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_word_is_named_with_its_place() {
+    fn lexer_errors_include_their_offset() {
         for (text, expected) in [
-            ("a 'b", "a text is not closed, at byte 2"),
-            ("#", "there is no such sign, at byte 0"),
-            ("'\\x'", "there is no escape \\x, at byte 0"),
-            ("(/a", "a regular expression is not closed, at byte 1"),
-            ("'\\uD800'", "\\u wants the four digits of a character, at byte 0"),
+            ("a 'b", "unterminated string, at byte 2"),
+            ("#", "unexpected character, at byte 0"),
+            ("'\\x'", "unknown escape \\x, at byte 0"),
+            ("(/a", "unterminated regular expression, at byte 1"),
+            ("'\\uD800'", "\\u expects four hexadecimal digits, at byte 0"),
         ] {
             assert_eq!(tokens(text), Err(expected.to_owned()), "{text}");
         }

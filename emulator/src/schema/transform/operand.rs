@@ -1,4 +1,4 @@
-//! What expressions come to while they are evaluated.
+//! Run-time values of JSONata expressions.
 
 use std::rc::Rc;
 
@@ -6,48 +6,45 @@ use serde_json::Value;
 
 use super::expression::{Expression, Lambda};
 
-/// A value, or why there is none.
-pub(super) type Evaluated<'e> = Result<Held<'e>, String>;
+pub(super) type Evaluated<'e> = Result<Operand<'e>, String>;
 
-/// A value of an expression.
 #[derive(Clone)]
-pub(super) enum Held<'e> {
-    Nothing,
+pub(super) enum Operand<'e> {
+    Undefined,
     Data(Rc<Value>),
     Function(Rc<Function<'e>>),
 }
 
-/// Something that can be applied.
 pub(super) enum Function<'e> {
     BuiltIn(&'e str),
-    /// With the frame and the input that it was made in.
-    Lambda(&'e Lambda, usize, Held<'e>),
-    Change(&'e Expression, &'e Expression, usize),
+    /// A closure with its captured frame and input.
+    Lambda(&'e Lambda, usize, Operand<'e>),
+    Transform(&'e Expression, &'e Expression, usize),
 }
 
-impl From<Value> for Held<'_> {
+impl From<Value> for Operand<'_> {
     fn from(value: Value) -> Self {
-        Held::Data(Rc::new(value))
+        Operand::Data(Rc::new(value))
     }
 }
 
-impl<'e> Held<'e> {
+impl<'e> Operand<'e> {
     pub(super) fn data(&self) -> Option<&Value> {
         match self {
-            Held::Data(value) => Some(value),
-            Held::Nothing | Held::Function(_) => None,
+            Operand::Data(value) => Some(value),
+            Operand::Undefined | Operand::Function(_) => None,
         }
     }
 
-    /// The elements of an array; anything else is its own only element.
-    pub(super) fn items(&self) -> Vec<Held<'e>> {
+    /// Returns an array's elements, treating any other value as a singleton.
+    pub(super) fn items(&self) -> Vec<Operand<'e>> {
         match self {
-            Held::Nothing => Vec::new(),
-            Held::Data(value) => match &**value {
-                Value::Array(items) => items.iter().cloned().map(Held::from).collect(),
+            Operand::Undefined => Vec::new(),
+            Operand::Data(value) => match &**value {
+                Value::Array(items) => items.iter().cloned().map(Operand::from).collect(),
                 _ => vec![self.clone()],
             },
-            Held::Function(_) => vec![self.clone()],
+            Operand::Function(_) => vec![self.clone()],
         }
     }
 
@@ -55,52 +52,52 @@ impl<'e> Held<'e> {
         self.data().is_some_and(Value::is_array)
     }
 
-    /// Whether the value counts as true.
+    /// JSONata truthiness.
     pub(super) fn is_true(&self) -> bool {
         fn is_true(value: &Value) -> bool {
             match value {
                 Value::Null => false,
-                Value::Bool(flag) => *flag,
+                Value::Bool(boolean) => *boolean,
                 Value::Number(number) => number.as_f64() != Some(0.0),
                 Value::String(text) => !text.is_empty(),
                 Value::Array(items) => items.iter().any(is_true),
-                Value::Object(members) => !members.is_empty(),
+                Value::Object(fields) => !fields.is_empty(),
             }
         }
         self.data().is_some_and(is_true)
     }
 }
 
-/// The elements of arrays in place of the arrays.
-pub(super) fn flat<'e>(values: Vec<Held<'e>>) -> Vec<Held<'e>> {
+/// Flattens one level of arrays.
+pub(super) fn flat<'e>(values: Vec<Operand<'e>>) -> Vec<Operand<'e>> {
     values.into_iter().flat_map(|value| value.items()).collect()
 }
 
-/// A number, `None` for nothing.
-pub(super) fn number(value: &Held<'_>) -> Result<Option<f64>, String> {
+/// Returns a number, or `None` if the value is undefined.
+pub(super) fn number(value: &Operand<'_>) -> Result<Option<f64>, String> {
     match value {
-        Held::Nothing => Ok(None),
-        Held::Data(value) => value.as_f64().map(Some).ok_or_else(|| "a number was expected".to_owned()),
-        Held::Function(_) => Err("a number was expected".to_owned()),
+        Operand::Undefined => Ok(None),
+        Operand::Data(value) => value.as_f64().map(Some).ok_or_else(|| "a number was expected".to_owned()),
+        Operand::Function(_) => Err("a number was expected".to_owned()),
     }
 }
 
-/// A number as a value; whole ones have no fraction.
-pub(super) fn of_number<'e>(number: f64) -> Evaluated<'e> {
-    // Every whole number below 2^53 is exact as a float.
+/// Converts a number to a value, as an integer if possible.
+pub(super) fn from_number<'e>(number: f64) -> Evaluated<'e> {
+    // Integers below 2^53 are exact as floats.
     if number.fract() == 0.0 && number.abs() < 9e15 {
         return Ok(Value::from(number as i64).into());
     }
-    let number = serde_json::Number::from_f64(number).ok_or("the result is no number")?;
+    let number = serde_json::Number::from_f64(number).ok_or("the result is not a finite number")?;
     Ok(Value::Number(number).into())
 }
 
-/// Values and characters of a value.
+/// Counts the nodes and characters in a value.
 pub(super) fn weight(value: &Value) -> usize {
     match value {
         Value::Null | Value::Bool(_) | Value::Number(_) => 1,
         Value::String(text) => 1 + text.len(),
         Value::Array(items) => items.iter().map(weight).sum::<usize>() + 1,
-        Value::Object(members) => members.iter().map(|(name, value)| name.len() + weight(value)).sum::<usize>() + 1,
+        Value::Object(fields) => fields.iter().map(|(name, value)| name.len() + weight(value)).sum::<usize>() + 1,
     }
 }

@@ -1,23 +1,18 @@
-//! Reading expressions: operators by how strongly they bind, as JSONata has it.
+//! A precedence-climbing parser for JSONata.
 
 use super::expression::{Expression, Lambda, Operator};
 use super::lexer::{Token, tokens};
 use super::regex::Regex;
 
-/// Deeper expressions are refused, so that nothing that is read can exhaust the stack.
-const DEEPEST: usize = 64;
+/// Prevents stack overflow on deeply nested input.
+const MAX_DEPTH: usize = 64;
 
-/// Reads a text.
-///
-/// # Errors
-///
-/// What is wrong with it.
 pub(super) fn parse(text: &str) -> Result<Expression, String> {
     let mut parser = Parser { tokens: tokens(text)?, at: 0, depth: 0 };
     let expression = parser.expression(0)?;
     match parser.peek() {
         None => Ok(expression),
-        Some(token) => Err(format!("{} was not expected", shown(token))),
+        Some(token) => Err(format!("{} was not expected", describe(token))),
     }
 }
 
@@ -33,44 +28,44 @@ impl Parser {
     }
 
     fn take(&mut self) -> Result<Token, String> {
-        let token = self.tokens.get(self.at).cloned().ok_or("the expression ends too early")?;
+        let token = self.tokens.get(self.at).cloned().ok_or("unexpected end of expression")?;
         self.at += 1;
         Ok(token)
     }
 
-    /// Takes a sign if it is next.
-    fn is_next(&mut self, sign: &str) -> bool {
-        let is_next = matches!(self.peek(), Some(Token::Sign(next)) if *next == sign);
-        self.at += usize::from(is_next);
-        is_next
+    /// Consumes the symbol if it is next.
+    fn eat(&mut self, symbol: &str) -> bool {
+        let eat = matches!(self.peek(), Some(Token::Symbol(next)) if *next == symbol);
+        self.at += usize::from(eat);
+        eat
     }
 
-    fn want(&mut self, sign: &str) -> Result<(), String> {
-        if self.is_next(sign) {
+    fn require(&mut self, symbol: &str) -> Result<(), String> {
+        if self.eat(symbol) {
             return Ok(());
         }
         Err(match self.peek() {
-            Some(token) => format!("{sign} was expected, not {}", shown(token)),
-            None => format!("{sign} was expected, not the end"),
+            Some(token) => format!("{symbol} was expected, not {}", describe(token)),
+            None => format!("{symbol} was expected, not the end"),
         })
     }
 
-    /// An expression whose operators all bind more strongly than `floor`.
+    /// Parses an expression whose operators have a precedence above `floor`.
     fn expression(&mut self, floor: u8) -> Result<Expression, String> {
         self.depth += 1;
-        if self.depth > DEEPEST {
-            return Err(format!("the expression is nested more than {DEEPEST} deep"));
+        if self.depth > MAX_DEPTH {
+            return Err(format!("the expression is nested more than {MAX_DEPTH} deep"));
         }
         let mut left = self.operand()?;
-        // Chains of operators make trees as deep as they are long.
+        // A chain of operators also deepens the tree.
         let mut length = 0;
-        while let Some(strength) = self.peek().map(strength).filter(|strength| *strength > floor) {
+        while let Some(precedence) = self.peek().map(precedence).filter(|precedence| *precedence > floor) {
             length += 1;
-            if length > DEEPEST {
-                return Err(format!("more than {DEEPEST} operators follow each other"));
+            if length > MAX_DEPTH {
+                return Err(format!("more than {MAX_DEPTH} operators follow each other"));
             }
             let token = self.take()?;
-            left = self.operation(left, &token, strength)?;
+            left = self.operation(left, &token, precedence)?;
         }
         self.depth -= 1;
         Ok(left)
@@ -79,40 +74,40 @@ impl Parser {
     fn operand(&mut self) -> Result<Expression, String> {
         Ok(match self.take()? {
             Token::Number(number) => Expression::Number(number),
-            Token::Text(text) => Expression::Text(text),
+            Token::String(text) => Expression::String(text),
             Token::Regex(pattern) => Expression::Regex(Regex::parse(&pattern)?),
             Token::Variable(name) => Expression::Variable(name),
             Token::Name(name) => match name.as_str() {
                 "null" => Expression::Null,
                 "true" | "false" => Expression::Boolean(name == "true"),
-                "function" if self.is_next("(") => self.lambda()?,
+                "function" if self.eat("(") => self.lambda()?,
                 _ => Expression::Name(name),
             },
-            Token::Sign("-") => Expression::Negative(Box::new(self.expression(70)?)),
-            Token::Sign("(") => Expression::Block(self.list(";", ")")?),
-            Token::Sign("[") => Expression::Array(self.array()?),
-            Token::Sign("{") => Expression::Object(self.object()?),
-            Token::Sign("|") => {
-                let what = self.expression(0)?;
-                self.want("|")?;
-                let how = self.expression(0)?;
-                self.want("|")?;
-                Expression::Change(Box::new(what), Box::new(how))
+            Token::Symbol("-") => Expression::Negative(Box::new(self.expression(70)?)),
+            Token::Symbol("(") => Expression::Block(self.list(";", ")")?),
+            Token::Symbol("[") => Expression::Array(self.list(",", "]")?),
+            Token::Symbol("{") => Expression::Object(self.object()?),
+            Token::Symbol("|") => {
+                let target = self.expression(0)?;
+                self.require("|")?;
+                let update = self.expression(0)?;
+                self.require("|")?;
+                Expression::Transform(Box::new(target), Box::new(update))
             }
-            token => return Err(format!("{} was not expected", shown(&token))),
+            token => return Err(format!("{} was not expected", describe(&token))),
         })
     }
 
-    fn operation(&mut self, left: Expression, token: &Token, strength: u8) -> Result<Expression, String> {
-        let sign = match token {
-            Token::Sign(sign) => *sign,
+    fn operation(&mut self, left: Expression, token: &Token, precedence: u8) -> Result<Expression, String> {
+        let symbol = match token {
+            Token::Symbol(symbol) => *symbol,
             Token::Name(name) => name.as_str(),
             _ => "",
         };
         let left = Box::new(left);
-        let operator = match sign {
+        let operator = match symbol {
             "." => {
-                let right = self.expression(strength)?;
+                let right = self.expression(precedence)?;
                 let mut steps = match *left {
                     Expression::Path(steps) => steps,
                     single => vec![single],
@@ -122,10 +117,10 @@ impl Parser {
             }
             "[" => {
                 let condition = self.expression(0)?;
-                self.want("]")?;
+                self.require("]")?;
                 let condition = Box::new(condition);
                 return Ok(match *left {
-                    // A condition is one on the last step of a path.
+                    // A predicate applies to the last step of a path.
                     Expression::Path(mut steps) if !steps.is_empty() => {
                         let last = steps.pop().unwrap_or(Expression::Null);
                         steps.push(Expression::Filter(Box::new(last), condition));
@@ -137,17 +132,17 @@ impl Parser {
             "(" => return Ok(Expression::Call(left, self.list(",", ")")?)),
             "?" => {
                 let then = Box::new(self.expression(0)?);
-                let otherwise = if self.is_next(":") { Some(Box::new(self.expression(0)?)) } else { None };
+                let otherwise = if self.eat(":") { Some(Box::new(self.expression(0)?)) } else { None };
                 return Ok(Expression::Condition(left, then, otherwise));
             }
             ":=" => {
                 let Expression::Variable(name) = *left else {
-                    return Err("only a variable can be given a value".to_owned());
+                    return Err("only a variable can be assigned".to_owned());
                 };
-                return Ok(Expression::Bind(name, Box::new(self.expression(strength - 1)?)));
+                return Ok(Expression::Bind(name, Box::new(self.expression(precedence - 1)?)));
             }
-            "~>" => return Ok(Expression::Apply(left, Box::new(self.expression(strength)?))),
-            ".." => return Ok(Expression::Range(left, Box::new(self.expression(strength)?))),
+            "~>" => return Ok(Expression::Apply(left, Box::new(self.expression(precedence)?))),
+            ".." => return Ok(Expression::Range(left, Box::new(self.expression(precedence)?))),
             "+" => Operator::Add,
             "-" => Operator::Subtract,
             "*" => Operator::Multiply,
@@ -163,87 +158,83 @@ impl Parser {
             "in" => Operator::In,
             "and" => Operator::And,
             "or" => Operator::Or,
-            _ => return Err(format!("{} was not expected", shown(token))),
+            _ => return Err(format!("{} was not expected", describe(token))),
         };
-        Ok(Expression::Binary(operator, left, Box::new(self.expression(strength)?)))
+        Ok(Expression::Binary(operator, left, Box::new(self.expression(precedence)?)))
     }
 
-    /// Expressions up to the closing sign; one separator may stand at the end.
+    /// Parses expressions up to `end`, allowing a trailing separator.
     fn list(&mut self, separator: &str, end: &str) -> Result<Vec<Expression>, String> {
         let mut parts = Vec::new();
-        while !self.is_next(end) {
+        while !self.eat(end) {
             parts.push(self.expression(0)?);
-            if !self.is_next(separator) {
-                self.want(end)?;
+            if !self.eat(separator) {
+                self.require(end)?;
                 break;
             }
         }
         Ok(parts)
     }
 
-    fn array(&mut self) -> Result<Vec<Expression>, String> {
-        self.list(",", "]")
-    }
-
     fn object(&mut self) -> Result<Vec<(Expression, Expression)>, String> {
-        let mut members = Vec::new();
-        while !self.is_next("}") {
+        let mut fields = Vec::new();
+        while !self.eat("}") {
             let name = self.expression(0)?;
-            self.want(":")?;
-            members.push((name, self.expression(0)?));
-            if !self.is_next(",") {
-                self.want("}")?;
+            self.require(":")?;
+            fields.push((name, self.expression(0)?));
+            if !self.eat(",") {
+                self.require("}")?;
                 break;
             }
         }
-        Ok(members)
+        Ok(fields)
     }
 
-    /// What follows `function(`.
+    /// Parses the rest of a lambda after `function(`.
     fn lambda(&mut self) -> Result<Expression, String> {
         let mut parameters = Vec::new();
-        while !self.is_next(")") {
+        while !self.eat(")") {
             match self.take()? {
                 Token::Variable(name) => parameters.push(name),
-                token => return Err(format!("a parameter was expected, not {}", shown(&token))),
+                token => return Err(format!("a parameter was expected, not {}", describe(&token))),
             }
-            if !self.is_next(",") {
-                self.want(")")?;
+            if !self.eat(",") {
+                self.require(")")?;
                 break;
             }
         }
-        self.want("{")?;
+        self.require("{")?;
         let body = self.expression(0)?;
-        self.want("}")?;
+        self.require("}")?;
         Ok(Expression::Lambda(Lambda { parameters, body: Box::new(body) }))
     }
 }
 
-/// How strongly an operator binds what is left of it; 0 for what is none.
-fn strength(token: &Token) -> u8 {
+/// Returns the left binding power of a token; 0 if it is not an operator.
+fn precedence(token: &Token) -> u8 {
     match token {
-        Token::Sign("[" | "(") => 80,
-        Token::Sign(".") => 75,
-        Token::Sign("*" | "/" | "%") => 60,
-        Token::Sign("+" | "-" | "&") => 50,
-        Token::Sign("=" | "!=" | "<" | "<=" | ">" | ">=" | "~>") => 40,
+        Token::Symbol("[" | "(") => 80,
+        Token::Symbol(".") => 75,
+        Token::Symbol("*" | "/" | "%") => 60,
+        Token::Symbol("+" | "-" | "&") => 50,
+        Token::Symbol("=" | "!=" | "<" | "<=" | ">" | ">=" | "~>") => 40,
         Token::Name(name) if name == "in" => 40,
         Token::Name(name) if name == "and" => 30,
         Token::Name(name) if name == "or" => 25,
-        Token::Sign("?" | "..") => 20,
-        Token::Sign(":=") => 10,
+        Token::Symbol("?" | "..") => 20,
+        Token::Symbol(":=") => 10,
         _ => 0,
     }
 }
 
-fn shown(token: &Token) -> String {
+fn describe(token: &Token) -> String {
     match token {
         Token::Number(number) => number.to_string(),
-        Token::Text(text) => format!("\"{text}\""),
+        Token::String(text) => format!("\"{text}\""),
         Token::Regex(pattern) => format!("/{pattern}/"),
         Token::Name(name) => name.clone(),
         Token::Variable(name) => format!("${name}"),
-        Token::Sign(sign) => (*sign).to_owned(),
+        Token::Symbol(symbol) => (*symbol).to_owned(),
     }
 }
 
@@ -252,22 +243,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_no_expression_says_why() {
+    fn syntax_errors_are_reported() {
         let nested = "(".repeat(100);
         let chained = "a.".repeat(100) + "b";
         for (text, expected) in [
-            ("", "the expression ends too early"),
+            ("", "unexpected end of expression"),
             ("a b", "b was not expected"),
             ("a[1", "] was expected, not the end"),
             ("(a; b", ") was expected, not the end"),
-            ("1 := 2", "only a variable can be given a value"),
+            ("1 := 2", "only a variable can be assigned"),
             ("function(a){a}", "a parameter was expected, not a"),
             ("{'a' 1}", ": was expected, not 1"),
-            ("a ? b :", "the expression ends too early"),
+            ("a ? b :", "unexpected end of expression"),
             ("*", "* was not expected"),
             (&nested, "the expression is nested more than 64 deep"),
             (&chained, "more than 64 operators follow each other"),
-            ("/(/", "a regular expression is not closed, at byte 0"),
+            ("/(/", "unterminated regular expression, at byte 0"),
             ("/*/", "the regular expression /*/ repeats nothing"),
         ] {
             assert_eq!(parse(text).map(|_| ()), Err(expected.to_owned()), "{text}");
@@ -283,10 +274,10 @@ mod tests {
             ("a & b = c", "(a & b) = c"),
             ("$x := a ? b : c", "$x := (a ? b : c)"),
         ] {
-            // A block of one is what it holds.
-            let text_of = |text: &str| format!("{:?}", parse(text)).replace("Block([", "").replace("])", "");
+            // Ignore the blocks that parentheses create.
+            let stringify = |text: &str| format!("{:?}", parse(text)).replace("Block([", "").replace("])", "");
             let bare = |text: String| text.replace(['(', ')', '[', ']'], "");
-            assert_eq!(bare(text_of(text)), bare(text_of(expected)), "{text}");
+            assert_eq!(bare(stringify(text)), bare(stringify(expected)), "{text}");
         }
     }
 }

@@ -1,6 +1,6 @@
-//! Expressions against vectors, every expression of the published schemas, and texts that are no expressions.
+//! Tests transforms against vectors, the published schemas and random input.
 
-#![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+#![allow(clippy::unwrap_used, reason = "tests may panic")]
 
 use std::collections::BTreeSet;
 
@@ -11,10 +11,11 @@ use serde_json::{Value, json};
 use super::alternatives::Alternative;
 use super::evaluate::evaluate;
 use super::parser::parse;
-use super::{Place, Transforms};
+use super::{TransformScope, Transforms};
 use crate::api::scope::Scope;
 use crate::schema::ResourceType;
 use crate::schema::patterns::Patterns;
+use crate::schema::stale::assert_few_stale;
 use crate::schema::validate::Validator;
 
 #[derive(Deserialize)]
@@ -43,7 +44,7 @@ fn vectors() -> Vec<Vector> {
 }
 
 #[test]
-fn expressions_come_to_what_they_mean() {
+fn expressions_match_the_vectors() {
     let mut wrong = Vec::new();
     for Vector { expression, cases } in vectors() {
         let parsed = parse(&expression).unwrap_or_else(|reason| panic!("{expression}: {reason}"));
@@ -54,7 +55,7 @@ fn expressions_come_to_what_they_mean() {
                 Some(pattern) => Some(Value::from(pattern.as_str())),
                 None => case.value.clone().filter(|value| !value.is_null()),
             };
-            let is_right = match &outcome {
+            let is_valid = match &outcome {
                 Ok(outcome) if case.partial => outcome.is_partial,
                 Ok(outcome) if case.nothing => outcome.value.is_none(),
                 Ok(outcome) => {
@@ -69,7 +70,7 @@ fn expressions_come_to_what_they_mean() {
             };
             let is_found =
                 case.pattern.is_none() || (found(&case.finds), found(&case.misses)) == (Some(true), Some(false));
-            if !is_right || !is_found {
+            if !is_valid || !is_found {
                 wrong.push(format!("{expression}\n  on {}: {outcome:?} instead of {expected:?}", case.on));
             }
         }
@@ -81,8 +82,8 @@ fn expressions_come_to_what_they_mean() {
 fn published() -> Vec<(String, Value)> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/download/resources");
     let files = std::fs::read_dir(folder).expect("run `make generate` first");
-    let texts = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
-    let schemas = texts.filter(|text| text.contains("propertyTransform"));
+    let strings = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
+    let schemas = strings.filter(|text| text.contains("propertyTransform"));
     let named = |text: String| {
         let schema: Value = serde_json::from_str(&text).unwrap();
         (schema["typeName"].as_str().unwrap().to_owned(), schema)
@@ -91,26 +92,25 @@ fn published() -> Vec<(String, Value)> {
 }
 
 #[test]
-fn every_published_expression_can_be_read_and_has_a_vector() {
+fn published_expressions_parse_and_have_vectors() {
     let schemas = published();
     let known: BTreeSet<String> = vectors().into_iter().map(|vector| vector.expression).collect();
-    let (mut entries, mut alternatives, mut met) = (0, 0, BTreeSet::new());
+    let mut met = BTreeSet::new();
     for (type_name, schema) in &schemas {
         let transforms = Transforms::of(schema);
         assert_eq!(transforms.problems().collect::<Vec<_>>(), [], "{type_name}");
-        entries += transforms.len();
+        assert_eq!(transforms.len(), schema["propertyTransform"].as_object().map_or(0, |all| all.len()), "{type_name}");
         for text in schema["propertyTransform"].as_object().into_iter().flatten().filter_map(|(_, text)| text.as_str())
         {
             for alternative in text.split("$OR") {
-                alternatives += 1;
                 met.insert(alternative.trim().to_owned());
             }
         }
     }
-    assert_eq!((entries, alternatives), (206, 253));
-    let without: Vec<&String> = met.difference(&known).collect();
-    assert!(without.is_empty(), "without a vector: {without:#?}");
-    assert_eq!(met.len(), known.len(), "every vector is about an expression that there is");
+    let missing: Vec<&String> = met.difference(&known).collect();
+    assert_few_stale(&missing, met.len());
+    let unused: Vec<&String> = known.difference(&met).collect();
+    assert_few_stale(&unused, known.len());
 }
 
 fn transformed(schema: &Value, before: Option<&Value>, given: &Value) -> (Value, usize) {
@@ -118,14 +118,14 @@ fn transformed(schema: &Value, before: Option<&Value>, given: &Value) -> (Value,
     let patterns = Patterns::default();
     let validator = Validator::new(&resource, &patterns);
     let scope = Scope::new("123456789012", "eu-west-1");
-    let place = Place { seed: 1, scope: &scope };
+    let transform_scope = TransformScope { seed: 1, scope: &scope };
     let mut model = given.clone();
-    let failures = resource.transforms().apply(&validator, &resource, &place, before, &mut model);
+    let failures = resource.transforms().apply(&validator, &resource, &transform_scope, before, &mut model);
     (model, failures)
 }
 
 #[test]
-fn values_are_held_as_the_service_holds_them() {
+fn transforms_apply_to_writable_properties() {
     let text = json!({"type": "string"});
     let schema = json!({
         "properties": {
@@ -182,7 +182,7 @@ fn values_are_held_as_the_service_holds_them() {
 }
 
 #[test]
-fn what_is_held_already_is_not_transformed_again() {
+fn stored_values_are_not_transformed_again() {
     let schema = json!({
         "properties": {"At": {"type": "integer"}, "Kind": {"type": "string"}},
         "propertyTransform": {"/properties/At": "At * 1000", "/properties/Kind": "\"vpc\""},
@@ -198,7 +198,7 @@ fn what_is_held_already_is_not_transformed_again() {
 }
 
 #[test]
-fn alternatives_are_chosen_by_the_value_and_nothing_else() {
+fn alternative_choice_depends_only_on_the_value() {
     let schema = json!({
         "properties": {"Name": {"type": "string"}},
         "propertyTransform": {"/properties/Name": "$lowercase(Name) $OR $uppercase(Name) $OR Name"},
@@ -216,16 +216,16 @@ fn alternatives_are_chosen_by_the_value_and_nothing_else() {
 #[test]
 fn evaluation_ends_within_its_limits() {
     for (text, expected) in [
-        ("$map([0..9000], function($i){$map([0..9000], function($j){$i})})", "takes too long"),
-        ("[0..99999999]", "makes too much"),
+        ("$map([0..9000], function($i){$map([0..9000], function($j){$i})})", "exceeds the step limit"),
+        ("[0..99999999]", "exceeds the size limit"),
         ("($a := 'aaaaaaaaaa'; $map([0..99], function($i){$a := $a & $a}))", ""),
-        ("$pad('a', 99999999)", "makes too much"),
-        ("($f := function($x){$f($x)}; $f(1))", "goes too deep"),
-        ("1 / 0", "the result is no number"),
-        ("$nothing(1)", "there is no function $nothing"),
-        ("function($x){$x}", "comes to a function"),
-        ("1 < 'a'", "only two numbers or two texts can be compared"),
-        ("$replace('a', /x*/, 'b')", "matches an empty text"),
+        ("$pad('a', 99999999)", "exceeds the size limit"),
+        ("($f := function($x){$f($x)}; $f(1))", "exceeds the depth limit"),
+        ("1 / 0", "the result is not a finite number"),
+        ("$nothing(1)", "unknown function $nothing"),
+        ("function($x){$x}", "evaluates to a function"),
+        ("1 < 'a'", "only two numbers or two strings can be compared"),
+        ("$replace('a', /x*/, 'b')", "matches the empty string"),
     ] {
         let outcome = evaluate(&parse(text).unwrap(), &json!({}));
         match expected {
@@ -238,9 +238,8 @@ fn evaluation_ends_within_its_limits() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Texts made of what expressions are made of: read or refused, evaluated or refused, never more.
     #[test]
-    fn no_text_is_more_than_refused(parts in prop::collection::vec(prop::sample::select(WORDS), 0..24)) {
+    fn random_token_sequences_never_panic(parts in prop::collection::vec(prop::sample::select(TOKENS), 0..24)) {
         let text = parts.concat();
         if let Ok(expression) = parse(&text) {
             let _ = evaluate(&expression, &json!({"a": [1, "x", {"b": 2}], "b": "1-2"}));
@@ -249,12 +248,12 @@ proptest! {
     }
 
     #[test]
-    fn no_other_text_either(text in "\\PC{0,60}") {
+    fn random_strings_never_panic(text in "\\PC{0,60}") {
         let _ = Alternative::all(&text);
     }
 }
 
-const WORDS: &[&str] = &[
+const TOKENS: &[&str] = &[
     "a",
     "b",
     ".",

@@ -1,11 +1,11 @@
-//! How long reading and validating takes, and how much memory. Nothing is asserted about time; with `EMULATOR_FIGURES` in the
-//! environment the figures are printed (`make emulator-types`).
+//! Validates a minimal state of every type. With `EMULATOR_FIGURES` set (`make emulator-types`), also prints time and
+//! memory use.
 
 #![allow(
     clippy::unwrap_used,
     clippy::print_stderr,
     clippy::disallowed_methods,
-    reason = "a test stops at the first surprise; whoever starts it says whether it prints figures"
+    reason = "tests may panic, print and read the environment"
 )]
 
 use std::time::{Duration, Instant, SystemTime};
@@ -14,35 +14,35 @@ use serde_json::Value;
 
 use super::Validator;
 use crate::api::scope::Scope;
-use crate::config::service_data::Knowledge;
+use crate::config::service_data::ServiceData;
 use crate::model::synthesize::context::Context;
 use crate::model::synthesize::sample::{Size, sample};
 use crate::schema::library::SchemaSource;
 use crate::schema::patterns::Patterns;
 use crate::schema::{Handler, Library};
 
-/// How often a state is validated for one figure.
+/// Validations per measurement.
 const REPEATS: u32 = 5;
 
 #[test]
-fn small_states_of_every_type_are_accepted() {
+fn minimal_states_of_all_types_are_valid() {
     let start = Instant::now();
-    let library = Library::load(&SchemaSource::Embedded).expect("`make generate` comes first");
+    let library = Library::load(&SchemaSource::Embedded).expect("run `make generate` first");
     let loaded = start.elapsed();
-    let (knowledge, scope, patterns) =
-        (Knowledge::load().unwrap(), Scope::new("123456789012", "us-east-1"), Patterns::default());
-    let made = |type_name: &str| {
+    let (service_data, scope, patterns) =
+        (ServiceData::load().unwrap(), Scope::new("123456789012", "us-east-1"), Patterns::default());
+    let result = |type_name: &str| {
         let resource = library.get(type_name).unwrap();
-        let context = Context::new(&knowledge, &scope, type_name, (0, &Value::Null, 0), SystemTime::UNIX_EPOCH);
+        let context = Context::new(&service_data, &scope, type_name, (0, &Value::Null, 0), SystemTime::UNIX_EPOCH);
         let state = resource.has(Handler::Create).then(|| sample(&resource, &patterns, &context, Size::Minimal));
         (resource.clone(), state)
     };
     let first_use = Instant::now();
-    made("AWS::QuickSight::Dashboard");
+    result("AWS::QuickSight::Dashboard");
     let largest = first_use.elapsed();
     let mut times = Vec::new();
     for type_name in library.type_names() {
-        let (resource, Some(state)) = made(type_name) else { continue };
+        let (resource, Some(state)) = result(type_name) else { continue };
         let state = state.unwrap_or_else(|| panic!("{type_name}: no state was found that the schema accepts"));
         let validator = Validator::new(&resource, &patterns);
         assert_eq!(validator.model(&state), Ok(()), "{type_name}");
@@ -56,10 +56,10 @@ fn small_states_of_every_type_are_accepted() {
     if std::env::var_os("EMULATOR_FIGURES").is_some() {
         let millis = |time: Duration| time.as_secs_f64() * 1_000.0;
         eprintln!("loading the bundle: {:.1} ms", millis(loaded));
-        eprintln!("first use of AWS::QuickSight::Dashboard, with a state made for it: {:.1} ms", millis(largest));
+        eprintln!("first use of AWS::QuickSight::Dashboard, including state generation: {:.1} ms", millis(largest));
         let at = |share: f64| millis(times[((times.len() - 1) as f64 * share) as usize]);
         eprintln!(
-            "validating the smallest state of {} types: median {:.4} ms, 99 of 100 {:.4} ms, longest {:.3} ms",
+            "validating the smallest state of {} types: median {:.4} ms, p99 {:.4} ms, longest {:.3} ms",
             times.len(),
             at(0.5),
             at(0.99),

@@ -1,36 +1,36 @@
-//! Keywords that template linters add to the schemas and that the service does not know; enforced on demand.
+//! cfn-lint's schema keywords, which AWS ignores. They are enforced only with `linter-keywords`.
 
 use serde_json::{Map, Value};
 
-use super::violations::{Place, Violations};
+use super::violations::{Location, Violations};
+use crate::codec::json;
 
-/// Checks the members of an object: exactly one of some, at least one of some, one with others, one without others.
 pub(super) fn check(
     keywords: &Map<String, Value>,
-    members: &Map<String, Value>,
-    place: &Place,
-    found: &mut Violations,
+    fields: &Map<String, Value>,
+    location: &Location,
+    violations: &mut Violations,
 ) {
-    let names = |value: &Value| -> Vec<String> { crate::codec::json::texts(Some(value)).map(str::to_owned).collect() };
+    let names = |value: &Value| -> Vec<String> { json::strings(Some(value)).map(str::to_owned).collect() };
     let count = |keyword: &str| {
         let names = names(keywords.get(keyword)?);
-        Some(names.iter().filter(|name| members.contains_key(*name)).count())
+        Some(names.iter().filter(|name| fields.contains_key(*name)).count())
     };
     if count("requiredXor").is_some_and(|count| count != 1) {
-        found.keyword(place, "requiredXor");
+        violations.keyword(location, "requiredXor");
     }
     if count("requiredOr") == Some(0) {
-        found.keyword(place, "requiredOr");
+        violations.keyword(location, "requiredOr");
     }
     let by_member = |keyword: &str| keywords.get(keyword).and_then(Value::as_object).into_iter().flatten();
-    for (_, needed) in by_member("dependentRequired").filter(|(name, _)| members.contains_key(*name)) {
-        for name in names(needed).iter().filter(|name| !members.contains_key(*name)) {
-            found.add(place, format_args!("property [{name}] is required"));
+    for (_, needed) in by_member("dependentRequired").filter(|(name, _)| fields.contains_key(*name)) {
+        for name in names(needed).iter().filter(|name| !fields.contains_key(*name)) {
+            violations.add(location, format_args!("property [{name}] is required"));
         }
     }
-    for (_, excluded) in by_member("dependentExcluded").filter(|(name, _)| members.contains_key(*name)) {
-        if names(excluded).iter().any(|name| members.contains_key(name)) {
-            found.keyword(place, "dependentExcluded");
+    for (_, excluded) in by_member("dependentExcluded").filter(|(name, _)| fields.contains_key(*name)) {
+        if names(excluded).iter().any(|name| fields.contains_key(name)) {
+            violations.keyword(location, "dependentExcluded");
         }
     }
 }
@@ -65,9 +65,9 @@ mod tests {
             let resource = ResourceType::new("A::B::C".to_owned(), schema.clone());
             assert_eq!(Validator::new(&resource, &patterns).model(&model), Ok(()), "{model}");
             let resource = resource.linted(true);
-            let found = Validator::new(&resource, &patterns).model(&model);
+            let violations = Validator::new(&resource, &patterns).model(&model);
             let text = format!("Model validation failed ({})", expected.join("\n"));
-            assert_eq!(found, if expected.is_empty() { Ok(()) } else { Err(text) }, "{model}");
+            assert_eq!(violations, if expected.is_empty() { Ok(()) } else { Err(text) }, "{model}");
         }
     }
 }

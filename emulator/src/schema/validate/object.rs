@@ -1,35 +1,36 @@
-//! The keywords of objects and arrays.
+//! Validates objects and arrays.
 
 use std::collections::HashSet;
 
 use serde_json::{Map, Value};
 
-use super::violations::{Place, Violations};
+use super::violations::{Location, Violations};
 use super::{Validator, linter, scalar};
+use crate::codec::json;
 
 impl Validator<'_> {
     pub(super) fn check_object(
         &self,
         keywords: &Map<String, Value>,
-        members: &Map<String, Value>,
-        place: &mut Place,
-        found: &mut Violations,
+        fields: &Map<String, Value>,
+        location: &mut Location,
+        violations: &mut Violations,
     ) {
-        for name in crate::codec::json::texts(keywords.get("required")) {
-            if !members.contains_key(name) && !self.is_made_by_the_service(place, name) {
-                found.add(place, format_args!("required key [{name}] not found"));
+        for name in json::strings(keywords.get("required")) {
+            if !fields.contains_key(name) && !self.is_exempt_read_only(location, name) {
+                violations.add(location, format_args!("required key [{name}] not found"));
             }
         }
-        let size = members.len() as u64;
-        if let Some(least) = scalar::bound(keywords, "minProperties").filter(|least| size < *least) {
-            found.add(place, format_args!("minimum size: [{least}], found: [{size}]"));
+        let size = fields.len() as u64;
+        if let Some(min) = scalar::bound(keywords, "minProperties").filter(|min| size < *min) {
+            violations.add(location, format_args!("minimum size: [{min}], found: [{size}]"));
         }
-        if let Some(most) = scalar::bound(keywords, "maxProperties").filter(|most| size > *most) {
-            found.add(place, format_args!("maximum size: [{most}], found: [{size}]"));
+        if let Some(max) = scalar::bound(keywords, "maxProperties").filter(|max| size > *max) {
+            violations.add(location, format_args!("maximum size: [{max}], found: [{size}]"));
         }
-        self.check_dependencies(keywords, members, place, found);
+        self.check_dependencies(keywords, fields, location, violations);
         if self.resource.is_linted {
-            linter::check(keywords, members, place, found);
+            linter::check(keywords, fields, location, violations);
         }
         let properties = keywords.get("properties").and_then(Value::as_object);
         let by_pattern = keywords.get("patternProperties").and_then(Value::as_object);
@@ -39,35 +40,35 @@ impl Validator<'_> {
         };
         match keywords.get("additionalProperties") {
             Some(Value::Bool(false)) => {
-                for key in members.keys().filter(|key| !is_known(key)) {
-                    found.add(place, format_args!("extraneous key [{key}] is not permitted"));
+                for key in fields.keys().filter(|key| !is_known(key)) {
+                    violations.add(location, format_args!("extraneous key [{key}] is not permitted"));
                 }
             }
             Some(schema @ Value::Object(_)) => {
-                for (key, member) in members.iter().filter(|(key, _)| !is_known(key)) {
-                    place.within(key, |place| self.check(schema, member, place, 0, found));
+                for (key, field) in fields.iter().filter(|(key, _)| !is_known(key)) {
+                    location.within(key, |location| self.check(schema, field, location, 0, violations));
                 }
             }
             _ => {}
         }
         for (pattern, schema) in by_pattern.into_iter().flatten() {
-            for (key, member) in members.iter().filter(|(key, _)| self.patterns.is_found(pattern, key)) {
-                place.within(key, |place| self.check(schema, member, place, 0, found));
+            for (key, field) in fields.iter().filter(|(key, _)| self.patterns.is_found(pattern, key)) {
+                location.within(key, |location| self.check(schema, field, location, 0, violations));
             }
         }
         for (name, schema) in properties.into_iter().flatten() {
-            if let Some(member) = members.get(name) {
-                place.within(name, |place| self.check(schema, member, place, 0, found));
+            if let Some(field) = fields.get(name) {
+                location.within(name, |location| self.check(schema, field, location, 0, violations));
             }
         }
     }
 
-    /// A member that only the service can supply cannot be asked of the caller, whatever `required` says.
-    fn is_made_by_the_service(&self, place: &Place, name: &str) -> bool {
-        if !self.excuses_read_only {
+    /// The caller cannot supply a read-only property, even if it is `required`.
+    fn is_exempt_read_only(&self, location: &Location, name: &str) -> bool {
+        if !self.exempts_read_only {
             return false;
         }
-        let mut steps = place.steps().to_vec();
+        let mut steps = location.steps().to_vec();
         steps.push(name.to_owned());
         self.resource.read_only.iter().any(|path| path.matches(&steps))
     }
@@ -75,19 +76,19 @@ impl Validator<'_> {
     fn check_dependencies(
         &self,
         keywords: &Map<String, Value>,
-        members: &Map<String, Value>,
-        place: &mut Place,
-        found: &mut Violations,
+        fields: &Map<String, Value>,
+        location: &mut Location,
+        violations: &mut Violations,
     ) {
         let dependencies = keywords.get("dependencies").and_then(Value::as_object).into_iter().flatten();
-        for (_, needed) in dependencies.filter(|(key, _)| members.contains_key(*key)) {
+        for (_, needed) in dependencies.filter(|(key, _)| fields.contains_key(*key)) {
             match needed {
                 Value::Array(names) => {
-                    for name in names.iter().filter_map(Value::as_str).filter(|name| !members.contains_key(*name)) {
-                        found.add(place, format_args!("property [{name}] is required"));
+                    for name in names.iter().filter_map(Value::as_str).filter(|name| !fields.contains_key(*name)) {
+                        violations.add(location, format_args!("property [{name}] is required"));
                     }
                 }
-                schema => self.check(schema, &Value::Object(members.clone()), place, 1, found),
+                schema => self.check(schema, &Value::Object(fields.clone()), location, 1, violations),
             }
         }
     }
@@ -96,31 +97,31 @@ impl Validator<'_> {
         &self,
         keywords: &Map<String, Value>,
         items: &[Value],
-        place: &mut Place,
-        found: &mut Violations,
+        location: &mut Location,
+        violations: &mut Violations,
     ) {
         let count = items.len() as u64;
-        if let Some(least) = scalar::bound(keywords, "minItems").filter(|least| count < *least) {
-            found.add(place, format_args!("expected minimum item count: {least}, found: {count}"));
+        if let Some(min) = scalar::bound(keywords, "minItems").filter(|min| count < *min) {
+            violations.add(location, format_args!("expected minimum item count: {min}, found: {count}"));
         }
-        if let Some(most) = scalar::bound(keywords, "maxItems").filter(|most| count > *most) {
-            found.add(place, format_args!("expected maximum item count: {most}, found: {count}"));
+        if let Some(max) = scalar::bound(keywords, "maxItems").filter(|max| count > *max) {
+            violations.add(location, format_args!("expected maximum item count: {max}, found: {count}"));
         }
         if keywords.get("uniqueItems") == Some(&Value::Bool(true)) {
             let mut seen = HashSet::new();
             if !items.iter().all(|item| seen.insert(item.to_string())) {
-                found.add(place, format_args!("array items are not unique"));
+                violations.add(location, format_args!("array items are not unique"));
             }
         }
         match keywords.get("items") {
             Some(Value::Array(each)) => {
                 for (index, (schema, item)) in each.iter().zip(items).enumerate() {
-                    place.within(index.to_string(), |place| self.check(schema, item, place, 0, found));
+                    location.within(index.to_string(), |location| self.check(schema, item, location, 0, violations));
                 }
             }
             Some(schema) => {
                 for (index, item) in items.iter().enumerate() {
-                    place.within(index.to_string(), |place| self.check(schema, item, place, 0, found));
+                    location.within(index.to_string(), |location| self.check(schema, item, location, 0, violations));
                 }
             }
             None => {}

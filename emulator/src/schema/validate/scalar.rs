@@ -1,11 +1,11 @@
-//! The keywords of strings and numbers, and what the engine calls a type.
+//! Validates types, strings and numbers.
 
 use serde_json::{Map, Number, Value};
 
-use super::violations::{Place, Violations};
+use super::violations::{Location, Violations};
 use crate::schema::patterns::Patterns;
 
-/// Whether a value is of a schema type; `5.0` is no integer.
+/// Whether a value has a schema type. `5.0` is not an integer.
 pub(super) fn is_type(expected: &str, value: &Value) -> bool {
     match expected {
         "string" => value.is_string(),
@@ -15,12 +15,12 @@ pub(super) fn is_type(expected: &str, value: &Value) -> bool {
         "array" => value.is_array(),
         "object" => value.is_object(),
         "null" => value.is_null(),
-        // A type that the schema language does not know refuses nothing.
+        // An unknown type accepts everything.
         _ => true,
     }
 }
 
-/// The class that the engine holds a value in.
+/// Returns the Java class name that everit reports for a value.
 pub(super) fn found_type(value: &Value) -> &'static str {
     match value {
         Value::Null => "Null",
@@ -37,7 +37,7 @@ pub(super) fn found_type(value: &Value) -> &'static str {
     }
 }
 
-/// A keyword that counts something.
+/// Reads a non-negative integer keyword.
 pub(super) fn bound(keywords: &Map<String, Value>, keyword: &str) -> Option<u64> {
     keywords.get(keyword)?.as_u64()
 }
@@ -46,22 +46,22 @@ pub(super) fn check_string(
     keywords: &Map<String, Value>,
     text: &str,
     patterns: &Patterns,
-    place: &Place,
-    found: &mut Violations,
+    location: &Location,
+    violations: &mut Violations,
 ) {
     if keywords.contains_key("minLength") || keywords.contains_key("maxLength") {
         let length = text.chars().count() as u64;
-        if let Some(least) = bound(keywords, "minLength").filter(|least| length < *least) {
-            found.add(place, format_args!("expected minLength: {least}, actual: {length}"));
+        if let Some(min) = bound(keywords, "minLength").filter(|min| length < *min) {
+            violations.add(location, format_args!("expected minLength: {min}, actual: {length}"));
         }
-        if let Some(most) = bound(keywords, "maxLength").filter(|most| length > *most) {
-            found.add(place, format_args!("expected maxLength: {most}, actual: {length}"));
+        if let Some(max) = bound(keywords, "maxLength").filter(|max| length > *max) {
+            violations.add(location, format_args!("expected maxLength: {max}, actual: {length}"));
         }
     }
     if let Some(pattern) = keywords.get("pattern").and_then(Value::as_str)
         && !patterns.is_found(pattern, text)
     {
-        found.keyword(place, "pattern");
+        violations.keyword(location, "pattern");
     }
     let is_well_formed = match keywords.get("format").and_then(Value::as_str) {
         Some("date-time") => is_date_time(text),
@@ -69,36 +69,39 @@ pub(super) fn check_string(
         _ => true,
     };
     if !is_well_formed {
-        found.keyword(place, "format");
+        violations.keyword(location, "format");
     }
 }
 
-pub(super) fn check_number(keywords: &Map<String, Value>, number: &Number, place: &Place, found: &mut Violations) {
+pub(super) fn check_number(
+    keywords: &Map<String, Value>,
+    number: &Number,
+    location: &Location,
+    violations: &mut Violations,
+) {
     let Some(value) = number.as_f64() else { return };
     let limit = |keyword: &str| keywords.get(keyword).and_then(Value::as_f64);
     for (keyword, is_broken) in [
-        ("minimum", limit("minimum").is_some_and(|least| value < least)),
-        ("maximum", limit("maximum").is_some_and(|most| value > most)),
-        ("exclusiveMinimum", limit("exclusiveMinimum").is_some_and(|least| value <= least)),
-        ("exclusiveMaximum", limit("exclusiveMaximum").is_some_and(|most| value >= most)),
+        ("minimum", limit("minimum").is_some_and(|min| value < min)),
+        ("maximum", limit("maximum").is_some_and(|max| value > max)),
+        ("exclusiveMinimum", limit("exclusiveMinimum").is_some_and(|min| value <= min)),
+        ("exclusiveMaximum", limit("exclusiveMaximum").is_some_and(|max| value >= max)),
         ("multipleOf", limit("multipleOf").is_some_and(|unit| unit > 0.0 && (value / unit).fract() != 0.0)),
     ] {
         if is_broken {
-            found.keyword(place, keyword);
+            violations.keyword(location, keyword);
         }
     }
 }
 
-/// A date, `T`, a time with seconds, at most nine digits of a fraction, and `Z` or an offset, all in their ranges. The day may
-/// be any up to 31 in every month: the engine takes the last one instead.
+/// Checks an RFC 3339 timestamp as everit does: at most nine fractional digits, and days up to 31 in any month.
 fn is_date_time(text: &str) -> bool {
     let number = |from: usize, count: usize| -> Option<u32> {
         let part = text.get(from..from + count)?;
         part.bytes().all(|byte| byte.is_ascii_digit()).then(|| part.parse().ok())?
     };
     let is = |at: usize, expected: u8| text.as_bytes().get(at) == Some(&expected);
-    let within =
-        |from: usize, least: u32, most: u32| number(from, 2).is_some_and(|number| (least..=most).contains(&number));
+    let within = |from: usize, min: u32, max: u32| number(from, 2).is_some_and(|number| (min..=max).contains(&number));
     let date = number(0, 4).is_some() && is(4, b'-') && within(5, 1, 12) && is(7, b'-') && within(8, 1, 31);
     let time =
         is(10, b'T') && within(11, 0, 23) && is(13, b':') && within(14, 0, 59) && is(16, b':') && within(17, 0, 59);
@@ -123,7 +126,7 @@ fn is_date_time(text: &str) -> bool {
     }
 }
 
-/// A URI with a scheme, or one that begins with two slashes: no characters that need escaping, no escape that is none.
+/// Checks for an absolute or `//`-relative URI with valid characters and escapes.
 fn is_uri(text: &str) -> bool {
     let is_allowed = |c: char| !c.is_whitespace() && !c.is_control() && !"<>\"{}|\\^`".contains(c);
     let escapes = text.split('%').skip(1);
@@ -143,7 +146,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn formats() {
+    fn date_time_and_uri_formats_are_validated() {
         for (text, expected) in [
             ("2026-01-02T03:04:05Z", true),
             ("2026-01-02T03:04:05.123+02:00", true),

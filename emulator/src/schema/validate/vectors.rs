@@ -1,11 +1,12 @@
-//! Texts of violations against `tests/vectors/everit.yaml`.
+//! Checks violation messages against `tests/vectors/everit.yaml`.
 
-#![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+#![allow(clippy::unwrap_used, reason = "tests may panic")]
 
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::Validator;
+use crate::codec::json;
 use crate::schema::ResourceType;
 use crate::schema::patterns::Patterns;
 
@@ -14,14 +15,15 @@ use crate::schema::patterns::Patterns;
 struct Case {
     about: String,
     schema: Value,
-    /// The instance as JSON text, since YAML has no `5.0` that is no integer.
+    /// The instance as JSON, which preserves the difference between `5` and `5.0`.
     instance: String,
     #[serde(default)]
-    texts: Vec<String>,
+    #[serde(rename = "texts")]
+    messages: Vec<String>,
 }
 
 #[test]
-fn violations_are_those_of_the_engine() {
+fn violations_match_everit() {
     let cases: Vec<Case> =
         crate::codec::yaml::read("everit.yaml", include_str!("../../../../tests/vectors/everit.yaml"))
             .unwrap_or_else(|error| panic!("{error}"));
@@ -30,10 +32,10 @@ fn violations_are_those_of_the_engine() {
     let mut wrong = Vec::new();
     for case in &cases {
         let resource = ResourceType::new("Test::Vector::Thing".to_owned(), case.schema.clone());
-        let instance = crate::codec::json::parse(&case.instance).unwrap();
-        let expected = match case.texts.as_slice() {
+        let instance = json::parse(&case.instance).unwrap();
+        let expected = match case.messages.as_slice() {
             [] => Ok(()),
-            texts => Err(format!("Model validation failed ({})", texts.join("\n"))),
+            messages => Err(format!("Model validation failed ({})", messages.join("\n"))),
         };
         let found = Validator::new(&resource, &patterns).model(&instance);
         if found != expected {

@@ -1,143 +1,122 @@
-//! The emulator's own pages under `/_emu`, for tests: each a method of [`Admin`] behind a URL.
+//! The admin endpoints under `/_emu`, which expose [`Admin`] over HTTP. `docs/emulator/admin.md` lists them.
 //!
-//! | page | what it does |
-//! |---|---|
-//! | `GET health`, `GET ready` | answers once the emulator serves; 503 once its state cannot be kept any more |
-//! | `GET info` | version, seed, profile, switches |
-//! | `GET schemas?details=on` | type names, skipped files and patterns; with details what each type is and what is wrong with it |
-//! | `GET schemas/{type}` | a schema as it was read, with the report about it |
-//! | `POST schemas/reload` | reads the schemas again; 422 when they cannot be, and what was served stays |
-//! | `POST generate` | a desired state that the schema accepts: `{"type", "size"}`, the size `minimal` (the default) or `maximal` |
-//! | `GET log?operation=&type=&since=` | every Cloud Control call in order, one a line with `Accept: application/x-ndjson`; `DELETE` forgets them |
-//! | `GET rules`, `POST rules`, `DELETE rules[/{id}]` | rules of misbehavior with their counters; a rule or a list of them as JSON or YAML |
-//! | `POST rules/replay` | entries of the log: puts rules in force that fire exactly what was decided |
-//! | `POST requests/{token}/complete`, `fail`, `release` | drives one request by hand; `fail` takes `{"code", "message"}` |
-//! | `GET requests?status=&type=` | the requests that were accepted, with their events |
-//! | `GET resources?account=&region=&type=&identifier=` | resources with their whole models |
-//! | `DELETE resources?type=T&identifier=I` | removes a resource behind its owner's back |
-//! | `POST resources` | makes one that no request asked for: `{"account", "region", "type", "model"}`, generated without a model |
-//! | `GET`, `PATCH`, `DELETE resources/{account}/{region}/{type}/{identifier}` | one of them; a patch with `?check=on` is held against the schema |
-//! | `POST drift/random` | changes what an owner could: `{"type", "count", "seed"}`; says what it changed |
-//! | `POST drift` | changes a resource behind its owner's back: `{"type", "identifier", "patch"}` |
-//! | `PUT type-configuration/{type}` | sets the configuration of a private type; `DELETE` takes it away |
-//! | `GET functions`, `PUT functions` | what functions of Lambda do: a list of rules |
-//! | `PUT exports?account=&region=` | replaces the CloudFormation exports: `{"name": "value"}` |
-//! | `POST clock/advance` | `{"seconds"}` |
-//! | `GET snapshot?account=&region=`, `PUT` the same | everything of a scope, or of all, as one document and back |
-//! | `POST reset?account=&region=` | forgets it |
-//!
-//! Write-only values are hidden (`***`) unless the options show them; only a snapshot, which is the state itself, is whole.
-//! `account` and `region` choose a scope, in the query or the body; without them the first resource of that type and
-//! identifier is meant. What a page does not know of a query, and a body that it does not read, it refuses ([`known`]).
+//! Write-only values are masked unless `--show-secrets` is set. Snapshots are never masked.
 
 mod parameters;
 mod resources;
 mod rules;
 mod schemas;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::http::Method;
 use axum::http::request::Parts;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::http::route::Target;
-use crate::admin::{Admin, AdminError, Check, Which, WhichCalls, WhichRequests};
+use crate::admin::{Admin, AdminError, CallFilter, Check, RequestFilter, ResourceFilter};
+use crate::codec::{json, typed};
 use crate::config::function_rule::FunctionRule;
 use crate::engine::core::Core;
 use crate::model::synthesize::sample::Size;
 use crate::wire::form;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 
-/// One JSON document a line.
-const LINES: &str = "application/x-ndjson";
+/// Newline-delimited JSON.
+const NDJSON: &str = "application/x-ndjson";
 
-/// Whether a request may have a page: with the token, where one is set. Whether the emulator lives is no secret.
+/// Checks the bearer token, if one is configured. Health checks need no token.
 pub(super) fn is_allowed(core: &Core, parts: &Parts, target: &Target) -> bool {
     let Some(token) = &core.options.admin_token else { return true };
-    if says_it_lives(target) {
+    if is_health_check(target) {
         return true;
     }
     let given = parts.headers.get("authorization").and_then(|value| value.to_str().ok());
     let given = given.and_then(|value| value.strip_prefix("Bearer "));
-    // A token without content would let everybody in who says so. Digests are compared, so that the time says nothing about how much of a token is right.
+    // Never accept an empty token. Compare digests, so that timing does not reveal a matching prefix.
     given.is_some_and(|given| !given.is_empty() && crate::entropy::digest(&[given]) == crate::entropy::digest(&[token]))
 }
 
-/// Whether a page says no more than that the emulator lives.
-pub(super) fn says_it_lives(target: &Target) -> bool {
-    matches!(target, Target::Admin(page) if page == "health" || page == "ready")
+pub(super) fn is_health_check(target: &Target) -> bool {
+    matches!(target, Target::Admin(endpoint) if endpoint == "health" || endpoint == "ready")
 }
 
-/// Answers a request for `/_emu/{page}`.
-pub(super) fn answer(core: &Arc<Core>, parts: &Parts, page: &str, body: &[u8]) -> Answer {
+/// Handles a request for `/_emu/{endpoint}`.
+pub(super) fn handle(core: &Arc<Core>, parts: &Parts, endpoint: &str, body: &[u8]) -> Response {
     let (method, query) = (&parts.method, parts.uri.query().unwrap_or_default());
-    let asked = |name: &str| form::get(query, name).filter(|value| !value.is_empty());
-    if let Err(error) = parameters::check(method.as_str(), page, query, body) {
-        return failed(&error);
+    let parameter = |name: &str| form::get(query, name).filter(|value| !value.is_empty());
+    if let Err(error) = parameters::check(method.as_str(), endpoint, query, body) {
+        return error_response(&error);
     }
-    match (method.as_str(), page) {
+    match (method.as_str(), endpoint) {
         ("GET", "ready") => ready(core),
-        ("GET", "log") => log(core, parts, asked).unwrap_or_else(|error| failed(&error)),
-        _ => outcome(core, parts, page, body)
-            .map_or_else(|error| failed(&error), |(status, value)| Answer::json(status, &value)),
+        ("GET", "log") => log(core, parts, parameter).unwrap_or_else(|error| error_response(&error)),
+        _ => handle_json(core, parts, endpoint, body)
+            .map_or_else(|error| error_response(&error), |(status, value)| Response::json(status, &value)),
     }
 }
 
-fn failed(error: &AdminError) -> Answer {
-    Answer::json(error.status(), &json!({"error": error.to_string()}))
+fn error_response(error: &AdminError) -> Response {
+    Response::json(error.status(), &json!({"error": error.to_string()}))
 }
 
-/// The calls so far, as a list or one a line.
-fn log(core: &Arc<Core>, parts: &Parts, asked: impl Fn(&str) -> Option<String>) -> Result<Answer, AdminError> {
-    let which = WhichCalls {
-        operation: asked("operation").map(|text| parameters::operation(&text)).transpose()?,
-        type_name: asked("type"),
-        since: asked("since").map(|text| parameters::since(&text)).transpose()?.unwrap_or_default(),
+/// Returns the call log as a JSON array or as newline-delimited JSON.
+fn log(core: &Arc<Core>, parts: &Parts, parameter: impl Fn(&str) -> Option<String>) -> Result<Response, AdminError> {
+    let filter = CallFilter {
+        operation: parameter("operation").map(|text| parameters::operation(&text)).transpose()?,
+        type_name: parameter("type"),
+        since: parameter("since").map(|text| parameters::since(&text)).transpose()?.unwrap_or_default(),
     };
-    let calls = Admin::for_pages(Arc::clone(core)).log(&which);
+    let calls = Admin::for_http(Arc::clone(core)).log(&filter);
     let entries: Vec<Value> = calls.into_iter().map(|call| call.entry).collect();
     let accepted = parts.headers.get("accept").map(|accept| accept.as_bytes()).unwrap_or_default();
-    Ok(match accepted.starts_with(LINES.as_bytes()) {
-        true => Answer::new(200, LINES, entries.iter().map(|entry| format!("{entry}\n")).collect::<String>()),
-        false => Answer::json(200, &Value::Array(entries)),
+    Ok(match accepted.starts_with(NDJSON.as_bytes()) {
+        true => Response::new(200, NDJSON, entries.iter().map(|entry| format!("{entry}\n")).collect::<String>()),
+        false => Response::json(200, &Value::Array(entries)),
     })
 }
 
-/// Status and document of a page that is one document.
-fn outcome(core: &Arc<Core>, parts: &Parts, page: &str, body: &[u8]) -> Result<(u16, Value), AdminError> {
-    let admin = Admin::for_pages(Arc::clone(core));
+/// Handles the endpoints that return a status and one JSON document.
+fn handle_json(core: &Arc<Core>, parts: &Parts, endpoint: &str, body: &[u8]) -> Result<(u16, Value), AdminError> {
+    let admin = Admin::for_http(Arc::clone(core));
     let (method, query) = (&parts.method, parts.uri.query().unwrap_or_default());
-    let asked = |name: &str| form::get(query, name).filter(|value| !value.is_empty());
-    let is_on = |name: &str| parameters::is_on(name, asked(name).as_deref());
+    let parameter = |name: &str| form::get(query, name).filter(|value| !value.is_empty());
+    let is_on = |name: &str| parameters::is_on(name, parameter(name).as_deref());
     let check = || is_on("check").map(|is_on| if is_on { Check::On } else { Check::Off });
     let mut status = 200;
-    let value = match (method.as_str(), page) {
+    let value = match (method.as_str(), endpoint) {
         ("GET", "health") => Ok(json!({"status": "ok"})),
         ("GET", "info") => Ok(info(core)),
         ("GET", "schemas") => is_on("details").map(|details| schemas::list(&admin, core, details)),
         ("POST", "schemas/reload") => schemas::reload(&admin),
-        ("GET", page) if page.starts_with("schemas/") => schemas::one(&admin, page.trim_start_matches("schemas/")),
+        ("GET", endpoint) if endpoint.starts_with("schemas/") => {
+            schemas::one(&admin, endpoint.trim_start_matches("schemas/"))
+        }
         ("POST", "generate") => generate(&admin, body),
         ("DELETE", "log") => {
-            admin.forget_log();
+            admin.clear_log();
             Ok(json!({}))
         }
         ("GET", "requests") => {
-            let of_status = asked("status").map(|text| parameters::status(&text)).transpose()?;
-            let which = WhichRequests { status: of_status, type_name: asked("type") };
-            Ok(admin.requests(&which).iter().map(|request| request.shown()).collect())
+            let of_status = parameter("status").map(|text| parameters::status(&text)).transpose()?;
+            let filter = RequestFilter { status: of_status, type_name: parameter("type") };
+            Ok(admin.requests(&filter).iter().map(|request| request.to_json()).collect())
         }
-        ("GET", "resources") => Ok(admin.resources(&which(asked)).iter().map(|resource| resource.shown()).collect()),
-        ("DELETE", "resources") => resources::remove(&admin, &which(asked)),
+        ("GET", "resources") => {
+            Ok(admin.resources(&filter(parameter)).iter().map(|resource| resource.to_json()).collect())
+        }
+        ("DELETE", "resources") => resources::remove(&admin, &filter(parameter)),
         ("POST", "resources") => {
             status = 201;
             resources::create(&admin, body)
         }
-        (method, page) if page.starts_with("resources/") => {
+        (method, endpoint) if endpoint.starts_with("resources/") => {
             status = if method == "POST" { 201 } else { 200 };
-            resources::at_path(&admin, method, page, check()?, body)
+            resources::at_path(&admin, method, endpoint, check()?, body)
         }
         ("POST", "drift") => resources::change(&admin, check()?, body),
         ("POST", "drift/random") => resources::random(&admin, body),
@@ -151,36 +130,37 @@ fn outcome(core: &Arc<Core>, parts: &Parts, page: &str, body: &[u8]) -> Result<(
             rules::replay(&admin, body)
         }
         ("DELETE", "rules") => Ok(json!({"removed": admin.remove_rules(None)})),
-        ("DELETE", page) if page.starts_with("rules/") => rules::remove_rule(&admin, page),
-        ("POST", page) if page.starts_with("requests/") => rules::drive(&admin, page, body),
+        ("DELETE", endpoint) if endpoint.starts_with("rules/") => rules::remove_rule(&admin, endpoint),
+        ("POST", endpoint) if endpoint.starts_with("requests/") => rules::drive(&admin, endpoint, body),
         ("GET", "functions") => Ok(json!(admin.functions())),
         ("PUT", "functions") => set_functions(&admin, body),
         ("PUT", "exports") => set_exports(&admin, query, body),
         ("POST", "clock/advance") => advance(&admin, core, body),
         ("GET", "snapshot") => scope(query).map(|scope| admin.export(borrowed(&scope))),
         ("PUT", "snapshot") => scope(query).and_then(|scope| {
-            let imported = admin.import(&read_body(body)?, borrowed(&scope))?;
+            let imported = admin.import_json(json_text(body)?, borrowed(&scope))?;
             Ok(json!({"resources": imported.resources, "requests": imported.requests}))
         }),
         ("POST", "reset") => scope(query).map(|scope| {
             admin.reset(borrowed(&scope));
             json!({})
         }),
-        ("PUT" | "DELETE", page) if page.starts_with("type-configuration/") => configure(&admin, method, page, body),
-        _ => Err(AdminError::NotFound { what: format!("{method} /_emu/{page}") }),
+        ("PUT" | "DELETE", endpoint) if endpoint.starts_with("type-configuration/") => {
+            configure(&admin, method, endpoint, body)
+        }
+        _ => Err(AdminError::NotFound { what: format!("{method} /_emu/{endpoint}") }),
     };
     value.map(|value| (status, value))
 }
 
-fn ready(core: &Core) -> Answer {
-    let failed = core.backing.durable().borrow().failed.clone();
+fn ready(core: &Core) -> Response {
+    let failed = core.backend.durable().borrow().failed.clone();
     match failed {
-        None => Answer::json(200, &json!({"ready": true})),
-        Some(reason) => Answer::json(503, &json!({"ready": false, "reason": &*reason})),
+        None => Response::json(200, &json!({"ready": true})),
+        Some(reason) => Response::json(503, &json!({"ready": false, "reason": &*reason})),
     }
 }
 
-/// What this emulator is.
 fn info(core: &Core) -> Value {
     let options = &core.options;
     let switches: serde_json::Map<String, Value> =
@@ -201,19 +181,19 @@ fn info(core: &Core) -> Value {
     })
 }
 
-fn which(asked: impl Fn(&str) -> Option<String>) -> Which {
-    let [account, region, type_name, identifier] = ["account", "region", "type", "identifier"].map(asked);
-    Which { account, region, type_name, identifier }
+fn filter(parameter: impl Fn(&str) -> Option<String>) -> ResourceFilter {
+    let [account, region, type_name, identifier] = ["account", "region", "type", "identifier"].map(parameter);
+    ResourceFilter { account, region, type_name, identifier }
 }
 
-/// The account and region that a page is about; both or none are named. An empty one may be a variable that nobody set, and
-/// must not mean everything.
+/// Parses `account` and `region`, which must be given together. An empty value is rejected: it may come from an unset
+/// shell variable and must not select everything.
 fn scope(query: &str) -> Result<Option<(String, String)>, AdminError> {
     match (form::get(query, "account"), form::get(query, "region")) {
         (Some(text), _) | (_, Some(text)) if text.is_empty() => Err(invalid("account and region must not be empty")),
         (None, None) => Ok(None),
         (Some(account), Some(region)) => Ok(Some((account, region))),
-        _ => Err(AdminError::Invalid { reason: "account and region go together".to_owned() }),
+        _ => Err(AdminError::Invalid { reason: "account and region must be given together".to_owned() }),
     }
 }
 
@@ -222,12 +202,15 @@ fn borrowed(scope: &Option<(String, String)>) -> Option<(&str, &str)> {
 }
 
 fn generate(admin: &Admin, body: &[u8]) -> Result<Value, AdminError> {
-    let body = read_body(body)?;
-    let type_name = body.get("type").and_then(Value::as_str);
-    let type_name = type_name.ok_or_else(|| AdminError::Invalid { reason: "type is missing".to_owned() })?;
-    let size = match body.get("size").map(Value::as_str) {
-        None | Some(Some("minimal")) => Size::Minimal,
-        Some(Some("maximal")) => Size::Maximal,
+    #[derive(Deserialize)]
+    struct Body {
+        r#type: String,
+        size: Option<String>,
+    }
+    let Body { r#type: type_name, size } = &read_body(body)?;
+    let size = match size.as_deref() {
+        None | Some("minimal") => Size::Minimal,
+        Some("maximal") => Size::Maximal,
         Some(_) => return Err(AdminError::Invalid { reason: "size must be minimal or maximal".to_owned() }),
     };
     let desired = admin.generate(type_name, size)?;
@@ -238,40 +221,50 @@ fn invalid(reason: &str) -> AdminError {
     AdminError::Invalid { reason: reason.to_owned() }
 }
 
-fn configure(admin: &Admin, method: &Method, page: &str, body: &[u8]) -> Result<Value, AdminError> {
-    let type_name = page.rsplit('/').next().unwrap_or_default();
+fn configure(admin: &Admin, method: &Method, endpoint: &str, body: &[u8]) -> Result<Value, AdminError> {
+    let type_name = endpoint.rsplit('/').next().unwrap_or_default();
     let configuration = if *method == Method::PUT { Some(read_body(body)?) } else { None };
     admin.configure_type(type_name, configuration.as_ref())?;
     Ok(json!({"type": type_name, "isSet": configuration.is_some()}))
 }
 
 fn set_functions(admin: &Admin, body: &[u8]) -> Result<Value, AdminError> {
-    let rules: Vec<FunctionRule> = serde_json::from_value(read_body(body)?)
-        .map_err(|error| AdminError::Invalid { reason: format!("the rules cannot be read: {error}") })?;
+    let rules: Vec<FunctionRule> = read_body(body)?;
     admin.set_functions(&rules)?;
     Ok(json!({"rules": rules.len()}))
 }
 
 fn set_exports(admin: &Admin, query: &str, body: &[u8]) -> Result<Value, AdminError> {
-    let exports = serde_json::from_value(read_body(body)?)
-        .map_err(|error| invalid(&format!("expected an object of export names and string values: {error}")))?;
+    let exports: BTreeMap<String, String> = read_body(body)?;
     admin.set_exports(&exports, borrowed(&scope(query)?))?;
     Ok(json!({"exports": exports.len()}))
 }
 
 fn advance(admin: &Admin, core: &Core, body: &[u8]) -> Result<Value, AdminError> {
-    let seconds = read_body(body)?.get("seconds").and_then(Value::as_f64);
-    let by = seconds.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
-    let invalid = || AdminError::Invalid { reason: "seconds must be a number of seconds, not below 0".to_owned() };
-    admin.advance(by.ok_or_else(invalid)?);
+    #[derive(Deserialize)]
+    struct Body {
+        seconds: f64,
+    }
+    let duration = Duration::try_from_secs_f64(read_body::<Body>(body)?.seconds);
+    admin.advance(duration.map_err(|_| invalid("seconds: expected a non-negative number below 2^64"))?);
     Ok(json!({"now": crate::engine::lifecycle::event::timestamp(core.now())}))
 }
 
-fn read_body(body: &[u8]) -> Result<Value, AdminError> {
+fn read_body<T: DeserializeOwned>(body: &[u8]) -> Result<T, AdminError> {
+    typed::from_str(json_text(body)?).map_err(|reason| invalid(&format!("invalid request body: {reason}")))
+}
+
+/// Checks that a body is well-formed JSON and strips its byte order mark.
+fn json_text(body: &[u8]) -> Result<&str, AdminError> {
     if body.trim_ascii().is_empty() {
-        return Err(invalid("a JSON body is wanted"));
+        return Err(invalid("expected a JSON body"));
     }
-    let invalid = |what: String| AdminError::Invalid { reason: format!("a JSON body is wanted; this one is {what}") };
-    let text = std::str::from_utf8(body).map_err(|_| invalid("not UTF-8".to_owned()))?;
-    crate::codec::json::parse(text).map_err(|error| invalid(error.to_string()))
+    let text = utf8(body)?;
+    json::parse(text).map_err(|error| invalid(&format!("the request body is {error}")))?;
+    Ok(text)
+}
+
+fn utf8(body: &[u8]) -> Result<&str, AdminError> {
+    let text = std::str::from_utf8(body).map_err(|_| invalid("the request body is not UTF-8"))?;
+    Ok(text.trim_start_matches('\u{feff}'))
 }

@@ -1,19 +1,17 @@
-//! What each page can be asked: its query keys, and whether it reads a body. What a page does not know it refuses, so that
-//! a slip of the pen never widens what a request means.
+//! Validates the parameters of admin requests. Unknown ones are rejected, so a typo never widens a request.
 
 use super::{form, invalid};
 use crate::admin::AdminError;
 use crate::api::NAMES;
 use crate::engine::store::Status;
 
-/// Method, page, query keys, and whether the page reads a body; a page that ends with `/` stands for those below it.
-type Page = (&'static str, &'static str, &'static [&'static str], bool);
+/// Method, path, query keys and whether a body is accepted. A path that ends with `/` is a prefix.
+type Endpoint = (&'static str, &'static str, &'static [&'static str], bool);
 
 const SCOPE: &[&str] = &["account", "region"];
 const RESOURCE: &[&str] = &["account", "region", "type", "identifier"];
 
-/// Every page.
-const PAGES: &[Page] = &[
+const ENDPOINTS: &[Endpoint] = &[
     ("GET", "health", &[], false),
     ("GET", "ready", &[], false),
     ("GET", "info", &[], false),
@@ -50,19 +48,15 @@ const PAGES: &[Page] = &[
     ("DELETE", "type-configuration/", &[], false),
 ];
 
-/// Refuses query keys that a page does not know, and a body that it would not read.
-///
-/// # Errors
-///
-/// Also for a page that there is not.
-pub(super) fn check(method: &str, page: &str, query: &str, body: &[u8]) -> Result<(), AdminError> {
-    let is_meant = |name: &str| name == page || (name.ends_with('/') && page.starts_with(name));
-    let known = PAGES.iter().find(|(of, name, ..)| *of == method && is_meant(name));
-    let unknown = || AdminError::NotFound { what: format!("{method} /_emu/{page}") };
+/// Rejects unknown endpoints, unknown query keys and unexpected bodies.
+pub(super) fn check(method: &str, endpoint: &str, query: &str, body: &[u8]) -> Result<(), AdminError> {
+    let is_selected = |name: &str| name == endpoint || (name.ends_with('/') && endpoint.starts_with(name));
+    let known = ENDPOINTS.iter().find(|(of, name, ..)| *of == method && is_selected(name));
+    let unknown = || AdminError::NotFound { what: format!("{method} /_emu/{endpoint}") };
     let (_, _, keys, reads_body) = known.ok_or_else(unknown)?;
     if let Some((key, _)) = form::pairs(query).find(|(key, _)| !keys.contains(&key.as_str())) {
         let takes = if keys.is_empty() { "takes none".to_owned() } else { format!("takes {}", keys.join(", ")) };
-        return Err(invalid(&format!("{method} /_emu/{page} has no query key {key}; it {takes}")));
+        return Err(invalid(&format!("{method} /_emu/{endpoint} has no query key {key}; it {takes}")));
     }
     let is_nothing = matches!(body.trim_ascii(), b"" | b"{}");
     if *reads_body || is_nothing {
@@ -72,51 +66,48 @@ pub(super) fn check(method: &str, page: &str, query: &str, body: &[u8]) -> Resul
         [] => String::new(),
         keys => format!("; {} belong in the query", keys.join(" and ")),
     };
-    Err(invalid(&format!("{method} /_emu/{page} takes no body{instead}")))
+    Err(invalid(&format!("{method} /_emu/{endpoint} takes no body{instead}")))
 }
 
-/// The API name of an operation that is named in full or by its short name, as in rules.
+/// Resolves an operation's API name or short name to its API name.
 pub(super) fn operation(text: &str) -> Result<String, AdminError> {
     let full = crate::faults::full_name(text);
     if NAMES.contains(&full) {
         return Ok(full.to_owned());
     }
     let short: Vec<&str> = NAMES.into_iter().filter_map(crate::faults::short_name).collect();
-    Err(invalid(&format!("operation={text}: one of {}, {} is wanted", short.join(", "), NAMES.join(", "))))
+    Err(invalid(&format!("operation={text}: expected one of {}, {}", short.join(", "), NAMES.join(", "))))
 }
 
-/// The number of the call that the log is wanted from.
 pub(super) fn since(text: &str) -> Result<u64, AdminError> {
-    text.parse().map_err(|_| invalid(&format!("since={text}: the number of a call is wanted")))
+    text.parse().map_err(|_| invalid(&format!("since={text}: expected the id of a log entry")))
 }
 
-/// The name of a status.
 pub(super) fn status(text: &str) -> Result<String, AdminError> {
     let names = Status::ALL.map(Status::name);
     if names.contains(&text) {
         return Ok(text.to_owned());
     }
-    Err(invalid(&format!("status={text}: one of {} is wanted", names.join(", "))))
+    Err(invalid(&format!("status={text}: expected one of {}", names.join(", "))))
 }
 
-/// Whether something is switched on.
 pub(super) fn is_on(name: &str, text: Option<&str>) -> Result<bool, AdminError> {
     match text {
         None | Some("off") => Ok(false),
         Some("on") => Ok(true),
-        Some(other) => Err(invalid(&format!("{name}={other}: on or off is wanted"))),
+        Some(other) => Err(invalid(&format!("{name}={other}: expected on or off"))),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
 
     #[test]
-    fn what_a_page_does_not_know_is_refused() {
-        for (method, page, query, body, expected) in [
+    fn unknown_parameters_are_rejected() {
+        for (method, endpoint, query, body, expected) in [
             ("POST", "reset", "account=1&region=2", "{}", ""),
             ("POST", "reset", "", " {} \n", ""),
             ("GET", "resources/1/-/T/i", "", "", ""),
@@ -130,22 +121,22 @@ mod tests {
             ),
             ("GET", "info", "x=1", "", "GET /_emu/info has no query key x; it takes none"),
             ("DELETE", "log", "", "[]", "DELETE /_emu/log takes no body"),
-            ("GET", "reset", "", "", "there is no GET /_emu/reset"),
+            ("GET", "reset", "", "", "GET /_emu/reset not found"),
         ] {
-            let said =
-                check(method, page, query, body.as_bytes()).map_or_else(|error| error.to_string(), |()| String::new());
-            assert_eq!(said, expected, "{method} {page}?{query} {body}");
+            let message = check(method, endpoint, query, body.as_bytes())
+                .map_or_else(|error| error.to_string(), |()| String::new());
+            assert_eq!(message, expected, "{method} {endpoint}?{query} {body}");
         }
     }
 
     #[test]
-    fn values_are_those_that_there_are() {
+    fn parameter_values_are_validated() {
         assert_eq!(operation("CREATE").unwrap(), "CreateResource");
         assert_eq!(operation("create").unwrap(), "CreateResource");
         assert_eq!(operation("ListResources").unwrap(), "ListResources");
-        assert!(operation("any").unwrap_err().to_string().starts_with("operation=any: one of create, "));
-        assert_eq!(since("abc").unwrap_err().to_string(), "since=abc: the number of a call is wanted");
+        assert!(operation("any").unwrap_err().to_string().starts_with("operation=any: expected one of create, "));
+        assert_eq!(since("abc").unwrap_err().to_string(), "since=abc: expected the id of a log entry");
         assert!(status("BOGUS").unwrap_err().to_string().contains("one of PENDING, IN_PROGRESS"));
-        assert_eq!(is_on("check", Some("yes")).unwrap_err().to_string(), "check=yes: on or off is wanted");
+        assert_eq!(is_on("check", Some("yes")).unwrap_err().to_string(), "check=yes: expected on or off");
     }
 }

@@ -1,83 +1,106 @@
-//! Pages about resources: looking at them, and changing them behind their owners' backs.
+//! Admin endpoints for resources and drift.
 
+use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{form, invalid, read_body, which};
-use crate::admin::{Admin, AdminError, Check, Place, ResourceView, Which};
+use super::{form, invalid, read_body};
+use crate::admin::{Admin, AdminError, Check, ResourceFilter, ResourceLocation, ResourceView};
 
-/// A page that is about one resource needs its type and identifier.
-fn named(which: &Which) -> Result<&Which, AdminError> {
-    which.type_name.as_ref().ok_or_else(|| invalid("type is missing"))?;
-    which.identifier.as_ref().ok_or_else(|| invalid("identifier is missing"))?;
-    Ok(which)
+/// Checks that the filter has both a type and an identifier.
+fn require_identifier(filter: &ResourceFilter) -> Result<&ResourceFilter, AdminError> {
+    filter.type_name.as_ref().ok_or_else(|| invalid("type is missing"))?;
+    filter.identifier.as_ref().ok_or_else(|| invalid("identifier is missing"))?;
+    Ok(filter)
 }
 
-pub(super) fn remove(admin: &Admin, which: &Which) -> Result<Value, AdminError> {
-    let removed = admin.remove(named(which)?)?;
+pub(super) fn remove(admin: &Admin, filter: &ResourceFilter) -> Result<Value, AdminError> {
+    let removed = admin.remove(require_identifier(filter)?)?;
     Ok(json!({"identifier": removed.identifier, "model": removed.model}))
 }
 
-/// The short form of a change: `{"type", "identifier", "patch"}`.
+/// Handles `POST drift` with the body `{"type", "identifier", "patch"}`.
 pub(super) fn change(admin: &Admin, check: Check, body: &[u8]) -> Result<Value, AdminError> {
-    let body = read_body(body)?;
-    let which = which(|name| body.get(name)?.as_str().map(str::to_owned));
-    let patch = body.get("patch").ok_or_else(|| invalid("patch is missing"))?;
-    let changed = admin.change(named(&which)?, patch, check)?;
+    #[derive(Deserialize)]
+    struct Body {
+        patch: Value,
+    }
+    let Body { patch } = read_body(body)?;
+    let changed = admin.change(require_identifier(&read_filter(body)?)?, &patch, check)?;
     Ok(json!({"identifier": changed.identifier, "model": changed.model}))
 }
 
-/// A resource in a path: `resources/{account}/{region}/{type}/{identifier}`, every step encoded, `-` or any region for global types.
-pub(super) fn at_path(admin: &Admin, method: &str, page: &str, check: Check, body: &[u8]) -> Result<Value, AdminError> {
-    let steps: Vec<String> = page.split('/').skip(1).map(form::decode_percent).collect();
-    let shown = |view: ResourceView| view.shown();
+/// Handles `resources/{account}/{region}/{type}/{identifier}`. Segments are percent-encoded.
+pub(super) fn at_path(
+    admin: &Admin,
+    method: &str,
+    endpoint: &str,
+    check: Check,
+    body: &[u8],
+) -> Result<Value, AdminError> {
+    let steps: Vec<String> = endpoint.split('/').skip(1).map(form::decode_percent).collect();
+    let to_json = |view: ResourceView| view.to_json();
     match (method, steps.as_slice()) {
         ("POST", [account, at, type_name]) => {
             let model = if body.is_empty() { None } else { Some(read_body(body)?) };
-            let place = Place { account: account.clone(), region: at.clone(), type_name: type_name.clone() };
-            admin.create(&place, model).map(shown)
+            let location =
+                ResourceLocation { account: account.clone(), region: at.clone(), type_name: type_name.clone() };
+            admin.create(&location, model).map(to_json)
         }
         (_, [account, at, type_name, identifier]) => {
-            let which = Which {
+            let filter = ResourceFilter {
                 account: Some(account.clone()),
                 region: Some(at.clone()),
                 type_name: Some(type_name.clone()),
                 identifier: Some(identifier.clone()),
             };
             match method {
-                "PATCH" => admin.change(&which, &read_body(body)?, check).map(shown),
-                "DELETE" => admin.remove(&which).map(shown),
+                "PATCH" => admin.change(&filter, &read_body(body)?, check).map(to_json),
+                "DELETE" => admin.remove(&filter).map(to_json),
                 "GET" => {
                     let missing = || AdminError::NotFound { what: format!("{type_name} with identifier {identifier}") };
-                    admin.resources(&which).pop().ok_or_else(missing).map(shown)
+                    admin.resources(&filter).pop().ok_or_else(missing).map(to_json)
                 }
-                _ => Err(AdminError::NotFound { what: format!("{method} /_emu/{page}") }),
+                _ => Err(AdminError::NotFound { what: format!("{method} /_emu/{endpoint}") }),
             }
         }
-        _ => Err(AdminError::NotFound { what: format!("{method} /_emu/{page}") }),
+        _ => Err(AdminError::NotFound { what: format!("{method} /_emu/{endpoint}") }),
     }
 }
 
-/// `{"account", "region", "type", "model"?}`.
+/// Handles `POST resources` with the body `{"account", "region", "type", "model"?}`.
 pub(super) fn create(admin: &Admin, body: &[u8]) -> Result<Value, AdminError> {
-    let body = read_body(body)?;
-    let text = |name: &'static str| {
-        let value = body.get(name).and_then(Value::as_str).map(str::to_owned);
-        value.ok_or_else(|| AdminError::Invalid { reason: format!("{name} is missing") })
-    };
-    let place = Place { account: text("account")?, region: text("region")?, type_name: text("type")? };
-    admin.create(&place, body.get("model").cloned()).map(|view| view.shown())
+    #[derive(Deserialize)]
+    struct Body {
+        account: String,
+        region: String,
+        r#type: String,
+        model: Option<Value>,
+    }
+    let Body { account, region, r#type: type_name, model } = read_body(body)?;
+    admin.create(&ResourceLocation { account, region, type_name }, model).map(|view| view.to_json())
 }
 
-/// `{"account"?, "region"?, "type"?, "identifier"?, "count"?, "seed"?}`.
+/// Handles `POST drift/random` with the body `{"account"?, "region"?, "type"?, "identifier"?, "count"?, "seed"?}`.
 pub(super) fn random(admin: &Admin, body: &[u8]) -> Result<Value, AdminError> {
-    let body = if body.is_empty() { json!({}) } else { read_body(body)? };
-    let number = |name: &'static str, default: u64| match body.get(name) {
-        None => Ok(default),
-        Some(value) => {
-            value.as_u64().ok_or_else(|| AdminError::Invalid { reason: format!("{name} is no whole number") })
-        }
-    };
-    let which = which(|name| body.get(name)?.as_str().map(str::to_owned));
-    let count = usize::try_from(number("count", 1)?).unwrap_or(usize::MAX);
-    Ok(json!(admin.drift(&which, count, number("seed", 1)?)))
+    #[derive(Deserialize)]
+    struct Body {
+        count: Option<usize>,
+        seed: Option<u64>,
+    }
+    let body = if body.is_empty() { b"{}" } else { body };
+    let Body { count, seed } = read_body(body)?;
+    Ok(json!(admin.drift(&read_filter(body)?, count.unwrap_or(1), seed.unwrap_or(1))))
+}
+
+/// Reads the fields of a body that select resources.
+fn read_filter(body: &[u8]) -> Result<ResourceFilter, AdminError> {
+    #[derive(Deserialize)]
+    struct Body {
+        account: Option<String>,
+        region: Option<String>,
+        r#type: Option<String>,
+        identifier: Option<String>,
+    }
+    let Body { account, region, r#type: type_name, identifier } = read_body(body)?;
+    Ok(ResourceFilter { account, region, type_name, identifier })
 }

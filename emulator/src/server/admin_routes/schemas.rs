@@ -1,41 +1,40 @@
-//! The pages about schemas: what is served, what is wrong with it, and reading it again.
+//! Admin endpoints for schemas.
 
 use serde_json::{Value, json};
 
 use crate::admin::{Admin, AdminError};
 use crate::engine::core::Core;
 
-/// Type names, skipped files and patterns; with details a report for each type, which reads all of them.
+/// Lists types, skipped files and skipped patterns. `details` adds a report per type, which parses every schema.
 pub(super) fn list(admin: &Admin, core: &Core, details: bool) -> Value {
     let library = core.library();
     let skipped: Vec<Value> =
         library.skipped().iter().map(|(file, reason)| json!({"file": file, "reason": reason})).collect();
-    let served: Vec<&str> = library.type_names().collect();
-    let mut answer = json!({
-        "types": served,
+    let supported: Vec<&str> = library.type_names().collect();
+    let mut response = json!({
+        "types": supported,
         "skippedFiles": skipped,
         "replacedTypes": library.replaced(),
         "skippedPatterns": core.patterns.skipped(),
-        "patternsGivenUp": core.patterns.given_up(),
+        "patternsGivenUp": core.patterns.aborted(),
     });
     if details {
-        let details: serde_json::Map<String, Value> = served
+        let details: serde_json::Map<String, Value> = supported
             .iter()
             .filter_map(|name| Some(((*name).to_owned(), serde_json::to_value(admin.type_report(name)?).ok()?)))
             .collect();
-        answer["details"] = Value::Object(details);
+        response["details"] = Value::Object(details);
     }
-    answer
+    response
 }
 
-/// The schema of one type, and the report about it.
+/// Returns the schema and report of one type.
 pub(super) fn one(admin: &Admin, type_name: &str) -> Result<Value, AdminError> {
     let unknown = || AdminError::NotFound { what: format!("type {type_name}") };
     let report = admin.type_report(type_name).ok_or_else(unknown)?;
     Ok(json!({"type": type_name, "report": report, "schema": admin.schema(type_name)}))
 }
 
-/// Reads the schemas again.
 pub(super) fn reload(admin: &Admin) -> Result<Value, AdminError> {
     let report = admin.reload().map_err(|error| AdminError::Impossible { reason: error.to_string() })?;
     Ok(json!({"types": report.types, "provisionable": report.provisionable, "warnings": report.warnings}))

@@ -1,4 +1,4 @@
-//! Cloud Control's calls; every one goes into the log, the metrics and the diagnostics.
+//! Handles Cloud Control requests and records them in the call log and metrics.
 
 use std::cell::Cell;
 use std::time::Instant;
@@ -7,38 +7,35 @@ use serde_json::{Value, json};
 
 use super::aws_json::{self, CONTENT_TYPE};
 use crate::api::error::{ApiError, Code};
-use crate::clock::milliseconds;
+use crate::clock::unix_millis;
+use crate::codec::json;
 use crate::engine::bus::Change;
 use crate::engine::core::Core;
 use crate::engine::log::Entry;
-use crate::engine::store::Gathered;
+use crate::engine::persist::MAX_BACKLOG;
+use crate::engine::store::CallTrace;
 use crate::operations::{self, Call};
 use crate::schema::validate::violations;
 use crate::wire::caller::Caller;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 
-/// How many changes may wait for the state folder before no more are taken.
-const MOST_WAITING: u64 = 10_000;
-
-/// The operations that make changes.
 const MUTATING: &[&str] = &["CreateResource", "UpdateResource", "DeleteResource", "CancelResourceRequest"];
 
-/// Answers a call of an operation.
-pub(super) fn answer(core: &Core, caller: &Caller, operation: &str, body: &[u8]) -> Answer {
+pub(super) fn handle(core: &Core, caller: &Caller, operation: &str, body: &[u8]) -> Response {
     let began = Instant::now();
     let scope = &caller.scope;
-    let (gathered, wire) = (Gathered::default(), Cell::new(None));
+    let (trace, fault) = (CallTrace::default(), Cell::new(None));
     let text = std::str::from_utf8(body).map_err(|_| "not UTF-8".to_owned());
-    let parsed = text.and_then(|text| Ok((text, crate::codec::json::parse(text).map_err(|error| error.to_string())?)));
+    let parsed = text.and_then(|text| Ok((text, json::parse(text).map_err(|error| error.to_string())?)));
     let type_name = parsed.as_ref().ok().and_then(|(_, request)| request.get("TypeName")?.as_str());
     let type_name = type_name.unwrap_or_default().to_owned();
     let (request, outcome) = match parsed {
-        Ok((text, _)) if core.backing.backlog() > MOST_WAITING && MUTATING.contains(&operation) => {
+        Ok((text, _)) if core.backend.backlog() > MAX_BACKLOG && MUTATING.contains(&operation) => {
             (text, Err(ApiError::new(Code::Throttling, "Rate exceeded")))
         }
         Ok((text, request)) => {
             let principal = &caller.principal.arn;
-            let call = Call { core, scope, operation, principal, gathered: &gathered, wire: &wire };
+            let call = Call { core, scope, operation, principal, trace: &trace, fault: &fault };
             (text, operations::call(&call, &request))
         }
         Err(reason) => ("", Err(ApiError::new(Code::Serialization, format!("the request body is {reason}")))),
@@ -46,42 +43,42 @@ pub(super) fn answer(core: &Core, caller: &Caller, operation: &str, body: &[u8])
     let status = outcome.as_ref().map_or_else(|error| error.status, |_| 200);
     let entry = Entry {
         id: 0,
-        time: milliseconds(core.now()),
+        time: unix_millis(core.now()),
         operation: operation.into(),
         account: scope.account.clone(),
         region: scope.region.clone(),
         request: request.into(),
         status,
         result: result(&outcome).into(),
-        rules: gathered.fired(),
-        decisions: gathered.decisions(),
-        is_retry: gathered.repeats(),
+        rules: trace.fired(),
+        decisions: trace.decisions(),
+        is_retry: trace.is_retry(),
         millis: began.elapsed().as_secs_f64() * 1000.0,
     };
-    note(core, entry, &type_name, &outcome, began);
-    let answer = match outcome {
-        Ok(value) => Answer::new(200, CONTENT_TYPE, value.to_string()),
+    record(core, entry, &type_name, &outcome, began);
+    let response = match outcome {
+        Ok(value) => Response::new(200, CONTENT_TYPE, value.to_string()),
         Err(error) => aws_json::failure(&error),
     };
-    Answer { needed: gathered.needed(), wire: wire.get(), ..answer }
+    Response { required_version: trace.required_version(), fault: fault.get(), ..response }
 }
 
-/// The event or the error of an answer, for the log.
+/// Extracts the event or error for the call log.
 fn result(outcome: &Result<Value, ApiError>) -> String {
     match outcome {
-        Ok(answer) => answer.get("ProgressEvent").map_or_else(String::new, Value::to_string),
+        Ok(response) => response.get("ProgressEvent").map_or_else(String::new, Value::to_string),
         Err(error) => json!({"error": error.code.name(), "message": error.message}).to_string(),
     }
 }
 
-/// Puts a call into the log, the metrics and the diagnostics.
-fn note(core: &Core, entry: Entry, type_name: &str, outcome: &Result<Value, ApiError>, began: Instant) {
+/// Records a call in the call log, metrics and trace output.
+fn record(core: &Core, entry: Entry, type_name: &str, outcome: &Result<Value, ApiError>, began: Instant) {
     let code = outcome.as_ref().err().map_or("", |error| error.code.name());
     let (operation, account, region) = (&*entry.operation, &*entry.account, &*entry.region);
-    tracing::debug!(operation, account, region, status = entry.status, code, "answered");
+    tracing::debug!(operation, account, region, status = entry.status, code, "handled call");
     let known = crate::api::NAMES.iter().find(|name| **name == operation);
     let of = [("service", "cloudcontrol"), ("operation", known.copied().unwrap_or("unknown"))];
-    // Callers choose type names; only those that exist become labels.
+    // Only known types become labels, which bounds their cardinality.
     let is_known = !type_name.is_empty() && core.library().get(type_name).is_some();
     let namespace = type_name.rsplit_once("::").filter(|_| is_known).map_or("", |(namespace, _)| namespace);
     core.metrics.count("emulator_calls_total", &[of[0], of[1], ("namespace", namespace), ("code", code)]);

@@ -1,4 +1,4 @@
-//! Answers on bad connections: late ones, broken ones, none at all.
+//! Applies connection faults while sending a response.
 
 use std::convert::Infallible;
 use std::pin::Pin;
@@ -6,68 +6,71 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 
 use axum::body::{Body, Bytes, HttpBody};
-use axum::http::{HeaderValue, Response};
+use axum::http::HeaderValue;
 use hyper::body::Frame;
 
 use crate::engine::core::Core;
-use crate::engine::injection::WireFault;
+use crate::engine::injection::ConnectionFault;
 use crate::server::listener::Connection;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 
-/// Sends an answer, or does what the rules want with its connection. Over HTTP/2 all calls of a connection share its
-/// fate.
-pub(super) async fn respond(core: &Core, answer: Answer, connection: Connection, id: &str) -> Response<Body> {
-    match answer.wire {
-        None | Some(WireFault::Twice) => answer.respond(id),
-        Some(WireFault::Delay(wait)) => {
-            or_stopped(core, wait).await;
-            answer.respond(id)
+/// Sends a response or injects its connection fault. Over HTTP/2, closing affects all calls on the connection.
+pub(super) async fn respond(
+    core: &Core,
+    response: Response,
+    connection: Connection,
+    id: &str,
+) -> axum::response::Response {
+    match response.fault {
+        None | Some(ConnectionFault::Twice) => response.respond(id),
+        Some(ConnectionFault::Delay(wait)) => {
+            sleep_until_shutdown(core, wait).await;
+            response.respond(id)
         }
-        Some(WireFault::Hang(wait)) => {
-            or_stopped(core, wait).await;
+        Some(ConnectionFault::Hang(wait)) => {
+            sleep_until_shutdown(core, wait).await;
             connection.close();
             std::future::pending().await
         }
-        Some(WireFault::Reset | WireFault::ResetAfter) => {
+        Some(ConnectionFault::Reset | ConnectionFault::ResetAfter) => {
             connection.reset();
-            // The connection takes this call with it when it ends.
+            // This future is dropped with the connection.
             std::future::pending().await
         }
-        Some(WireFault::Truncate { bytes }) => {
-            let mut response = answer.respond(id);
+        Some(ConnectionFault::Truncate { bytes }) => {
+            let mut response = response.respond(id);
             let whole = std::mem::take(response.body_mut());
             let length = whole.size_hint().exact().unwrap_or_default();
-            // A body that is in memory comes whole.
+            // Collecting an in-memory body cannot fail.
             let whole = axum::body::to_bytes(whole, usize::MAX).await.unwrap_or_default();
             let part = whole.slice(..bytes.min(whole.len().saturating_sub(1)));
             if let Ok(length) = HeaderValue::from_str(&length.to_string()) {
                 response.headers_mut().insert("content-length", length);
             }
-            *response.body_mut() = Body::new(Cut { part: Some(part), is_sent: false, connection });
+            *response.body_mut() = Body::new(TruncatedBody { part: Some(part), is_sent: false, connection });
             response
         }
     }
 }
 
-/// Waits, but not longer than the emulator runs.
-async fn or_stopped(core: &Core, wait: Duration) {
+async fn sleep_until_shutdown(core: &Core, wait: Duration) {
     let mut stopping = core.stopping.subscribe();
     tokio::select! {
         () = tokio::time::sleep(wait) => {}
-        // The sender is the core's; it cannot be gone.
+        // The core owns the sender, so the channel stays open.
         _ = stopping.wait_for(|is_stopping| *is_stopping) => {}
     }
 }
 
-/// A body that breaks off, and its connection with it.
-struct Cut {
+/// A body that yields a prefix and then closes its connection.
+struct TruncatedBody {
     part: Option<Bytes>,
     /// Whether the connection has had a chance to send the part.
     is_sent: bool,
     connection: Connection,
 }
 
-impl HttpBody for Cut {
+impl HttpBody for TruncatedBody {
     type Data = Bytes;
     type Error = Infallible;
 
@@ -81,7 +84,7 @@ impl HttpBody for Cut {
         if self.is_sent {
             self.connection.close();
         } else {
-            // What is waiting to be sent goes out before this is asked again.
+            // Yield once, so that buffered data is flushed first.
             self.is_sent = true;
             context.waker().wake_by_ref();
         }

@@ -1,11 +1,6 @@
-//! Lambda: functions that do what rules say. They exist when Cloud Control made them, or when a rule names them.
+//! Lambda: functions whose behavior is defined by rules.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | the operations |
-//! | [`rule`] | what rules say |
-//! | [`behave`] | following them |
-//! | [`outward`] | calls to programs on this machine, and to the emulator itself |
+//! A function exists if it was created through Cloud Control or a rule has its exact name.
 
 pub(crate) mod execution;
 mod outbound;
@@ -13,25 +8,23 @@ mod outbound;
 use std::sync::Arc;
 
 use axum::http::Method;
-use execution::{Invocation, Returned};
 use serde_json::{Map, Value, json};
 
-use super::error::{Form, ServiceError};
-use super::{Asked, Service, ServiceCall};
-use crate::codec::date;
+use self::execution::{Invocation, InvocationResult};
+use super::error::{Protocol, ServiceError};
+use super::{Service, ServiceCall, ServiceRequest};
+use crate::codec::{date, json};
 use crate::config::function_rule::FunctionAction;
-use crate::config::loopback_url::PREFIX;
-use crate::engine::core::MOST_INVOCATIONS;
-use crate::engine::store::Needed;
+use crate::config::loopback_url::FUNCTIONS_PATH;
+use crate::engine::core::MAX_CONCURRENT_INVOCATIONS;
+use crate::engine::store::RequiredVersion;
 use crate::wire::form;
-use crate::wire::response::{Answer, Reply};
+use crate::wire::response::{Reply, Response};
 
 const TYPE: &str = "AWS::Lambda::Function";
 
-/// The largest payload.
-const LARGEST: usize = 6 << 20;
+const MAX_PAYLOAD_BYTES: usize = 6 << 20;
 
-/// Lambda.
 pub(super) struct Lambda;
 
 impl Service for Lambda {
@@ -39,18 +32,18 @@ impl Service for Lambda {
         "lambda"
     }
 
-    fn form(&self) -> Form {
-        Form::Rest
+    fn protocol(&self) -> Protocol {
+        Protocol::Rest
     }
 
     fn operations(&self) -> &'static [&'static str] {
         &["Invoke", "GetFunction", "GetFunctionConfiguration"]
     }
 
-    fn operation(&self, asked: &Asked<'_>) -> String {
-        let path = asked.parts.uri.path();
-        let last = path.strip_prefix(PREFIX).map(|rest| rest.split_once('/').map_or("", |(_, last)| last));
-        match (&asked.parts.method, last) {
+    fn operation(&self, request: &ServiceRequest<'_>) -> String {
+        let path = request.parts.uri.path();
+        let last = path.strip_prefix(FUNCTIONS_PATH).map(|rest| rest.split_once('/').map_or("", |(_, last)| last));
+        match (&request.parts.method, last) {
             (&Method::POST, Some("invocations")) => "Invoke".to_owned(),
             (&Method::GET, Some("")) => "GetFunction".to_owned(),
             (&Method::GET, Some("configuration")) => "GetFunctionConfiguration".to_owned(),
@@ -58,34 +51,33 @@ impl Service for Lambda {
         }
     }
 
-    fn answer(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
+    fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
         let function = Function::find(call)?;
         match call.operation {
             "GetFunction" => {
                 let is_image = function.model.get("PackageType").and_then(Value::as_str) == Some("Image");
                 let code = json!({"RepositoryType": if is_image { "ECR" } else { "S3" }});
                 let body = json!({"Configuration": function.configuration(), "Code": code});
-                Ok(Reply::Now(Answer::json(200, &body)))
+                Ok(Reply::Now(Response::json(200, &body)))
             }
-            "GetFunctionConfiguration" => Ok(Reply::Now(Answer::json(200, &function.configuration()))),
+            "GetFunctionConfiguration" => Ok(Reply::Now(Response::json(200, &function.configuration()))),
             _ => invoke(call, &function),
         }
     }
 }
 
 fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceError> {
-    let header = |name: &str| call.asked.parts.headers.get(name).and_then(|value| value.to_str().ok());
+    let header = |name: &str| call.request.parts.headers.get(name).and_then(|value| value.to_str().ok());
     let kind = header("x-amz-invocation-type").unwrap_or("RequestResponse");
-    let payload = call.asked.body;
-    if payload.len() > LARGEST {
+    let payload = call.request.body;
+    if payload.len() > MAX_PAYLOAD_BYTES {
         let text = format!(
-            "{} byte payload is too large for the {kind} invocation type (limit {LARGEST} bytes)",
+            "{} byte payload is too large for the {kind} invocation type (limit {MAX_PAYLOAD_BYTES} bytes)",
             payload.len()
         );
         return Err(ServiceError::new(413, "RequestTooLargeException", text));
     }
-    let is_json =
-        payload.is_empty() || std::str::from_utf8(payload).is_ok_and(|text| crate::codec::json::parse(text).is_ok());
+    let is_json = payload.is_empty() || std::str::from_utf8(payload).is_ok_and(|text| json::parse(text).is_ok());
     if !is_json {
         let text = "Could not parse request body into json: the payload is not JSON";
         return Err(ServiceError::new(400, "InvalidRequestContentException", text));
@@ -98,7 +90,7 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
         return Err(ServiceError::validation(text));
     }
     if kind == "DryRun" {
-        return Ok(Reply::Now(Answer::new(204, "application/json", Vec::new())));
+        return Ok(Reply::Now(Response::new(204, "application/json", Vec::new())));
     }
     let mut txn = call.txn();
     let action = execution::next(&mut txn, &function.name);
@@ -110,47 +102,46 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
     }
     let core = Arc::clone(call.core);
     let invocation = Invocation {
-        dispatch: call.asked.dispatch,
+        dispatch: call.request.dispatch,
         arn: function.arn.clone(),
-        id: call.asked.id.to_owned(),
+        id: call.request.id.to_owned(),
         payload: payload.to_vec(),
     };
     let Ok(permit) = Arc::clone(&core.invocations).try_acquire_owned() else {
-        let text = format!("Rate Exceeded: {MOST_INVOCATIONS} invocations run already");
+        let text = format!("Rate Exceeded: {MAX_CONCURRENT_INVOCATIONS} invocations are already running");
         return Err(ServiceError::new(429, "TooManyRequestsException", text));
     };
     if kind == "Event" {
         tokio::spawn(async move {
-            let returned = execution::follow(&core, action, invocation).await;
-            if returned.is_error {
-                let payload = String::from_utf8_lossy(&returned.payload).into_owned();
-                tracing::warn!(payload, "a function that nobody waits for ended with an error");
+            let result = execution::execute(&core, action, invocation).await;
+            if result.is_error {
+                let payload = String::from_utf8_lossy(&result.payload).into_owned();
+                tracing::warn!(payload, "asynchronous invocation failed");
             }
             drop(permit);
         });
-        return Ok(Reply::Now(Answer::new(202, "application/json", Vec::new())));
+        return Ok(Reply::Now(Response::new(202, "application/json", Vec::new())));
     }
-    let needed = call.gathered.needed();
+    let required_version = call.trace.required_version();
     Ok(Reply::Later(Box::pin(async move {
-        let answer = returned(execution::follow(&core, action, invocation).await, needed);
+        let response = invoke_response(execution::execute(&core, action, invocation).await, required_version);
         drop(permit);
-        answer
+        response
     })))
 }
 
-/// The answer to who waited for a function.
-fn returned(returned: Returned, needed: Needed) -> Answer {
-    let answer =
-        Answer::new(200, "application/json", returned.payload).with_header("x-amz-executed-version", "$LATEST");
-    let answer = if returned.is_error { answer.with_header("x-amz-function-error", "Unhandled") } else { answer };
-    Answer { needed, ..answer }
+/// Builds the response to a synchronous invocation.
+fn invoke_response(result: InvocationResult, required_version: RequiredVersion) -> Response {
+    let response =
+        Response::new(200, "application/json", result.payload).with_header("x-amz-executed-version", "$LATEST");
+    let response = if result.is_error { response.with_header("x-amz-function-error", "Unhandled") } else { response };
+    Response { required_version, ..response }
 }
 
-/// A function that exists.
 struct Function {
     name: String,
     arn: String,
-    /// Its resource, unless only a rule makes it exist.
+    /// Empty if the function is defined only by a rule.
     model: Map<String, Value>,
     /// Seconds since 1970.
     modified: u64,
@@ -158,28 +149,28 @@ struct Function {
 
 impl Function {
     fn find(call: &ServiceCall<'_>) -> Result<Function, ServiceError> {
-        let rest = call.asked.parts.uri.path().strip_prefix(PREFIX).unwrap_or_default();
-        let asked = form::decode_percent(rest.split('/').next().unwrap_or_default());
-        let name = plain_name(&asked);
-        let scope = &call.asked.caller.scope;
+        let rest = call.request.parts.uri.path().strip_prefix(FUNCTIONS_PATH).unwrap_or_default();
+        let request = form::decode_percent(rest.split('/').next().unwrap_or_default());
+        let name = function_name(&request);
+        let scope = &call.request.caller.scope;
         let arn = format!("arn:{}:lambda:{}:{}:function:{name}", scope.partition(), scope.region, scope.account);
         let txn = call.txn();
-        let shelf = call.core.shelf_key(scope, TYPE);
-        let found = txn.resource(&shelf, name).map(|found| (found.model.clone(), found.changed / 1000));
-        let is_ruled = execution::rules(&txn).iter().any(|rule| rule.is_exact() && rule.is_about(name));
+        let table = call.core.table_key(scope, TYPE);
+        let found = txn.resource(&table, name).map(|found| (found.model.clone(), found.changed / 1000));
+        let has_rule = execution::rules(&txn).iter().any(|rule| rule.is_exact() && rule.applies_to(name));
         drop(txn);
         let name = name.to_owned();
         match found {
             Some((model, modified)) => {
-                let model = crate::codec::json::stored(&model).as_object().cloned().unwrap_or_default();
+                let model = json::stored(&model).as_object().cloned().unwrap_or_default();
                 Ok(Function { name, arn, model, modified })
             }
-            None if is_ruled => Ok(Function { name, arn, model: Map::new(), modified: call.seconds() }),
+            None if has_rule => Ok(Function { name, arn, model: Map::new(), modified: call.seconds() }),
             None => Err(ServiceError::new(404, "ResourceNotFoundException", format!("Function not found: {arn}"))),
         }
     }
 
-    /// Its configuration: what its resource says, and that it can be invoked.
+    /// Returns the FunctionConfiguration, which is always active.
     fn configuration(&self) -> Value {
         const MEMBERS: [&str; 9] = [
             "Runtime",
@@ -192,7 +183,7 @@ impl Function {
             "Architectures",
             "Layers",
         ];
-        let mut shown = json!({
+        let mut summary = json!({
             "FunctionName": self.name,
             "FunctionArn": self.arn,
             "Version": "$LATEST",
@@ -200,17 +191,17 @@ impl Function {
             "LastUpdateStatus": "Successful",
             "LastModified": date::iso(self.modified).replace('Z', ".000+0000"),
         });
-        if let Some(shown) = shown.as_object_mut() {
+        if let Some(summary) = summary.as_object_mut() {
             let given = MEMBERS.iter().filter_map(|name| Some(((*name).to_owned(), self.model.get(*name)?.clone())));
-            shown.extend(given);
+            summary.extend(given);
         }
-        shown
+        summary
     }
 }
 
-/// The name in what may be a name, an ARN or a part of one, with a qualifier or without.
-fn plain_name(asked: &str) -> &str {
-    let after = asked.split_once("function:").map_or(asked, |(_, after)| after);
+/// Extracts the function name from a name or a full or partial ARN, dropping any qualifier.
+fn function_name(request: &str) -> &str {
+    let after = request.split_once("function:").map_or(request, |(_, after)| after);
     after.split(':').next().unwrap_or_default()
 }
 
@@ -219,15 +210,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn functions_are_named_in_many_ways() {
-        for asked in [
+    fn function_names_are_extracted_from_arns_and_qualifiers() {
+        for request in [
             "orders",
             "orders:3",
             "123456789012:function:orders",
             "arn:aws:lambda:eu-west-1:123456789012:function:orders",
             "arn:aws:lambda:eu-west-1:123456789012:function:orders:prod",
         ] {
-            assert_eq!(plain_name(asked), "orders", "{asked}");
+            assert_eq!(function_name(request), "orders", "{request}");
         }
     }
 }

@@ -1,7 +1,6 @@
-//! Bodies that are sent in chunks: `aws-chunked`, with signatures of the chunks or without, with trailers or without.
-//! Signatures and checksums of chunks are not looked at.
+//! Decodes `aws-chunked` bodies. Chunk signatures, checksums and trailers are ignored.
 
-/// The content of a chunked body; none when it is not of that form.
+/// Returns the content, or `None` if the body is malformed.
 pub(super) fn decode(body: &[u8]) -> Option<Vec<u8>> {
     let mut content = Vec::with_capacity(body.len());
     let mut rest = body;
@@ -13,7 +12,7 @@ pub(super) fn decode(body: &[u8]) -> Option<Vec<u8>> {
         let length = usize::from_str_radix(digits, 16).ok()?;
         let after = after.strip_prefix(b"\r\n")?;
         if length == 0 {
-            // What follows are trailers.
+            // Only trailers follow.
             return Some(content);
         }
         let (chunk, after) = after.split_at_checked(length)?;
@@ -27,7 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn chunks_are_put_together() {
+    fn chunks_are_concatenated() {
         for (body, expected) in [
             ("5\r\nhello\r\n0\r\n\r\n", Some("hello")),
             (

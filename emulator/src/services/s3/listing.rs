@@ -1,59 +1,57 @@
-//! ListObjectsV2: keys in order, page by page, folded at a delimiter.
+//! ListObjectsV2, with pagination and common prefixes.
 
 use std::collections::BTreeSet;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE;
 
-use super::object::About;
+use super::object::Metadata;
 use crate::codec::date;
 use crate::wire::{form, xml};
 
-/// What a caller wants to see.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Wish {
+pub(super) struct ListQuery {
     pub(super) prefix: String,
     pub(super) delimiter: String,
     /// Only keys after this.
     pub(super) after: String,
-    pub(super) most: usize,
-    /// Keys are URL-encoded in the answer, since not all can stand in XML.
+    pub(super) max_keys: usize,
+    /// Whether to URL-encode keys, since XML cannot represent all of them.
     pub(super) is_encoded: bool,
 }
 
-/// The most keys of a page.
-const MOST: usize = 1_000;
+const MAX_KEYS: usize = 1_000;
 
-impl Wish {
-    /// The wish of a query; none when its token is not one of ours.
-    pub(super) fn read(query: &str) -> Option<Wish> {
+impl ListQuery {
+    /// Parses a query string. Returns `None` for an invalid continuation token.
+    pub(super) fn read(query: &str) -> Option<ListQuery> {
         let get = |name: &str| form::get(query, name).unwrap_or_default();
         let after = match form::get(query, "continuation-token") {
             None => get("start-after"),
             Some(token) => String::from_utf8(URL_SAFE.decode(token).ok()?).ok()?,
         };
-        let most = get("max-keys").parse::<usize>().map_or(MOST, |most| most.min(MOST));
+        let max_keys = get("max-keys").parse::<usize>().map_or(MAX_KEYS, |max_keys| max_keys.min(MAX_KEYS));
         let (prefix, delimiter) = (get("prefix"), get("delimiter"));
-        Some(Wish { prefix, delimiter, after, most, is_encoded: get("encoding-type") == "url" })
+        Some(ListQuery { prefix, delimiter, after, max_keys, is_encoded: get("encoding-type") == "url" })
     }
 }
 
-/// The document of a page of keys, which begin with the wanted prefix.
-pub(super) fn document(bucket: &str, wish: &Wish, keys: Vec<(String, About)>) -> String {
-    let text = |key: &str| if wish.is_encoded { form::encode(key, b"/") } else { xml::escape(key) };
+/// Renders one page from the sorted keys that match the prefix.
+pub(super) fn document(bucket: &str, options: &ListQuery, keys: Vec<(String, Metadata)>) -> String {
+    let text = |key: &str| if options.is_encoded { form::encode_path(key) } else { xml::escape(key) };
     let (mut items, mut folders, mut count) = (String::new(), BTreeSet::new(), 0);
-    let (mut last, mut is_cut) = (String::new(), false);
-    for (key, about) in keys {
-        let rest = key.get(wish.prefix.len()..).unwrap_or_default();
-        let cut = rest.find(&wish.delimiter).filter(|_| !wish.delimiter.is_empty());
-        let folder = cut.and_then(|at| key.get(..wish.prefix.len() + at + wish.delimiter.len()));
-        // A folder that was on an earlier page covers all keys below it.
-        let is_past = key <= wish.after || folder.is_some_and(|folder| folder <= wish.after.as_str());
+    let (mut last, mut is_truncated) = (String::new(), false);
+    for (key, metadata) in keys {
+        let rest = key.get(options.prefix.len()..).unwrap_or_default();
+        let cut = rest.find(&options.delimiter).filter(|_| !options.delimiter.is_empty());
+        let folder = cut.and_then(|at| key.get(..options.prefix.len() + at + options.delimiter.len()));
+        // A common prefix on an earlier page covers all keys under it.
+        let is_past = key <= options.after || folder.is_some_and(|folder| folder <= options.after.as_str());
         if is_past || folder.is_some_and(|folder| folders.contains(folder)) {
             continue;
         }
-        if count == wish.most {
-            is_cut = true;
+        if count == options.max_keys {
+            is_truncated = true;
             break;
         }
         count += 1;
@@ -67,9 +65,9 @@ pub(super) fn document(bucket: &str, wish: &Wish, keys: Vec<(String, About)>) ->
                     "<Contents><Key>{}</Key><LastModified>{}</LastModified><ETag>&quot;{}&quot;</ETag><Size>{}</Size>\
                      <StorageClass>STANDARD</StorageClass></Contents>",
                     text(&key),
-                    date::iso(about.modified),
-                    about.etag,
-                    about.size
+                    date::iso(metadata.modified),
+                    metadata.etag,
+                    metadata.size
                 );
                 last = key;
             }
@@ -84,13 +82,13 @@ pub(super) fn document(bucket: &str, wish: &Wish, keys: Vec<(String, About)>) ->
     };
     format!(
         "<ListBucketResult xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\"><Name>{bucket}</Name><Prefix>{}</Prefix>{}\
-         <KeyCount>{count}</KeyCount><MaxKeys>{}</MaxKeys><IsTruncated>{is_cut}</IsTruncated>{}{}{items}{folders}\
+         <KeyCount>{count}</KeyCount><MaxKeys>{}</MaxKeys><IsTruncated>{is_truncated}</IsTruncated>{}{}{items}{folders}\
          </ListBucketResult>",
-        text(&wish.prefix),
-        optional("Delimiter", text(&wish.delimiter)),
-        wish.most,
-        optional("EncodingType", if wish.is_encoded { "url".to_owned() } else { String::new() }),
-        optional("NextContinuationToken", if is_cut { URL_SAFE.encode(last) } else { String::new() }),
+        text(&options.prefix),
+        optional("Delimiter", text(&options.delimiter)),
+        options.max_keys,
+        optional("EncodingType", if options.is_encoded { "url".to_owned() } else { String::new() }),
+        optional("NextContinuationToken", if is_truncated { URL_SAFE.encode(last) } else { String::new() }),
     )
 }
 
@@ -98,25 +96,27 @@ pub(super) fn document(bucket: &str, wish: &Wish, keys: Vec<(String, About)>) ->
 mod tests {
     use super::*;
 
-    fn keys(names: &[&str]) -> Vec<(String, About)> {
-        let about = About { etag: "e".to_owned(), modified: 0, size: 1, headers: Vec::new() };
-        names.iter().map(|name| ((*name).to_owned(), about.clone())).collect()
+    fn keys(names: &[&str]) -> Vec<(String, Metadata)> {
+        let metadata = Metadata { etag: "e".to_owned(), modified: 0, size: 1, headers: Vec::new() };
+        names.iter().map(|name| ((*name).to_owned(), metadata.clone())).collect()
     }
 
-    fn shown(document: &str) -> Vec<String> {
-        let parts = document.split('<').filter_map(|part| part.strip_prefix("Key>").or(part.strip_prefix("Prefix>")));
+    fn description(document: &str) -> Vec<String> {
+        let parts = document
+            .split('<')
+            .filter_map(|parse_range| parse_range.strip_prefix("Key>").or(parse_range.strip_prefix("Prefix>")));
         parts.skip(1).map(str::to_owned).collect()
     }
 
     #[test]
-    fn pages_go_on_where_the_last_one_ended() {
+    fn pages_continue_after_the_previous_one() {
         let names = ["a", "b/1", "b/2", "c/1", "d"];
         let mut seen = Vec::new();
         let mut query = "max-keys=1&delimiter=/".to_owned();
         for _ in 0..10 {
-            let wish = Wish::read(&query).unwrap_or_default();
-            let page = document("bucket", &wish, keys(&names));
-            seen.extend(shown(&page));
+            let options = ListQuery::read(&query).unwrap_or_default();
+            let page = document("bucket", &options, keys(&names));
+            seen.extend(description(&page));
             let Some((_, token)) = page.split_once("<NextContinuationToken>") else { break };
             let token = token.split('<').next().unwrap_or_default();
             query = format!("max-keys=1&delimiter=/&continuation-token={token}");
@@ -126,10 +126,10 @@ mod tests {
 
     #[test]
     fn keys_are_encoded_on_demand() {
-        let wish = Wish::read("encoding-type=url&prefix=a").unwrap_or_default();
-        let page = document("bucket", &wish, keys(&["a b&"]));
-        assert_eq!(shown(&page), ["a%20b%26"]);
+        let options = ListQuery::read("encoding-type=url&prefix=a").unwrap_or_default();
+        let page = document("bucket", &options, keys(&["a b&"]));
+        assert_eq!(description(&page), ["a%20b%26"]);
         assert!(page.contains("<IsTruncated>false</IsTruncated>") && page.contains("<KeyCount>1</KeyCount>"));
-        assert!(Wish::read("continuation-token=!").is_none());
+        assert!(ListQuery::read("continuation-token=!").is_none());
     }
 }

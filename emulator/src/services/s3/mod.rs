@@ -1,38 +1,28 @@
-//! S3's objects: written, read, listed and deleted, in buckets that exist because Cloud Control made them.
+//! S3: object operations in buckets created through Cloud Control.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | the operations |
-//! | [`place`] | bucket, key and operation of a request |
-//! | [`object`] | objects as they are kept |
-//! | [`chunked`] | bodies in chunks |
-//! | [`listing`] | lists of keys |
-//!
-//! With `--s3-auto-bucket=on` every bucket exists. Any region will do. An ETag is an opaque text, not an MD5 digest.
+//! With `--s3-auto-bucket=on` every bucket exists. Buckets are reachable from any region. ETags are opaque, not MD5
+//! digests.
 
 mod chunked;
 mod listing;
 mod object;
 mod routing;
 
-use listing::Wish;
-use object::{About, Object};
-use routing::Place;
-
-use super::error::{Form, ServiceError};
-use super::{Asked, Service, ServiceCall};
+use self::listing::ListQuery;
+use self::object::{Metadata, Object};
+use self::routing::ObjectLocation;
+use super::error::{Protocol, ServiceError};
+use super::{Service, ServiceCall, ServiceRequest};
 use crate::codec::date;
-use crate::wire::response::{Answer, Reply};
+use crate::wire::response::{Reply, Response};
 use crate::wire::xml;
 
-/// The largest object.
-const LARGEST: usize = 16 << 20;
+const MAX_OBJECT_BYTES: usize = 16 << 20;
 
-/// The longest key.
-const LONGEST: usize = 1_024;
+const MAX_KEY_BYTES: usize = 1_024;
 
-/// Headers of a PUT that come back with the object.
-const KEPT: [&str; 6] = [
+/// Request headers that are stored and returned with the object.
+const STORED_HEADERS: [&str; 6] = [
     "content-type",
     "content-encoding",
     "content-disposition",
@@ -41,7 +31,6 @@ const KEPT: [&str; 6] = [
     "x-amz-storage-class",
 ];
 
-/// The Simple Storage Service.
 pub(super) struct S3;
 
 impl Service for S3 {
@@ -49,87 +38,88 @@ impl Service for S3 {
         "s3"
     }
 
-    fn form(&self) -> Form {
-        Form::S3
+    fn protocol(&self) -> Protocol {
+        Protocol::S3
     }
 
     fn operations(&self) -> &'static [&'static str] {
         &["PutObject", "GetObject", "HeadObject", "DeleteObject", "ListObjectsV2", "HeadBucket", "GetBucketLocation"]
     }
 
-    fn operation(&self, asked: &Asked<'_>) -> String {
-        routing::operation(asked.parts)
+    fn operation(&self, request: &ServiceRequest<'_>) -> String {
+        routing::operation(request.parts)
     }
 
-    fn answer(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
-        let place = Place::of(call.asked.parts);
-        if place.key.len() > LONGEST {
+    fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
+        let location = ObjectLocation::of(call.request.parts);
+        if location.key.len() > MAX_KEY_BYTES {
             return Err(ServiceError::new(400, "KeyTooLongError", "Your key is too long"));
         }
-        let bucket = Bucket::find(call, &place.bucket)?;
-        let answer = match call.operation {
-            "PutObject" => put(call, &place)?,
-            "GetObject" | "HeadObject" => get(call, &place, &bucket)?,
+        let bucket = Bucket::find(call, &location.bucket)?;
+        let response = match call.operation {
+            "PutObject" => put(call, &location)?,
+            "GetObject" | "HeadObject" => get(call, &location, &bucket)?,
             "DeleteObject" => {
-                object::remove(&mut call.txn(), &place);
-                Answer::new(204, "application/xml", Vec::new())
+                object::remove(&mut call.txn(), &location);
+                Response::new(204, "application/xml", Vec::new())
             }
             "ListObjectsV2" => {
-                let wish = Wish::read(call.asked.parts.uri.query().unwrap_or_default()).ok_or_else(|| {
+                let options = ListQuery::read(call.request.parts.uri.query().unwrap_or_default()).ok_or_else(|| {
                     ServiceError::new(400, "InvalidArgument", "The continuation token provided is incorrect")
                 })?;
-                let keys = object::list(&call.txn(), &place.bucket, &wish.prefix, bucket.since);
-                xml::document(200, listing::document(&place.bucket, &wish, keys))
+                let keys = object::list(&call.txn(), &location.bucket, &options.prefix, bucket.since);
+                xml::document(200, listing::document(&location.bucket, &options, keys))
             }
             "GetBucketLocation" => {
-                // The first region is written as no constraint at all.
+                // S3 reports us-east-1 as an empty constraint.
                 let region = if bucket.region == "us-east-1" { "" } else { &bucket.region };
                 let name = "LocationConstraint xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\"";
                 xml::document(200, format!("<{name}>{region}</LocationConstraint>"))
             }
-            _ => Answer::new(200, "application/xml", Vec::new()).with_header("x-amz-bucket-region", &bucket.region),
+            _ => Response::new(200, "application/xml", Vec::new()).with_header("x-amz-bucket-region", &bucket.region),
         };
-        Ok(Reply::Now(answer.with_header("x-amz-request-id", call.asked.id)))
+        Ok(Reply::Now(response.with_header("x-amz-request-id", call.request.id)))
     }
 }
 
-/// A bucket that exists.
 struct Bucket {
     region: String,
-    /// When it was made, in seconds since 1970.
+    /// The creation time in Unix seconds.
     since: u64,
 }
 
 impl Bucket {
     fn find(call: &ServiceCall<'_>, name: &str) -> Result<Bucket, ServiceError> {
         let txn = call.txn();
-        if let Some((shelf, bucket)) = txn.anywhere("AWS::S3::Bucket", name) {
-            return Ok(Bucket { region: shelf.region.to_string(), since: bucket.created / 1000 });
+        if let Some((table, bucket)) = txn.find_in_any_scope("AWS::S3::Bucket", name) {
+            return Ok(Bucket { region: table.region.to_string(), since: bucket.created / 1000 });
         }
         if call.core.options.switches.s3_auto_bucket {
-            return Ok(Bucket { region: call.asked.caller.scope.region.to_string(), since: 0 });
+            return Ok(Bucket { region: call.request.caller.scope.region.to_string(), since: 0 });
         }
         Err(ServiceError::new(404, "NoSuchBucket", "The specified bucket does not exist"))
     }
 }
 
-fn put(call: &ServiceCall<'_>, place: &Place) -> Result<Answer, ServiceError> {
-    let headers = &call.asked.parts.headers;
+fn put(call: &ServiceCall<'_>, location: &ObjectLocation) -> Result<Response, ServiceError> {
+    let headers = &call.request.parts.headers;
     let header = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let is_chunked = header("x-amz-content-sha256").is_some_and(|hash| hash.starts_with("STREAMING-"))
         || header("content-encoding")
             .is_some_and(|encoding| encoding.split(',').any(|one| one.trim() == "aws-chunked"));
     let content = if is_chunked {
         let text = "The request body was not well-formed aws-chunked data";
-        chunked::decode(call.asked.body).ok_or_else(|| ServiceError::new(400, "InvalidRequest", text))?
+        chunked::decode(call.request.body).ok_or_else(|| ServiceError::new(400, "InvalidRequest", text))?
     } else {
-        call.asked.body.to_vec()
+        call.request.body.to_vec()
     };
-    if content.len() > LARGEST {
-        let text = format!("Your proposed upload exceeds the maximum allowed size; the emulator keeps {LARGEST} bytes");
+    if content.len() > MAX_OBJECT_BYTES {
+        let text = format!(
+            "Your proposed upload exceeds the maximum allowed size; the emulator's limit is {MAX_OBJECT_BYTES} bytes"
+        );
         return Err(ServiceError::new(400, "EntityTooLarge", text));
     }
-    let mut kept = Vec::new();
+    let mut stored = Vec::new();
     for (name, value) in headers {
         let (name, value) = (name.as_str(), value.to_str().unwrap_or_default());
         let value = match name {
@@ -139,75 +129,76 @@ fn put(call: &ServiceCall<'_>, place: &Place) -> Result<Answer, ServiceError> {
             }
             _ => value.to_owned(),
         };
-        if (KEPT.contains(&name) || name.starts_with("x-amz-meta-")) && !value.is_empty() {
-            kept.push((name.to_owned(), value));
+        if (STORED_HEADERS.contains(&name) || name.starts_with("x-amz-meta-")) && !value.is_empty() {
+            stored.push((name.to_owned(), value));
         }
     }
     let etag = crate::entropy::digest_bytes(&content).get(..32).unwrap_or_default().to_owned();
-    let about = About { etag, modified: call.seconds(), size: content.len() as u64, headers: kept };
-    let answer = Answer::new(200, "application/xml", Vec::new()).with_header("etag", &format!("\"{}\"", about.etag));
-    object::put(&mut call.txn(), place, &Object { about, content });
-    Ok(answer)
+    let metadata = Metadata { etag, modified: call.seconds(), size: content.len() as u64, headers: stored };
+    let response =
+        Response::new(200, "application/xml", Vec::new()).with_header("etag", &format!("\"{}\"", metadata.etag));
+    object::put(&mut call.txn(), location, &Object { metadata, content });
+    Ok(response)
 }
 
-/// GET and HEAD; of the latter the server sends the head only.
-fn get(call: &ServiceCall<'_>, place: &Place, bucket: &Bucket) -> Result<Answer, ServiceError> {
-    let found = object::find(&call.txn(), place, bucket.since);
+/// Handles GET and HEAD. The HTTP server drops the body for HEAD.
+fn get(call: &ServiceCall<'_>, location: &ObjectLocation, bucket: &Bucket) -> Result<Response, ServiceError> {
+    let found = object::find(&call.txn(), location, bucket.since);
     let found = found.ok_or_else(|| ServiceError::new(404, "NoSuchKey", "The specified key does not exist."))?;
-    let Object { about, content } = found;
-    let header = |name: &str| call.asked.parts.headers.get(name).and_then(|value| value.to_str().ok());
-    let is_same = |tags: &str| tags == "*" || tags.split(',').any(|tag| tag.trim().trim_matches('"') == about.etag);
+    let Object { metadata, content } = found;
+    let header = |name: &str| call.request.parts.headers.get(name).and_then(|value| value.to_str().ok());
+    let is_same = |tags: &str| tags == "*" || tags.split(',').any(|tag| tag.trim().trim_matches('"') == metadata.etag);
     if header("if-match").is_some_and(|tags| !is_same(tags)) {
         let text = "At least one of the pre-conditions you specified did not hold";
         return Err(ServiceError::new(412, "PreconditionFailed", text));
     }
     let is_known = header("if-none-match").is_some_and(is_same);
-    let (status, content, range) = match header("range").map(|range| part(range, content.len())) {
+    let (status, content, range) = match header("range").map(|range| parse_range(range, content.len())) {
         _ if is_known => (304, Vec::new(), None),
-        None | Some(Part::All) => (200, content, None),
-        Some(Part::Nothing) => {
+        None | Some(ByteRange::All) => (200, content, None),
+        Some(ByteRange::Unsatisfiable) => {
             return Err(ServiceError::new(416, "InvalidRange", "The requested range is not satisfiable"));
         }
-        Some(Part::Some(from, to)) => {
+        Some(ByteRange::Some(from, to)) => {
             let range = format!("bytes {from}-{to}/{}", content.len());
             (206, content.get(from..=to).unwrap_or_default().to_vec(), Some(range))
         }
     };
-    let mut answer = Answer::new(status, "binary/octet-stream", content)
-        .with_header("etag", &format!("\"{}\"", about.etag))
-        .with_header("last-modified", &date::of_header(about.modified))
+    let mut response = Response::new(status, "binary/octet-stream", content)
+        .with_header("etag", &format!("\"{}\"", metadata.etag))
+        .with_header("last-modified", &date::http_date(metadata.modified))
         .with_header("accept-ranges", "bytes");
     if let Some(range) = range {
-        answer = answer.with_header("content-range", &range);
+        response = response.with_header("content-range", &range);
     }
-    for (name, value) in &about.headers {
-        answer = answer.with_named_header(name, value);
+    for (name, value) in &metadata.headers {
+        response = response.with_named_header(name, value);
     }
-    Ok(answer)
+    Ok(response)
 }
 
-/// What of an object a Range header means.
+/// The bytes selected by a Range header.
 #[derive(Debug, PartialEq, Eq)]
-enum Part {
+enum ByteRange {
     All,
-    /// From the first to the last byte, both included.
+    /// An inclusive range.
     Some(usize, usize),
-    Nothing,
+    Unsatisfiable,
 }
 
-/// One range is served; a header that cannot be read, or has several, means everything.
-fn part(range: &str, length: usize) -> Part {
+/// Parses a single range. A malformed or multi-range header selects the whole object.
+fn parse_range(range: &str, length: usize) -> ByteRange {
     let Some((from, to)) = range.strip_prefix("bytes=").and_then(|range| range.split_once('-')) else {
-        return Part::All;
+        return ByteRange::All;
     };
     match (from.parse::<usize>(), to.parse::<usize>()) {
-        (Ok(from), _) if from >= length => Part::Nothing,
-        (Ok(from), Ok(to)) if to >= from => Part::Some(from, to.min(length - 1)),
-        (Ok(from), Err(_)) if to.is_empty() => Part::Some(from, length - 1),
+        (Ok(from), _) if from >= length => ByteRange::Unsatisfiable,
+        (Ok(from), Ok(to)) if to >= from => ByteRange::Some(from, to.min(length - 1)),
+        (Ok(from), Err(_)) if to.is_empty() => ByteRange::Some(from, length - 1),
         (Err(_), Ok(last)) if from.is_empty() && last > 0 && length > 0 => {
-            Part::Some(length.saturating_sub(last), length - 1)
+            ByteRange::Some(length.saturating_sub(last), length - 1)
         }
-        _ => Part::All,
+        _ => ByteRange::All,
     }
 }
 
@@ -216,20 +207,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ranges_are_cut_at_the_end() {
+    fn ranges_are_clamped_to_the_object_size() {
         for (range, length, expected) in [
-            ("bytes=0-1", 5, Part::Some(0, 1)),
-            ("bytes=3-", 5, Part::Some(3, 4)),
-            ("bytes=3-99", 5, Part::Some(3, 4)),
-            ("bytes=-2", 5, Part::Some(3, 4)),
-            ("bytes=-9", 5, Part::Some(0, 4)),
-            ("bytes=5-", 5, Part::Nothing),
-            ("bytes=0-0", 0, Part::Nothing),
-            ("bytes=2-1", 5, Part::All),
-            ("bytes=0-1,3-4", 5, Part::All),
-            ("lines=1-2", 5, Part::All),
+            ("bytes=0-1", 5, ByteRange::Some(0, 1)),
+            ("bytes=3-", 5, ByteRange::Some(3, 4)),
+            ("bytes=3-99", 5, ByteRange::Some(3, 4)),
+            ("bytes=-2", 5, ByteRange::Some(3, 4)),
+            ("bytes=-9", 5, ByteRange::Some(0, 4)),
+            ("bytes=5-", 5, ByteRange::Unsatisfiable),
+            ("bytes=0-0", 0, ByteRange::Unsatisfiable),
+            ("bytes=2-1", 5, ByteRange::All),
+            ("bytes=0-1,3-4", 5, ByteRange::All),
+            ("lines=1-2", 5, ByteRange::All),
         ] {
-            assert_eq!(part(range, length), expected, "{range}");
+            assert_eq!(parse_range(range, length), expected, "{range}");
         }
     }
 }

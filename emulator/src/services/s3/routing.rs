@@ -1,4 +1,4 @@
-//! What a request to S3 is about: a bucket, an object in it, and the operation.
+//! Determines the bucket, key and operation of an S3 request.
 
 use axum::http::request::Parts;
 
@@ -6,29 +6,29 @@ use crate::wire::{form, host};
 
 /// The bucket and the key of a request.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct ObjectLocation {
     pub(super) bucket: String,
-    /// Empty for requests about the bucket itself.
+    /// Empty for bucket operations.
     pub(super) key: String,
 }
 
-impl Place {
-    /// Path style and virtual-host style.
-    pub(super) fn of(parts: &Parts) -> Place {
+impl ObjectLocation {
+    /// Supports path-style and virtual-hosted-style requests.
+    pub(super) fn of(parts: &Parts) -> ObjectLocation {
         let path = form::decode_percent(parts.uri.path());
         let path = path.strip_prefix('/').unwrap_or(&path);
         match host::of(parts).bucket {
-            Some(bucket) => Place { bucket, key: path.to_owned() },
+            Some(bucket) => ObjectLocation { bucket, key: path.to_owned() },
             None => {
                 let (bucket, key) = path.split_once('/').unwrap_or((path, ""));
-                Place { bucket: bucket.to_owned(), key: key.to_owned() }
+                ObjectLocation { bucket: bucket.to_owned(), key: key.to_owned() }
             }
         }
     }
 }
 
-/// Members of a query that refine an operation; any other names another operation.
-const REFINING: [&str; 9] = [
+/// Query keys that are ordinary parameters. Any other key selects a subresource.
+const PARAMETERS: [&str; 9] = [
     "x-id",
     "list-type",
     "prefix",
@@ -40,16 +40,15 @@ const REFINING: [&str; 9] = [
     "fetch-owner",
 ];
 
-/// The name of the operation that a request asks for.
 pub(super) fn operation(parts: &Parts) -> String {
     let query = parts.uri.query().unwrap_or_default();
     let is_other = |name: &String| {
-        !REFINING.contains(&name.as_str())
+        !PARAMETERS.contains(&name.as_str())
             && !name.to_ascii_lowercase().starts_with("x-amz-")
             && !name.starts_with("response-")
     };
     let other = form::pairs(query).map(|(name, _)| name).find(is_other);
-    let Place { bucket, key } = Place::of(parts);
+    let ObjectLocation { bucket, key } = ObjectLocation::of(parts);
     let method = parts.method.as_str();
     let is_copy = parts.headers.contains_key("x-amz-copy-source");
     let name = match (method, bucket.is_empty(), key.is_empty(), other.as_deref()) {
@@ -73,14 +72,14 @@ pub(super) fn operation(parts: &Parts) -> String {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "a test stops at the first surprise")]
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use axum::http::Request;
 
     use super::*;
 
     #[test]
-    fn requests_have_a_place_and_an_operation() {
+    fn requests_yield_bucket_key_and_operation() {
         for (method, host, uri, bucket, key, name) in [
             ("PUT", "127.0.0.1:80", "/b/a%20b/c+d", "b", "a b/c+d", "PutObject"),
             ("GET", "b.s3.eu-west-1.amazonaws.com", "/k?x-id=GetObject", "b", "k", "GetObject"),
@@ -97,7 +96,11 @@ mod tests {
         ] {
             let request = Request::builder().method(method).uri(uri).header("host", host).body(()).unwrap();
             let (parts, ()) = request.into_parts();
-            assert_eq!(Place::of(&parts), Place { bucket: bucket.to_owned(), key: key.to_owned() }, "{uri}");
+            assert_eq!(
+                ObjectLocation::of(&parts),
+                ObjectLocation { bucket: bucket.to_owned(), key: key.to_owned() },
+                "{uri}"
+            );
             assert_eq!(operation(&parts), name, "{uri}");
         }
     }

@@ -1,4 +1,4 @@
-//! Where parameters come from: `PutParameter`, resources of Cloud Control, and the public ones.
+//! Looks up parameters from `PutParameter`, Cloud Control resources and the public parameters.
 
 use std::collections::BTreeSet;
 
@@ -7,13 +7,13 @@ use serde_json::Value;
 
 use super::public;
 use crate::api::scope::Scope;
+use crate::codec::json;
 use crate::engine::persist::Table;
-use crate::engine::store::{Resource, ShelfKey, Txn};
+use crate::engine::store::{Resource, TableKey, Txn};
 
-/// The type whose resources are parameters too.
 pub(super) const TYPE: &str = "AWS::SSM::Parameter";
 
-/// A parameter, as `PutParameter` keeps it.
+/// A stored parameter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Parameter {
     /// `String`, `StringList` or `SecureString`.
@@ -21,38 +21,37 @@ pub(super) struct Parameter {
     pub(super) value: String,
     pub(super) data_type: String,
     pub(super) version: u64,
-    /// Milliseconds of the emulator's clock.
+    /// Unix milliseconds on the emulator's clock.
     pub(super) modified: u64,
 }
 
-/// The key of a parameter that was put.
 pub(super) fn key(scope: &Scope, name: &str) -> String {
     format!("{}\0{}\0{name}", scope.account, scope.region)
 }
 
-/// The parameter of a name. Of one that was put and a resource, the one that changed last is meant.
-pub(super) fn find(txn: &Txn<'_>, scope: &Scope, shelf: &ShelfKey, name: &str) -> Option<Parameter> {
+/// Finds a parameter. If both `PutParameter` and Cloud Control define it, the newer value wins.
+pub(super) fn find(txn: &Txn<'_>, scope: &Scope, table: &TableKey, name: &str) -> Option<Parameter> {
     let put = txn.blob(Table::Parameters, &key(scope, name)).and_then(|record| serde_json::from_slice(record).ok());
-    let made = txn.resource(shelf, name).map(of_resource);
-    match (put, made) {
-        (Some(put), Some(made)) => Some(newer(put, made)),
-        (put, made) => put.or(made).or_else(|| find_public(txn, scope, name)),
+    let managed = txn.resource(table, name).map(from_resource);
+    match (put, managed) {
+        (Some(put), Some(managed)) => Some(newer(put, managed)),
+        (put, managed) => put.or(managed).or_else(|| find_public(txn, scope, name)),
     }
 }
 
-fn newer(put: Parameter, made: Parameter) -> Parameter {
-    if made.modified > put.modified { made } else { put }
+fn newer(put: Parameter, managed: Parameter) -> Parameter {
+    if managed.modified > put.modified { managed } else { put }
 }
 
 fn find_public(txn: &Txn<'_>, scope: &Scope, name: &str) -> Option<Parameter> {
-    let value = public::value(&txn.core().knowledge.regions, scope, txn.core().options.seed, name)?;
+    let value = public::value(&txn.core().service_data.regions, scope, txn.core().options.seed, name)?;
     let kind = "String".to_owned();
     Some(Parameter { kind, value, data_type: "text".to_owned(), version: 1, modified: 0 })
 }
 
-/// A resource as a parameter. How often a resource was changed is not kept: its version is 1, or 2 once it was changed.
-fn of_resource(resource: &Resource) -> Parameter {
-    let model = crate::codec::json::stored(&resource.model);
+/// Converts a resource to a parameter. Updates are not counted, so the version is 1, or 2 after any update.
+fn from_resource(resource: &Resource) -> Parameter {
+    let model = json::stored(&resource.model);
     let text = |name: &str| model.get(name).and_then(Value::as_str).map(str::to_owned);
     Parameter {
         kind: text("Type").unwrap_or_else(|| "String".to_owned()),
@@ -63,19 +62,19 @@ fn of_resource(resource: &Resource) -> Parameter {
     }
 }
 
-/// The names below a path, in order; without `is_recursive` only those directly below it.
+/// Returns the sorted names under a path.
 pub(super) fn below(
     txn: &Txn<'_>,
     scope: &Scope,
-    shelf: &ShelfKey,
+    table: &TableKey,
     path: &str,
     is_recursive: bool,
 ) -> BTreeSet<String> {
     let prefix = key(scope, "");
     let put = txn.blobs(Table::Parameters, &prefix).filter_map(|(key, _)| Some(key.get(prefix.len()..)?.to_owned()));
-    let made = txn.after(shelf, 0, None).map(|resource| resource.identifier.to_string());
+    let managed = txn.after(table, 0, None).map(|resource| resource.identifier.to_string());
     let public = if path.starts_with("/aws/service") {
-        public::below(&txn.core().knowledge.regions, scope, path)
+        public::below(&txn.core().service_data.regions, scope, path)
     } else {
         Vec::new()
     };
@@ -83,5 +82,5 @@ pub(super) fn below(
     let is_below = |name: &String| {
         name.strip_prefix(&folder).is_some_and(|rest| !rest.is_empty() && (is_recursive || !rest.contains('/')))
     };
-    put.chain(made).chain(public).filter(is_below).collect()
+    put.chain(managed).chain(public).filter(is_below).collect()
 }

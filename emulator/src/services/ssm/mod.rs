@@ -1,30 +1,30 @@
-//! SSM's parameters: strings, lists, secure strings, resources of Cloud Control, public parameters. AWS JSON 1.1.
+//! SSM Parameter Store, over AWS JSON 1.1.
 //!
-//! One version of a parameter is kept, the present one. Secure strings are not encrypted; without `WithDecryption` an
-//! opaque text stands for their value.
+//! Only the latest version of a parameter is stored. Secure strings are not encrypted; without `WithDecryption` an
+//! opaque string is returned.
 
 mod lookup;
 mod public;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use lookup::{Parameter, TYPE};
 use serde_json::{Value, json};
 
-use super::error::{Form, ServiceError};
+use self::lookup::{Parameter, TYPE};
+use super::error::{Protocol, ServiceError};
 use super::{Service, ServiceCall};
+use crate::codec::json;
 use crate::engine::persist::Table;
 use crate::engine::store::{Cause, Txn};
-use crate::wire::response::{Answer, Reply};
+use crate::wire::response::{Reply, Response};
 
-/// The most names of one call, and parameters of one page.
-const MOST: usize = 10;
+/// The maximum number of names per call and of parameters per page.
+const MAX_RESULTS: usize = 10;
 
-/// The longest values of the two tiers.
-const LONGEST_STANDARD: usize = 4_096;
-const LONGEST_ADVANCED: usize = 8_192;
+/// The value size limits of the two tiers.
+const MAX_STANDARD_BYTES: usize = 4_096;
+const MAX_ADVANCED_BYTES: usize = 8_192;
 
-/// The Systems Manager.
 pub(super) struct Ssm;
 
 impl Service for Ssm {
@@ -36,17 +36,17 @@ impl Service for Ssm {
         &["AmazonSSM"]
     }
 
-    fn form(&self) -> Form {
-        Form::Json
+    fn protocol(&self) -> Protocol {
+        Protocol::Json
     }
 
     fn operations(&self) -> &'static [&'static str] {
         &["GetParameter", "GetParameters", "GetParametersByPath", "PutParameter", "DeleteParameter"]
     }
 
-    fn answer(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
-        let text = std::str::from_utf8(call.asked.body).map_err(|_| malformed("not UTF-8"))?;
-        let request = crate::codec::json::parse(text).map_err(|error| malformed(&error.to_string()))?;
+    fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
+        let text = std::str::from_utf8(call.request.body).map_err(|_| malformed("not UTF-8"))?;
+        let request = json::parse(text).map_err(|error| malformed(&error.to_string()))?;
         let result = match call.operation {
             "GetParameter" => get(call, &request)?,
             "GetParameters" => get_many(call, &request)?,
@@ -54,29 +54,29 @@ impl Service for Ssm {
             "PutParameter" => put(call, &request)?,
             _ => delete(call, &request)?,
         };
-        Ok(Reply::Now(Answer::new(200, "application/x-amz-json-1.1", result.to_string())))
+        Ok(Reply::Now(Response::new(200, "application/x-amz-json-1.1", result.to_string())))
     }
 }
 
 fn get(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     let name = member(request, "Name").ok_or_else(|| missing("name"))?;
-    let found = look(call, &call.txn(), name)?;
-    Ok(json!({"Parameter": shown(call, &found, is_set(request, "WithDecryption"))}))
+    let found = resolve(call, &call.txn(), name)?;
+    Ok(json!({"Parameter": describe(call, &found, is_set(request, "WithDecryption"))}))
 }
 
 fn get_many(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     let names = request.get("Names").and_then(Value::as_array).ok_or_else(|| missing("names"))?;
-    if names.is_empty() || names.len() > MOST {
+    if names.is_empty() || names.len() > MAX_RESULTS {
         return Err(ServiceError::validation(format!(
             "1 validation error detected: Value at 'names' failed to satisfy constraint: Member must have length less than \
-             or equal to {MOST} and greater than or equal to 1"
+             or equal to {MAX_RESULTS} and greater than or equal to 1"
         )));
     }
     let (mut found, mut invalid) = (Vec::new(), Vec::new());
     let txn = call.txn();
     for name in names {
-        match name.as_str().map(|name| look(call, &txn, name)) {
-            Some(Ok(parameter)) => found.push(shown(call, &parameter, is_set(request, "WithDecryption"))),
+        match name.as_str().map(|name| resolve(call, &txn, name)) {
+            Some(Ok(parameter)) => found.push(describe(call, &parameter, is_set(request, "WithDecryption"))),
             _ => invalid.push(name.clone()),
         }
     }
@@ -89,9 +89,12 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
         return Err(ServiceError::validation("The parameter path must begin with a slash (/)."));
     }
     if request.get("ParameterFilters").and_then(Value::as_array).is_some_and(|filters| !filters.is_empty()) {
-        return Err(ServiceError::new(501, "NotImplemented", "the emulator does not serve ParameterFilters"));
+        return Err(ServiceError::new(501, "NotImplemented", "the emulator does not support ParameterFilters"));
     }
-    let most = request.get("MaxResults").and_then(Value::as_u64).map_or(MOST, |most| (most as usize).clamp(1, MOST));
+    let max = request
+        .get("MaxResults")
+        .and_then(Value::as_u64)
+        .map_or(MAX_RESULTS, |max| (max as usize).clamp(1, MAX_RESULTS));
     let from = match member(request, "NextToken") {
         None => String::new(),
         Some(token) => {
@@ -99,19 +102,19 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
             name.ok_or_else(|| ServiceError::new(400, "InvalidNextToken", "The specified token isn't valid."))?
         }
     };
-    let (scope, shelf) = (&call.asked.caller.scope, call.core.shelf_key(&call.asked.caller.scope, TYPE));
+    let (scope, table) = (&call.request.caller.scope, call.core.table_key(&call.request.caller.scope, TYPE));
     let txn = call.txn();
-    let names = lookup::below(&txn, scope, &shelf, path, is_set(request, "Recursive"));
+    let names = lookup::below(&txn, scope, &table, path, is_set(request, "Recursive"));
     let mut rest = names.into_iter().filter(|name| *name > from);
-    let page: Vec<String> = rest.by_ref().take(most).collect();
+    let page: Vec<String> = rest.by_ref().take(max).collect();
     let is_decrypted = is_set(request, "WithDecryption");
-    let found = page.iter().filter_map(|name| look(call, &txn, name).ok());
-    let found: Vec<Value> = found.map(|found| shown(call, &found, is_decrypted)).collect();
-    let mut answer = json!({"Parameters": found});
-    if let (Some(last), true, Some(answer)) = (page.last(), rest.next().is_some(), answer.as_object_mut()) {
-        answer.insert("NextToken".to_owned(), json!(STANDARD.encode(last)));
+    let found = page.iter().filter_map(|name| resolve(call, &txn, name).ok());
+    let found: Vec<Value> = found.map(|found| describe(call, &found, is_decrypted)).collect();
+    let mut response = json!({"Parameters": found});
+    if let (Some(last), true, Some(response)) = (page.last(), rest.next().is_some(), response.as_object_mut()) {
+        response.insert("NextToken".to_owned(), json!(STANDARD.encode(last)));
     }
-    Ok(answer)
+    Ok(response)
 }
 
 fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
@@ -127,13 +130,13 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
         return Err(ServiceError::validation("Parameter name must be made of letters, digits, and the signs _.-/"));
     }
     let is_advanced = member(request, "Tier") == Some("Advanced");
-    let longest = if is_advanced { LONGEST_ADVANCED } else { LONGEST_STANDARD };
-    if value.is_empty() || value.len() > longest {
-        return Err(ServiceError::validation(format!("The value must have from 1 to {longest} characters.")));
+    let max_length = if is_advanced { MAX_ADVANCED_BYTES } else { MAX_STANDARD_BYTES };
+    if value.is_empty() || value.len() > max_length {
+        return Err(ServiceError::validation(format!("The value must have from 1 to {max_length} characters.")));
     }
-    let (scope, shelf) = (&call.asked.caller.scope, call.core.shelf_key(&call.asked.caller.scope, TYPE));
+    let (scope, table) = (&call.request.caller.scope, call.core.table_key(&call.request.caller.scope, TYPE));
     let mut txn = call.txn();
-    let before = lookup::find(&txn, scope, &shelf, name);
+    let before = lookup::find(&txn, scope, &table, name);
     if before.is_some() && !is_set(request, "Overwrite") {
         let text =
             "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.";
@@ -143,7 +146,11 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     let kind =
         kind.ok_or_else(|| ServiceError::validation("A parameter type is required when you create a parameter."))?;
     if !["String", "StringList", "SecureString"].contains(&kind) {
-        return Err(ServiceError::new(400, "UnsupportedParameterType", format!("{kind} is no type of parameters.")));
+        return Err(ServiceError::new(
+            400,
+            "UnsupportedParameterType",
+            format!("{kind} is not a supported parameter type."),
+        ));
     }
     let version = before.as_ref().map_or(1, |before| before.version + 1);
     let parameter = Parameter {
@@ -160,43 +167,42 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
 
 fn delete(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     let name = member(request, "Name").ok_or_else(|| missing("name"))?;
-    let (scope, shelf) = (&call.asked.caller.scope, call.core.shelf_key(&call.asked.caller.scope, TYPE));
+    let (scope, table) = (&call.request.caller.scope, call.core.table_key(&call.request.caller.scope, TYPE));
     let mut txn = call.txn();
     let key = lookup::key(scope, name);
     let is_put = txn.blob(Table::Parameters, &key).is_some();
-    // A resource goes with its parameter, behind the back of whoever made it.
-    let is_made = txn.remove_resource(&shelf, name, Cause::Service).is_some();
+    // Deleting a parameter also deletes its Cloud Control resource, which causes drift.
+    let is_managed = txn.remove_resource(&table, name, Cause::Service).is_some();
     if is_put {
         txn.put_blob(Table::Parameters, &key, None);
     }
-    if is_put || is_made { Ok(json!({})) } else { Err(not_found(name)) }
+    if is_put || is_managed { Ok(json!({})) } else { Err(not_found(name)) }
 }
 
-/// A parameter and the name that it is shown by.
 struct Named {
     name: String,
     parameter: Parameter,
 }
 
-/// The parameter that a caller names: by its name or ARN, with a version after a colon or without.
-fn look(call: &ServiceCall<'_>, txn: &Txn<'_>, asked: &str) -> Result<Named, ServiceError> {
-    let scope = &call.asked.caller.scope;
-    let shelf = call.core.shelf_key(scope, TYPE);
-    let (name, selector) = match asked.splitn(6, ':').collect::<Vec<_>>().as_slice() {
+/// Resolves a name or ARN with an optional `:version` suffix.
+fn resolve(call: &ServiceCall<'_>, txn: &Txn<'_>, request: &str) -> Result<Named, ServiceError> {
+    let scope = &call.request.caller.scope;
+    let table = call.core.table_key(scope, TYPE);
+    let (name, selector) = match request.splitn(6, ':').collect::<Vec<_>>().as_slice() {
         ["arn", _, "ssm", _, _, rest] => {
             let (name, selector) = rest.split_once(':').map_or((*rest, None), |(name, rest)| (name, Some(rest)));
             (name.strip_prefix("parameter").unwrap_or(name).to_owned(), selector)
         }
-        _ => match asked.split_once(':') {
+        _ => match request.split_once(':') {
             Some((name, selector)) => (name.to_owned(), Some(selector)),
-            None => (asked.to_owned(), None),
+            None => (request.to_owned(), None),
         },
     };
     // The slash before a bare name in an ARN is not part of the name.
-    let bare = name.strip_prefix('/').filter(|_| asked.starts_with("arn:"));
-    let found = lookup::find(txn, scope, &shelf, &name).map(|found| (name.clone(), found));
-    let found = found.or_else(|| Some((bare?.to_owned(), lookup::find(txn, scope, &shelf, bare?)?)));
-    let (name, parameter) = found.ok_or_else(|| not_found(asked))?;
+    let bare = name.strip_prefix('/').filter(|_| request.starts_with("arn:"));
+    let found = lookup::find(txn, scope, &table, &name).map(|found| (name.clone(), found));
+    let found = found.or_else(|| Some((bare?.to_owned(), lookup::find(txn, scope, &table, bare?)?)));
+    let (name, parameter) = found.ok_or_else(|| not_found(request))?;
     if selector.is_some_and(|selector| selector != parameter.version.to_string()) {
         let text = format!("Systems Manager could not find version {} of {name}.", selector.unwrap_or_default());
         return Err(ServiceError::new(400, "ParameterVersionNotFound", text));
@@ -204,16 +210,15 @@ fn look(call: &ServiceCall<'_>, txn: &Txn<'_>, asked: &str) -> Result<Named, Ser
     Ok(Named { name, parameter })
 }
 
-/// A parameter as answers show it.
-fn shown(call: &ServiceCall<'_>, named: &Named, is_decrypted: bool) -> Value {
-    let scope = &call.asked.caller.scope;
+fn describe(call: &ServiceCall<'_>, named: &Named, is_decrypted: bool) -> Value {
+    let scope = &call.request.caller.scope;
     let Named { name, parameter } = named;
     // Public parameters belong to no account.
     let account = if name.starts_with("/aws/service/") { "" } else { &*scope.account };
     let slash = if name.starts_with('/') { "" } else { "/" };
     let is_hidden = parameter.kind == "SecureString" && !is_decrypted;
     let value = if is_hidden {
-        let digest = crate::entropy::digest_text(&["secure", name, &parameter.value]);
+        let digest = crate::entropy::digest_hex(&["secure", name, &parameter.value]);
         STANDARD.encode(digest)
     } else {
         parameter.value.clone()

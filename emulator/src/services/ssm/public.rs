@@ -10,7 +10,7 @@ use crate::codec::yaml;
 use crate::config::service_data::regions::Regions;
 use crate::entropy::Entropy;
 
-/// Below which every region has a parameter of its name.
+/// The path that has one parameter per region.
 const REGIONS: &str = "/aws/service/global-infrastructure/regions";
 
 #[derive(Debug, Default, Deserialize)]
@@ -22,7 +22,7 @@ struct File {
 
 static PUBLIC: LazyLock<File> = LazyLock::new(|| {
     yaml::read("ssm-public.yaml", include_str!("../../../data/ssm-public.yaml")).unwrap_or_else(|error| {
-        // A test reads the file; what a build carries can be read.
+        // A test ensures that the file parses.
         tracing::error!(%error, "a data file cannot be read; please report this");
         File::default()
     })
@@ -31,16 +31,16 @@ static PUBLIC: LazyLock<File> = LazyLock::new(|| {
 /// The value of a public parameter in a region.
 pub(super) fn value(regions: &Regions, scope: &Scope, seed: u64, name: &str) -> Option<String> {
     if let Some(region) = name.strip_prefix(REGIONS).and_then(|rest| rest.strip_prefix('/')) {
-        return regions.beside(scope).contains(&region).then(|| region.to_owned());
+        return regions.in_partition(scope).contains(&region).then(|| region.to_owned());
     }
     let image = |name: &str| {
         let parts = ["image", &seed.to_string(), &scope.region, name];
         format!("ami-{}", Entropy::new(&parts).hex(17))
     };
-    if PUBLIC.images.iter().any(|known| is_like(name, known)) {
+    if PUBLIC.images.iter().any(|known| matches_pattern(name, known)) {
         return Some(image(name));
     }
-    let is_recommended = |name: &str| PUBLIC.recommended.iter().any(|known| is_like(name, known));
+    let is_recommended = |name: &str| PUBLIC.recommended.iter().any(|known| matches_pattern(name, known));
     let (folder, last) = name.rsplit_once('/')?;
     match last {
         "recommended" if is_recommended(folder) => {
@@ -51,19 +51,19 @@ pub(super) fn value(regions: &Regions, scope: &Scope, seed: u64, name: &str) -> 
     }
 }
 
-/// The public parameters below a path, as far as their names say all.
+/// Lists the public parameters under a path, except those defined with wildcards.
 pub(super) fn below(regions: &Regions, scope: &Scope, path: &str) -> Vec<String> {
     let recommended = PUBLIC.recommended.iter().map(|name| format!("{name}/recommended"));
     let ids = recommended.clone().map(|name| format!("{name}/image_id"));
-    let regions = regions.beside(scope).into_iter().map(|region| format!("{REGIONS}/{region}"));
+    let regions = regions.in_partition(scope).into_iter().map(|region| format!("{REGIONS}/{region}"));
     let all = PUBLIC.images.iter().cloned().chain(recommended).chain(ids).chain(regions);
     all.filter(|name| !name.contains('*') && name.starts_with(path)).collect()
 }
 
-/// Whether a name is of a form in which `*` stands for one part.
-fn is_like(name: &str, form: &str) -> bool {
-    let (name, form): (Vec<&str>, Vec<&str>) = (name.split('/').collect(), form.split('/').collect());
-    name.len() == form.len() && name.iter().zip(&form).all(|(part, form)| *form == "*" || part == form)
+/// Matches a pattern in which `*` stands for one path segment.
+fn matches_pattern(name: &str, pattern: &str) -> bool {
+    let (name, pattern): (Vec<&str>, Vec<&str>) = (name.split('/').collect(), pattern.split('/').collect());
+    name.len() == pattern.len() && name.iter().zip(&pattern).all(|(part, pattern)| *pattern == "*" || part == pattern)
 }
 
 #[cfg(test)]
@@ -71,9 +71,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn public_parameters_have_values_of_their_region() {
+    fn public_parameter_values_depend_on_the_region() {
         let scope = Scope::new("123456789012", "eu-west-1");
-        let regions = crate::config::service_data::Knowledge::load().map(|known| known.regions).unwrap_or_default();
+        let regions = crate::config::service_data::ServiceData::load().map(|known| known.regions).unwrap_or_default();
         let of = |name: &str| value(&regions, &scope, 1, name);
         let image = of("/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64").unwrap_or_default();
         assert!(image.starts_with("ami-") && image.len() == 21, "{image}");

@@ -1,4 +1,4 @@
-//! The canonical form of a request: what a signature is made of.
+//! Builds the canonical request of Signature Version 4.
 
 use axum::http::request::Parts;
 
@@ -6,14 +6,14 @@ use super::form;
 use crate::entropy::digest_bytes;
 use crate::wire::host;
 
-/// What decides how paths and bodies are taken.
+/// Service-specific canonicalization options.
 pub(super) struct Payload {
-    /// S3 signs paths as they are meant; other services sign them as they are sent.
+    /// S3 signs the decoded path without normalization; other services encode the path again.
     pub(super) is_s3: bool,
     pub(super) is_presigned: bool,
 }
 
-/// The canonical form; none when the body is not the one whose hash was sent.
+/// Returns the canonical request, or `None` if the body does not match its declared hash.
 pub(super) fn request(parts: &Parts, signed: &[String], body: &[u8], payload: &Payload) -> Option<String> {
     let headers: String = signed.iter().map(|name| format!("{name}:{}\n", header(parts, name))).collect();
     Some(format!(
@@ -26,7 +26,7 @@ pub(super) fn request(parts: &Parts, signed: &[String], body: &[u8], payload: &P
     ))
 }
 
-/// The values of a header, without space around them and with one space for many.
+/// Joins the values of a header, trimming and collapsing whitespace.
 fn header(parts: &Parts, name: &str) -> String {
     if name == "host" {
         return host::authority(parts).to_owned();
@@ -40,20 +40,20 @@ fn header(parts: &Parts, name: &str) -> String {
 
 pub(super) fn path(path: &str, is_s3: bool) -> String {
     if is_s3 {
-        return form::encode(&form::decode_percent(path), b"/");
+        return form::encode_path(&form::decode_percent(path));
     }
-    let mut kept: Vec<&str> = Vec::new();
+    let mut buffer: Vec<&str> = Vec::new();
     for segment in path.split('/') {
         match segment {
             "" | "." => {}
             ".." => {
-                kept.pop();
+                buffer.pop();
             }
-            other => kept.push(other),
+            other => buffer.push(other),
         }
     }
-    let is_folder = path.ends_with('/') && !kept.is_empty();
-    let joined = kept.iter().map(|segment| format!("/{}", form::encode(segment, b""))).collect::<String>();
+    let is_folder = path.ends_with('/') && !buffer.is_empty();
+    let joined = buffer.iter().map(|segment| format!("/{}", form::encode(segment))).collect::<String>();
     match (joined.is_empty(), is_folder) {
         (true, _) => "/".to_owned(),
         (false, true) => joined + "/",
@@ -65,7 +65,7 @@ pub(super) fn path(path: &str, is_s3: bool) -> String {
 pub(super) fn query(query: &str) -> String {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
-    let recoded = |text: &str| form::encode(&form::decode_percent(text), b"");
+    let recoded = |text: &str| form::encode(&form::decode_percent(text));
     let mut pairs: Vec<(String, String)> = pairs.map(|(name, value)| (recoded(name), recoded(value))).collect();
     pairs.retain(|(name, _)| name != "X-Amz-Signature");
     pairs.sort();

@@ -1,12 +1,12 @@
 //! CloudFormation exports: the admin endpoint that sets them, and ListExports.
 
-use super::{Answer, Client, element, elements, start, start_in};
+use super::{Client, Response, element, elements, start, start_in};
 use emulator::{Options, Switches};
 use serde_json::{Value, json};
 
 const SCOPE: &str = "account=123456789012&region=eu-west-1";
 
-fn put(client: &Client, exports: &Value) -> Answer {
+fn put(client: &Client, exports: &Value) -> Response {
     client.send("PUT", &format!("/_emu/exports?{SCOPE}"), "", &exports.to_string())
 }
 
@@ -52,8 +52,8 @@ fn invalid_exports_are_rejected_and_change_nothing() {
     for (exports, expected) in [
         (json!({"a b": "1"}), "letters, digits, colons and hyphens"),
         (json!({"a": ""}), "must not be empty"),
-        (json!({"a": 1}), "export names and string values"),
-        (json!([]), "export names and string values"),
+        (json!({"a": 1}), "a: expected a string"),
+        (json!([]), "expected an object, found an array"),
     ] {
         let response = put(&client, &exports);
         assert!(response.status == 400 && response.text.contains(expected), "{exports}: {}", response.text);

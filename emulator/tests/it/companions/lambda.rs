@@ -1,6 +1,6 @@
-//! Lambda: functions that do what rules say.
+//! Lambda functions and their rules.
 
-use super::support::{Answer, Client};
+use super::support::{Client, Response};
 use super::{start, start_in};
 use emulator::{FunctionAction, FunctionRule, Options, Switches};
 use serde_json::{Value, json};
@@ -8,16 +8,16 @@ use std::io::{Read, Write};
 
 const PATH: &str = "/2015-03-31/functions";
 
-fn invoke(client: &Client, name: &str, payload: &str) -> Answer {
+fn invoke(client: &Client, name: &str, payload: &str) -> Response {
     client.send("POST", &format!("{PATH}/{name}/invocations"), &client.signed_as(client.account, "lambda"), payload)
 }
 
-fn set(client: &Client, rules: &Value) -> Answer {
+fn set(client: &Client, rules: &Value) -> Response {
     client.send("PUT", "/_emu/functions", "", &rules.to_string())
 }
 
 #[test]
-fn functions_exist_when_cloud_control_made_them_or_a_rule_names_them() {
+fn functions_are_defined_by_cloud_control_or_by_a_rule() {
     let folder = tempfile::tempdir().unwrap();
     let client = start_in(folder.path(), Switches::default());
     let unknown = client.send("GET", &format!("{PATH}/orders"), "", "");
@@ -46,7 +46,7 @@ fn functions_exist_when_cloud_control_made_them_or_a_rule_names_them() {
 }
 
 #[test]
-fn rules_say_what_functions_do() {
+fn rules_define_function_behavior() {
     let error = json!({"name": "f", "then": {"error": {"type": "Broken", "message": "no"}}});
     let rule: FunctionRule = serde_json::from_value(error).unwrap();
     let emulator_rule =
@@ -56,11 +56,11 @@ fn rules_say_what_functions_do() {
     assert_eq!((failed.status, failed.json()), (200, json!({"errorType": "Broken", "errorMessage": "no"})));
     assert!(failed.head.contains("x-amz-function-error: Unhandled"), "{}", failed.head);
     assert_eq!(invoke(&client, "other", "").json(), "other");
-    // Rules that are set by hand come first, and some hold a few times only.
+    // Rules from the admin API take precedence, and `times` limits their use.
     set(&client, &json!([{"name": "f*", "then": "not-ready", "times": 2}]));
     for _ in 0..2 {
-        let refused = invoke(&client, "f", "{}");
-        assert_eq!((refused.status, refused.head.contains("ResourceNotReadyException")), (502, true));
+        let rejected = invoke(&client, "f", "{}");
+        assert_eq!((rejected.status, rejected.head.contains("ResourceNotReadyException")), (502, true));
     }
     assert_eq!(invoke(&client, "f", "{}").json()["errorType"], "Broken");
     let headers =
@@ -74,18 +74,21 @@ fn rules_say_what_functions_do() {
 }
 
 #[test]
-fn rules_that_cannot_be_followed_are_refused_and_change_nothing() {
+fn invalid_function_rules_are_rejected_atomically() {
     let client = start(Options::default());
     set(&client, &json!([{"name": "f", "then": {"payload": 1}}]));
     for (rules, expected) in [
-        (json!([{"name": "f", "then": {"forward": "http://example.com/"}}]), "the emulator calls this machine only"),
+        (
+            json!([{"name": "f", "then": {"forward": "http://example.com/"}}]),
+            "the emulator calls only loopback addresses",
+        ),
         (json!([{"name": "", "then": {"payload": 1}}]), "rule 1: name"),
-        (json!([{"name": "f", "then": {"jump": 1}}]), "the rules cannot be read"),
-        (json!({}), "the rules cannot be read"),
+        (json!([{"name": "f", "then": {"jump": 1}}]), "[0].then: unknown variant `jump`"),
+        (json!({}), "expected an array, found an object"),
     ] {
-        let answer = set(&client, &rules);
-        assert_eq!(answer.status, 400, "{rules}");
-        assert!(answer.text.contains(expected), "{}", answer.text);
+        let response = set(&client, &rules);
+        assert_eq!(response.status, 400, "{rules}");
+        assert!(response.text.contains(expected), "{}", response.text);
     }
     assert_eq!(invoke(&client, "f", "").json(), json!(1));
     let forward = FunctionAction::Forward("http://example.com/".to_owned());
@@ -96,7 +99,7 @@ fn rules_that_cannot_be_followed_are_refused_and_change_nothing() {
 }
 
 #[test]
-fn functions_are_forwarded_to_programs_on_this_machine() {
+fn invocations_are_forwarded_to_local_programs() {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     let program = std::thread::spawn(move || {
@@ -117,14 +120,14 @@ fn functions_are_forwarded_to_programs_on_this_machine() {
     assert!(request.starts_with("POST /invoke?x=1 HTTP/1.1\r\n"), "{request}");
     let arn = "lambda-runtime-invoked-function-arn: arn:aws:lambda:eu-west-1:123456789012:function:f";
     assert!(request.contains(arn), "{request}");
-    // Nobody listens there any more.
+    // The program has exited.
     let failed = invoke(&client, "f", "{}");
     assert_eq!(failed.json()["errorType"], "Emulator.Forward", "{}", failed.text);
 }
 
 #[test]
-fn functions_that_lead_back_to_functions_are_refused_and_end() {
-    // The port is not known before the start, so the rule of the options is found out when it is followed.
+fn forwarding_loops_are_rejected() {
+    // The port is unknown before start-up, so a loop in the options is detected on invocation.
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     drop(listener);
@@ -136,7 +139,7 @@ fn functions_that_lead_back_to_functions_are_refused_and_end() {
     let client = Client { emulator: started.unwrap(), account: "123456789012", region: "eu-west-1" };
     let ended = invoke(&client, "f", "{}").json();
     assert_eq!(ended["errorType"], "Emulator.Forward", "{ended}");
-    let refused = set(&client, &json!([{"name": "f", "then": {"forward": url}}]));
-    let text = "rule 1: forward: the functions of this emulator are no program";
-    assert!(refused.status == 400 && refused.text.contains(text), "{}", refused.text);
+    let rejected = set(&client, &json!([{"name": "f", "then": {"forward": url}}]));
+    let text = "rule 1: forward: cannot forward to a function of this emulator";
+    assert!(rejected.status == 400 && rejected.text.contains(text), "{}", rejected.text);
 }

@@ -1,4 +1,4 @@
-//! Companion services over HTTP: what a provider calls beside Cloud Control.
+//! Companion services over HTTP.
 
 mod account;
 mod ec2;
@@ -8,14 +8,14 @@ mod s3;
 mod ssm;
 mod sts;
 use crate::support;
-mod unserved;
+mod unsupported;
 
 use emulator::{Options, Switches};
 use serde_json::{Value, json};
 use std::path::Path;
-use support::{Answer, Client};
+use support::{Client, Response};
 
-/// The types that companion services look at, cut down to what they look at.
+/// Minimal schemas of the types that companion services read.
 fn schemas() -> Vec<Value> {
     let schema = |name: &str, identifier: &str, read_only: &[&str]| {
         json!({
@@ -41,13 +41,13 @@ fn start(options: Options) -> Client {
     Client::start(&schemas(), options)
 }
 
-/// An emulator that keeps its state in a folder.
+/// Starts an emulator with a state directory.
 fn start_in(folder: &Path, switches: Switches) -> Client {
     start(Options { state: Some(folder.to_owned()), switches, ..Options::default() })
 }
 
 impl Client {
-    /// A header that says which key signed a request for a service, with a signature that nobody looks at.
+    /// Builds an Authorization header with a dummy signature.
     fn signed_as(&self, key: &str, service: &str) -> String {
         format!(
             "authorization: AWS4-HMAC-SHA256 Credential={key}/20260101/{}/{service}/aws4_request, SignedHeaders=host, \
@@ -57,25 +57,25 @@ impl Client {
     }
 
     /// Calls a Query service.
-    fn query(&self, service: &str, key: &str, form: &str) -> Answer {
+    fn query(&self, service: &str, key: &str, form: &str) -> Response {
         let kind = "content-type: application/x-www-form-urlencoded; charset=utf-8\r\n";
         self.send("POST", "/", &format!("{kind}{}", self.signed_as(key, service)), form)
     }
 
-    /// Calls a service of AWS JSON 1.1.
-    fn json_call(&self, service: &str, target: &str, body: &Value) -> Answer {
+    /// Calls an AWS JSON 1.1 service.
+    fn json_call(&self, service: &str, target: &str, body: &Value) -> Response {
         let headers = format!("x-amz-target: {target}\r\n{}", self.signed_as(self.account, service));
         self.send("POST", "/", &headers, &body.to_string())
     }
 }
 
-/// The text of the first element of a name.
+/// Returns the content of the first XML element with this name.
 fn element(document: &str, name: &str) -> Option<String> {
     let (_, rest) = document.split_once(&format!("<{name}>"))?;
     rest.split_once(&format!("</{name}>")).map(|(text, _)| text.to_owned())
 }
 
-/// The texts of all elements of a name.
+/// Returns the content of all XML elements with this name.
 fn elements(document: &str, name: &str) -> Vec<String> {
     let open = format!("<{name}>");
     let parts = document.split(&open).skip(1);

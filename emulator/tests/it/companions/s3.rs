@@ -1,27 +1,27 @@
-//! S3: objects in buckets that Cloud Control made.
+//! S3 objects.
 
-use super::support::Answer;
+use super::support::Response;
 use super::{element, elements, start, start_in};
 use emulator::{Options, Switches};
 use serde_json::json;
 
-fn header<'a>(answer: &'a Answer, name: &str) -> Option<&'a str> {
-    let lines = answer.head.lines().filter_map(|line| line.split_once(": "));
+fn header<'a>(response: &'a Response, name: &str) -> Option<&'a str> {
+    let lines = response.head.lines().filter_map(|line| line.split_once(": "));
     lines.into_iter().find(|(header, _)| header.eq_ignore_ascii_case(name)).map(|(_, value)| value)
 }
 
-fn code(answer: &Answer) -> (u16, Option<String>) {
-    (answer.status, element(&answer.text, "Code"))
+fn code(response: &Response) -> (u16, Option<String>) {
+    (response.status, element(&response.text, "Code"))
 }
 
 #[test]
-fn objects_are_written_read_and_deleted_and_outlive_the_emulator() {
+fn objects_are_written_read_deleted_and_persisted() {
     let folder = tempfile::tempdir().unwrap();
     let client = start_in(folder.path(), Switches::default());
     let missing = client.send("PUT", "/orders/a", "", "x");
     assert_eq!(code(&missing), (404, Some("NoSuchBucket".to_owned())));
-    let made = client.create("AWS::S3::Bucket", &json!({"BucketName": "orders"}));
-    assert_eq!(made["OperationStatus"], "SUCCESS", "{made}");
+    let created = client.create("AWS::S3::Bucket", &json!({"BucketName": "orders"}));
+    assert_eq!(created["OperationStatus"], "SUCCESS", "{created}");
     let kind = "content-type: text/plain\r\nx-amz-meta-owner: me\r\n";
     let put = client.send("PUT", "/orders/deep/a%20b+c", kind, "hello");
     assert_eq!(put.status, 200, "{}", put.text);
@@ -53,20 +53,20 @@ fn objects_are_written_read_and_deleted_and_outlive_the_emulator() {
 }
 
 #[test]
-fn urls_presigned_with_version_2_are_told_what_is_wanted() {
+fn version_2_presigned_urls_are_rejected_with_a_hint() {
     let client = start(Options::default());
     let url = "/orders/a?AWSAccessKeyId=123456789012&Signature=x%3D&Expires=1800000000";
     for method in ["GET", "PUT"] {
-        let refused = client.send(method, url, "", "");
-        assert_eq!(code(&refused), (400, Some("InvalidRequest".to_owned())));
-        assert!(refused.text.contains("s3v4"), "{}", refused.text);
+        let rejected = client.send(method, url, "", "");
+        assert_eq!(code(&rejected), (400, Some("InvalidRequest".to_owned())));
+        assert!(rejected.text.contains("s3v4"), "{}", rejected.text);
     }
 }
 
 #[test]
-fn a_new_bucket_of_an_old_name_is_empty() {
+fn recreated_bucket_is_empty() {
     let clock =
-        emulator::Clock::by_hand(std::time::SystemTime::UNIX_EPOCH + std::time::Duration::from_secs(1_800_000_000));
+        emulator::Clock::manual(std::time::SystemTime::UNIX_EPOCH + std::time::Duration::from_secs(1_800_000_000));
     let client = start(Options { clock, ..Options::default() });
     let bucket = json!({"BucketName": "orders"});
     client.create("AWS::S3::Bucket", &bucket);
@@ -89,12 +89,12 @@ fn buckets_are_found_by_path_and_by_host() {
     }
     assert_eq!(client.send_to("s3.eu-west-1.amazonaws.com", "GET", "/b/key", "", "").text, "b.s3.localhost");
     assert_eq!(client.send_to("b.s3.amazonaws.com", "HEAD", "/", "", "").status, 200);
-    let place = client.send_to("b.s3.eu-west-1.amazonaws.com", "GET", "/?location", "", "").text;
-    assert!(place.contains(">eu-west-1</LocationConstraint>"), "{place}");
+    let location = client.send_to("b.s3.eu-west-1.amazonaws.com", "GET", "/?location", "", "").text;
+    assert!(location.contains(">eu-west-1</LocationConstraint>"), "{location}");
 }
 
 #[test]
-fn bodies_in_chunks_are_put_together() {
+fn chunked_bodies_are_decoded() {
     let client =
         start(Options { switches: Switches { s3_auto_bucket: true, ..Switches::default() }, ..Options::default() });
     let headers = "x-amz-content-sha256: STREAMING-UNSIGNED-PAYLOAD-TRAILER\r\ncontent-encoding: aws-chunked\r\n";
@@ -107,7 +107,7 @@ fn bodies_in_chunks_are_put_together() {
 }
 
 #[test]
-fn keys_are_listed_in_pages_and_folded_at_a_delimiter() {
+fn keys_are_paginated_and_grouped_by_delimiter() {
     let client =
         start(Options { switches: Switches { s3_auto_bucket: true, ..Switches::default() }, ..Options::default() });
     for key in ["a", "b/1", "b/2", "c"] {
@@ -129,7 +129,7 @@ fn keys_are_listed_in_pages_and_folded_at_a_delimiter() {
 }
 
 #[test]
-fn objects_over_the_limit_are_refused() {
+fn oversized_objects_are_rejected() {
     let client =
         start(Options { switches: Switches { s3_auto_bucket: true, ..Switches::default() }, ..Options::default() });
     let large = "x".repeat((16 << 20) + 1);

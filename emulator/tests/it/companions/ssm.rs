@@ -1,4 +1,4 @@
-//! SSM: parameters from calls, from Cloud Control and from the public.
+//! SSM parameters.
 
 use super::support::Client;
 use super::{start, start_in};
@@ -6,20 +6,20 @@ use emulator::{Options, Switches};
 use serde_json::{Value, json};
 
 fn call(client: &Client, operation: &str, body: &Value) -> Result<Value, String> {
-    let answer = client.json_call("ssm", &format!("AmazonSSM.{operation}"), body);
-    let value = answer.json();
-    match answer.status {
+    let response = client.json_call("ssm", &format!("AmazonSSM.{operation}"), body);
+    let value = response.json();
+    match response.status {
         200 => Ok(value),
-        _ => Err(format!("{} {}", answer.status, value["__type"].as_str().unwrap())),
+        _ => Err(format!("{} {}", response.status, value["__type"].as_str().unwrap())),
     }
 }
 
 fn value(client: &Client, name: &str) -> Result<Value, String> {
-    call(client, "GetParameter", &json!({"Name": name})).map(|answer| answer["Parameter"]["Value"].clone())
+    call(client, "GetParameter", &json!({"Name": name})).map(|response| response["Parameter"]["Value"].clone())
 }
 
 #[test]
-fn parameters_are_put_read_and_deleted_and_outlive_the_emulator() {
+fn parameters_are_written_read_deleted_and_persisted() {
     let folder = tempfile::tempdir().unwrap();
     let client = start_in(folder.path(), Switches::default());
     let put = |client: &Client, body: Value| call(client, "PutParameter", &body);
@@ -56,10 +56,10 @@ fn parameters_are_put_read_and_deleted_and_outlive_the_emulator() {
 }
 
 #[test]
-fn parameters_of_cloud_control_and_public_ones_are_read_too() {
+fn cloud_control_and_public_parameters_are_readable() {
     let client = start(Options::default());
-    let made = client.create("AWS::SSM::Parameter", &json!({"Name": "/made", "Type": "String", "Value": "one"}));
-    assert_eq!(made["OperationStatus"], "SUCCESS", "{made}");
+    let created = client.create("AWS::SSM::Parameter", &json!({"Name": "/made", "Type": "String", "Value": "one"}));
+    assert_eq!(created["OperationStatus"], "SUCCESS", "{created}");
     assert_eq!(value(&client, "/made"), Ok(json!("one")));
     let patch = json!([{"op": "replace", "path": "/Value", "value": "two"}]);
     client.finish(&client.update("AWS::SSM::Parameter", "/made", &patch));
@@ -72,7 +72,7 @@ fn parameters_of_cloud_control_and_public_ones_are_read_too() {
     assert!(many["Parameters"][1]["Value"].as_str().unwrap().starts_with("ami-"));
     assert_eq!(many["Parameters"][1]["ARN"], format!("arn:aws:ssm:eu-west-1::parameter{public}"));
     call(&client, "DeleteParameter", &json!({"Name": "/made"})).unwrap();
-    let gone = client.refused("GetResource", &json!({"TypeName": "AWS::SSM::Parameter", "Identifier": "/made"}));
+    let gone = client.rejected("GetResource", &json!({"TypeName": "AWS::SSM::Parameter", "Identifier": "/made"}));
     assert!(gone.starts_with("ResourceNotFoundException"), "{gone}");
 }
 
@@ -113,7 +113,7 @@ fn parameters_are_listed_by_path_in_pages() {
 }
 
 #[test]
-fn parameters_that_cannot_be_are_refused() {
+fn invalid_parameters_are_rejected() {
     let client = start(Options::default());
     for (operation, body, expected) in [
         ("PutParameter", json!({"Name": "/aws/x", "Value": "v", "Type": "String"}), "400 ValidationException"),
@@ -129,7 +129,7 @@ fn parameters_that_cannot_be_are_refused() {
 }
 
 #[test]
-fn a_reset_forgets_the_data_of_its_scope() {
+fn reset_clears_service_data_in_its_scope() {
     let client = start(Options::default());
     let put = |client: &Client| call(client, "PutParameter", &json!({"Name": "/a", "Value": "v", "Type": "String"}));
     put(&client).unwrap();

@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 const ROLE: &str = "RoleArn=arn%3Aaws%3Aiam%3A%3A222222222222%3Arole%2Fpath%2Fdeploy&RoleSessionName=me%40home";
 
 #[test]
-fn keys_of_a_role_act_in_its_account_and_are_known_again() {
+fn assumed_role_keys_act_in_the_role_account() {
     let folder = tempfile::tempdir().unwrap();
     let client = start_in(folder.path(), Switches::default());
     let own = client.query("sts", "111111111111", "Action=GetCallerIdentity&Version=2011-06-15").text;
@@ -37,7 +37,7 @@ fn keys_of_a_role_act_in_its_account_and_are_known_again() {
 }
 
 #[test]
-fn roles_that_cloud_control_made_have_their_own_ids() {
+fn assumed_role_uses_the_id_of_its_resource() {
     let mut client = start(Options::default());
     client.account = "222222222222";
     let created = client.create("AWS::IAM::Role", &serde_json::json!({"RoleName": "deploy"}));
@@ -48,28 +48,28 @@ fn roles_that_cloud_control_made_have_their_own_ids() {
 }
 
 #[test]
-fn web_identities_get_a_session_and_are_named_in_the_answer() {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
+fn web_identity_gets_a_session_and_its_claims_are_returned() {
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000));
     let client = start(Options { clock, ..Options::default() });
     // {"sub":"repo:me","aud":["sts.amazonaws.com"],"iss":"https://tokens.example.com"}
     let claims =
         "eyJzdWIiOiJyZXBvOm1lIiwiYXVkIjpbInN0cy5hbWF6b25hd3MuY29tIl0sImlzcyI6Imh0dHBzOi8vdG9rZW5zLmV4YW1wbGUuY29tIn0";
     let form = format!("Action=AssumeRoleWithWebIdentity&Version=2011-06-15&{ROLE}&WebIdentityToken=e30.{claims}.x");
     let kind = "content-type: application/x-www-form-urlencoded\r\n";
-    let answer = client.send("POST", "/", kind, &form);
-    assert_eq!(answer.status, 200, "{}", answer.text);
+    let response = client.send("POST", "/", kind, &form);
+    assert_eq!(response.status, 200, "{}", response.text);
     for (name, expected) in [
         ("SubjectFromWebIdentityToken", "repo:me"),
         ("Audience", "sts.amazonaws.com"),
         ("Provider", "tokens.example.com"),
         ("Expiration", "2027-01-15T09:00:00Z"),
     ] {
-        assert_eq!(element(&answer.text, name).as_deref(), Some(expected));
+        assert_eq!(element(&response.text, name).as_deref(), Some(expected));
     }
 }
 
 #[test]
-fn what_cannot_be_assumed_is_refused() {
+fn invalid_assume_role_requests_are_rejected() {
     let client = start(Options::default());
     for (form, code, message) in [
         ("RoleSessionName=me", "ValidationError", "Value null at 'roleArn' failed"),
@@ -81,13 +81,13 @@ fn what_cannot_be_assumed_is_refused() {
             "Member must have value greater than or equal to 900",
         ),
         (&format!("{ROLE}&DurationSeconds=43201"), "ValidationError", "less than or equal to 43200"),
-        (&format!("{ROLE}&DurationSeconds=x"), "MalformedInput", "no whole number"),
+        (&format!("{ROLE}&DurationSeconds=x"), "MalformedInput", "not an integer"),
     ] {
-        let answer = client.query("sts", "111111111111", &format!("Action=AssumeRole&{form}"));
-        assert_eq!((answer.status, element(&answer.text, "Code").as_deref()), (400, Some(code)), "{form}");
-        assert!(answer.text.contains(message), "{form}: {}", answer.text);
+        let response = client.query("sts", "111111111111", &format!("Action=AssumeRole&{form}"));
+        assert_eq!((response.status, element(&response.text, "Code").as_deref()), (400, Some(code)), "{form}");
+        assert!(response.text.contains(message), "{form}: {}", response.text);
     }
     let form = format!("Action=AssumeRoleWithWebIdentity&{ROLE}&WebIdentityToken=none");
-    let answer = client.query("sts", "1", &form);
-    assert_eq!(element(&answer.text, "Code").as_deref(), Some("InvalidIdentityToken"));
+    let response = client.query("sts", "1", &form);
+    assert_eq!(element(&response.text, "Code").as_deref(), Some("InvalidIdentityToken"));
 }

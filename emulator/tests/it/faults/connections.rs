@@ -1,13 +1,13 @@
-//! Connections that are late or break, and calls that come twice.
+//! Connection faults and duplicate delivery.
 
 use super::{THING, client, desired, get};
 use crate::faults::support::Client;
-use emulator::{WhichCalls, WhichRequests};
+use emulator::{CallFilter, RequestFilter};
 use serde_json::{Value, json};
 use std::io::{Read, Write};
 use std::time::{Duration, Instant};
 
-/// What a client gets that sends a call to create `n` and reads as long as there is something.
+/// Sends a create for `n` and reads until the connection ends.
 fn exchange(client: &Client) -> (Vec<u8>, std::io::Result<usize>) {
     let mut stream = std::net::TcpStream::connect(("127.0.0.1", client.emulator.port())).unwrap();
     let body = json!({"TypeName": THING, "DesiredState": desired("n").to_string()}).to_string();
@@ -22,7 +22,7 @@ fn exchange(client: &Client) -> (Vec<u8>, std::io::Result<usize>) {
 }
 
 fn requests(client: &Client) -> usize {
-    client.emulator.admin().requests(&WhichRequests::default()).len()
+    client.emulator.admin().requests(&RequestFilter::default()).len()
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn connections_are_reset_before_or_after_the_call_took_effect() {
 }
 
 #[test]
-fn answers_break_off() {
+fn responses_are_truncated() {
     let (client, _) = client("then: { truncate: { bytes: 9 } }");
     let (bytes, read) = exchange(&client);
     assert!(read.is_ok(), "an orderly end: {read:?}");
@@ -50,7 +50,7 @@ fn answers_break_off() {
 }
 
 #[test]
-fn calls_hang_until_their_time_is_over_or_the_emulator_stops() {
+fn calls_hang_until_timeout_or_shutdown() {
     let (client, _) =
         client("[{ id: short, when: { nth: 1 }, then: { hang: { for: 20ms } } }, { id: long, then: { hang: {} } }]");
     let (bytes, read) = exchange(&client);
@@ -59,18 +59,18 @@ fn calls_hang_until_their_time_is_over_or_the_emulator_stops() {
     let mut stream = std::net::TcpStream::connect(("127.0.0.1", client.emulator.port())).unwrap();
     let call = "POST / HTTP/1.1\r\nhost: x\r\nx-amz-target: CloudApiService.ListResourceRequests\r\ncontent-length: 2\r\n\r\n{}";
     stream.write_all(call.as_bytes()).unwrap();
-    while client.emulator.admin().log(&WhichCalls::default()).len() < 2 {
+    while client.emulator.admin().log(&CallFilter::default()).len() < 2 {
         std::thread::yield_now();
     }
     let began = Instant::now();
     client.emulator.stop();
-    // A call that hangs without a limit would keep it for ever.
+    // A hanging call must not block shutdown.
     assert!(began.elapsed() < Duration::from_secs(30), "stopping does not wait for it");
     assert!(matches!(stream.read(&mut [0; 8]), Ok(0) | Err(_)));
 }
 
 #[test]
-fn answers_come_late() {
+fn responses_are_delayed() {
     let (client, _) = client("when: { operation: read }\nthen: { delay: { for: 30ms } }");
     let began = Instant::now();
     assert_eq!(client.call("GetResource", &get("n")).status, 400);
@@ -85,7 +85,7 @@ fn calls_are_delivered_twice() {
     assert_eq!(requests(&client), 1, "a client token makes both one");
     body["ClientToken"] = Value::Null;
     body["DesiredState"] = json!("{\"A\":\"1\",\"Name\":\"m\"}");
-    let said = client.refused("CreateResource", &body);
-    assert!(said.starts_with("ConcurrentOperationException: "), "the first delivery holds the resource: {said}");
+    let message = client.rejected("CreateResource", &body);
+    assert!(message.starts_with("ConcurrentOperationException: "), "the first delivery locks the resource: {message}");
     assert_eq!(requests(&client), 2);
 }

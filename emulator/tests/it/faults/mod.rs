@@ -1,8 +1,8 @@
-//! Every way in which rules make the emulator misbehave, over the wire.
+//! Tests every fault action over HTTP.
 
 mod connections;
 mod reads;
-mod refusals;
+mod rejections;
 mod requests;
 use crate::support;
 
@@ -26,9 +26,9 @@ fn schema() -> Value {
     })
 }
 
-/// An emulator with rules, written as in a profile, and its clock, which stands still.
+/// Starts an emulator with YAML rules and a manual clock.
 fn client(rules: &str) -> (Client, Clock) {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
     let rules = Rule::read(rules).unwrap();
     (Client::start(&[schema()], Options { clock: clock.clone(), rules, ..Options::default() }), clock)
 }

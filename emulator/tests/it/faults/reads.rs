@@ -1,7 +1,7 @@
-//! Reads and events that do not show what there is.
+//! Faults in reads and events.
 
 use super::{THING, client, desired, get};
-use emulator::WhichCalls;
+use emulator::CallFilter;
 use serde_json::json;
 use std::time::Duration;
 
@@ -15,10 +15,10 @@ fn new_resources_are_not_found_for_a_while() {
             .unwrap()
             .len()
     };
-    let said = client.refused("GetResource", &get("n"));
-    assert!(said.starts_with("ResourceNotFoundException: "), "{said}");
+    let message = client.rejected("GetResource", &get("n"));
+    assert!(message.starts_with("ResourceNotFoundException: "), "{message}");
     clock.advance(Duration::from_secs(2));
-    // The time is over, two of the reads are not.
+    // The time has passed, but two missed reads remain.
     for expected in [400, 400, 200] {
         assert_eq!(client.call("GetResource", &get("n")).status, expected);
     }
@@ -26,7 +26,7 @@ fn new_resources_are_not_found_for_a_while() {
     clock.advance(Duration::from_secs(3));
     assert_eq!(listed(), 1);
     let log =
-        client.emulator.admin().log(&WhichCalls { operation: Some("GetResource".to_owned()), ..WhichCalls::default() });
+        client.emulator.admin().log(&CallFilter { operation: Some("GetResource".to_owned()), ..CallFilter::default() });
     assert_eq!(log[0].entry["rules"], json!(["late"]));
     assert_eq!(log.last().unwrap().entry["rules"], json!([]));
 }
@@ -43,7 +43,7 @@ fn reads_are_stale_for_a_while_after_an_update() {
 }
 
 #[test]
-fn reads_come_in_other_forms() {
+fn reads_can_be_sparse_reordered_or_recased() {
     let whole = json!({"Name": "n", "A": "one", "List": ["a", "b"]});
     for (rule, property, expected) in [
         ("when: { operation: read }\nthen: sparse", "A", json!(null)),

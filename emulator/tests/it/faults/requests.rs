@@ -1,13 +1,13 @@
-//! Requests that do not go as planned.
+//! Faults in asynchronous requests.
 
 use super::{THING, client, desired, schema};
 use crate::faults::support::Client;
-use emulator::{Clock, Drive, HandlerErrorCode, Options, Profile, Rule, Which};
+use emulator::{Clock, HandlerErrorCode, Options, Profile, RequestAction, ResourceFilter, Rule};
 use serde_json::{Value, json};
 use std::time::{Duration, SystemTime};
 
 #[test]
-fn failures_come_in_their_time_and_leave_what_they_should() {
+fn failures_have_the_configured_timing_and_partial_effect() {
     for (left, identifier, kept, shown) in [
         ("nothing", "as-real", None, true),
         ("everything", "as-real", Some(4), true),
@@ -17,18 +17,18 @@ fn failures_come_in_their_time_and_leave_what_they_should() {
     ] {
         let rule =
             format!("then: {{ fail: {{ code: NotStabilized, at: 0.8, left: {left}, identifier: {identifier} }} }}");
-        let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+        let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
         let rules = Rule::read(&rule).unwrap();
         let options = Options { clock: clock.clone(), rules, profile: Profile::realistic(), ..Options::default() };
         let client = Client::start(&[schema()], options);
         let first = client.begin(THING, &desired("n"));
-        assert_eq!(client.look(&first)["OperationStatus"], "IN_PROGRESS");
+        assert_eq!(client.poll(&first)["OperationStatus"], "IN_PROGRESS");
         clock.advance(Duration::from_secs(1));
-        let event = client.look(&first);
+        let event = client.poll(&first);
         assert_eq!((&event["OperationStatus"], &event["ErrorCode"]), (&json!("FAILED"), &json!("NotStabilized")));
         assert_eq!(event.get("Identifier").is_some(), shown, "{event}");
         let left: Vec<Value> =
-            client.emulator.admin().resources(&Which::default()).into_iter().map(|one| one.model).collect();
+            client.emulator.admin().resources(&ResourceFilter::default()).into_iter().map(|one| one.model).collect();
         let letters = |model: &Value| ["A", "B", "C", "D"].iter().filter(|name| model.get(**name).is_some()).count();
         assert_eq!(left.first().map(letters), kept);
         if kept == Some(2) {
@@ -37,13 +37,13 @@ fn failures_come_in_their_time_and_leave_what_they_should() {
             assert_eq!(client.emulator.admin().remove_rules(None), 1);
             let first = client.begin(THING, &desired("n"));
             clock.advance(Duration::from_secs(5));
-            assert_eq!(client.look(&first)["ErrorCode"], "AlreadyExists");
+            assert_eq!(client.poll(&first)["ErrorCode"], "AlreadyExists");
         }
     }
 }
 
 #[test]
-fn failures_of_services_say_which_service_failed() {
+fn failure_messages_can_name_the_service() {
     let (client, _) = client("then: { fail: { code: Throttling, service: true, message: Too many. } }");
     let event = client.create(THING, &desired("n"));
     let text = event["StatusMessage"].as_str().unwrap();
@@ -54,7 +54,7 @@ fn failures_of_services_say_which_service_failed() {
 }
 
 #[test]
-fn a_lie_about_a_name_that_is_taken_makes_the_resource() {
+fn false_already_exists_still_creates_the_resource() {
     let (client, _) = client("then: { already-exists-lie: {} }");
     let event = client.create(THING, &desired("n"));
     assert_eq!(
@@ -65,43 +65,43 @@ fn a_lie_about_a_name_that_is_taken_makes_the_resource() {
 }
 
 #[test]
-fn a_stuck_request_is_released_completed_or_failed_by_hand() {
+fn stuck_request_can_be_released_completed_or_failed() {
     for (status, how, expected) in [
-        ("IN_PROGRESS", Drive::Release, "SUCCESS"),
-        ("PENDING", Drive::Release, "SUCCESS"),
-        ("IN_PROGRESS", Drive::Complete, "SUCCESS"),
-        ("PENDING", Drive::Complete, "SUCCESS"),
-        ("IN_PROGRESS", Drive::Fail(HandlerErrorCode::InternalFailure, None), "FAILED"),
+        ("IN_PROGRESS", RequestAction::Release, "SUCCESS"),
+        ("PENDING", RequestAction::Release, "SUCCESS"),
+        ("IN_PROGRESS", RequestAction::Complete, "SUCCESS"),
+        ("PENDING", RequestAction::Complete, "SUCCESS"),
+        ("IN_PROGRESS", RequestAction::Fail(HandlerErrorCode::InternalFailure, None), "FAILED"),
     ] {
         let (client, clock) = client(&format!("then: {{ stuck: {{ in: {status} }} }}"));
         let first = client.begin(THING, &desired("n"));
         clock.advance(Duration::from_secs(86_400));
         for _ in 0..3 {
-            assert_eq!(client.look(&first)["OperationStatus"], status);
+            assert_eq!(client.poll(&first)["OperationStatus"], status);
         }
         let token = first["RequestToken"].as_str().unwrap();
         client.emulator.admin().drive(token, &how).unwrap();
         clock.advance(Duration::from_secs(60));
-        let event = client.look(&first);
+        let event = client.poll(&first);
         assert_eq!(event["OperationStatus"], expected, "{status} {how:?}");
         assert!(client.emulator.admin().drive(token, &how).is_err(), "it has ended");
     }
-    // One that its handler's own limit ends nevertheless.
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+    // With `timeout`, the handler's timeout ends the request.
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
     let rules = Rule::read("then: { stuck: { timeout: true } }").unwrap();
     let options = Options { clock: clock.clone(), rules, profile: Profile::realistic(), ..Options::default() };
     let client = Client::start(&[schema()], options);
     let first = client.begin(THING, &desired("n"));
     clock.advance(Duration::from_secs(299));
-    assert_eq!(client.look(&first)["OperationStatus"], "IN_PROGRESS");
+    assert_eq!(client.poll(&first)["OperationStatus"], "IN_PROGRESS");
     clock.advance(Duration::from_secs(1));
-    assert_eq!(client.look(&first)["ErrorCode"], "NotStabilized");
+    assert_eq!(client.poll(&first)["ErrorCode"], "NotStabilized");
 }
 
 #[test]
-fn operations_take_longer() {
+fn slow_rule_extends_operations() {
     for (slow, seconds) in [("factor: 10", 11), ("class: slow", 11), ("class: instant", 0)] {
-        let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+        let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
         let rules = Rule::read(&format!("then: {{ slow: {{ {slow} }} }}")).unwrap();
         let profile = Profile::realistic();
         let client = Client::start(&[schema()], Options { clock: clock.clone(), rules, profile, ..Options::default() });
@@ -109,15 +109,15 @@ fn operations_take_longer() {
         if seconds > 0 {
             // Without the rule it is one second at most.
             clock.advance(Duration::from_millis(1_999));
-            assert_eq!(client.look(&first)["OperationStatus"], "IN_PROGRESS", "{slow}");
+            assert_eq!(client.poll(&first)["OperationStatus"], "IN_PROGRESS", "{slow}");
             clock.advance(Duration::from_secs(60));
         }
-        assert_eq!(client.look(&first)["OperationStatus"], "SUCCESS", "{slow}");
+        assert_eq!(client.poll(&first)["OperationStatus"], "SUCCESS", "{slow}");
     }
 }
 
 #[test]
-fn values_are_dropped_reported_as_success() {
+fn dropped_values_are_reported_as_success() {
     let (client, _) = client("when: { operation: update }\nthen: { drop: { paths: [/properties/A] } }");
     client.create(THING, &desired("n"));
     let patch = json!([{"op": "replace", "path": "/A", "value": "2"}, {"op": "replace", "path": "/B", "value": "2"}]);
@@ -127,13 +127,13 @@ fn values_are_dropped_reported_as_success() {
 }
 
 #[test]
-fn a_value_that_reads_show_is_not_taken_back() {
+fn updates_containing_a_readback_value_are_rejected() {
     let (client, _) = client("then: { reject-readback: { path: /properties/B } }");
     client.create(THING, &desired("n"));
     let patch = |more: Value| json!([{"op": "replace", "path": "/A", "value": "2"}, more]);
-    let refused = client.update(THING, "n", &patch(json!({"op": "replace", "path": "/C", "value": "2"})));
+    let rejected = client.update(THING, "n", &patch(json!({"op": "replace", "path": "/C", "value": "2"})));
     assert_eq!(
-        refused.json()["Message"],
+        rejected.json()["Message"],
         "Model validation failed (#/B: failed validation constraint for keyword [pattern])"
     );
     let taken = client.update(THING, "n", &patch(json!({"op": "remove", "path": "/B"})));
@@ -141,7 +141,7 @@ fn a_value_that_reads_show_is_not_taken_back() {
 }
 
 #[test]
-fn hooks_fail_requests_and_say_why_beside_the_event() {
+fn hooks_fail_requests_and_report_their_reason() {
     for (mode, status, last) in [
         ("FAIL", "HOOK_COMPLETE_FAILED", "FAILED"),
         ("WARN", "HOOK_FAILED", "SUCCESS"),
@@ -156,8 +156,8 @@ fn hooks_fail_requests_and_say_why_beside_the_event() {
         if last == "FAILED" {
             assert_eq!(event["StatusMessage"], "The following hook(s) failed: [Own::Guard::Names]");
         }
-        let answer = client.call("GetResourceRequestStatus", &json!({"RequestToken": event["RequestToken"]})).json();
-        let hook = &answer["HooksProgressEvent"][0];
+        let response = client.call("GetResourceRequestStatus", &json!({"RequestToken": event["RequestToken"]})).json();
+        let hook = &response["HooksProgressEvent"][0];
         for (member, expected) in [
             ("HookTypeName", "Own::Guard::Names"),
             ("HookTypeArn", "arn:aws:cloudformation:eu-west-1:123456789012:type/hook/Own-Guard-Names"),
@@ -168,6 +168,6 @@ fn hooks_fail_requests_and_say_why_beside_the_event() {
         ] {
             assert_eq!(hook[member], expected, "{hook}");
         }
-        assert_eq!(client.emulator.admin().resources(&Which::default()).len(), usize::from(last == "SUCCESS"));
+        assert_eq!(client.emulator.admin().resources(&ResourceFilter::default()).len(), usize::from(last == "SUCCESS"));
     }
 }

@@ -1,6 +1,6 @@
-//! Connections: HTTP/1.1 that stays open, HTTP/2 without TLS, TLS with both, and hosts of the service itself.
+//! Keep-alive, cleartext HTTP/2, TLS and AWS host names.
 //!
-//! Certificate and key beside this file were made for it, hold for `localhost` and protect nothing.
+//! The fixture certificate and key are for `localhost` and are used only by tests.
 
 use axum::body::{Body, HttpBody};
 use axum::http::{Request, Response};
@@ -34,15 +34,15 @@ fn runtime() -> tokio::runtime::Runtime {
     tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap()
 }
 
-/// A call that every emulator answers.
+/// Builds a call that always succeeds.
 fn call(uri: &str, host: &str) -> Request<Body> {
     let request = Request::builder().method("POST").uri(uri);
     let request = if uri.starts_with('/') { request.header("host", host) } else { request };
     request.header("x-amz-target", "CloudApiService.ListResourceRequests").body(Body::from("{}")).unwrap()
 }
 
-async fn body(answer: Response<Incoming>) -> Value {
-    let (parts, mut body) = answer.into_parts();
+async fn body(response: Response<Incoming>) -> Value {
+    let (parts, mut body) = response.into_parts();
     assert_eq!(parts.status, 200);
     let mut bytes = Vec::new();
     while let Some(frame) = poll_fn(|context| Pin::new(&mut body).poll_frame(context)).await {
@@ -102,7 +102,7 @@ fn tls_serves_both_versions() {
     let emulator = start(Some(files()));
     assert_eq!(emulator.url(), format!("https://127.0.0.1:{}", emulator.port()));
     runtime().block_on(async {
-        // A client that never ends its handshake holds up nobody.
+        // A stalled handshake must not block other clients.
         let _idle = TcpStream::connect(("127.0.0.1", emulator.port())).await.unwrap();
         let stream = tls(emulator.port(), "http/1.1").await;
         let (mut sender, connection) = http1::handshake::<_, Body>(TokioIo::new(stream)).await.unwrap();
@@ -117,14 +117,14 @@ fn tls_serves_both_versions() {
 }
 
 #[test]
-fn certificates_that_cannot_be_used_are_told() {
+fn unusable_certificates_are_reported() {
     let folder = tempfile::tempdir().unwrap();
     let empty = folder.path().join("empty.pem");
     std::fs::write(&empty, "").unwrap();
     let none = PathBuf::from("none.pem");
     for (files, expected) in [
         (TlsFiles { certificate: none.clone(), ..files() }, "none.pem: "),
-        (TlsFiles { certificate: empty.clone(), ..files() }, "there is no certificate in it"),
+        (TlsFiles { certificate: empty.clone(), ..files() }, "the file contains no certificate"),
         (TlsFiles { key: none, ..files() }, "none.pem: "),
         (TlsFiles { key: empty, ..files() }, "empty.pem: "),
     ] {
@@ -136,7 +136,7 @@ fn certificates_that_cannot_be_used_are_told() {
 }
 
 #[test]
-fn hosts_of_the_service_choose_region_and_service() {
+fn aws_host_names_select_region_and_service() {
     let emulator = start(None);
     let created = |host: &str| {
         runtime().block_on(async {
@@ -145,8 +145,8 @@ fn hosts_of_the_service_choose_region_and_service() {
             tokio::spawn(connection);
             let request =
                 Request::builder().method("GET").uri("/?Action=DescribeAvailabilityZones").header("host", host);
-            let answer = sender.send_request(request.body(Body::empty()).unwrap()).await.unwrap();
-            let (_, mut body) = answer.into_parts();
+            let response = sender.send_request(request.body(Body::empty()).unwrap()).await.unwrap();
+            let (_, mut body) = response.into_parts();
             let frame = poll_fn(|context| Pin::new(&mut body).poll_frame(context)).await.unwrap().unwrap();
             String::from_utf8_lossy(frame.data_ref().unwrap()).into_owned()
         })

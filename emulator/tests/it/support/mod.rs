@@ -1,19 +1,17 @@
-//! A client that is no SDK: HTTP by hand, so that what is sent and received is exactly what the test says.
+//! A raw HTTP client, which gives tests exact control over requests and responses.
 
-#![allow(
-    dead_code,
-    clippy::unwrap_used,
-    reason = "every test file uses its own part, and a test stops at the first surprise"
-)]
+#![allow(dead_code, clippy::unwrap_used, reason = "tests may panic")]
 
 pub mod sigv4;
+pub mod stale;
 
 use emulator::{Defaults, Emulator, Options, SchemaSource};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 
-/// Options of a cloud that keeps what it is given, and adds what schemas declare.
+/// Options that store inputs unchanged and add only schema defaults.
 pub fn bare() -> Options {
     let mut options = Options::default();
     options.switches.defaults = Defaults::Schema;
@@ -27,15 +25,15 @@ pub fn published() -> (Client, Vec<Value>) {
     let mut files: Vec<_> =
         std::fs::read_dir(folder).expect("run `make generate` first").map(|entry| entry.unwrap().path()).collect();
     files.sort();
-    let texts: Vec<String> = files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect();
-    let parsed = texts.iter().map(|text| serde_json::from_str(text).unwrap()).collect();
-    let builder = Emulator::builder().schemas(SchemaSource::Texts(texts)).options(bare());
+    let strings: Vec<String> = files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect();
+    let parsed = strings.iter().map(|text| serde_json::from_str(text).unwrap()).collect();
+    let builder = Emulator::builder().schemas(SchemaSource::Texts(strings)).options(bare());
     let emulator = builder.start_blocking().unwrap();
     (Client { emulator, account: "123456789012", region: "eu-west-1" }, parsed)
 }
 
 /// Sends a request to the emulator on a loopback port.
-pub fn send(port: u16, host: &str, method: &str, path: &str, headers: &str, body: &str) -> Answer {
+pub fn send(port: u16, host: &str, method: &str, path: &str, headers: &str, body: &str) -> Response {
     let mut stream = TcpStream::connect(("127.0.0.1", port)).unwrap();
     let request = format!(
         "{method} {path} HTTP/1.1\r\nhost: {host}\r\nconnection: close\r\ncontent-length: {}\r\n{headers}\r\n{body}",
@@ -46,17 +44,17 @@ pub fn send(port: u16, host: &str, method: &str, path: &str, headers: &str, body
     stream.read_to_string(&mut text).unwrap();
     let (head, body) = text.split_once("\r\n\r\n").unwrap();
     let status = head.split(' ').nth(1).unwrap().parse().unwrap();
-    Answer { status, head: head.to_owned(), text: body.to_owned() }
+    Response { status, head: head.to_owned(), text: body.to_owned() }
 }
 
-/// An answer: status and body.
-pub struct Answer {
+/// An HTTP response.
+pub struct Response {
     pub status: u16,
     pub head: String,
     pub text: String,
 }
 
-impl Answer {
+impl Response {
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.text).unwrap()
     }
@@ -71,23 +69,23 @@ pub struct Client {
 
 impl Client {
     pub fn start(schemas: &[Value], options: Options) -> Client {
-        let texts = schemas.iter().map(Value::to_string).collect();
-        let builder = Emulator::builder().schemas(SchemaSource::Texts(texts)).options(options);
+        let strings = schemas.iter().map(Value::to_string).collect();
+        let builder = Emulator::builder().schemas(SchemaSource::Texts(strings)).options(options);
         Client { emulator: builder.start_blocking().unwrap(), account: "123456789012", region: "eu-west-1" }
     }
 
-    /// Sends any request.
-    pub fn send(&self, method: &str, path: &str, headers: &str, body: &str) -> Answer {
+    /// Sends a raw request.
+    pub fn send(&self, method: &str, path: &str, headers: &str, body: &str) -> Response {
         self.send_to("emulator", method, path, headers, body)
     }
 
-    /// Sends any request to a host by its name.
-    pub fn send_to(&self, host: &str, method: &str, path: &str, headers: &str, body: &str) -> Answer {
+    /// Sends a raw request with the given Host header.
+    pub fn send_to(&self, host: &str, method: &str, path: &str, headers: &str, body: &str) -> Response {
         send(self.emulator.port(), host, method, path, headers, body)
     }
 
     /// Calls an operation of Cloud Control.
-    pub fn call(&self, operation: &str, body: &Value) -> Answer {
+    pub fn call(&self, operation: &str, body: &Value) -> Response {
         let headers = format!(
             "content-type: application/x-amz-json-1.0\r\nx-amz-target: CloudApiService.{operation}\r\nauthorization: AWS4-HMAC-SHA256 \
              Credential={}/20260101/{}/cloudcontrolapi/aws4_request, SignedHeaders=host, Signature=0\r\n",
@@ -96,11 +94,11 @@ impl Client {
         self.send("POST", "/", &headers, &body.to_string())
     }
 
-    /// Calls an operation that must be refused; `Code: message`.
-    pub fn refused(&self, operation: &str, body: &Value) -> String {
-        let answer = self.call(operation, body);
-        let error = answer.json();
-        assert_ne!(answer.status, 200, "{operation} {body}: {error}");
+    /// Calls an operation that must fail and returns `Code: message`.
+    pub fn rejected(&self, operation: &str, body: &Value) -> String {
+        let response = self.call(operation, body);
+        let error = response.json();
+        assert_ne!(response.status, 200, "{operation} {body}: {error}");
         format!(
             "{}: {}",
             error["__type"].as_str().unwrap().rsplit('#').next().unwrap(),
@@ -108,8 +106,8 @@ impl Client {
         )
     }
 
-    /// Waits for the end of a request.
-    pub fn finish(&self, first: &Answer) -> Value {
+    /// Polls a request until it finishes.
+    pub fn finish(&self, first: &Response) -> Value {
         assert_eq!(first.status, 200, "{}", first.text);
         let event = first.json()["ProgressEvent"].clone();
         assert_eq!(event["OperationStatus"], "IN_PROGRESS");
@@ -122,12 +120,12 @@ impl Client {
         event
     }
 
-    /// Creates a resource and waits; the last event.
+    /// Creates a resource and returns the final event.
     pub fn create(&self, type_name: &str, desired: &Value) -> Value {
         self.finish(&self.call("CreateResource", &json!({"TypeName": type_name, "DesiredState": desired.to_string()})))
     }
 
-    pub fn update(&self, type_name: &str, identifier: &str, patch: &Value) -> Answer {
+    pub fn update(&self, type_name: &str, identifier: &str, patch: &Value) -> Response {
         self.call(
             "UpdateResource",
             &json!({"TypeName": type_name, "Identifier": identifier, "PatchDocument": patch.to_string()}),
@@ -138,25 +136,54 @@ impl Client {
         self.finish(&self.call("DeleteResource", &json!({"TypeName": type_name, "Identifier": identifier})))
     }
 
-    /// Starts a create; the first event.
+    /// Starts a create and returns the first event.
     pub fn begin(&self, type_name: &str, desired: &Value) -> Value {
         let body = json!({"TypeName": type_name, "DesiredState": desired.to_string()});
-        let answer = self.call("CreateResource", &body);
-        assert_eq!(answer.status, 200, "{}", answer.text);
-        answer.json()["ProgressEvent"].clone()
+        let response = self.call("CreateResource", &body);
+        assert_eq!(response.status, 200, "{}", response.text);
+        response.json()["ProgressEvent"].clone()
     }
 
-    /// The present event of the request that an event is about.
-    pub fn look(&self, event: &Value) -> Value {
-        let answer = self.call("GetResourceRequestStatus", &json!({"RequestToken": event["RequestToken"]}));
-        assert_eq!(answer.status, 200, "{}", answer.text);
-        answer.json()["ProgressEvent"].clone()
+    /// Polls the request of an event once.
+    pub fn poll(&self, event: &Value) -> Value {
+        let response = self.call("GetResourceRequestStatus", &json!({"RequestToken": event["RequestToken"]}));
+        assert_eq!(response.status, 200, "{}", response.text);
+        response.json()["ProgressEvent"].clone()
     }
 
-    /// What a read shows.
+    /// Returns a resource's properties from GetResource.
     pub fn read(&self, type_name: &str, identifier: &str) -> Value {
-        let answer = self.call("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}));
-        assert_eq!(answer.status, 200, "{}", answer.text);
-        serde_json::from_str(answer.json()["ResourceDescription"]["Properties"].as_str().unwrap()).unwrap()
+        let response = self.call("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}));
+        assert_eq!(response.status, 200, "{}", response.text);
+        serde_json::from_str(response.json()["ResourceDescription"]["Properties"].as_str().unwrap()).unwrap()
+    }
+}
+
+/// Whether the schema has a recursive definition.
+pub fn is_recursive(schema: &Value) -> bool {
+    let definitions = schema["definitions"].as_object();
+    definitions.into_iter().flatten().any(|(name, definition)| {
+        let (mut seen, mut open) = (BTreeSet::new(), references(definition));
+        while let Some(next) = open.pop() {
+            if next == *name {
+                return true;
+            }
+            if seen.insert(next.clone()) {
+                open.extend(references(&schema["definitions"][&next]));
+            }
+        }
+        false
+    })
+}
+
+/// The names of the definitions that a node refers to.
+fn references(node: &Value) -> Vec<String> {
+    match node {
+        Value::Object(members) => {
+            let own = members.get("$ref").and_then(Value::as_str).and_then(|text| text.rsplit('/').next());
+            own.map(str::to_owned).into_iter().chain(members.values().flat_map(references)).collect()
+        }
+        Value::Array(items) => items.iter().flat_map(references).collect(),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Vec::new(),
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use emulator::Which;
+use emulator::ResourceFilter;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::diff_response::DiffChanges;
 use protocol::pulumirpc::property_diff::Kind;
@@ -128,7 +128,7 @@ impl Instance<'_> {
             return Err(format!("delete: {}", status.message()));
         }
         // The program enabled deletion protection.
-        let which = Which::one(self.resource.cfn_type(), &state.id);
+        let which = ResourceFilter::one(self.resource.cfn_type(), &state.id);
         self.world.cloud.admin().remove(&which).map(drop).map_err(|error| error.to_string())
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use emulator::{Size, Which};
+use emulator::{ResourceFilter, Size};
 use metadata::view::{Operation, Resource};
 use protocol::pulumirpc::property_diff::Kind;
 use provider::convert::to_cfn;
@@ -120,7 +120,7 @@ impl Instance<'_> {
     /// Counts the leaves that the service normalized or added.
     fn count_leaves(&self, state: &State, report: &mut Report) -> Result<(), String> {
         let sent = to_cfn(&read(&state.inputs), Object::of(self.resource)).map_err(|error| error.to_string())?;
-        let kept = self.world.cloud.admin().resources(&Which::one(self.resource.cfn_type(), &state.id));
+        let kept = self.world.cloud.admin().resources(&ResourceFilter::one(self.resource.cfn_type(), &state.id));
         let kept = &kept.first().ok_or("it is not in the cloud")?.model;
         report.count(Counter::Created, 1);
         report.count(Counter::Sent, leaves(&sent));

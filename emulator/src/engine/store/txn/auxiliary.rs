@@ -1,4 +1,4 @@
-//! Client tokens, occurrences, rules and the data of companion services in a transaction.
+//! Transactional access to client tokens, occurrence counts, fault rules and companion service data.
 
 use super::Txn;
 use crate::api::scope::Scope;
@@ -12,7 +12,6 @@ use crate::entropy::Digest;
 use crate::faults::RuleId;
 
 impl Txn<'_> {
-    /// What a client token stands for; expired ones are gone.
     pub(crate) fn client_token(&self, scope: &Scope, token: &str) -> Option<&ClientToken> {
         self.state.client_tokens.get(&(scope.clone(), token.into()))
     }
@@ -23,7 +22,7 @@ impl Txn<'_> {
         self.touch(|| Key::ClientToken(scope.clone(), token.into()));
     }
 
-    /// How many requests of this content were accepted so far.
+    /// Returns the number of accepted requests with this content digest.
     pub(crate) fn occurrence(&self, key: Digest) -> u64 {
         self.state.occurrences.get(&key).copied().unwrap_or_default()
     }
@@ -35,19 +34,18 @@ impl Txn<'_> {
         self.touch(|| Key::Occurrence(key));
     }
 
-    /// The rules of misbehavior. Whoever changes them or their counters says so with [`Txn::keep_rules`].
+    /// Returns the fault rules. Call [`Txn::persist_rules`] after changing them.
     pub(crate) fn rules(&mut self) -> &mut Rules {
         &mut self.state.rules
     }
 
-    /// Makes the present rules last.
-    pub(crate) fn keep_rules(&mut self) {
+    pub(crate) fn persist_rules(&mut self) {
         self.write();
         self.touch(|| Key::Rules);
     }
 
-    /// Counts a content that rules are asked about; how often it was seen, this time included.
-    pub(crate) fn see_subject(&mut self, key: Digest) -> u64 {
+    /// Increments and returns the number of times that rules have seen a call's content.
+    pub(crate) fn count_subject(&mut self, key: Digest) -> u64 {
         self.write();
         let seen = self.state.rules.seen.entry(key).or_default();
         *seen += 1;
@@ -56,13 +54,11 @@ impl Txn<'_> {
         seen
     }
 
-    /// How often a content was seen.
-    pub(crate) fn seen_subject(&self, key: Digest) -> u64 {
+    pub(crate) fn subject_count(&self, key: Digest) -> u64 {
         self.state.rules.seen.get(&key).copied().unwrap_or_default()
     }
 
-    /// Makes the present counters of a rule last.
-    pub(crate) fn count_rule(&mut self, id: &RuleId) {
+    pub(crate) fn persist_rule_counters(&mut self, id: &RuleId) {
         self.write();
         self.touch(|| Key::RuleCount(id.clone()));
     }
@@ -100,7 +96,6 @@ impl Txn<'_> {
         self.touch(|| Key::Blob(table, key.into()));
     }
 
-    /// A setting of the state itself.
     pub(crate) fn meta(&self, name: &str) -> Option<&str> {
         self.state.meta.get(name).map(String::as_str)
     }
@@ -111,13 +106,13 @@ impl Txn<'_> {
         self.touch(|| Key::Meta(name.into()));
     }
 
-    /// Notes that a rule is behind what this call meets, for its log entry.
+    /// Records for the call log that a rule affected this call.
     pub(crate) fn fired(&mut self, rule: &RuleId) {
         self.fired.push(rule.clone());
     }
 
-    /// Notes that a rule fired on a call.
-    pub(crate) fn decided(&mut self, decision: Decision, subject: &Subject<'_>) {
+    /// Records that a rule fired, in the call log, metrics and subscriptions.
+    pub(crate) fn record_decision(&mut self, decision: Decision, subject: &Subject<'_>) {
         self.core.metrics.count("emulator_rules_fired_total", &[("rule", decision.rule.as_str())]);
         if self.core.bus.has_listeners() {
             let about = [subject.operation, subject.type_name, subject.identifier.unwrap_or_default()];

@@ -1,39 +1,36 @@
-//! Many records at once: what a snapshot brings in and a reset takes away.
+//! Bulk operations for snapshots and resets.
 
 use super::Txn;
 use crate::api::scope::Scope;
 use crate::engine::persist::Table;
 use crate::engine::store::record::Key;
-use crate::engine::store::{Cause, ClientToken, Request, Resource, ShelfKey};
+use crate::engine::store::{Cause, ClientToken, Request, Resource, TableKey};
 use crate::entropy::Digest;
 
-/// Whether a record is within a scope; everything is within none. A type that exists once per account has no region.
+/// Whether a record is in a scope. `None` matches everything, and global resources match every region.
 pub(crate) fn is_within(scope: Option<&Scope>, account: &str, region: &str) -> bool {
     scope.is_none_or(|scope| *scope.account == *account && (region.is_empty() || *scope.region == *region))
 }
 
 impl Txn<'_> {
-    /// The client tokens in use, in no order.
     pub(crate) fn client_tokens(&self) -> impl Iterator<Item = (&Scope, &str, &ClientToken)> {
         self.state.client_tokens.iter().map(|((scope, token), known)| (scope, &**token, known))
     }
 
-    /// How often each content was accepted, in no order.
     pub(crate) fn occurrences(&self) -> impl Iterator<Item = (Digest, u64)> {
         self.state.occurrences.iter().map(|(key, count)| (*key, *count))
     }
 
-    /// Takes a resource in as it was elsewhere, with its times.
-    pub(crate) fn import_resource(&mut self, shelf: &ShelfKey, mut resource: Resource) {
+    /// Inserts a resource, preserving its timestamps.
+    pub(crate) fn import_resource(&mut self, table: &TableKey, mut resource: Resource) {
         resource.version = self.write();
         resource.sequence = self.next_sequence();
         let sequence = resource.sequence;
-        let everywhere = self.core().knowledge.is_unique_everywhere(&shelf.type_name);
-        self.state.insert_resource(shelf, resource, everywhere);
-        self.touch(|| Key::Resource(shelf.clone(), sequence));
+        let everywhere = self.core().service_data.is_globally_unique(&table.type_name);
+        self.state.insert_resource(table, resource, everywhere);
+        self.touch(|| Key::Resource(table.clone(), sequence));
     }
 
-    /// Takes a request in as it was elsewhere.
     pub(crate) fn import_request(&mut self, mut request: Request) {
         request.version = self.write();
         request.sequence = self.next_sequence();
@@ -42,7 +39,7 @@ impl Txn<'_> {
         self.touch(|| Key::Request(token));
     }
 
-    /// Notes that a content was accepted at least so often.
+    /// Raises an occurrence count to at least `count`.
     pub(crate) fn import_occurrence(&mut self, key: Digest, count: u64) {
         self.write();
         let known = self.state.occurrences.entry(key).or_default();
@@ -50,7 +47,7 @@ impl Txn<'_> {
         self.touch(|| Key::Occurrence(key));
     }
 
-    /// Lets the rules in force count anew.
+    /// Resets the counters of all fault rules.
     fn reset_rules(&mut self) {
         let seen: Vec<Digest> = self.state.rules.seen.keys().copied().collect();
         let rules: Vec<_> = self.state.rules.all().iter().map(|active| active.id.clone()).collect();
@@ -58,13 +55,15 @@ impl Txn<'_> {
             return;
         }
         self.write();
-        self.state.rules.forget_counts();
+        self.state.rules.reset_counts();
         seen.into_iter().for_each(|key| self.touch(|| Key::Seen(key)));
         rules.into_iter().for_each(|id| self.touch(|| Key::RuleCount(id)));
     }
 
-    /// Forgets the resources, requests, client tokens, parameters and exports of a scope; of all scopes, with objects,
-    /// sessions and how often what was accepted, when none is given. Rules stay, and count anew.
+    /// Removes the resources, requests, client tokens, parameters and exports of a scope.
+    ///
+    /// Without a scope, clears all scopes and also S3 objects, sessions, occurrence counts and rule counters. Rules
+    /// remain.
     pub(crate) fn reset(&mut self, scope: Option<&Scope>) {
         let requests = self.state.requests.values();
         let requests = requests.filter(|request| is_within(scope, &request.scope.account, &request.scope.region));
@@ -74,9 +73,9 @@ impl Txn<'_> {
             self.state.remove_request(token);
             self.touch(|| Key::Request(token));
         }
-        let shelves = self.state.shelves.iter().filter(|(key, _)| is_within(scope, &key.account, &key.region));
-        let resources: Vec<(ShelfKey, Box<str>)> = shelves
-            .flat_map(|(key, shelf)| shelf.all().map(|resource| (key.clone(), resource.identifier.clone())))
+        let tables = self.state.tables.iter().filter(|(key, _)| is_within(scope, &key.account, &key.region));
+        let resources: Vec<(TableKey, Box<str>)> = tables
+            .flat_map(|(key, table)| table.all().map(|resource| (key.clone(), resource.identifier.clone())))
             .collect();
         for (key, identifier) in resources {
             self.remove_resource(&key, &identifier, Cause::Admin);
@@ -88,7 +87,7 @@ impl Txn<'_> {
             self.state.remove_client_token(&of, &token);
             self.touch(|| Key::ClientToken(of.clone(), token.clone()));
         }
-        self.forget_data(scope);
+        self.clear_service_data(scope);
         if scope.is_none() {
             let counted: Vec<Digest> = self.state.occurrences.drain().map(|(key, _)| key).collect();
             for key in counted {
@@ -99,8 +98,7 @@ impl Txn<'_> {
         }
     }
 
-    /// Forgets the data of companion services.
-    fn forget_data(&mut self, scope: Option<&Scope>) {
+    fn clear_service_data(&mut self, scope: Option<&Scope>) {
         let prefix = scope.map(|scope| format!("{}\0{}\0", scope.account, scope.region));
         let tables: &[Table] = if scope.is_none() {
             &[Table::Parameters, Table::Exports, Table::Objects, Table::Sessions]

@@ -1,12 +1,7 @@
-//! The only way to read and change the state: one lock, held for microseconds, and a note of everything seen and changed.
+//! Transactions: exclusive access to the state, with tracking of reads and writes.
 //!
-//! Nothing waits, validates, synthesizes or parses a model while a transaction is open. Whatever way it ends, what it
-//! changed goes to the backing under the lock, so versions reach it in order.
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | how transactions begin and end, and what they note |
-//! | [`resources`], [`requests`], [`others`] | what they read and change |
+//! There is one lock, so blocking, validation and value generation must happen outside transactions. There is no
+//! rollback: writes are submitted to the backend on drop, under the lock, which keeps versions in order.
 
 mod auxiliary;
 pub(crate) mod bulk;
@@ -16,39 +11,37 @@ mod resources;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::sync::MutexGuard;
-use std::time::{Duration, SystemTime};
+use std::time::SystemTime;
 
 use super::record::{self, COUNTERS, Key};
-use super::{Needed, State};
-use crate::clock::{milliseconds, time};
+use super::{RequiredVersion, State};
+use crate::clock::{from_unix_millis, unix_millis};
 use crate::engine::bus::Change;
 use crate::engine::core::Core;
 use crate::engine::injection::rules::Decision;
 use crate::faults::RuleId;
 
-/// What the transactions of one call leave behind for its answer and its log entry.
+/// Data that a call's transactions collect for its response and log entry.
 #[derive(Debug, Default)]
-pub(crate) struct Gathered {
-    needed: Cell<u64>,
+pub(crate) struct CallTrace {
+    required_version: Cell<u64>,
     fired: RefCell<Vec<RuleId>>,
     decisions: RefCell<Vec<Decision>>,
-    repeats: Cell<bool>,
+    is_retry: Cell<bool>,
 }
 
-impl Gathered {
-    /// Notes that the client token of the call stands for a request already.
-    pub(crate) fn repeat(&self) {
-        self.repeats.set(true);
+impl CallTrace {
+    /// Records that the client token matched an earlier request.
+    pub(crate) fn mark_retry(&self) {
+        self.is_retry.set(true);
     }
 
-    /// Whether the call repeats an earlier one.
-    pub(crate) fn repeats(&self) -> bool {
-        self.repeats.get()
+    pub(crate) fn is_retry(&self) -> bool {
+        self.is_retry.get()
     }
 
-    /// What must be durable before the answer leaves.
-    pub(crate) fn needed(&self) -> Needed {
-        Needed(self.needed.get())
+    pub(crate) fn required_version(&self) -> RequiredVersion {
+        RequiredVersion(self.required_version.get())
     }
 
     /// The rules that fired, in order.
@@ -56,19 +49,18 @@ impl Gathered {
         self.fired.borrow().clone()
     }
 
-    /// What they decided, in order.
     pub(crate) fn decisions(&self) -> Vec<Decision> {
         self.decisions.borrow().clone()
     }
 }
 
-/// The open state. Reads take `&self`, so that several can be held at once.
+/// An open transaction. Reads take `&self`, so several results can be borrowed at once.
 pub(crate) struct Txn<'s> {
     core: &'s Core,
     state: MutexGuard<'s, State>,
-    gathered: Option<&'s Gathered>,
+    trace: Option<&'s CallTrace>,
     now: u64,
-    /// The newest version that was seen or written.
+    /// The newest version read or written.
     seen: Cell<u64>,
     has_written: bool,
     touched: BTreeSet<Key>,
@@ -78,13 +70,13 @@ pub(crate) struct Txn<'s> {
 }
 
 impl<'s> Txn<'s> {
-    /// Use [`Core::txn`] or [`Core::txn_of`].
-    pub(crate) fn begin(core: &'s Core, state: MutexGuard<'s, State>, gathered: Option<&'s Gathered>) -> Txn<'s> {
+    /// Use [`Core::txn`] or [`Core::txn_for`].
+    pub(crate) fn begin(core: &'s Core, state: MutexGuard<'s, State>, trace: Option<&'s CallTrace>) -> Txn<'s> {
         let mut txn = Txn {
             core,
             state,
-            gathered,
-            now: milliseconds(core.now()),
+            trace,
+            now: unix_millis(core.now()),
             seen: Cell::new(0),
             has_written: false,
             touched: BTreeSet::new(),
@@ -94,7 +86,7 @@ impl<'s> Txn<'s> {
         };
         let now = txn.now();
         crate::engine::lifecycle::advance(&mut txn, now);
-        // What advanced by itself concerns this call only where it reads it.
+        // The call depends on those transitions only if it reads their results.
         txn.seen.set(0);
         txn
     }
@@ -105,23 +97,22 @@ impl<'s> Txn<'s> {
 
     /// The time of this transaction.
     pub(crate) fn now(&self) -> SystemTime {
-        time(self.now)
+        from_unix_millis(self.now)
     }
 
-    /// The time in milliseconds of the emulator's clock.
     pub(crate) fn now_ms(&self) -> u64 {
         self.now
     }
 
     /// Ends the transaction; dropping it does the same.
-    pub(crate) fn finish(mut self) -> Needed {
+    pub(crate) fn finish(mut self) -> RequiredVersion {
         self.close();
-        Needed(self.seen.get())
+        RequiredVersion(self.seen.get())
     }
 
-    /// Makes the answer of this call wait for everything that was changed so far.
-    pub(crate) fn see_all(&self) {
-        self.see(self.state.version);
+    /// Makes the response wait until all earlier changes are durable.
+    pub(crate) fn depend_on_all_writes(&self) {
+        self.depend_on(self.state.version);
     }
 
     fn close(&mut self) {
@@ -132,28 +123,28 @@ impl<'s> Txn<'s> {
             self.state.time = self.now;
             let touched = std::mem::take(&mut self.touched);
             let writes: Vec<_> = touched.iter().map(|key| record::encode(key, &self.state)).collect();
-            self.core.backing.submit(version, writes);
+            self.core.backend.submit(version, writes);
         }
         self.core.bus.publish(std::mem::take(&mut self.changes));
-        if let Some(gathered) = self.gathered {
-            gathered.needed.set(gathered.needed.get().max(self.seen.get()));
-            gathered.fired.borrow_mut().append(&mut self.fired);
-            gathered.decisions.borrow_mut().append(&mut self.decisions);
+        if let Some(trace) = self.trace {
+            trace.required_version.set(trace.required_version.get().max(self.seen.get()));
+            trace.fired.borrow_mut().append(&mut self.fired);
+            trace.decisions.borrow_mut().append(&mut self.decisions);
         }
     }
 
-    fn see(&self, version: u64) {
+    fn depend_on(&self, version: u64) {
         if version > self.state.loaded {
             self.seen.set(self.seen.get().max(version));
         }
     }
 
-    /// Notes that something changes, and gives the version that this transaction will have.
+    /// Marks the transaction as a write and returns its version.
     fn write(&mut self) -> u64 {
         self.has_written = true;
         self.touch(|| Key::Meta(COUNTERS.into()));
         let version = self.state.version + 1;
-        self.see(version);
+        self.depend_on(version);
         version
     }
 
@@ -163,7 +154,7 @@ impl<'s> Txn<'s> {
     }
 
     fn touch(&mut self, key: impl FnOnce() -> Key) {
-        if self.core.backing.wants_writes() {
+        if self.core.backend.wants_writes() {
             self.touched.insert(key());
         }
     }

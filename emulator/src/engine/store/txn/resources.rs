@@ -1,73 +1,73 @@
-//! Resources in a transaction.
+//! Transactional access to resources.
 
 use super::Txn;
-use crate::engine::bus::{Change, What};
+use crate::engine::bus::{Change, ResourceChange};
 use crate::engine::store::record::Key;
-use crate::engine::store::{Cause, Haunt, NewResource, Resource, ShelfKey};
+use crate::engine::store::{Cause, NewResource, ReadLag, Resource, TableKey};
 use crate::entropy::{Digest, digest};
 
 impl Txn<'_> {
-    pub(crate) fn resource(&self, shelf: &ShelfKey, identifier: &str) -> Option<&Resource> {
-        let shelf = self.state.shelves.get(shelf)?;
-        let found = shelf.get(identifier);
-        self.see(found.map_or(shelf.last_removal, |resource| resource.version));
+    pub(crate) fn resource(&self, table: &TableKey, identifier: &str) -> Option<&Resource> {
+        let table = self.state.tables.get(table)?;
+        let found = table.get(identifier);
+        self.depend_on(found.map_or(table.last_removal, |resource| resource.version));
         found
     }
 
-    pub(crate) fn find_additional(&self, shelf: &ShelfKey, index: usize, digest: Digest) -> Option<&Resource> {
-        let shelf = self.state.shelves.get(shelf)?;
-        let found = shelf.find_additional(index, digest);
-        self.see(found.map_or(shelf.last_removal, |resource| resource.version));
+    pub(crate) fn find_additional(&self, table: &TableKey, index: usize, digest: Digest) -> Option<&Resource> {
+        let table = self.state.tables.get(table)?;
+        let found = table.find_additional(index, digest);
+        self.depend_on(found.map_or(table.last_removal, |resource| resource.version));
         found
     }
 
-    /// Resources made after `sequence`, oldest first; only those with `list_key` if one is given.
+    /// Returns the resources created after `sequence`, oldest first, optionally filtered by `list_key`.
     pub(crate) fn after(
         &self,
-        shelf: &ShelfKey,
+        table: &TableKey,
         sequence: u64,
         list_key: Option<Digest>,
     ) -> impl Iterator<Item = &Resource> {
-        let shelf = self.state.shelves.get(shelf);
-        self.see(shelf.map_or(0, |shelf| shelf.last_removal));
-        let found = shelf.into_iter().flat_map(move |shelf| shelf.after(sequence, list_key));
-        found.inspect(|resource| self.see(resource.version))
+        let table = self.state.tables.get(table);
+        self.depend_on(table.map_or(0, |table| table.last_removal));
+        let found = table.into_iter().flat_map(move |table| table.after(sequence, list_key));
+        found.inspect(|resource| self.depend_on(resource.version))
     }
 
-    /// The resource of a type whose names are unique over all accounts and regions, with the shelf that it is on.
-    pub(crate) fn anywhere(&self, type_name: &str, identifier: &str) -> Option<(&ShelfKey, &Resource)> {
+    /// Finds a resource with a globally unique name in any account and region.
+    pub(crate) fn find_in_any_scope(&self, type_name: &str, identifier: &str) -> Option<(&TableKey, &Resource)> {
         let owner = self.state.everywhere.get(&(type_name.into(), digest(&[identifier])))?;
         Some((owner, self.resource(owner, identifier)?))
     }
 
-    /// Every shelf, in no order.
-    pub(crate) fn shelves(&self) -> impl Iterator<Item = (&ShelfKey, impl Iterator<Item = &Resource>)> {
-        self.see(self.state.version);
-        self.state.shelves.iter().map(|(key, shelf)| (key, shelf.all()))
+    /// Returns all resource tables in arbitrary order.
+    pub(crate) fn tables(&self) -> impl Iterator<Item = (&TableKey, impl Iterator<Item = &Resource>)> {
+        self.depend_on(self.state.version);
+        self.state.tables.iter().map(|(key, table)| (key, table.all()))
     }
 
-    /// The identifier of a resource that shares an identifier with a new one; `everywhere` looks into all accounts and
-    /// regions for the primary one.
-    pub(crate) fn clash(&self, shelf: &ShelfKey, resource: &NewResource, everywhere: bool) -> Option<Box<str>> {
-        let here = self.state.shelves.get(shelf).and_then(|shelf| shelf.clash(resource));
+    /// Returns the identifier of a conflicting resource. `everywhere` also checks the primary identifier in all other
+    /// scopes.
+    pub(crate) fn find_conflict(&self, table: &TableKey, resource: &NewResource, everywhere: bool) -> Option<Box<str>> {
+        let here = self.state.tables.get(table).and_then(|table| table.find_conflict(resource));
         let elsewhere = || {
-            let taken = (shelf.type_name.clone(), digest(&[&resource.identifier]));
+            let taken = (table.type_name.clone(), digest(&[&resource.identifier]));
             let owner = self.state.everywhere.get(&taken).filter(|_| everywhere)?;
-            self.state.shelves.get(owner)?.get(&resource.identifier)
+            self.state.tables.get(owner)?.get(&resource.identifier)
         };
         let found = here.or_else(elsewhere)?;
-        self.see(found.version);
+        self.depend_on(found.version);
         Some(found.identifier.clone())
     }
 
-    /// Makes a resource, or changes the one that has its identifier.
-    pub(crate) fn put_resource(&mut self, shelf: &ShelfKey, resource: NewResource, cause: Cause) {
+    /// Creates a resource or replaces the one with the same identifier.
+    pub(crate) fn put_resource(&mut self, table: &TableKey, resource: NewResource, cause: Cause) {
         let version = self.write();
-        let known = self.state.shelves.get(shelf).and_then(|shelf| shelf.get(&resource.identifier));
+        let known = self.state.tables.get(table).and_then(|table| table.get(&resource.identifier));
         let known = known.map(|known| (known.created, known.sequence));
-        let what = if known.is_some() { What::Updated } else { What::Created };
+        let what = if known.is_some() { ResourceChange::Updated } else { ResourceChange::Created };
         let (created, sequence) = known.unwrap_or_else(|| (self.now, self.next_sequence()));
-        let NewResource { identifier, model, additional, list_key, haunted } = resource;
+        let NewResource { identifier, model, additional, list_key, read_lag } = resource;
         let resource = Resource {
             identifier,
             model,
@@ -77,49 +77,49 @@ impl Txn<'_> {
             changed: self.now,
             sequence,
             version,
-            haunted,
+            read_lag,
         };
-        self.tell_resource(shelf, &resource, what, cause);
-        let everywhere = self.core.knowledge.is_unique_everywhere(&shelf.type_name);
-        self.state.insert_resource(shelf, resource, everywhere);
-        self.touch(|| Key::Resource(shelf.clone(), sequence));
+        self.publish_resource(table, &resource, what, cause);
+        let everywhere = self.core.service_data.is_globally_unique(&table.type_name);
+        self.state.insert_resource(table, resource, everywhere);
+        self.touch(|| Key::Resource(table.clone(), sequence));
     }
 
-    /// Changes what stands in the way of reads of a resource; to its owner nothing has happened.
-    pub(crate) fn haunt(&mut self, shelf: &ShelfKey, identifier: &str, change: impl FnOnce(&mut Haunt)) {
-        let found = self.state.shelves.get(shelf).and_then(|shelf| shelf.get(identifier));
-        let Some(mut resource) = found.filter(|resource| resource.haunted.is_some()).cloned() else { return };
-        if let Some(haunt) = resource.haunted.as_deref_mut() {
-            change(haunt);
+    /// Modifies a resource's read lag without publishing a change.
+    pub(crate) fn update_read_lag(&mut self, table: &TableKey, identifier: &str, change: impl FnOnce(&mut ReadLag)) {
+        let found = self.state.tables.get(table).and_then(|table| table.get(identifier));
+        let Some(mut resource) = found.filter(|resource| resource.read_lag.is_some()).cloned() else { return };
+        if let Some(read_lag) = resource.read_lag.as_deref_mut() {
+            change(read_lag);
         }
         resource.version = self.write();
         let sequence = resource.sequence;
-        let everywhere = self.core.knowledge.is_unique_everywhere(&shelf.type_name);
-        self.state.insert_resource(shelf, resource, everywhere);
-        self.touch(|| Key::Resource(shelf.clone(), sequence));
+        let everywhere = self.core.service_data.is_globally_unique(&table.type_name);
+        self.state.insert_resource(table, resource, everywhere);
+        self.touch(|| Key::Resource(table.clone(), sequence));
     }
 
-    pub(crate) fn remove_resource(&mut self, shelf: &ShelfKey, identifier: &str, cause: Cause) -> Option<Resource> {
-        let removed = self.state.remove_resource(shelf, identifier)?;
+    pub(crate) fn remove_resource(&mut self, table: &TableKey, identifier: &str, cause: Cause) -> Option<Resource> {
+        let removed = self.state.remove_resource(table, identifier)?;
         let version = self.write();
-        if let Some(shelf) = self.state.shelves.get_mut(shelf) {
-            shelf.last_removal = version;
+        if let Some(table) = self.state.tables.get_mut(table) {
+            table.last_removal = version;
         }
-        self.tell_resource(shelf, &removed, What::Deleted, cause);
-        self.touch(|| Key::Resource(shelf.clone(), removed.sequence));
+        self.publish_resource(table, &removed, ResourceChange::Deleted, cause);
+        self.touch(|| Key::Resource(table.clone(), removed.sequence));
         Some(removed)
     }
 
-    fn tell_resource(&mut self, shelf: &ShelfKey, resource: &Resource, what: What, cause: Cause) {
+    fn publish_resource(&mut self, table: &TableKey, resource: &Resource, what: ResourceChange, cause: Cause) {
         if self.core.bus.has_listeners() {
             self.changes.push(Change::Resource {
                 at: self.now(),
                 sequence: resource.sequence,
                 cause,
                 what,
-                account: shelf.account.to_string(),
-                region: shelf.region.to_string(),
-                type_name: shelf.type_name.to_string(),
+                account: table.account.to_string(),
+                region: table.region.to_string(),
+                type_name: table.type_name.to_string(),
                 identifier: resource.identifier.to_string(),
                 model: resource.model.to_string(),
             });

@@ -1,7 +1,4 @@
-//! Evaluating expressions, as JSONata has it, with limits on depth, steps and size.
-//!
-//! A list of results is what JSONata calls a sequence: none is nothing, one is itself, more are an array. Operators are in
-//! [`operators`], calls of functions in [`calls`].
+//! Evaluates JSONata expressions with limits on depth, steps and size.
 
 mod calls;
 mod operators;
@@ -13,32 +10,30 @@ use serde_json::{Map, Value};
 
 use super::expression::Expression;
 use super::functions;
-use super::operand::{Evaluated, Function, Held, flat, number, of_number, weight};
+use super::operand::{Evaluated, Function, Operand, flat, from_number, number, weight};
 
-/// How deep an evaluation may go.
-const DEEPEST: usize = 160;
+const MAX_DEPTH: usize = 160;
 
-/// How many expressions may be evaluated.
-const STEPS: usize = 50_000;
+const MAX_STEPS: usize = 50_000;
 
-/// How many values and characters may be made.
-const SIZE: usize = 2 << 20;
+/// The maximum number of values and characters that an evaluation may allocate.
+const MAX_SIZE: usize = 2 << 20;
 
-/// What an expression came to.
+/// The result of an evaluation.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Outcome {
-    /// `None` when there is nothing.
+    /// `None` for an undefined result.
     pub(super) value: Option<Value>,
-    /// Whether a text or list was put together from parts of which one was not there.
+    /// Whether a string or array was built with an undefined part.
     pub(super) is_partial: bool,
 }
 
 struct Frame<'e> {
     outer: Option<usize>,
-    names: Vec<(&'e str, Held<'e>)>,
+    names: Vec<(&'e str, Operand<'e>)>,
 }
 
-/// One evaluation.
+/// The variables and remaining budget of one evaluation.
 pub(super) struct Evaluation<'e> {
     frames: RefCell<Vec<Frame<'e>>>,
     depth: Cell<usize>,
@@ -47,48 +42,44 @@ pub(super) struct Evaluation<'e> {
     is_partial: Cell<bool>,
 }
 
-/// Evaluates an expression on a value.
-///
-/// # Errors
-///
-/// What an operation cannot do with its operands, or which limit was met.
+/// Evaluates an expression. Fails on a type error or an exceeded limit.
 pub(super) fn evaluate(expression: &Expression, input: &Value) -> Result<Outcome, String> {
     let evaluation = Evaluation {
         frames: RefCell::new(vec![Frame { outer: None, names: Vec::new() }]),
         depth: Cell::new(0),
-        steps: Cell::new(STEPS),
-        size: Cell::new(SIZE),
+        steps: Cell::new(MAX_STEPS),
+        size: Cell::new(MAX_SIZE),
         is_partial: Cell::new(false),
     };
-    let input = Held::from(input.clone());
+    let input = Operand::from(input.clone());
     let value = match evaluation.run(expression, &input, 0)? {
-        Held::Nothing => None,
-        Held::Data(value) => Some(Rc::unwrap_or_clone(value)),
-        Held::Function(_) => return Err("the expression comes to a function".to_owned()),
+        Operand::Undefined => None,
+        Operand::Data(value) => Some(Rc::unwrap_or_clone(value)),
+        Operand::Function(_) => return Err("the expression evaluates to a function".to_owned()),
     };
     Ok(Outcome { value, is_partial: evaluation.is_partial.get() })
 }
 
 impl<'e> Evaluation<'e> {
-    /// Counts what is made against what may be made.
+    /// Deducts an allocation from the size budget.
     pub(super) fn charge(&self, size: usize) -> Result<(), String> {
-        let left = self.size.get().checked_sub(size).ok_or("the expression makes too much")?;
+        let left = self.size.get().checked_sub(size).ok_or("the expression exceeds the size limit")?;
         self.size.set(left);
         Ok(())
     }
 
-    fn made(&self, value: Value) -> Evaluated<'e> {
+    fn allocate(&self, value: Value) -> Evaluated<'e> {
         self.charge(weight(&value))?;
         Ok(value.into())
     }
 
-    fn open(&self, outer: usize, names: Vec<(&'e str, Held<'e>)>) -> usize {
+    fn open(&self, outer: usize, names: Vec<(&'e str, Operand<'e>)>) -> usize {
         let mut frames = self.frames.borrow_mut();
         frames.push(Frame { outer: Some(outer), names });
         frames.len() - 1
     }
 
-    fn lookup(&self, name: &str, frame: usize) -> Held<'e> {
+    fn lookup(&self, name: &str, frame: usize) -> Operand<'e> {
         let frames = self.frames.borrow();
         let mut at = Some(frame);
         while let Some(frame) = at.and_then(|at| frames.get(at)) {
@@ -97,14 +88,14 @@ impl<'e> Evaluation<'e> {
             }
             at = frame.outer;
         }
-        Held::Nothing
+        Operand::Undefined
     }
 
-    pub(super) fn run(&self, expression: &'e Expression, input: &Held<'e>, frame: usize) -> Evaluated<'e> {
-        let steps = self.steps.get().checked_sub(1).ok_or("the expression takes too long")?;
+    pub(super) fn run(&self, expression: &'e Expression, input: &Operand<'e>, frame: usize) -> Evaluated<'e> {
+        let steps = self.steps.get().checked_sub(1).ok_or("the expression exceeds the step limit")?;
         self.steps.set(steps);
-        if self.depth.get() >= DEEPEST {
-            return Err("the expression goes too deep".to_owned());
+        if self.depth.get() >= MAX_DEPTH {
+            return Err("the expression exceeds the depth limit".to_owned());
         }
         self.depth.set(self.depth.get() + 1);
         let result = self.step(expression, input, frame);
@@ -112,17 +103,17 @@ impl<'e> Evaluation<'e> {
         result
     }
 
-    fn step(&self, expression: &'e Expression, input: &Held<'e>, frame: usize) -> Evaluated<'e> {
+    fn step(&self, expression: &'e Expression, input: &Operand<'e>, frame: usize) -> Evaluated<'e> {
         match expression {
             Expression::Null => Ok(Value::Null.into()),
-            Expression::Boolean(flag) => Ok(Value::Bool(*flag).into()),
-            Expression::Number(number) => of_number(*number),
-            Expression::Text(text) => self.made(Value::from(text.as_str())),
-            Expression::Regex(_) => Err("a regular expression can only be given to a function".to_owned()),
-            Expression::Name(name) => self.member(name, input),
+            Expression::Boolean(boolean) => Ok(Value::Bool(*boolean).into()),
+            Expression::Number(number) => from_number(*number),
+            Expression::String(text) => self.allocate(Value::from(text.as_str())),
+            Expression::Regex(_) => Err("a regular expression is allowed only as a function argument".to_owned()),
+            Expression::Name(name) => self.field(name, input),
             Expression::Variable(name) if name.is_empty() => Ok(input.clone()),
             Expression::Variable(name) => Ok(match self.lookup(name, frame) {
-                Held::Nothing if functions::is_known(name) => Held::Function(Rc::new(Function::BuiltIn(name))),
+                Operand::Undefined if functions::is_known(name) => Operand::Function(Rc::new(Function::BuiltIn(name))),
                 value => value,
             }),
             Expression::Path(steps) => self.path(steps, input, frame),
@@ -131,23 +122,23 @@ impl<'e> Evaluation<'e> {
                 self.filter(&value, condition, frame)
             }
             Expression::Array(parts) => self.array(parts, input, frame),
-            Expression::Range(..) => Err("a range can only stand in an array".to_owned()),
-            Expression::Object(members) => self.object(members, input, frame),
+            Expression::Range(..) => Err("a range is allowed only in an array".to_owned()),
+            Expression::Object(fields) => self.object(fields, input, frame),
             Expression::Negative(inner) => match number(&self.run(inner, input, frame)?)? {
-                Some(number) => of_number(-number),
-                None => Ok(Held::Nothing),
+                Some(number) => from_number(-number),
+                None => Ok(Operand::Undefined),
             },
             Expression::Binary(operator, left, right) => self.binary(*operator, (left, right), input, frame),
             Expression::Condition(condition, then, otherwise) => {
                 if self.run(condition, input, frame)?.is_true() {
                     self.run(then, input, frame)
                 } else {
-                    otherwise.as_ref().map_or(Ok(Held::Nothing), |otherwise| self.run(otherwise, input, frame))
+                    otherwise.as_ref().map_or(Ok(Operand::Undefined), |otherwise| self.run(otherwise, input, frame))
                 }
             }
             Expression::Block(parts) => {
                 let frame = self.open(frame, Vec::new());
-                parts.iter().try_fold(Held::Nothing, |_, part| self.run(part, input, frame))
+                parts.iter().try_fold(Operand::Undefined, |_, part| self.run(part, input, frame))
             }
             Expression::Bind(name, value) => {
                 let value = self.run(value, input, frame)?;
@@ -156,8 +147,12 @@ impl<'e> Evaluation<'e> {
                 }
                 Ok(value)
             }
-            Expression::Lambda(lambda) => Ok(Held::Function(Rc::new(Function::Lambda(lambda, frame, input.clone())))),
-            Expression::Change(what, how) => Ok(Held::Function(Rc::new(Function::Change(what, how, frame)))),
+            Expression::Lambda(lambda) => {
+                Ok(Operand::Function(Rc::new(Function::Lambda(lambda, frame, input.clone()))))
+            }
+            Expression::Transform(target, update) => {
+                Ok(Operand::Function(Rc::new(Function::Transform(target, update, frame))))
+            }
             Expression::Call(function, arguments) => self.call(function, arguments, None, input, frame),
             Expression::Apply(value, function) => {
                 let value = self.run(value, input, frame)?;
@@ -172,32 +167,32 @@ impl<'e> Evaluation<'e> {
         }
     }
 
-    /// A member of an object, or of every object of an array.
-    pub(super) fn member(&self, name: &str, input: &Held<'e>) -> Evaluated<'e> {
+    /// Selects a field of an object, or of every object in an array.
+    pub(super) fn field(&self, name: &str, input: &Operand<'e>) -> Evaluated<'e> {
         match input.data() {
-            Some(Value::Object(members)) => match members.get(name) {
-                Some(member) => self.made(member.clone()),
-                None => Ok(Held::Nothing),
+            Some(Value::Object(fields)) => match fields.get(name) {
+                Some(field) => self.allocate(field.clone()),
+                None => Ok(Operand::Undefined),
             },
             Some(Value::Array(_)) => {
-                let found: Result<Vec<Held<'e>>, String> =
-                    input.items().iter().map(|item| self.member(name, item)).collect();
+                let found: Result<Vec<Operand<'e>>, String> =
+                    input.items().iter().map(|item| self.field(name, item)).collect();
                 self.sequence(flat(found?))
             }
-            _ => Ok(Held::Nothing),
+            _ => Ok(Operand::Undefined),
         }
     }
 
-    fn path(&self, steps: &'e [Expression], input: &Held<'e>, frame: usize) -> Evaluated<'e> {
+    fn path(&self, steps: &'e [Expression], input: &Operand<'e>, frame: usize) -> Evaluated<'e> {
         let mut values = match steps.first() {
             Some(Expression::Variable(_)) => vec![input.clone()],
             _ => input.items(),
         };
         for (index, step) in steps.iter().enumerate() {
-            let results: Result<Vec<Held<'e>>, String> =
+            let results: Result<Vec<Operand<'e>>, String> =
                 values.iter().map(|value| self.run(step, value, frame)).collect();
             let mut results = results?;
-            results.retain(|result| !matches!(result, Held::Nothing));
+            results.retain(|result| !matches!(result, Operand::Undefined));
             if index + 1 == steps.len()
                 && let [only] = results.as_slice()
                 && only.is_array()
@@ -209,7 +204,7 @@ impl<'e> Evaluation<'e> {
         self.sequence(values)
     }
 
-    fn filter(&self, value: &Held<'e>, condition: &'e Expression, frame: usize) -> Evaluated<'e> {
+    fn filter(&self, value: &Operand<'e>, condition: &'e Expression, frame: usize) -> Evaluated<'e> {
         let items = value.items();
         let mut kept = Vec::new();
         for (index, item) in items.iter().enumerate() {
@@ -232,21 +227,21 @@ impl<'e> Evaluation<'e> {
         }
     }
 
-    /// None is nothing, one is itself, more are an array.
-    pub(super) fn sequence(&self, mut values: Vec<Held<'e>>) -> Evaluated<'e> {
-        values.retain(|value| !matches!(value, Held::Nothing));
+    /// Collapses a JSONata sequence: empty is undefined, one value is itself, more are an array.
+    pub(super) fn sequence(&self, mut values: Vec<Operand<'e>>) -> Evaluated<'e> {
+        values.retain(|value| !matches!(value, Operand::Undefined));
         if values.len() <= 1 {
-            return Ok(values.pop().unwrap_or(Held::Nothing));
+            return Ok(values.pop().unwrap_or(Operand::Undefined));
         }
         self.list(values)
     }
 
-    fn list(&self, values: Vec<Held<'e>>) -> Evaluated<'e> {
+    fn list(&self, values: Vec<Operand<'e>>) -> Evaluated<'e> {
         let data: Option<Vec<Value>> = values.iter().map(|value| value.data().cloned()).collect();
-        self.made(Value::Array(data.ok_or("a function cannot be an element")?))
+        self.allocate(Value::Array(data.ok_or("a function cannot be an element")?))
     }
 
-    fn array(&self, parts: &'e [Expression], input: &Held<'e>, frame: usize) -> Evaluated<'e> {
+    fn array(&self, parts: &'e [Expression], input: &Operand<'e>, frame: usize) -> Evaluated<'e> {
         let mut items = Vec::new();
         for part in parts {
             if let Expression::Range(first, last) = part {
@@ -254,19 +249,19 @@ impl<'e> Evaluation<'e> {
                 let last = number(&self.run(last, input, frame)?)?;
                 let (Some(first), Some(last)) = (first, last) else { continue };
                 if first.fract() != 0.0 || last.fract() != 0.0 {
-                    return Err("a range goes from one whole number to another".to_owned());
+                    return Err("range bounds must be integers".to_owned());
                 }
                 let mut next = first;
                 while next <= last {
                     self.charge(1)?;
-                    items.push(of_number(next)?);
+                    items.push(from_number(next)?);
                     next += 1.0;
                 }
                 continue;
             }
             let value = self.run(part, input, frame)?;
             match value {
-                Held::Nothing => self.is_partial.set(true),
+                Operand::Undefined => self.is_partial.set(true),
                 value if matches!(part, Expression::Array(_)) => items.push(value),
                 value => items.extend(value.items()),
             }
@@ -274,15 +269,15 @@ impl<'e> Evaluation<'e> {
         self.list(items)
     }
 
-    fn object(&self, members: &'e [(Expression, Expression)], input: &Held<'e>, frame: usize) -> Evaluated<'e> {
+    fn object(&self, fields: &'e [(Expression, Expression)], input: &Operand<'e>, frame: usize) -> Evaluated<'e> {
         let mut object = Map::new();
-        for (name, value) in members {
+        for (name, value) in fields {
             let name = self.run(name, input, frame)?;
-            let name = name.data().and_then(Value::as_str).ok_or("the name of a member must be a text")?.to_owned();
-            if let Held::Data(value) = self.run(value, input, frame)? {
+            let name = name.data().and_then(Value::as_str).ok_or("an object key must be a string")?.to_owned();
+            if let Operand::Data(value) = self.run(value, input, frame)? {
                 object.insert(name, Rc::unwrap_or_clone(value));
             }
         }
-        self.made(Value::Object(object))
+        self.allocate(Value::Object(object))
     }
 }

@@ -1,34 +1,34 @@
-//! The functions that expressions may call: those that the schemas use. Those on texts are in [`texts`].
+//! The JSONata built-in functions that published schemas use.
 
 mod strings;
 
 use serde_json::{Value, json};
 
 use super::evaluate::Evaluation;
-use super::operand::{Evaluated, Held, number, of_number};
+use super::operand::{Evaluated, Operand, from_number, number};
 use super::regex::Regex;
 
-/// A function with how it takes what it is evaluated on: as its first argument when that is missing, or never.
-const KNOWN: [(&str, Input); 22] = [
-    ("contains", Input::Text(1)),
+/// Each function, and when the context value becomes its first argument.
+const BUILT_INS: [(&str, Input); 22] = [
+    ("contains", Input::String(1)),
     ("count", Input::Never),
     ("exists", Input::Never),
-    ("floor", Input::Number),
+    ("floor", Input::Any),
     ("formatBase", Input::Never),
     ("join", Input::Never),
     ("lookup", Input::Never),
     ("lowercase", Input::Any),
     ("map", Input::Never),
-    ("match", Input::Text(1)),
+    ("match", Input::String(1)),
     ("number", Input::Any),
-    ("pad", Input::Text(1)),
+    ("pad", Input::String(1)),
     ("power", Input::Never),
-    ("replace", Input::Text(2)),
-    ("split", Input::Text(1)),
+    ("replace", Input::String(2)),
+    ("split", Input::String(1)),
     ("string", Input::Any),
-    ("substring", Input::Text(1)),
-    ("substringAfter", Input::Text(1)),
-    ("substringBefore", Input::Text(1)),
+    ("substring", Input::String(1)),
+    ("substringAfter", Input::String(1)),
+    ("substringBefore", Input::String(1)),
     ("sum", Input::Never),
     ("trim", Input::Any),
     ("uppercase", Input::Any),
@@ -39,55 +39,53 @@ enum Input {
     Never,
     /// When there is no argument.
     Any,
-    Number,
-    /// When no text comes first, or so few arguments that it must be missing.
-    Text(usize),
+    /// When the first argument is not a string, or there are at most this many arguments.
+    String(usize),
 }
 
-/// Whether there is such a function.
 pub(super) fn is_known(name: &str) -> bool {
-    KNOWN.iter().any(|(known, _)| *known == name)
+    BUILT_INS.iter().any(|(known, _)| *known == name)
 }
 
-/// Calls a function. `pattern` is the regular expression among the arguments, and which one it is.
+/// Calls a built-in function. `pattern` is the index and value of a regular expression argument.
 pub(super) fn call<'e>(
     evaluation: &Evaluation<'e>,
     name: &str,
-    mut given: Vec<Held<'e>>,
+    mut given: Vec<Operand<'e>>,
     pattern: Option<(usize, &Regex)>,
-    input: &Held<'e>,
+    input: &Operand<'e>,
 ) -> Evaluated<'e> {
-    let takes = KNOWN.iter().find(|(known, _)| *known == name).map_or(Input::Never, |(_, takes)| *takes);
-    let is_text = |held: &Held<'e>| held.data().is_none_or(Value::is_string);
+    let takes = BUILT_INS.iter().find(|(known, _)| *known == name).map_or(Input::Never, |(_, takes)| *takes);
+    let is_text = |stored: &Operand<'e>| stored.data().is_none_or(Value::is_string);
     let mut pattern = pattern;
-    let is_input_meant = match takes {
+    let uses_context = match takes {
         Input::Never => false,
-        Input::Any | Input::Number => given.is_empty(),
-        Input::Text(others) => {
+        Input::Any => given.is_empty(),
+        Input::String(others) => {
             given.len() <= others && pattern.is_none_or(|(at, _)| at < others)
                 || given.first().is_some_and(|first| !is_text(first))
         }
     };
-    if is_input_meant {
+    if uses_context {
         given.insert(0, input.clone());
         pattern = pattern.map(|(at, regex)| (at + 1, regex));
     }
     let regex = |at: usize| pattern.filter(|(place, _)| *place == at).map(|(_, regex)| regex);
     let arguments = Arguments { evaluation, name, given };
     match name {
-        "exists" => Ok(Value::Bool(!matches!(arguments.get(0), Held::Nothing)).into()),
+        "exists" => Ok(Value::Bool(!matches!(arguments.get(0), Operand::Undefined)).into()),
         "count" => Ok(json!(arguments.get(0).items().len()).into()),
         "sum" => {
-            let Held::Data(_) = arguments.get(0) else { return Ok(Held::Nothing) };
+            let Operand::Data(_) = arguments.get(0) else { return Ok(Operand::Undefined) };
             let mut sum = 0.0;
             for item in arguments.get(0).items() {
                 sum += number(&item)?.unwrap_or_default();
             }
-            of_number(sum)
+            from_number(sum)
         }
         "lookup" => {
-            let Some(key) = arguments.text(1)? else { return Ok(Held::Nothing) };
-            evaluation.member(&key, &arguments.get(0))
+            let Some(key) = arguments.text(1)? else { return Ok(Operand::Undefined) };
+            evaluation.field(&key, &arguments.get(0))
         }
         "map" => {
             let (values, function) = (arguments.get(0), arguments.get(1));
@@ -99,25 +97,25 @@ pub(super) fn call<'e>(
         }
         "number" => to_number(&arguments.get(0)),
         "string" => match arguments.get(0) {
-            Held::Nothing => Ok(Held::Nothing),
-            value => arguments.made(text_of(&value)),
+            Operand::Undefined => Ok(Operand::Undefined),
+            value => arguments.allocate(stringify(&value)),
         },
         "floor" => match number(&arguments.get(0))? {
-            Some(number) => of_number(number.floor()),
-            None => Ok(Held::Nothing),
+            Some(number) => from_number(number.floor()),
+            None => Ok(Operand::Undefined),
         },
         "power" => match (number(&arguments.get(0))?, number(&arguments.get(1))?) {
-            (Some(base), Some(exponent)) => of_number(base.powf(exponent)),
-            _ => Ok(Held::Nothing),
+            (Some(base), Some(exponent)) => from_number(base.powf(exponent)),
+            _ => Ok(Operand::Undefined),
         },
         "formatBase" => match number(&arguments.get(0))? {
-            Some(value) => arguments.made(in_base(value, number(&arguments.get(1))?.unwrap_or(10.0))?),
-            None => Ok(Held::Nothing),
+            Some(value) => arguments.allocate(in_base(value, number(&arguments.get(1))?.unwrap_or(10.0))?),
+            None => Ok(Operand::Undefined),
         },
         "join" => strings::join(&arguments),
         _ => match arguments.text(0)? {
-            None => Ok(Held::Nothing),
-            Some(text) => strings::of_text(&arguments, &text, regex(1)),
+            None => Ok(Operand::Undefined),
+            Some(text) => strings::call(&arguments, &text, regex(1)),
         },
     }
 }
@@ -125,23 +123,23 @@ pub(super) fn call<'e>(
 struct Arguments<'v, 'e> {
     evaluation: &'v Evaluation<'e>,
     name: &'v str,
-    given: Vec<Held<'e>>,
+    given: Vec<Operand<'e>>,
 }
 
 impl<'e> Arguments<'_, 'e> {
-    fn get(&self, index: usize) -> Held<'e> {
-        self.given.get(index).cloned().unwrap_or(Held::Nothing)
+    fn get(&self, index: usize) -> Operand<'e> {
+        self.given.get(index).cloned().unwrap_or(Operand::Undefined)
     }
 
-    /// A text, `None` for nothing.
+    /// Returns a string argument, or `None` if it is undefined.
     fn text(&self, index: usize) -> Result<Option<String>, String> {
         match self.get(index) {
-            Held::Nothing => Ok(None),
-            Held::Data(value) => match &*value {
+            Operand::Undefined => Ok(None),
+            Operand::Data(value) => match &*value {
                 Value::String(text) => Ok(Some(text.clone())),
-                _ => Err(format!("${} wants a text", self.name)),
+                _ => Err(format!("${} expects a string", self.name)),
             },
-            Held::Function(_) => Err(format!("${} wants a text", self.name)),
+            Operand::Function(_) => Err(format!("${} expects a string", self.name)),
         }
     }
 
@@ -149,18 +147,18 @@ impl<'e> Arguments<'_, 'e> {
         match number(&self.get(index))? {
             None => Ok(None),
             Some(count) if count >= 0.0 => Ok(Some(count as usize)),
-            Some(_) => Err(format!("${} wants a number that is not below zero", self.name)),
+            Some(_) => Err(format!("${} expects a non-negative number", self.name)),
         }
     }
 
-    fn made(&self, text: String) -> Evaluated<'e> {
+    fn allocate(&self, text: String) -> Evaluated<'e> {
         self.evaluation.charge(text.len() + 1)?;
         Ok(Value::String(text).into())
     }
 }
 
-/// A value as text; nothing is empty.
-pub(super) fn text_of(value: &Held<'_>) -> String {
+/// Converts a value to a string. Undefined becomes empty.
+pub(super) fn stringify(value: &Operand<'_>) -> String {
     match value.data() {
         None => String::new(),
         Some(Value::String(text)) => text.clone(),
@@ -168,27 +166,27 @@ pub(super) fn text_of(value: &Held<'_>) -> String {
     }
 }
 
-fn to_number<'e>(value: &Held<'e>) -> Evaluated<'e> {
+fn to_number<'e>(value: &Operand<'e>) -> Evaluated<'e> {
     match value {
-        Held::Nothing => Ok(Held::Nothing),
-        Held::Data(data) => match &**data {
+        Operand::Undefined => Ok(Operand::Undefined),
+        Operand::Data(data) => match &**data {
             Value::Number(_) => Ok(value.clone()),
-            Value::Bool(flag) => of_number(f64::from(u8::from(*flag))),
+            Value::Bool(boolean) => from_number(f64::from(u8::from(*boolean))),
             Value::String(text) => {
                 let is_plain = text.bytes().all(|byte| byte.is_ascii_digit() || b"+-.eE".contains(&byte));
                 let parsed = text.parse::<f64>().ok().filter(|_| is_plain);
-                of_number(parsed.ok_or("$number wants a text that is a number")?)
+                from_number(parsed.ok_or("$number expects a numeric string")?)
             }
-            _ => Err("$number wants a number or a text".to_owned()),
+            _ => Err("$number expects a number or a string".to_owned()),
         },
-        Held::Function(_) => Err("$number wants a number or a text".to_owned()),
+        Operand::Function(_) => Err("$number expects a number or a string".to_owned()),
     }
 }
 
-/// A number, rounded, in a base from 2 to 36.
+/// Rounds a number and formats it in a base from 2 to 36.
 fn in_base(number: f64, base: f64) -> Result<String, String> {
     if !(2.0..=36.0).contains(&base) || number.abs() >= 9e15 {
-        return Err("$formatBase wants a base from 2 to 36".to_owned());
+        return Err("$formatBase expects a base from 2 to 36".to_owned());
     }
     let (base, mut rest) = (base as u64, number.round().abs() as u64);
     let mut digits = Vec::new();

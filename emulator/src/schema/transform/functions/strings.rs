@@ -1,82 +1,81 @@
-//! The functions on texts, some of them with regular expressions.
+//! JSONata string functions.
 
 use serde_json::{Value, json};
 
 use super::Arguments;
-use crate::schema::transform::operand::{Evaluated, Held, number};
-use crate::schema::transform::regex::{Found, Regex};
+use crate::schema::transform::operand::{Evaluated, Operand, number};
+use crate::schema::transform::regex::{Match, Regex};
 
-/// Matches that one call may make.
-const MATCHES: usize = 10_000;
+/// The maximum number of matches per call.
+const MAX_MATCHES: usize = 10_000;
 
-/// The functions whose first argument is a text. `regex` is the second argument when it is a regular expression.
-pub(super) fn of_text<'e>(arguments: &Arguments<'_, 'e>, text: &str, regex: Option<&Regex>) -> Evaluated<'e> {
+/// Calls a string function. `regex` is its second argument if that is a regular expression.
+pub(super) fn call<'e>(arguments: &Arguments<'_, 'e>, text: &str, regex: Option<&Regex>) -> Evaluated<'e> {
     match arguments.name {
-        "lowercase" => arguments.made(text.to_lowercase()),
-        "uppercase" => arguments.made(text.to_uppercase()),
-        "trim" => arguments.made(text.split_whitespace().collect::<Vec<_>>().join(" ")),
+        "lowercase" => arguments.allocate(text.to_lowercase()),
+        "uppercase" => arguments.allocate(text.to_uppercase()),
+        "trim" => arguments.allocate(text.split_whitespace().collect::<Vec<_>>().join(" ")),
         "substring" => {
-            let letters: Vec<char> = text.chars().collect();
+            let characters: Vec<char> = text.chars().collect();
             let start = number(&arguments.get(1))?.unwrap_or_default();
-            let start = if start < 0.0 { (letters.len() as f64 + start).max(0.0) } else { start } as usize;
-            let length = number(&arguments.get(2))?.map_or(letters.len(), |length| length.max(0.0) as usize);
-            arguments.made(letters.iter().skip(start).take(length).collect())
+            let start = if start < 0.0 { (characters.len() as f64 + start).max(0.0) } else { start } as usize;
+            let length = number(&arguments.get(2))?.map_or(characters.len(), |length| length.max(0.0) as usize);
+            arguments.allocate(characters.iter().skip(start).take(length).collect())
         }
         "substringAfter" | "substringBefore" => {
-            let Some(mark) = arguments.text(1)? else { return Ok(Held::Nothing) };
+            let Some(mark) = arguments.text(1)? else { return Ok(Operand::Undefined) };
             let parts = text.split_once(&*mark);
             let part = parts.map(|(before, after)| if arguments.name == "substringAfter" { after } else { before });
-            arguments.made(part.unwrap_or(text).to_owned())
+            arguments.allocate(part.unwrap_or(text).to_owned())
         }
         "pad" => pad(arguments, text),
         "contains" => {
-            let is_there = match regex {
+            let is_present = match regex {
                 Some(regex) => regex.find(&text.chars().collect::<Vec<_>>(), 0)?.is_some(),
                 None => arguments.text(1)?.is_some_and(|part| text.contains(&*part)),
             };
-            Ok(Value::Bool(is_there).into())
+            Ok(Value::Bool(is_present).into())
         }
         "split" => split(arguments, text, regex),
         "match" => {
-            let regex = regex.ok_or("$match wants a regular expression")?;
+            let regex = regex.ok_or("$match expects a regular expression")?;
             matches(arguments, text, regex)
         }
         "replace" => replace(arguments, text, regex),
-        name => Err(format!("there is no function ${name}")),
+        name => Err(format!("unknown function ${name}")),
     }
 }
 
-/// Texts with a separator between them.
 pub(super) fn join<'e>(arguments: &Arguments<'_, 'e>) -> Evaluated<'e> {
-    let Held::Data(_) = arguments.get(0) else { return Ok(Held::Nothing) };
+    let Operand::Data(_) = arguments.get(0) else { return Ok(Operand::Undefined) };
     let separator = arguments.text(1)?.unwrap_or_default();
     let items = arguments.get(0).items();
-    let texts: Option<Vec<&str>> = items.iter().map(|item| item.data()?.as_str()).collect();
-    arguments.made(texts.ok_or("$join wants texts")?.join(&separator))
+    let strings: Option<Vec<&str>> = items.iter().map(|item| item.data()?.as_str()).collect();
+    arguments.allocate(strings.ok_or("$join expects strings")?.join(&separator))
 }
 
 fn pad<'e>(arguments: &Arguments<'_, 'e>, text: &str) -> Evaluated<'e> {
-    let Some(width) = number(&arguments.get(1))? else { return arguments.made(text.to_owned()) };
+    let Some(width) = number(&arguments.get(1))? else { return arguments.allocate(text.to_owned()) };
     let filling = arguments.text(2)?.filter(|filling| !filling.is_empty()).unwrap_or_else(|| " ".to_owned());
     let missing = (width.abs() as usize).saturating_sub(text.chars().count());
     arguments.evaluation.charge(missing)?;
     let filling: String = filling.chars().cycle().take(missing).collect();
-    arguments.made(if width < 0.0 { filling + text } else { text.to_owned() + &filling })
+    arguments.allocate(if width < 0.0 { filling + text } else { text.to_owned() + &filling })
 }
 
 fn split<'e>(arguments: &Arguments<'_, 'e>, text: &str, regex: Option<&Regex>) -> Evaluated<'e> {
     let parts: Vec<String> = match (regex, arguments.text(1)?) {
         (Some(regex), _) => {
-            let letters: Vec<char> = text.chars().collect();
+            let characters: Vec<char> = text.chars().collect();
             let (mut parts, mut from) = (Vec::new(), 0);
-            for found in every(regex, &letters, MATCHES)? {
-                parts.push(part(&letters, from, found.start));
+            for found in find_all(regex, &characters, MAX_MATCHES)? {
+                parts.push(part(&characters, from, found.start));
                 from = found.end;
             }
-            parts.push(part(&letters, from, letters.len()));
+            parts.push(part(&characters, from, characters.len()));
             parts
         }
-        (None, None) => return Ok(Held::Nothing),
+        (None, None) => return Ok(Operand::Undefined),
         (None, Some(separator)) if separator.is_empty() => text.chars().map(String::from).collect(),
         (None, Some(separator)) => text.split(&*separator).map(str::to_owned).collect(),
     };
@@ -87,47 +86,47 @@ fn split<'e>(arguments: &Arguments<'_, 'e>, text: &str, regex: Option<&Regex>) -
 }
 
 fn matches<'e>(arguments: &Arguments<'_, 'e>, text: &str, regex: &Regex) -> Evaluated<'e> {
-    let letters: Vec<char> = text.chars().collect();
-    let limit = arguments.count(2)?.unwrap_or(MATCHES);
+    let characters: Vec<char> = text.chars().collect();
+    let limit = arguments.count(2)?.unwrap_or(MAX_MATCHES);
     let mut results = Vec::new();
-    for found in every(regex, &letters, limit)? {
+    for found in find_all(regex, &characters, limit)? {
         arguments.evaluation.charge(text.len() + found.groups.len())?;
         let group = |group: &Option<(usize, usize)>| {
-            group.map_or(Value::Null, |(start, end)| Value::String(part(&letters, start, end)))
+            group.map_or(Value::Null, |(start, end)| Value::String(part(&characters, start, end)))
         };
         let groups: Vec<Value> = found.groups.iter().map(group).collect();
-        let whole = part(&letters, found.start, found.end);
+        let whole = part(&characters, found.start, found.end);
         results.push(json!({"match": whole, "index": found.start, "groups": groups}).into());
     }
     arguments.evaluation.sequence(results)
 }
 
 fn replace<'e>(arguments: &Arguments<'_, 'e>, text: &str, regex: Option<&Regex>) -> Evaluated<'e> {
-    let Some(new) = arguments.text(2)? else { return Ok(Held::Nothing) };
-    let limit = arguments.count(3)?.unwrap_or(MATCHES);
+    let Some(new) = arguments.text(2)? else { return Ok(Operand::Undefined) };
+    let limit = arguments.count(3)?.unwrap_or(MAX_MATCHES);
     let Some(regex) = regex else {
-        let Some(old) = arguments.text(1)? else { return Ok(Held::Nothing) };
+        let Some(old) = arguments.text(1)? else { return Ok(Operand::Undefined) };
         if old.is_empty() {
-            return Err("$replace cannot look for an empty text".to_owned());
+            return Err("$replace cannot search for an empty string".to_owned());
         }
         arguments.evaluation.charge(text.matches(&*old).count().saturating_mul(new.len()))?;
-        return arguments.made(text.replacen(&*old, &new, limit));
+        return arguments.allocate(text.replacen(&*old, &new, limit));
     };
-    let letters: Vec<char> = text.chars().collect();
+    let characters: Vec<char> = text.chars().collect();
     let (mut replaced, mut from) = (String::new(), 0);
-    for found in every(regex, &letters, limit)? {
-        replaced.push_str(&part(&letters, from, found.start));
-        let filled = filled(&new, &letters, &found);
-        arguments.evaluation.charge(filled.len())?;
-        replaced.push_str(&filled);
+    for found in find_all(regex, &characters, limit)? {
+        replaced.push_str(&part(&characters, from, found.start));
+        let expand_groups = expand_groups(&new, &characters, &found);
+        arguments.evaluation.charge(expand_groups.len())?;
+        replaced.push_str(&expand_groups);
         from = found.end;
     }
-    replaced.push_str(&part(&letters, from, letters.len()));
-    arguments.made(replaced)
+    replaced.push_str(&part(&characters, from, characters.len()));
+    arguments.allocate(replaced)
 }
 
-/// A replacement with `$1` and so on in place.
-fn filled(new: &str, letters: &[char], found: &Found) -> String {
+/// Expands group references such as `$1` in a replacement.
+fn expand_groups(new: &str, characters: &[char], found: &Match) -> String {
     let mut text = String::new();
     let mut rest = new;
     while let Some((before, after)) = rest.split_once('$') {
@@ -139,7 +138,7 @@ fn filled(new: &str, letters: &[char], found: &Found) -> String {
             rest = literal;
             continue;
         }
-        // As many digits as there are groups for.
+        // Use the longest digit prefix that names an existing group.
         let group = (1..=digits).rev().find_map(|length| {
             let (number, rest) = after.split_at_checked(length)?;
             let number: usize = number.parse().ok()?;
@@ -147,12 +146,12 @@ fn filled(new: &str, letters: &[char], found: &Found) -> String {
         });
         match group {
             Some((0, after)) => {
-                text.push_str(&part(letters, found.start, found.end));
+                text.push_str(&part(characters, found.start, found.end));
                 rest = after;
             }
             Some((number, after)) => {
                 let place = found.groups.get(number - 1).copied().flatten();
-                text.push_str(&place.map_or_else(String::new, |(start, end)| part(letters, start, end)));
+                text.push_str(&place.map_or_else(String::new, |(start, end)| part(characters, start, end)));
                 rest = after;
             }
             None => text.push('$'),
@@ -161,14 +160,14 @@ fn filled(new: &str, letters: &[char], found: &Found) -> String {
     text + rest
 }
 
-/// Every match after the other, as many as `limit`.
-fn every(regex: &Regex, letters: &[char], limit: usize) -> Result<Vec<Found>, String> {
+/// Returns up to `limit` consecutive matches.
+fn find_all(regex: &Regex, characters: &[char], limit: usize) -> Result<Vec<Match>, String> {
     let (mut all, mut from) = (Vec::new(), 0);
     while all.len() < limit
-        && let Some(found) = regex.find(letters, from)?
+        && let Some(found) = regex.find(characters, from)?
     {
         if found.start == found.end {
-            return Err("a regular expression matches an empty text".to_owned());
+            return Err("a regular expression matches the empty string".to_owned());
         }
         from = found.end;
         all.push(found);
@@ -176,6 +175,6 @@ fn every(regex: &Regex, letters: &[char], limit: usize) -> Result<Vec<Found>, St
     Ok(all)
 }
 
-fn part(letters: &[char], start: usize, end: usize) -> String {
-    letters.get(start..end).into_iter().flatten().collect()
+fn part(characters: &[char], start: usize, end: usize) -> String {
+    characters.get(start..end).into_iter().flatten().collect()
 }

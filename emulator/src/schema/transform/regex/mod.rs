@@ -1,26 +1,25 @@
-//! Regular expressions inside of expressions: JavaScript's dialect, with places and groups, and with a limit on steps.
+//! A step-limited backtracking matcher for the JavaScript regular expressions in JSONata.
 //!
-//! `cfn::java_pattern` tells whether a schema's pattern is found, and never where; replacing needs the places.
-//! Here is what is searched for and how; [`parse`] reads it.
+//! `cfn::java_pattern` does not report match positions, `regress` has no step limit, and `fancy-regex` has a different
+//! dialect (`\d`, `\w` and `.`).
 
 mod parse;
 
-/// Steps that one search may take.
-const STEPS: usize = 200_000;
+const MAX_STEPS: usize = 200_000;
 
-/// A regular expression, ready to be searched for.
+/// A compiled regular expression.
 #[derive(Debug)]
 pub(super) struct Regex {
     program: Vec<Step>,
     groups: usize,
 }
 
-/// Where something was found, in characters.
+/// A match, with positions in characters.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Found {
+pub(super) struct Match {
     pub(super) start: usize,
     pub(super) end: usize,
-    /// Start and end of every group that took part.
+    /// The range of each group that participated.
     pub(super) groups: Vec<Option<(usize, usize)>>,
 }
 
@@ -29,10 +28,10 @@ enum Step {
     One(Set),
     Start,
     End,
-    /// The first is tried before the second.
+    /// Tries the first target and backtracks to the second.
     Either(usize, usize),
     Jump(usize),
-    /// Remembers the place, under an even number a group's start, under an odd one its end.
+    /// Saves the position: even slots are group starts, odd slots are group ends.
     Save(usize),
     Ahead {
         program: Vec<Step>,
@@ -48,31 +47,27 @@ struct Set {
 }
 
 impl Set {
-    fn has(&self, letter: char) -> bool {
-        self.ranges.iter().any(|(first, last)| (*first..=*last).contains(&letter)) != self.is_negated
+    fn has(&self, character: char) -> bool {
+        self.ranges.iter().any(|(first, last)| (*first..=*last).contains(&character)) != self.is_negated
     }
 }
 
 impl Regex {
-    /// The first place at or after `from`.
-    ///
-    /// # Errors
-    ///
-    /// When the search takes too long.
-    pub(super) fn find(&self, text: &[char], from: usize) -> Result<Option<Found>, String> {
-        let mut steps = STEPS;
+    /// Finds the first match at or after `from`. Fails if the step limit is exceeded.
+    pub(super) fn find(&self, text: &[char], from: usize) -> Result<Option<Match>, String> {
+        let mut steps = MAX_STEPS;
         for start in from..=text.len() {
             let mut saved = vec![None; self.groups * 2];
             if let Some(end) = run(&self.program, text, start, &mut saved, &mut steps)? {
                 let groups = saved.chunks(2).map(|pair| Some((*pair.first()?.as_ref()?, *pair.get(1)?.as_ref()?)));
-                return Ok(Some(Found { start, end, groups: groups.collect() }));
+                return Ok(Some(Match { start, end, groups: groups.collect() }));
             }
         }
         Ok(None)
     }
 }
 
-/// Where a program that begins at a place ends.
+/// Runs a program from `start` and returns the end of the match.
 fn run(
     program: &[Step],
     text: &[char],
@@ -81,21 +76,23 @@ fn run(
     steps: &mut usize,
 ) -> Result<Option<usize>, String> {
     let mut waiting = vec![(0, start, saved.clone())];
-    while let Some((mut at, mut place, mut groups)) = waiting.pop() {
+    while let Some((mut at, mut position, mut groups)) = waiting.pop() {
         loop {
-            *steps = steps.checked_sub(1).ok_or("a regular expression takes too long")?;
+            *steps = steps.checked_sub(1).ok_or("a regular expression exceeds the step limit")?;
             match program.get(at) {
                 None => break,
                 Some(Step::Done) => {
                     *saved = groups;
-                    return Ok(Some(place));
+                    return Ok(Some(position));
                 }
-                Some(Step::One(set)) if text.get(place).is_some_and(|letter| set.has(*letter)) => place += 1,
-                Some(Step::Start) if place == 0 => {}
-                Some(Step::End) if place == text.len() => {}
+                Some(Step::One(set)) if text.get(position).is_some_and(|character| set.has(*character)) => {
+                    position += 1
+                }
+                Some(Step::Start) if position == 0 => {}
+                Some(Step::End) if position == text.len() => {}
                 Some(Step::One(_) | Step::Start | Step::End) => break,
                 Some(Step::Either(first, second)) => {
-                    waiting.push((*second, place, groups.clone()));
+                    waiting.push((*second, position, groups.clone()));
                     at = *first;
                     continue;
                 }
@@ -105,12 +102,12 @@ fn run(
                 }
                 Some(Step::Save(slot)) => {
                     if let Some(saved) = groups.get_mut(*slot) {
-                        *saved = Some(place);
+                        *saved = Some(position);
                     }
                 }
                 Some(Step::Ahead { program, is_wanted }) => {
-                    let is_there = run(program, text, place, &mut groups.clone(), steps)?.is_some();
-                    if is_there != *is_wanted {
+                    let is_present = run(program, text, position, &mut groups.clone(), steps)?.is_some();
+                    if is_present != *is_wanted {
                         break;
                     }
                 }
@@ -126,16 +123,16 @@ mod tests {
     use super::*;
 
     fn found(pattern: &str, text: &str) -> Option<String> {
-        let letters: Vec<char> = text.chars().collect();
+        let characters: Vec<char> = text.chars().collect();
         let regex = Regex::parse(pattern).unwrap();
-        let found = regex.find(&letters, 0).unwrap()?;
-        let part = |(start, end): (usize, usize)| letters[start..end].iter().collect::<String>();
+        let found = regex.find(&characters, 0).unwrap()?;
+        let part = |(start, end): (usize, usize)| characters[start..end].iter().collect::<String>();
         let groups: Vec<String> = found.groups.iter().map(|group| group.map_or_else(|| "-".to_owned(), part)).collect();
         Some(format!("{}:{}", part((found.start, found.end)), groups.join(",")))
     }
 
     #[test]
-    fn places_and_groups_are_those_of_javascript() {
+    fn matches_and_groups_follow_javascript() {
         for (pattern, text, expected) in [
             ("b+", "abbc", Some("bb:")),
             ("b+?", "abbc", Some("b:")),
@@ -166,28 +163,28 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_served_is_refused_and_no_search_is_without_end() {
+    fn unsupported_syntax_is_rejected_and_searches_are_bounded() {
         for (pattern, expected) in [
             ("(", "has a group that is not closed"),
             (")", "closes a group that is not open"),
             ("[a", "has a class that is not closed"),
             ("*", "repeats nothing"),
-            ("a{9999}", "repeats too much"),
-            ("(a{1000}){1000}", "repeats too much"),
-            ("a{3,2}", "repeats too much"),
-            ("(?<n>a)", "has a kind of group that is not served"),
-            ("\\1", "has \\1, which is not served"),
+            ("a{9999}", "has an invalid or excessive repetition"),
+            ("(a{1000}){1000}", "has an invalid or excessive repetition"),
+            ("a{3,2}", "has an invalid or excessive repetition"),
+            ("(?<n>a)", "has an unsupported group type"),
+            ("\\1", "has \\1, which is not supported"),
             ("a\\", "ends with a backslash"),
-            ("[z-a]", "has a range that is none"),
+            ("[z-a]", "has an invalid range"),
             (&"(".repeat(99), "is nested too deep"),
         ] {
             let error = Regex::parse(pattern).map(|_| ()).unwrap_err();
             assert!(error.ends_with(expected), "/{pattern}/: {error}");
         }
-        let letters: Vec<char> = "a".repeat(200).chars().collect();
+        let characters: Vec<char> = "a".repeat(200).chars().collect();
         for pattern in ["(a*)*b", "(a|a)*b", "(a*)*"] {
-            let outcome = Regex::parse(pattern).unwrap().find(&letters, 0);
-            assert_eq!(outcome, Err("a regular expression takes too long".to_owned()), "{pattern}");
+            let outcome = Regex::parse(pattern).unwrap().find(&characters, 0);
+            assert_eq!(outcome, Err("a regular expression exceeds the step limit".to_owned()), "{pattern}");
         }
     }
 }

@@ -1,24 +1,19 @@
-//! Reading a regular expression into the program that searches for it.
+//! Compiles regular expressions to matcher programs.
 
 use super::{Regex, Set, Step};
 
-/// Repetitions are written out, so this bounds them.
-const LONGEST_PROGRAM: usize = 4_096;
+/// Bounds repetition counts, since repetitions are unrolled.
+const MAX_PROGRAM_LENGTH: usize = 4_096;
 
-/// How deep groups may nest.
-const DEEPEST: usize = 32;
+const MAX_DEPTH: usize = 32;
 
 impl Regex {
-    /// Reads an expression.
-    ///
-    /// # Errors
-    ///
-    /// What is wrong with it, or what is not served: back-references, look-behind, names, boundaries of words.
+    /// Compiles a pattern. Backreferences, lookbehind, named groups and word boundaries are unsupported.
     pub(in crate::schema::transform) fn parse(pattern: &str) -> Result<Regex, String> {
-        let mut reader = Reader { letters: pattern.chars().collect(), at: 0, groups: 0, depth: 0, pattern };
+        let mut reader = Reader { characters: pattern.chars().collect(), at: 0, groups: 0, depth: 0, pattern };
         let mut program = reader.alternatives()?;
-        if reader.at < reader.letters.len() {
-            return Err(reader.fault("closes a group that is not open"));
+        if reader.at < reader.characters.len() {
+            return Err(reader.error("closes a group that is not open"));
         }
         program.push(Step::Done);
         Ok(Regex { program, groups: reader.groups })
@@ -26,7 +21,7 @@ impl Regex {
 }
 
 struct Reader<'p> {
-    letters: Vec<char>,
+    characters: Vec<char>,
     at: usize,
     groups: usize,
     depth: usize,
@@ -34,27 +29,27 @@ struct Reader<'p> {
 }
 
 impl Reader<'_> {
-    fn fault(&self, what: &str) -> String {
-        format!("the regular expression /{}/ {what}", self.pattern)
+    fn error(&self, message: &str) -> String {
+        format!("the regular expression /{}/ {message}", self.pattern)
     }
 
     fn peek(&self) -> Option<char> {
-        self.letters.get(self.at).copied()
+        self.characters.get(self.at).copied()
     }
 
-    fn is_next(&mut self, text: &str) -> bool {
-        let is_next = self.letters.iter().skip(self.at).take(text.len()).copied().eq(text.chars());
-        self.at += if is_next { text.len() } else { 0 };
-        is_next
+    fn eat(&mut self, text: &str) -> bool {
+        let eat = self.characters.iter().skip(self.at).take(text.len()).copied().eq(text.chars());
+        self.at += if eat { text.len() } else { 0 };
+        eat
     }
 
     fn alternatives(&mut self) -> Result<Vec<Step>, String> {
         self.depth += 1;
-        if self.depth > DEEPEST {
-            return Err(self.fault("is nested too deep"));
+        if self.depth > MAX_DEPTH {
+            return Err(self.error("is nested too deep"));
         }
         let mut program = self.sequence()?;
-        while self.is_next("|") {
+        while self.eat("|") {
             let other = self.sequence()?;
             let mut both = vec![Step::Either(1, program.len() + 2)];
             append(&mut both, &program);
@@ -68,20 +63,20 @@ impl Reader<'_> {
 
     fn sequence(&mut self) -> Result<Vec<Step>, String> {
         let mut program = Vec::new();
-        while let Some(letter) = self.peek().filter(|letter| !matches!(letter, '|' | ')')) {
-            let part = self.part(letter)?;
+        while let Some(character) = self.peek().filter(|character| !matches!(character, '|' | ')')) {
+            let part = self.part(character)?;
             let part = self.repeated(part)?;
             append(&mut program, &part);
-            if program.len() > LONGEST_PROGRAM {
-                return Err(self.fault("repeats too much"));
+            if program.len() > MAX_PROGRAM_LENGTH {
+                return Err(self.error("has an invalid or excessive repetition"));
             }
         }
         Ok(program)
     }
 
-    fn part(&mut self, letter: char) -> Result<Vec<Step>, String> {
+    fn part(&mut self, character: char) -> Result<Vec<Step>, String> {
         self.at += 1;
-        Ok(match letter {
+        Ok(match character {
             '^' => vec![Step::Start],
             '$' => vec![Step::End],
             '.' => vec![Step::One(Set {
@@ -90,16 +85,16 @@ impl Reader<'_> {
             })],
             '[' => vec![Step::One(self.class()?)],
             '(' => self.group()?,
-            '*' | '+' | '?' => return Err(self.fault("repeats nothing")),
+            '*' | '+' | '?' => return Err(self.error("repeats nothing")),
             '\\' => vec![Step::One(Set { ranges: self.escape()?, is_negated: false })],
-            _ => vec![Step::One(Set { ranges: vec![(letter, letter)], is_negated: false })],
+            _ => vec![Step::One(Set { ranges: vec![(character, character)], is_negated: false })],
         })
     }
 
     fn group(&mut self) -> Result<Vec<Step>, String> {
-        let ahead = if self.is_next("?=") {
+        let ahead = if self.eat("?=") {
             Some(true)
-        } else if self.is_next("?!") {
+        } else if self.eat("?!") {
             Some(false)
         } else {
             None
@@ -108,10 +103,10 @@ impl Reader<'_> {
             let mut program = self.alternatives()?;
             program.push(Step::Done);
             vec![Step::Ahead { program, is_wanted }]
-        } else if self.is_next("?:") {
+        } else if self.eat("?:") {
             self.alternatives()?
         } else if self.peek() == Some('?') {
-            return Err(self.fault("has a kind of group that is not served"));
+            return Err(self.error("has an unsupported group type"));
         } else {
             let slot = self.groups * 2;
             self.groups += 1;
@@ -121,36 +116,36 @@ impl Reader<'_> {
             program.push(Step::Save(slot + 1));
             program
         };
-        if self.is_next(")") { Ok(program) } else { Err(self.fault("has a group that is not closed")) }
+        if self.eat(")") { Ok(program) } else { Err(self.error("has a group that is not closed")) }
     }
 
     fn repeated(&mut self, part: Vec<Step>) -> Result<Vec<Step>, String> {
         let bounds = match self.peek() {
-            _ if self.is_next("*") => Some((0, None)),
-            _ if self.is_next("+") => Some((1, None)),
-            _ if self.is_next("?") => Some((0, Some(1))),
+            _ if self.eat("*") => Some((0, None)),
+            _ if self.eat("+") => Some((1, None)),
+            _ if self.eat("?") => Some((0, Some(1))),
             Some('{') => self.bounds(),
             _ => None,
         };
-        let Some((least, most)) = bounds else { return Ok(part) };
-        let is_lazy = self.is_next("?");
-        let copies = most.unwrap_or(least.saturating_add(1)).max(1);
-        if most.is_some_and(|most| most < least) || copies.saturating_mul(part.len() + 2) > LONGEST_PROGRAM {
-            return Err(self.fault("repeats too much"));
+        let Some((min, max)) = bounds else { return Ok(part) };
+        let is_lazy = self.eat("?");
+        let copies = max.unwrap_or(min.saturating_add(1)).max(1);
+        if max.is_some_and(|max| max < min) || copies.saturating_mul(part.len() + 2) > MAX_PROGRAM_LENGTH {
+            return Err(self.error("has an invalid or excessive repetition"));
         }
         let either = |go: usize, stop: usize| if is_lazy { Step::Either(stop, go) } else { Step::Either(go, stop) };
         let mut program = Vec::new();
-        (0..least).for_each(|_| append(&mut program, &part));
-        match most {
+        (0..min).for_each(|_| append(&mut program, &part));
+        match max {
             None => {
                 let begin = program.len();
                 program.push(either(begin + 1, begin + part.len() + 2));
                 append(&mut program, &part);
                 program.push(Step::Jump(begin));
             }
-            Some(most) => {
-                let end = program.len() + (most - least) * (part.len() + 1);
-                for _ in least..most {
+            Some(max) => {
+                let end = program.len() + (max - min) * (part.len() + 1);
+                for _ in min..max {
                     program.push(either(program.len() + 1, end));
                     append(&mut program, &part);
                 }
@@ -159,32 +154,34 @@ impl Reader<'_> {
         Ok(program)
     }
 
-    /// The numbers in braces, taken with them; `None` for braces that stand for themselves.
+    /// Consumes a `{min,max}` quantifier. Returns `None` for a literal brace.
     fn bounds(&mut self) -> Option<(usize, Option<usize>)> {
-        let inside: String = self.letters.iter().skip(self.at + 1).take_while(|letter| **letter != '}').collect();
+        let inside: String =
+            self.characters.iter().skip(self.at + 1).take_while(|character| **character != '}').collect();
         let number = |text: &str| text.parse::<usize>().ok();
         let bounds = match inside.split_once(',') {
             None => number(&inside).map(|count| (count, Some(count))),
-            Some((least, "")) => number(least).map(|least| (least, None)),
-            Some((least, most)) => number(least).zip(number(most)).map(|(least, most)| (least, Some(most))),
+            Some((min, "")) => number(min).map(|min| (min, None)),
+            Some((min, max)) => number(min).zip(number(max)).map(|(min, max)| (min, Some(max))),
         }?;
         self.at += inside.chars().count() + 2;
         Some(bounds)
     }
 
     fn class(&mut self) -> Result<Set, String> {
-        let is_negated = self.is_next("^");
+        let is_negated = self.eat("^");
         let mut ranges = Vec::new();
-        while !self.is_next("]") {
-            let first = self.of_class()?;
-            let is_range = self.peek() == Some('-') && self.letters.get(self.at + 1).is_some_and(|next| *next != ']');
+        while !self.eat("]") {
+            let first = self.class_item()?;
+            let is_range =
+                self.peek() == Some('-') && self.characters.get(self.at + 1).is_some_and(|next| *next != ']');
             match (first.as_slice(), is_range) {
                 ([(low, high)], true) if low == high => {
                     self.at += 1;
-                    let last = self.of_class()?;
-                    let [(last, _)] = last.as_slice() else { return Err(self.fault("has a range that is none")) };
+                    let last = self.class_item()?;
+                    let [(last, _)] = last.as_slice() else { return Err(self.error("has an invalid range")) };
                     if last < low {
-                        return Err(self.fault("has a range that is none"));
+                        return Err(self.error("has an invalid range"));
                     }
                     ranges.push((*low, *last));
                 }
@@ -194,17 +191,17 @@ impl Reader<'_> {
         Ok(Set { ranges, is_negated })
     }
 
-    fn of_class(&mut self) -> Result<Vec<(char, char)>, String> {
-        let letter = self.peek().ok_or_else(|| self.fault("has a class that is not closed"))?;
+    fn class_item(&mut self) -> Result<Vec<(char, char)>, String> {
+        let character = self.peek().ok_or_else(|| self.error("has a class that is not closed"))?;
         self.at += 1;
-        if letter == '\\' { self.escape() } else { Ok(vec![(letter, letter)]) }
+        if character == '\\' { self.escape() } else { Ok(vec![(character, character)]) }
     }
 
-    /// What follows a backslash.
+    /// Parses an escape sequence after its backslash.
     fn escape(&mut self) -> Result<Vec<(char, char)>, String> {
-        let letter = self.peek().ok_or_else(|| self.fault("ends with a backslash"))?;
+        let character = self.peek().ok_or_else(|| self.error("ends with a backslash"))?;
         self.at += 1;
-        let one = |letter: char| vec![(letter, letter)];
+        let one = |character: char| vec![(character, character)];
         let digits = vec![('0', '9')];
         let words = vec![('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')];
         let spaces = vec![
@@ -216,28 +213,28 @@ impl Reader<'_> {
             ('\u{3000}', '\u{3000}'),
             ('\u{feff}', '\u{feff}'),
         ];
-        Ok(match letter {
+        Ok(match character {
             'd' => digits,
             'w' => words,
             's' => spaces,
-            'D' => outside(&digits),
-            'W' => outside(&words),
-            'S' => outside(&spaces),
+            'D' => complement(&digits),
+            'W' => complement(&words),
+            'S' => complement(&spaces),
             'n' => one('\n'),
             'r' => one('\r'),
             't' => one('\t'),
             'f' => one('\u{c}'),
             'v' => one('\u{b}'),
-            letter if letter.is_alphanumeric() => {
-                return Err(self.fault(&format!("has \\{letter}, which is not served")));
+            character if character.is_alphanumeric() => {
+                return Err(self.error(&format!("has \\{character}, which is not supported")));
             }
-            letter => one(letter),
+            character => one(character),
         })
     }
 }
 
-/// Everything that is in none of the ranges, which ascend.
-fn outside(ranges: &[(char, char)]) -> Vec<(char, char)> {
+/// Returns the complement of sorted ranges.
+fn complement(ranges: &[(char, char)]) -> Vec<(char, char)> {
     let mut gaps = Vec::new();
     let mut from = '\0';
     for (first, last) in ranges {
@@ -250,7 +247,7 @@ fn outside(ranges: &[(char, char)]) -> Vec<(char, char)> {
     gaps
 }
 
-/// Adds a program behind another, with its jumps moved along.
+/// Appends a program, relocating its jumps.
 fn append(program: &mut Vec<Step>, part: &[Step]) {
     let by = program.len();
     program.extend(part.iter().cloned().map(|step| match step {

@@ -1,4 +1,4 @@
-//! Who may use the pages for tests, where they are, and what they hide.
+//! Admin endpoints: access control, masking, errors and metrics.
 
 use crate::support;
 
@@ -21,7 +21,7 @@ fn client(options: Options) -> Client {
     Client::start(&[schema], options)
 }
 
-/// Does everything with a secret and gives the text of every page that shows something of it.
+/// Sends a secret through every operation and returns the admin responses that could contain it.
 fn seen(client: &Client) -> String {
     client.create(THING, &json!({"Name": "n", "Secret": "canary", "Code": {"Zip": "canary", "Size": 1}}));
     for patch in [
@@ -30,8 +30,8 @@ fn seen(client: &Client) -> String {
     ] {
         client.finish(&client.update(THING, "n", &patch));
     }
-    client.refused("CreateResource", &json!({"TypeName": THING, "DesiredState": "{\"Secret\": \"canary\", "}));
-    client.refused(
+    client.rejected("CreateResource", &json!({"TypeName": THING, "DesiredState": "{\"Secret\": \"canary\", "}));
+    client.rejected(
         "CreateResource",
         &json!({"TypeName": "Test::Page::None", "DesiredState": "{\"Secret\": \"canary\"}"}),
     );
@@ -54,25 +54,25 @@ fn seen(client: &Client) -> String {
         if operation == "UpdateResource" {
             body["Identifier"] = "n".into();
         }
-        client.refused(operation, &body);
+        client.rejected(operation, &body);
     }
     let unknown = json!({"TypeName": THING, "Identifier": "{\"Secret\":\"canary\"}"});
-    let mut texts = vec![client.refused("GetResource", &unknown), client.call("DeleteResource", &unknown).text];
+    let mut strings = vec![client.rejected("GetResource", &unknown), client.call("DeleteResource", &unknown).text];
     let drift =
         json!({"type": THING, "identifier": "n", "patch": [{"op": "add", "path": "/Name", "value": "n"}]}).to_string();
-    texts.extend(
+    strings.extend(
         ["log", "resources", "requests", "rules", "info"]
-            .map(|page| client.send("GET", &format!("/_emu/{page}"), "", "").text),
+            .map(|endpoint| client.send("GET", &format!("/_emu/{endpoint}"), "", "").text),
     );
-    texts.push(client.send("GET", "/_emu/log", "accept: application/x-ndjson\r\n", "").text);
-    texts.push(client.send("POST", "/_emu/drift", "", &drift).text);
-    texts.push(client.send("GET", "/metrics", "", "").text);
-    texts.push(client.send("DELETE", "/_emu/resources?type=Test%3A%3APage%3A%3AThing&identifier=n", "", "").text);
-    texts.join("\n")
+    strings.push(client.send("GET", "/_emu/log", "accept: application/x-ndjson\r\n", "").text);
+    strings.push(client.send("POST", "/_emu/drift", "", &drift).text);
+    strings.push(client.send("GET", "/metrics", "", "").text);
+    strings.push(client.send("DELETE", "/_emu/resources?type=Test%3A%3APage%3A%3AThing&identifier=n", "", "").text);
+    strings.join("\n")
 }
 
 #[test]
-fn write_only_values_are_hidden_unless_they_shall_be_seen() {
+fn write_only_values_are_masked_by_default() {
     let hidden = seen(&client(Options::default()));
     assert!(!hidden.contains("canary"), "{hidden}");
     assert!(hidden.contains("\"Secret\":\"***\"") && hidden.contains("\"Size\":1"), "the rest is shown: {hidden}");
@@ -81,12 +81,12 @@ fn write_only_values_are_hidden_unless_they_shall_be_seen() {
 }
 
 #[test]
-fn pages_need_the_token_that_is_set() {
+fn admin_endpoints_require_the_configured_token() {
     let client = client(Options { admin_token: Some("open sesame".to_owned()), ..Options::default() });
-    let status = |headers: &str, page: &str| client.send("GET", page, headers, "").status;
-    for page in ["/_emu/log", "/_emu/resources", "/metrics", "/_emu/nothing"] {
-        assert_eq!(status("", page), 401, "{page}");
-        assert_eq!(status("authorization: Bearer open\r\n", page), 401, "{page}");
+    let status = |headers: &str, endpoint: &str| client.send("GET", endpoint, headers, "").status;
+    for endpoint in ["/_emu/log", "/_emu/resources", "/metrics", "/_emu/nothing"] {
+        assert_eq!(status("", endpoint), 401, "{endpoint}");
+        assert_eq!(status("authorization: Bearer open\r\n", endpoint), 401, "{endpoint}");
     }
     assert_eq!(status("authorization: Bearer open sesame\r\n", "/_emu/log"), 200);
     assert_eq!((status("", "/_emu/health"), status("", "/_emu/ready")), (200, 200));
@@ -94,16 +94,16 @@ fn pages_need_the_token_that_is_set() {
 }
 
 #[test]
-fn pages_can_have_a_port_of_their_own() {
+fn admin_endpoints_can_use_a_separate_port() {
     let client = client(Options { admin: AdminAccess::Port(0), ..Options::default() });
-    for page in ["health", "ready"] {
-        assert_eq!(client.send("GET", &format!("/_emu/{page}"), "", "").status, 200, "{page} is on both");
+    for endpoint in ["health", "ready"] {
+        assert_eq!(client.send("GET", &format!("/_emu/{endpoint}"), "", "").status, 200, "{endpoint} is on both");
     }
     assert_eq!(client.send("GET", "/_emu/info", "", "").status, 404);
     assert_eq!(client.send("GET", "/metrics", "", "").status, 404);
     let address = client.emulator.admin_url();
     assert_ne!(address, client.emulator.url());
-    let ask = |request: &str| {
+    let check_identifier = |request: &str| {
         use std::io::{Read, Write};
         let mut stream = std::net::TcpStream::connect(address.strip_prefix("http://").unwrap()).unwrap();
         stream.write_all(format!("{request}\r\nhost: x\r\nconnection: close\r\n\r\n").as_bytes()).unwrap();
@@ -111,24 +111,24 @@ fn pages_can_have_a_port_of_their_own() {
         stream.read_to_string(&mut text).unwrap();
         text
     };
-    assert!(ask("GET /_emu/health HTTP/1.1").ends_with("{\"status\":\"ok\"}"));
-    assert!(ask("GET /metrics HTTP/1.1").contains("emulator_resources 0"));
-    let other = ask("GET / HTTP/1.1");
-    assert!(other.starts_with("HTTP/1.1 404") && other.contains("only the pages for tests"), "{other}");
+    assert!(check_identifier("GET /_emu/health HTTP/1.1").ends_with("{\"status\":\"ok\"}"));
+    assert!(check_identifier("GET /metrics HTTP/1.1").contains("emulator_resources 0"));
+    let other = check_identifier("GET / HTTP/1.1");
+    assert!(other.starts_with("HTTP/1.1 404") && other.contains("only the admin endpoints"), "{other}");
 }
 
 #[test]
-fn other_machines_reach_no_pages_without_a_token() {
+fn non_loopback_listener_requires_an_admin_token() {
     let start = |options: Options| {
         let schemas = SchemaSource::Texts(vec!["{\"typeName\":\"A::B::C\"}".to_owned()]);
         Emulator::builder().schemas(schemas).options(options).start_blocking().map(|_| ())
     };
     let listen = "0.0.0.0".parse().unwrap();
-    let said = start(Options { listen, ..Options::default() }).unwrap_err();
+    let message = start(Options { listen, ..Options::default() }).unwrap_err();
     assert_eq!(
-        (said.exit_code(), said.to_string().contains("give them a token or turn them off")),
+        (message.exit_code(), message.to_string().contains("set a token or disable them")),
         (2, true),
-        "{said}"
+        "{message}"
     );
     start(Options { listen, admin: AdminAccess::Off, ..Options::default() }).unwrap();
     start(Options { listen, admin_token: Some("t".to_owned()), ..Options::default() }).unwrap();
@@ -147,19 +147,19 @@ fn the_log_is_bounded_by_bytes() {
 }
 
 #[test]
-fn metrics_count_what_happens() {
+fn metrics_count_calls_and_faults() {
     let client = client(Options::default());
     client.create(THING, &json!({"Name": "n"}));
     client.begin(THING, &json!({"Name": "m"}));
-    client.refused("CreateResource", &json!({"TypeName": THING, "DesiredState": "{\"Name\": 5}"}));
+    client.rejected("CreateResource", &json!({"TypeName": THING, "DesiredState": "{\"Name\": 5}"}));
     client.send(
         "POST",
         "/_emu/rules",
         "",
         "{\"id\": \"r\", \"when\": {\"operation\": \"read\"}, \"then\": {\"throttle\": {}}}",
     );
-    client.refused("GetResource", &json!({"TypeName": THING, "Identifier": "n"}));
-    client.refused("GetResource", &json!({"TypeName": "Any::Thing::Else", "Identifier": "n"}));
+    client.rejected("GetResource", &json!({"TypeName": THING, "Identifier": "n"}));
+    client.rejected("GetResource", &json!({"TypeName": "Any::Thing::Else", "Identifier": "n"}));
     let metrics = client.send("GET", "/metrics", "", "").text;
     for line in [
         "# TYPE emulator_resources gauge",

@@ -1,11 +1,11 @@
-//! What is not served says so in the form of its service, and is counted.
+//! Errors and metrics for unsupported services and operations.
 
 use super::{element, start};
 use emulator::Options;
 use serde_json::json;
 
 #[test]
-fn what_is_not_served_is_named_and_counted() {
+fn unsupported_operations_are_reported_and_counted() {
     let client = start(Options::default());
     let sts = client.query("sts", "1", "Action=GetFederationToken");
     assert_eq!((sts.status, element(&sts.text, "Code").as_deref()), (501, Some("NotImplemented")));
@@ -20,7 +20,7 @@ fn what_is_not_served_is_named_and_counted() {
     assert_eq!((lambda.status, lambda.text.contains("of lambda")), (501, true));
     let other = client.json_call("dynamodb", "DynamoDB_20120810.GetItem", &json!({}));
     assert_eq!(other.status, 501);
-    assert!(other.text.contains("GetItem of DynamoDB_20120810; it serves Cloud Control, sts ("), "{}", other.text);
+    assert!(other.text.contains("GetItem of DynamoDB_20120810; it supports Cloud Control, sts ("), "{}", other.text);
     let metrics = client.send("GET", "/metrics", "", "").text;
     for (service, operation) in
         [("sts", "GetFederationToken"), ("ec2", "RunInstances"), ("ssm", "SendCommand"), ("s3", "GET ?acl")]

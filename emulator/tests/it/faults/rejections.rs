@@ -1,18 +1,18 @@
-//! Calls and polls that are refused.
+//! Faults that reject calls and polls.
 
 use super::{THING, client, desired, get, schema};
 use crate::faults::support::Client;
-use emulator::{Clock, Code, HandlerErrorCode, Options, Which};
+use emulator::{Clock, Code, HandlerErrorCode, Options, ResourceFilter};
 use serde_json::json;
 use std::time::{Duration, SystemTime};
 
-/// The rows of a table of vectors.
+/// Parses a TSV file of test vectors.
 fn vectors(text: &'static str) -> Vec<Vec<&'static str>> {
     text.lines().filter(|line| !line.starts_with('#')).skip(1).map(|line| line.split('\t').collect()).collect()
 }
 
 #[test]
-fn every_handler_error_code_is_reached_by_a_rule() {
+fn every_handler_error_code_can_be_injected() {
     let table = vectors(include_str!("../../../../tests/vectors/handler-codes.tsv"));
     assert_eq!(table.len(), HandlerErrorCode::ALL.len());
     for row in table {
@@ -30,20 +30,20 @@ fn every_handler_error_code_is_reached_by_a_rule() {
         assert_eq!((&event["ErrorCode"], &event["StatusMessage"]), (&json!(code), &json!(text("CREATE", "n"))));
         let event = client.delete(THING, "n");
         assert_eq!((&event["ErrorCode"], &event["StatusMessage"]), (&json!(code), &json!(text("DELETE", "n"))));
-        // Handlers that answer at once fail the call itself.
-        let said = client.refused("GetResource", &get("n"));
+        // Synchronous handlers fail the call itself.
+        let error = client.rejected("GetResource", &get("n"));
         let expected = format!(
             "{exception}: {THING} Handler returned status FAILED: {} (HandlerErrorCode: {code}, RequestToken: ",
             text("READ", "n")
         );
-        assert!(said.starts_with(&expected), "{said}\n{expected}");
-        let said = client.refused("ListResources", &json!({"TypeName": THING}));
-        assert!(said.starts_with(&format!("{exception}: ")) && said.contains(code), "{said}");
+        assert!(error.starts_with(&expected), "{error}\n{expected}");
+        let error = client.rejected("ListResources", &json!({"TypeName": THING}));
+        assert!(error.starts_with(&format!("{exception}: ")) && error.contains(code), "{error}");
     }
 }
 
 #[test]
-fn every_error_of_a_call_is_reached_by_a_rule() {
+fn every_api_error_can_be_injected() {
     for row in vectors(include_str!("../../../../tests/vectors/errors.tsv")) {
         let [code, status, ..] = row.as_slice() else { panic!("four fields: {row:?}") };
         for message in ["", ", message: as given"] {
@@ -53,15 +53,15 @@ fn every_error_of_a_call_is_reached_by_a_rule() {
                 ("GetResourceRequestStatus", json!({"RequestToken": "t"})),
                 ("ListResourceRequests", json!({})),
             ] {
-                let answer = client.call(operation, &body);
-                assert_eq!(answer.status.to_string(), *status, "{code}: {}", answer.text);
-                let name = answer.json()["__type"].as_str().unwrap().to_owned();
+                let response = client.call(operation, &body);
+                assert_eq!(response.status.to_string(), *status, "{code}: {}", response.text);
+                let name = response.json()["__type"].as_str().unwrap().to_owned();
                 assert_eq!(name.rsplit('#').next(), Some(*code));
-                let text = answer.json()["Message"].as_str().unwrap().to_owned();
+                let text = response.json()["Message"].as_str().unwrap().to_owned();
                 assert!(message.is_empty() || text == "as given", "{text}");
                 assert!(!text.is_empty());
             }
-            assert!(client.emulator.admin().resources(&Which::default()).is_empty(), "nothing was created");
+            assert!(client.emulator.admin().resources(&ResourceFilter::default()).is_empty(), "nothing was created");
         }
     }
     let (client, _) = client("then: { error: { code: ServiceUnavailable, status: 599 } }");
@@ -70,14 +70,14 @@ fn every_error_of_a_call_is_reached_by_a_rule() {
 }
 
 #[test]
-fn throttling_is_by_rule_or_by_bucket() {
+fn throttle_rule_is_unconditional_or_rate_limited() {
     let (client, clock) = client(
         "[{ id: empty, when: { operation: read }, then: { throttle: { message: '' } } }, { id: bucket, when: { operation: list }, then: { throttle: { rate: 1, burst: 2 } } }]",
     );
-    assert_eq!(client.refused("GetResource", &get("n")), "ThrottlingException: ");
+    assert_eq!(client.rejected("GetResource", &get("n")), "ThrottlingException: ");
     let list = || client.call("ListResources", &json!({"TypeName": THING})).status;
     assert_eq!([list(), list(), list()], [200, 200, 400]);
-    assert_eq!(client.refused("ListResources", &json!({"TypeName": THING})), "ThrottlingException: Rate exceeded");
+    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING})), "ThrottlingException: Rate exceeded");
     clock.advance(Duration::from_secs(1));
     assert_eq!([list(), list()], [200, 400]);
     let rules = client.emulator.admin().rules();
@@ -86,8 +86,8 @@ fn throttling_is_by_rule_or_by_bucket() {
 }
 
 #[test]
-fn the_switch_for_throttling_is_a_bucket_for_every_operation() {
-    let mut options = Options { clock: Clock::by_hand(SystemTime::UNIX_EPOCH), ..Options::default() };
+fn throttle_switch_limits_each_operation_separately() {
+    let mut options = Options { clock: Clock::manual(SystemTime::UNIX_EPOCH), ..Options::default() };
     options.switches.set("throttle", "1/2").unwrap();
     let client = Client::start(&[schema()], options);
     let list = || client.call("ListResources", &json!({"TypeName": THING})).status;
@@ -97,12 +97,12 @@ fn the_switch_for_throttling_is_a_bucket_for_every_operation() {
 }
 
 #[test]
-fn polls_fail_while_their_request_goes_on() {
+fn polls_fail_while_their_request_continues() {
     let (client, _) =
         client("when: { operation: poll, type: 'Test::*', identifier: 'n*', times: 1 }\nthen: { poll-error: {} }");
     let first = client.begin(THING, &desired("n"));
     let poll = json!({"RequestToken": first["RequestToken"]});
-    assert_eq!(client.refused("GetResourceRequestStatus", &poll), "ThrottlingException: Rate exceeded");
-    client.look(&first);
-    assert_eq!(client.look(&first)["OperationStatus"], "SUCCESS");
+    assert_eq!(client.rejected("GetResourceRequestStatus", &poll), "ThrottlingException: Rate exceeded");
+    client.poll(&first);
+    assert_eq!(client.poll(&first)["OperationStatus"], "SUCCESS");
 }

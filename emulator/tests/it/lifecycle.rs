@@ -1,4 +1,4 @@
-//! The life of a resource over the wire, on small schemas made for it.
+//! The resource lifecycle over HTTP, on small test schemas.
 
 use crate::support;
 
@@ -84,14 +84,14 @@ fn a_resource_is_created_read_updated_listed_and_deleted() {
     assert_eq!(list["ResourceDescriptions"][0]["Identifier"], "first");
     let event = client.delete(BUCKET, "first");
     assert_eq!((&event["OperationStatus"], event.get("ResourceModel")), (&json!("SUCCESS"), None));
-    let gone = client.refused("GetResource", &json!({"TypeName": BUCKET, "Identifier": "first"}));
+    let gone = client.rejected("GetResource", &json!({"TypeName": BUCKET, "Identifier": "first"}));
     assert!(gone.starts_with("ResourceNotFoundException: Test::Store::Bucket Handler returned status FAILED: Resource of type 'Test::Store::Bucket' with identifier 'first' was not found. (HandlerErrorCode: NotFound, RequestToken: "), "{gone}");
     let event = client.delete(BUCKET, "first");
     assert_eq!((&event["OperationStatus"], &event["ErrorCode"]), (&json!("FAILED"), &json!("NotFound")));
 }
 
 #[test]
-fn equal_creates_get_other_names_and_equal_seeds_the_same() {
+fn generated_names_differ_per_create_and_repeat_per_seed() {
     let names = |seed| {
         let client = Client::start(&[bucket()], Options { seed, ..Options::default() });
         [0, 1].map(|_| client.create(BUCKET, &json!({}))["Identifier"].as_str().unwrap().to_owned())
@@ -104,7 +104,7 @@ fn equal_creates_get_other_names_and_equal_seeds_the_same() {
 }
 
 #[test]
-fn a_taken_identifier_fails_the_request_not_the_call() {
+fn duplicate_identifier_fails_asynchronously() {
     let client = client();
     client.create(BUCKET, &json!({"BucketName": "first"}));
     let event = client.create(BUCKET, &json!({"BucketName": "first", "Tier": "cold"}));
@@ -124,7 +124,7 @@ fn a_taken_identifier_fails_the_request_not_the_call() {
         "regions are apart"
     );
     let other = Client { account: "999999999999", ..elsewhere };
-    let missing = other.refused("GetResource", &json!({"TypeName": BUCKET, "Identifier": "first"}));
+    let missing = other.rejected("GetResource", &json!({"TypeName": BUCKET, "Identifier": "first"}));
     assert!(missing.starts_with("ResourceNotFoundException"), "accounts are apart: {missing}");
 }
 
@@ -140,11 +140,11 @@ fn composite_identifiers_join_their_parts() {
         json!({"ApiId": "api", "RouteId": route})
     );
     assert_eq!(
-        client.refused("GetResource", &json!({"TypeName": ROUTE, "Identifier": "api"})),
+        client.rejected("GetResource", &json!({"TypeName": ROUTE, "Identifier": "api"})),
         "ValidationException: Identifier api is not valid for identifier [/properties/ApiId, /properties/RouteId]"
     );
     assert_eq!(
-        client.refused("ListResources", &json!({"TypeName": ROUTE})),
+        client.rejected("ListResources", &json!({"TypeName": ROUTE})),
         "InvalidRequestException: Missing or invalid ResourceModel property in Test::Store::Route list handler request input.Required property: (#: required key [ApiId] not found)"
     );
     for (api, count) in [("api", 1), ("other", 0)] {
@@ -155,13 +155,13 @@ fn composite_identifiers_join_their_parts() {
     }
     let patch = json!({"TypeName": ROUTE, "Identifier": identifier, "PatchDocument": "[]"});
     assert_eq!(
-        client.refused("UpdateResource", &patch),
+        client.rejected("UpdateResource", &patch),
         "UnsupportedActionException: Resource type Test::Store::Route does not support UPDATE action"
     );
 }
 
 #[test]
-fn updates_are_refused_with_the_texts_of_the_service() {
+fn updates_are_rejected_with_aws_messages() {
     let client = client();
     client.create(BUCKET, &json!({"BucketName": "first", "Network": {"Family": "4"}}));
     for (patch, expected) in [
@@ -190,20 +190,20 @@ fn updates_are_refused_with_the_texts_of_the_service() {
             "ValidationException: Invalid patch update: operation 0 (remove /Nope) cannot be applied",
         ),
     ] {
-        let refusal = client.refused(
+        let rejection = client.rejected(
             "UpdateResource",
             &json!({"TypeName": BUCKET, "Identifier": "first", "PatchDocument": patch.to_string()}),
         );
-        assert!(refusal.starts_with(expected), "{patch}: {refusal}");
+        assert!(rejection.starts_with(expected), "{patch}: {rejection}");
     }
     let missing =
-        client.refused("UpdateResource", &json!({"TypeName": BUCKET, "Identifier": "gone", "PatchDocument": "[]"}));
+        client.rejected("UpdateResource", &json!({"TypeName": BUCKET, "Identifier": "gone", "PatchDocument": "[]"}));
     assert!(missing.starts_with("ResourceNotFoundException"), "{missing}");
 }
 
 #[test]
-fn operations_take_their_time_and_exclude_each_other() {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+fn operations_take_time_and_lock_their_resource() {
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
     let options = Options { profile: Profile::realistic(), clock: clock.clone(), ..Options::default() };
     let client = Client::start(&[bucket()], options);
     let first = client
@@ -212,31 +212,31 @@ fn operations_take_their_time_and_exclude_each_other() {
         .clone();
     assert_eq!((&first["OperationStatus"], &first["EventTime"]), (&json!("IN_PROGRESS"), &json!(1_700_000_000.0)));
     assert!(first["RetryAfter"].as_f64().unwrap() > 1_700_000_000.0);
-    let look = || {
+    let poll = || {
         client.call("GetResourceRequestStatus", &json!({"RequestToken": first["RequestToken"]})).json()["ProgressEvent"]
             .clone()
     };
-    assert_eq!(look()["OperationStatus"], "IN_PROGRESS");
-    let busy = client.refused("DeleteResource", &json!({"TypeName": BUCKET, "Identifier": "first"}));
+    assert_eq!(poll()["OperationStatus"], "IN_PROGRESS");
+    let busy = client.rejected("DeleteResource", &json!({"TypeName": BUCKET, "Identifier": "first"}));
     assert!(busy.starts_with("ConcurrentOperationException"), "{busy}");
     clock.advance(Duration::from_secs(10));
-    assert_eq!(look()["OperationStatus"], "SUCCESS");
+    assert_eq!(poll()["OperationStatus"], "SUCCESS");
     assert_eq!(client.read(BUCKET, "first")["Tier"], "standard");
     clock.advance(Duration::from_secs(8 * 24 * 3600));
-    let unknown = client.refused("GetResourceRequestStatus", &json!({"RequestToken": first["RequestToken"]}));
+    let unknown = client.rejected("GetResourceRequestStatus", &json!({"RequestToken": first["RequestToken"]}));
     assert!(unknown.starts_with("RequestTokenNotFoundException"), "{unknown}");
 }
 
 #[test]
-fn client_tokens_stand_for_one_request() {
-    let clock = Clock::by_hand(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
+fn client_tokens_make_requests_idempotent() {
+    let clock = Clock::manual(SystemTime::UNIX_EPOCH + Duration::from_secs(1_700_000_000));
     let client = Client::start(&[bucket()], Options { clock: clock.clone(), ..Options::default() });
     let body = |state: &str| json!({"TypeName": BUCKET, "DesiredState": state, "ClientToken": "token"});
     let token =
         |state: &str| client.call("CreateResource", &body(state)).json()["ProgressEvent"]["RequestToken"].clone();
     let first = token("{\"BucketName\":\"first\"}");
     assert_eq!(token("{ \"BucketName\" : \"first\" }"), first, "space in a document does not matter");
-    let conflict = client.refused("CreateResource", &body("{\"BucketName\":\"other\"}"));
+    let conflict = client.rejected("CreateResource", &body("{\"BucketName\":\"other\"}"));
     assert!(conflict.starts_with("ClientTokenConflictException"), "{conflict}");
     clock.advance(Duration::from_secs(36 * 3600 - 60));
     assert_eq!(token("{\"BucketName\":\"first\"}"), first);
@@ -259,12 +259,12 @@ fn requests_are_listed_and_cancelled() {
     let (first, _second) = (start("first"), start("second"));
     let cancelled = client.call("CancelResourceRequest", &json!({"RequestToken": first})).json();
     assert_eq!(cancelled["ProgressEvent"]["OperationStatus"], "CANCEL_IN_PROGRESS");
-    let look = || {
+    let poll = || {
         client.call("GetResourceRequestStatus", &json!({"RequestToken": first})).json()["ProgressEvent"]["OperationStatus"].clone()
     };
-    look();
-    assert_eq!(look(), "CANCEL_COMPLETE");
-    let again = client.refused("CancelResourceRequest", &json!({"RequestToken": first}));
+    poll();
+    assert_eq!(poll(), "CANCEL_COMPLETE");
+    let again = client.rejected("CancelResourceRequest", &json!({"RequestToken": first}));
     assert!(again.starts_with("ConcurrentModificationException"), "{again}");
     let filter = json!({"ResourceRequestStatusFilter": {"OperationStatuses": ["CANCEL_COMPLETE"]}});
     let list = client.call("ListResourceRequests", &filter).json();
@@ -272,7 +272,7 @@ fn requests_are_listed_and_cancelled() {
 }
 
 #[test]
-fn lists_come_in_pages() {
+fn lists_are_paginated() {
     let client = client();
     for name in ["one", "two", "three"] {
         client.create(BUCKET, &json!({"BucketName": name}));
@@ -297,14 +297,14 @@ fn lists_come_in_pages() {
         (vec!["one".to_owned(), "two".to_owned()], vec!["three".to_owned(), "four".to_owned()])
     );
     assert_eq!(second.get("NextToken"), None);
-    let foreign = client.refused("ListResources", &json!({"TypeName": BUCKET, "NextToken": "abc"}));
+    let foreign = client.rejected("ListResources", &json!({"TypeName": BUCKET, "NextToken": "abc"}));
     assert!(foreign.starts_with("InvalidRequestException"), "{foreign}");
 }
 
 #[test]
-fn empty_names_are_made_or_refused() {
+fn empty_names_are_generated_or_rejected() {
     let mut bucket = bucket();
-    // As the published schema has it: the empty text asks for a name.
+    // As in the published schema, an empty string requests a generated name.
     bucket["properties"]["BucketName"] = json!({"type": "string", "pattern": "^([a-z0-9.-]+)?$"});
     let client = Client::start(&[bucket, route()], Options::default());
     let first = client.create(BUCKET, &json!({"BucketName": ""}));
@@ -312,9 +312,9 @@ fn empty_names_are_made_or_refused() {
     let name = first["Identifier"].as_str().unwrap();
     assert!(!name.is_empty());
     assert_eq!(client.read(BUCKET, name)["BucketName"], name);
-    let refusal = client.refused(
+    let rejection = client.rejected(
         "CreateResource",
         &json!({"TypeName": ROUTE, "DesiredState": json!({"ApiId": "", "Key": "k"}).to_string()}),
     );
-    assert_eq!(refusal, "ValidationException: Model validation failed (#/ApiId: expected minLength: 1, actual: 0)");
+    assert_eq!(rejection, "ValidationException: Model validation failed (#/ApiId: expected minLength: 1, actual: 0)");
 }
