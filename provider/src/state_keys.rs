@@ -1,11 +1,9 @@
 //! Reserved keys in a resource's stored outputs.
 
-/// The key of the checkpoint in the outputs.
+/// The key of the input checkpoint. The engine hides keys that start with two underscores from users.
 pub const INPUTS: &str = "__inputs";
 
-/// Marks outputs of an import until the first update: what could not be read then is unknown rather than absent.
-///
-/// Like every key that begins with two underscores, the engine hides it from people.
+/// Marks an imported resource until its first update. Its write-only values are unknown rather than absent.
 pub const IMPORTED: &str = "__imported";
 
 /// Marks a checkpoint that an import read from AWS, until an update replaces it with a program's inputs.

@@ -1,11 +1,11 @@
-//! What the service takes when nothing is said.
+//! Recognizes schema default values.
 
 use metadata::view::Property;
 use value::Value;
 
 use crate::model::place::{Place, Shape};
 
-/// Whether a value is what the service takes when nothing is said: the schema's default, or an object of such members.
+/// Whether a value is the schema's default, or an object that contains only defaults.
 pub fn is_default(value: &Value, place: Place, property: Option<Property>) -> bool {
     let value = value.unsecret();
     if let Some(text) = property.and_then(Property::default) {
@@ -25,7 +25,7 @@ pub fn is_default(value: &Value, place: Place, property: Option<Property>) -> bo
 
 fn equals_default(value: &Value, default: &str) -> bool {
     match value {
-        Value::Bool(flag) => default == if *flag { "true" } else { "false" },
+        Value::Bool(boolean) => default == if *boolean { "true" } else { "false" },
         Value::Number(number) => default.parse::<f64>().is_ok_and(|default| default == *number),
         Value::String(text) => serde_json::from_str::<String>(default).is_ok_and(|default| default == *text),
         _ => false,

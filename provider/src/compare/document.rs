@@ -1,4 +1,4 @@
-//! JSON documents, which some services take as text and print in another layout.
+//! Compares JSON documents, which services may reformat.
 
 use std::borrow::Cow;
 
@@ -7,14 +7,13 @@ use value::Value;
 
 use super::Against;
 
-/// Whether both values are the same JSON document, each as text or as a value of its own.
+/// Whether two values, each a JSON string or a structured value, are the same known document.
 ///
-/// Layout and the order of members do not count, numbers count by their value, marks of secrecy not at all. A null is a
-/// value of its own: to a state machine, `"ResultPath": null` is the contrary of none. Only a value that the service holds
-/// says nothing about nulls, since conversion leaves them out. False if one of them is no document, or not known yet.
+/// Formatting, key order and secretness are ignored. Null differs from absent (`"ResultPath": null` matters to a state
+/// machine), except in a structured live value, from which conversion removes nulls.
 pub fn equivalent(one: &Value, other: &Value, against: Against) -> bool {
     if let (Value::String(one), Value::String(other)) = (one.unsecret(), other.unsecret()) {
-        // As they are written: a value would round whole numbers.
+        // Compare as JSON, because `Value` would round large integers.
         return matches!((json(one), json(other)), (Some(one), Some(other)) if is_container(&one) && same(&one, &other));
     }
     let (Some(one), Some(other)) = (parsed(one), parsed(other)) else { return false };
@@ -24,7 +23,7 @@ pub fn equivalent(one: &Value, other: &Value, against: Against) -> bool {
 }
 
 fn json(text: &str) -> Option<Json> {
-    // The parser has a limit of its own, far below what could overflow anything.
+    // The parser limits its own recursion.
     serde_json::from_str(text.trim()).ok()
 }
 
@@ -32,12 +31,12 @@ fn is_container(document: &Json) -> bool {
     document.is_object() || document.is_array()
 }
 
-/// Whether two documents are the same; numbers by their value, and whole ones exactly.
+/// Compares numbers by value, and integers exactly.
 fn same(one: &Json, other: &Json) -> bool {
     match (one, other) {
         (Json::Number(one), Json::Number(other)) => {
-            let is_whole = |number: &serde_json::Number| number.is_i64() || number.is_u64();
-            one == other || (!(is_whole(one) && is_whole(other)) && one.as_f64() == other.as_f64())
+            let is_integer = |number: &serde_json::Number| number.is_i64() || number.is_u64();
+            one == other || (!(is_integer(one) && is_integer(other)) && one.as_f64() == other.as_f64())
         }
         (Json::Array(one), Json::Array(other)) => {
             one.len() == other.len() && one.iter().zip(other).all(|(one, other)| same(one, other))
@@ -50,7 +49,7 @@ fn same(one: &Json, other: &Json) -> bool {
     }
 }
 
-/// The list or object that a value is, or that its text describes.
+/// Returns the array or object that a value is or encodes as a string.
 pub(super) fn parsed(value: &Value) -> Option<Cow<'_, Value>> {
     let document = match value.unsecret() {
         Value::String(text) => Cow::Owned(value::json::from_json(&json(text)?)),
@@ -71,7 +70,7 @@ mod tests {
     const LIVE: Against = Against::Live(Hidden::Missing);
 
     #[test]
-    fn documents_are_the_same_whatever_their_layout() {
+    fn formatting_is_ignored() {
         check(json!(r#"{"a": 1, "b": [true]}"#), json!("{\n  \"b\": [true],\n  \"a\": 1.0\n}\n"), true);
         check(json!(r#"{"a": 1}"#), json!({ "a": 1 }), true);
         check(json!({ "a": 1 }), json!({ "a": 1.0 }), true);
@@ -105,14 +104,14 @@ mod tests {
     }
 
     #[test]
-    fn a_value_of_the_service_says_nothing_about_nulls() {
+    fn nulls_are_ignored_in_structured_live_values() {
         let (text, value) = (r#"{"a": null, "b": 1}"#.into(), Value::object([("b", 1.into())]));
         assert!(equivalent(&text, &value, LIVE) && equivalent(&text, &value, Against::Exactly));
         assert!(!equivalent(&text, &value, Against::Desired));
     }
 
     #[test]
-    fn secrets_are_looked_through_and_unknowns_are_anything() {
+    fn secrets_are_unwrapped_and_unknowns_never_match() {
         assert!(equivalent(&Value::secret("{\"a\": 1}"), &Value::object([("a", Value::secret(1))]), Against::Desired));
         let unknown = || Value::object([("a", Unknown::String.into())]);
         assert!(!equivalent(&unknown(), &unknown(), LIVE));

@@ -1,4 +1,4 @@
-//! When two values that are not equal mean the same: the rules in their order.
+//! Applies the equivalence rules, in order, to values that are not equal.
 
 use metadata::model::EqualityHint;
 use metadata::view::Type;
@@ -10,10 +10,10 @@ use crate::model::marks::Rule;
 use crate::model::place::Place;
 
 impl Comparison {
-    /// Whether two values that are not equal mean the same to the service. Nothing that is not known yet does.
+    /// Whether the service treats two unequal values as the same. Unknowns never match.
     ///
-    /// A document that holds secrets means the same only where they do not count: nothing says which is which.
-    pub(super) fn mean_the_same(&self, first: &Value, second: &Value, place: Place, at: At<'_>) -> bool {
+    /// If secretness counts, values that contain secrets do not match either: the rules cannot pair their parts.
+    pub(super) fn equivalent(&self, first: &Value, second: &Value, place: Place, at: At<'_>) -> bool {
         if self.secrecy == Secrecy::Counts && (first.contains_secret() || second.contains_secret()) {
             return false;
         }
@@ -37,7 +37,7 @@ impl Comparison {
             return true;
         }
         if self.against.is_live()
-            && (self.is_same_form(first, second, place, at) || self.is_same_document(first, second, place, at))
+            && (self.is_normalized_scalar(first, second, place, at) || self.is_same_document(first, second, place, at))
         {
             return true;
         }
@@ -46,53 +46,52 @@ impl Comparison {
         }
         match (first, second) {
             (Value::String(one), Value::String(other)) => {
-                self.against.is_live() && self.arns && arn::same_thing(one, other)
+                self.against.is_live() && self.arns && arn::same_resource(one, other)
             }
             _ => false,
         }
     }
 
-    /// Whether the service prints a scalar in a form of its own. Tags and variables keep the very text, so that it is a change
-    /// when a program goes to another form of a time or an address, except where only creation could set it.
-    fn is_same_form(&self, own: &Value, held: &Value, place: Place, at: At<'_>) -> bool {
+    /// Whether the live scalar is a normalized input. Tags and variables preserve the exact string, so reformatting a
+    /// timestamp or address in the program is a change, unless the property is immutable.
+    fn is_normalized_scalar(&self, input: &Value, live: &Value, place: Place, at: At<'_>) -> bool {
         let is_fixed = place.is_immutable();
-        let may_be_any = matches!(own.unsecret(), Value::String(_)) && !scalars::is_listed(place.ty) && !is_fixed;
-        (!may_be_any || self.is_unchanged(at)) && scalars::is_form_of(place.ty, own, held)
+        let is_free_form = matches!(input.unsecret(), Value::String(_)) && !scalars::is_listed(place.ty) && !is_fixed;
+        (!is_free_form || self.is_unchanged(at)) && scalars::is_form_of(place.ty, input, live)
     }
 
-    /// Whether the service shows a JSON document in another form, or, where the program has not changed it, in another layout.
-    /// That a program goes to another layout is a change: to some services the very text matters.
-    fn is_same_document(&self, own: &Value, held: &Value, place: Place, at: At<'_>) -> bool {
-        let may_be = match (own, held) {
+    /// Whether both values are the same JSON document. Reformatting a JSON string in the program is a change, because
+    /// some services use the exact string.
+    fn is_same_document(&self, input: &Value, live: &Value, place: Place, at: At<'_>) -> bool {
+        let is_comparable = match (input, live) {
             (Value::String(_), Value::String(_)) => {
                 matches!(place.ty, Type::Any | Type::String | Type::Union(_)) && self.is_unchanged(at)
             }
             (Value::String(_), _) | (_, Value::String(_)) => true,
             _ => false,
         };
-        may_be && document::equivalent(own, held, self.against)
+        is_comparable && document::equivalent(input, live, self.against)
     }
 
-    /// Whether the program is known not to have changed the value: then what the service has for it may be something that
-    /// does not follow from it.
+    /// Whether the input is known to be unchanged, so that the live value need not be derivable from it.
     fn is_unchanged(&self, at: At<'_>) -> bool {
-        self.against.is_live() && at.first.rules().is_some_and(|(rewrites, _)| !rewrites.refuses_constants())
+        self.against.is_live() && at.first.rules().is_some_and(|(transforms, _)| !transforms.refuses_constants())
     }
 
-    /// Whether the schema's rule makes both values one.
+    /// Whether the property transform maps one value to the other.
     fn rule_explains(&self, rule: Rule, second: &Value, place: Place, at: At<'_>) -> bool {
-        let Some((rewrites, steps)) = at.first.rules() else { return false };
+        let Some((transforms, steps)) = at.first.rules() else { return false };
         if self.against.is_live() && !self.arns {
             return false;
         }
-        // The hint knows where a component of a version ends, which the rule's pattern does not.
-        if rewrites.refuses_constants() && place.marks.hint() == Some(EqualityHint::VersionPrefix) {
+        // The hint respects version component boundaries; the transform's pattern does not.
+        if transforms.refuses_constants() && place.marks.hint() == Some(EqualityHint::VersionPrefix) {
             return false;
         }
         match self.against {
-            Against::Live(_) | Against::Exactly => rewrites.explains(&steps, rule, second, place),
+            Against::Live(_) | Against::Exactly => transforms.explains(&steps, rule, second, place),
             Against::Desired => {
-                at.second.rules().is_some_and(|(other, others)| rewrites.alike(&steps, rule, other, &others))
+                at.second.rules().is_some_and(|(other, others)| transforms.alike(&steps, rule, other, &others))
             }
         }
     }
@@ -102,7 +101,7 @@ impl Comparison {
     }
 }
 
-/// Whether the first value is an alias, and the second a key that it may stand for.
+/// Whether `first` is a KMS alias that could refer to the key `second`.
 fn names_a_key(first: &Value, second: &Value) -> bool {
     matches!((first.as_str(), second.as_str()), (Some(alias), Some(key)) if arn::may_be_alias_of(alias, key))
 }

@@ -1,4 +1,4 @@
-//! The hints of the metadata: why two different values of one property may mean the same.
+//! Applies the metadata's equality hints, and compares scalars with their string representations.
 
 use std::borrow::Cow;
 
@@ -7,22 +7,21 @@ use metadata::view::Type;
 use value::Value;
 
 use super::{Against, arn, document, policy};
-use crate::model::convert::EXACT;
+use crate::model::convert::MAX_EXACT_INTEGER;
 
-/// Whether the hint makes two values that are not equal one and the same. Nothing that is not known yet is.
+/// Whether two unequal values are equivalent under `hint`. Unknowns never are.
 ///
-/// What completes a value, as a service completes a version, counts only against the service: that a program says more
-/// than it did is a change.
+/// Version and ARN completion applies only against live values: making an input more specific is a change.
 pub fn same(hint: EqualityHint, one: &Value, other: &Value, against: Against) -> bool {
     let (one, other) = (one.unsecret(), other.unsecret());
-    let texts = || Some((one.as_str()?, other.as_str()?));
-    let of_texts = |same: fn(&str, &str) -> bool| texts().is_some_and(|(one, other)| same(one, other));
+    let strings = || Some((one.as_str()?, other.as_str()?));
+    let compare_strings = |same: fn(&str, &str) -> bool| strings().is_some_and(|(one, other)| same(one, other));
     match hint {
-        EqualityHint::ArnOrId => against.is_live() && of_texts(arn::same_thing),
-        EqualityHint::CaseInsensitive => of_texts(|one, other| one.to_lowercase() == other.to_lowercase()),
-        EqualityHint::TrailingDot => of_texts(|one, other| undotted(one) == undotted(other)),
+        EqualityHint::ArnOrId => against.is_live() && compare_strings(arn::same_resource),
+        EqualityHint::CaseInsensitive => compare_strings(|one, other| one.to_lowercase() == other.to_lowercase()),
+        EqualityHint::TrailingDot => compare_strings(|one, other| undotted(one) == undotted(other)),
         EqualityHint::NumberAsText => number(one).is_some_and(|one| number(other) == Some(one)),
-        EqualityHint::VersionPrefix => against.is_live() && of_texts(completes),
+        EqualityHint::VersionPrefix => against.is_live() && compare_strings(completes),
         EqualityHint::JsonDocument => document::equivalent(one, other, against),
         EqualityHint::PolicyDocument => {
             policy::equivalent(one, other).unwrap_or_else(|| document::equivalent(one, other, against))
@@ -30,9 +29,10 @@ pub fn same(hint: EqualityHint, one: &Value, other: &Value, against: Against) ->
     }
 }
 
-/// Whether one value is the text of the other where the schema has a single kind of scalars: services print numbers and
-/// flags as texts, and older states recorded them so. A union may have both kinds, so that a program that goes from one to
-/// the other means it. Free-form values mean what they are, unless it is the service that prints them ([`as_text`]).
+/// Whether one value is the string representation of the other, for a scalar type.
+///
+/// Services return numbers and booleans as strings, and older states stored them that way. For a union this applies
+/// only against live values, because the program may switch arms. For free-form values, see [`as_text`].
 pub fn is_text_of(ty: Type, one: &Value, other: &Value, against: Against) -> bool {
     match ty {
         Type::Integer | Type::Number | Type::Boolean | Type::String | Type::Enum(_) => {}
@@ -43,36 +43,35 @@ pub fn is_text_of(ty: Type, one: &Value, other: &Value, against: Against) -> boo
         (scalar @ Value::Number(_), text @ Value::String(_)) | (text @ Value::String(_), scalar @ Value::Number(_)) => {
             number(scalar) == number(text)
         }
-        (Value::Bool(flag), Value::String(text)) | (Value::String(text), Value::Bool(flag)) => {
-            text.eq_ignore_ascii_case(if *flag { "true" } else { "false" })
+        (Value::Bool(boolean), Value::String(text)) | (Value::String(text), Value::Bool(boolean)) => {
+            text.eq_ignore_ascii_case(if *boolean { "true" } else { "false" })
         }
         _ => false,
     }
 }
 
-/// A scalar as the kind that the schema has for it, where it is the text of one or the other way round; `None` where it
-/// stays as it is.
+/// Converts a scalar to or from a string to match the declared type. Returns `None` if no conversion applies.
 pub fn as_declared(value: &Value, ty: Type) -> Option<Value> {
     match (ty, value) {
         (Type::Integer, Value::String(_)) => number(value).filter(|number| is_exact(*number)).map(Value::from),
         (Type::Number, Value::String(_)) => number(value).map(Value::from),
         (Type::Boolean, Value::String(text)) => {
-            let flag = [true, false].into_iter().find(|flag| text.eq_ignore_ascii_case(&flag.to_string()));
-            flag.map(Value::from)
+            let boolean = [true, false].into_iter().find(|boolean| text.eq_ignore_ascii_case(&boolean.to_string()));
+            boolean.map(Value::from)
         }
         (Type::String | Type::Enum(_), Value::Number(number)) => {
-            // Without an exponent, however large.
+            // `Display` never uses an exponent.
             number.is_finite().then(|| number.to_string().into())
         }
-        (Type::String | Type::Enum(_), Value::Bool(flag)) => Some(flag.to_string().into()),
+        (Type::String | Type::Enum(_), Value::Bool(boolean)) => Some(boolean.to_string().into()),
         _ => None,
     }
 }
 
-/// The text that a service has for a scalar where its own parameters are texts: job arguments, environment variables.
+/// Formats a scalar as services do for string-only parameters, such as environment variables.
 pub fn as_text(value: &Value) -> Option<Cow<'_, str>> {
     match value.unsecret() {
-        Value::Bool(flag) => Some(flag.to_string().into()),
+        Value::Bool(boolean) => Some(boolean.to_string().into()),
         Value::Number(number) => Some(number.to_string().into()),
         Value::String(text) => Some(text.into()),
         _ => None,
@@ -80,15 +79,14 @@ pub fn as_text(value: &Value) -> Option<Cow<'_, str>> {
 }
 
 fn is_exact(number: f64) -> bool {
-    number.fract() == 0.0 && number.abs() <= EXACT
+    number.fract() == 0.0 && number.abs() <= MAX_EXACT_INTEGER
 }
 
 fn undotted(name: &str) -> &str {
     name.strip_suffix('.').filter(|rest| !rest.is_empty()).unwrap_or(name)
 }
 
-/// The number that a value is or that its text is in the form that services print: no sign but `-`, no exponent, no
-/// surplus zeros in front.
+/// Returns a number, or parses one in canonical decimal notation: no `+`, exponent or leading zeros.
 fn number(value: &Value) -> Option<f64> {
     match value {
         Value::Number(number) => Some(*number),
@@ -103,7 +101,7 @@ fn number(value: &Value) -> Option<f64> {
     }
 }
 
-/// Whether `version`, which the user wrote, stands for `full`: the same components, and no others before they end.
+/// Whether `full` extends `version` by more components.
 fn completes(version: &str, full: &str) -> bool {
     !version.is_empty() && full.strip_prefix(version).is_some_and(|rest| rest.starts_with('.'))
 }
@@ -119,7 +117,7 @@ mod tests {
     const LIVE: Against = Against::Live(Hidden::Missing);
 
     #[test]
-    fn hints_make_values_the_same() {
+    fn hints_make_values_equivalent() {
         use EqualityHint::{ArnOrId, CaseInsensitive, JsonDocument, NumberAsText, PolicyDocument, TrailingDot};
         let both = [LIVE, Against::Desired];
         let check = |hint: EqualityHint, one: Json, other: Json, against: &[Against], expected: bool| {
@@ -164,12 +162,12 @@ mod tests {
         let statement = |actions: Json| json!({ "Statement": [{ "Effect": "Allow", "Action": actions }] });
         check(PolicyDocument, statement(json!("s3:Get*")), statement(json!(["s3:Get*"])), &both, true);
         check(PolicyDocument, statement(json!("s3:Get*")), statement(json!("s3:Put*")), &both, false);
-        // No policies, but documents.
+        // JSON documents that are not policies.
         check(PolicyDocument, json!("{\"a\":1}"), json!({ "a": 1 }), &both, true);
     }
 
     #[test]
-    fn a_scalar_is_the_same_as_its_text_where_the_schema_has_one_kind() {
+    fn scalar_matches_its_string_for_scalar_types() {
         for (ty, one, other, expected) in [
             (Type::Integer, json!(443), json!("443"), true),
             (Type::Integer, json!(443), json!("444"), false),
@@ -180,7 +178,7 @@ mod tests {
             (Type::String, json!("true"), json!(true), true),
             (Type::Boolean, json!(false), json!("False"), true),
             (Type::Boolean, json!(false), json!("no"), false),
-            // Kinds do not mix otherwise, and free-form values mean what they are.
+            // Other type mismatches and free-form values are compared exactly.
             (Type::Boolean, json!(true), json!(1), false),
             (Type::Any, json!(443), json!("443"), false),
         ] {
@@ -193,8 +191,8 @@ mod tests {
     }
 
     #[test]
-    fn scalars_become_what_the_schema_has() {
-        for (ty, held, expected) in [
+    fn scalars_convert_to_the_declared_type() {
+        for (ty, actual, expected) in [
             (Type::Integer, json!("443"), json!(443)),
             (Type::Integer, json!("1.5"), json!("1.5")),
             (Type::Integer, json!("9007199254740993000"), json!("9007199254740993000")),
@@ -207,10 +205,10 @@ mod tests {
             (Type::String, json!([1]), json!([1])),
             (Type::Any, json!(443), json!(443)),
         ] {
-            let value = value::json::from_json(&held);
+            let value = value::json::from_json(&actual);
             let found = as_declared(&value, ty);
-            assert_eq!(found.is_some(), held != expected, "{held}");
-            assert_eq!(found.unwrap_or(value), value::json::from_json(&expected), "{held}");
+            assert_eq!(found.is_some(), actual != expected, "{actual}");
+            assert_eq!(found.unwrap_or(value), value::json::from_json(&expected), "{actual}");
         }
     }
 
@@ -222,21 +220,21 @@ mod tests {
         check("13", "14.1", LIVE, false);
         check("1", "13.7", LIVE, false);
         check("13.1", "13.10", LIVE, false);
-        // The user says more than the service.
+        // The input is more specific than the live value.
         check("13.7", "13", LIVE, false);
         check("", ".1", LIVE, false);
-        // The user says more than before.
+        // The new input is more specific than the old one.
         check("13", "13.7", Against::Desired, false);
 
         #[track_caller]
-        fn check(own: &str, held: &str, against: Against, expected: bool) {
-            let found = same(EqualityHint::VersionPrefix, &own.into(), &held.into(), against);
-            assert_eq!(found, expected, "{own} {held} {against:?}");
+        fn check(own: &str, actual: &str, against: Against, expected: bool) {
+            let found = same(EqualityHint::VersionPrefix, &own.into(), &actual.into(), against);
+            assert_eq!(found, expected, "{own} {actual} {against:?}");
         }
     }
 
     #[test]
-    fn what_is_not_known_yet_is_nothing_else() {
+    fn unknowns_never_match() {
         let unknown: Value = Unknown::String.into();
         for hint in [EqualityHint::CaseInsensitive, EqualityHint::NumberAsText, EqualityHint::PolicyDocument] {
             assert!(!same(hint, &unknown, &"a".into(), LIVE) && !same(hint, &unknown, &unknown, LIVE), "{hint:?}");

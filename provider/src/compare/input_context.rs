@@ -1,20 +1,20 @@
-//! Where a compared value stands in what the user wrote, for rules that look around it.
+//! Tracks the position of a compared value in the inputs, for property transforms that read other properties.
 
-use super::transforms::Rewrites;
+use super::transforms::Transforms;
 
-/// One step from a value to a part of it.
+/// A path segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Step<'p> {
-    /// To a member or an entry.
+    /// A property name or map key.
     Key(&'p str),
-    /// To an element.
+    /// An array index.
     Index(usize),
 }
 
-/// A place in the inputs of one operation. Made on the stack, step by step, beside a walk.
+/// A position in one operation's inputs, built as a linked list on the stack.
 #[derive(Debug, Clone, Copy)]
-pub struct Written<'p> {
-    rewrites: Option<&'p Rewrites<'p>>,
+pub struct InputPath<'p> {
+    transforms: Option<&'p Transforms<'p>>,
     path: Path<'p>,
 }
 
@@ -24,38 +24,38 @@ enum Path<'p> {
     Below(&'p Path<'p>, Step<'p>),
 }
 
-impl<'p> Written<'p> {
-    /// In no inputs: nothing is around the value.
-    pub const NOWHERE: Written<'static> = Written { rewrites: None, path: Path::From(&[]) };
+impl<'p> InputPath<'p> {
+    /// The position of a value that is not an input.
+    pub const NOWHERE: InputPath<'static> = InputPath { transforms: None, path: Path::From(&[]) };
 
     /// The root of inputs.
-    pub fn root(rewrites: &'p Rewrites<'p>) -> Self {
-        Self::at(rewrites, &[])
+    pub fn root(transforms: &'p Transforms<'p>) -> Self {
+        Self::at(transforms, &[])
     }
 
-    /// The place that these steps from the root lead to.
-    pub fn at(rewrites: &'p Rewrites<'p>, steps: &'p [Step<'p>]) -> Self {
-        Self { rewrites: Some(rewrites), path: Path::From(steps) }
+    /// Returns the position at `steps` from the root.
+    pub fn at(transforms: &'p Transforms<'p>, steps: &'p [Step<'p>]) -> Self {
+        Self { transforms: Some(transforms), path: Path::From(steps) }
     }
 
-    /// One step down.
-    pub fn step<'b>(&'b self, step: Step<'b>) -> Written<'b> {
-        Written { rewrites: self.rewrites, path: Path::Below(&self.path, step) }
+    /// Descends by one segment.
+    pub fn step<'b>(&'b self, step: Step<'b>) -> InputPath<'b> {
+        InputPath { transforms: self.transforms, path: Path::Below(&self.path, step) }
     }
 
-    /// A member or an entry.
-    pub fn key<'b>(&'b self, key: &'b str) -> Written<'b> {
+    /// Descends to a property or map entry.
+    pub fn key<'b>(&'b self, key: &'b str) -> InputPath<'b> {
         self.step(Step::Key(key))
     }
 
-    /// An element.
-    pub fn index(&self, index: usize) -> Written<'_> {
+    /// Descends to an array element.
+    pub fn index(&self, index: usize) -> InputPath<'_> {
         self.step(Step::Index(index))
     }
 
-    /// The rules of the inputs, and the steps from their root to here.
-    pub(super) fn rules(&self) -> Option<(&'p Rewrites<'p>, Vec<Step<'p>>)> {
-        let rewrites = self.rewrites?;
+    /// Returns the inputs' transforms and the path from the root.
+    pub(super) fn rules(&self) -> Option<(&'p Transforms<'p>, Vec<Step<'p>>)> {
+        let transforms = self.transforms?;
         let mut steps = Vec::new();
         let mut path = self.path;
         while let Path::Below(above, step) = path {
@@ -66,34 +66,34 @@ impl<'p> Written<'p> {
             steps.extend(root.iter().rev().copied());
         }
         steps.reverse();
-        Some((rewrites, steps))
+        Some((transforms, steps))
     }
 }
 
-/// Where both values of a comparison stand; what the service holds stands nowhere.
+/// The positions of both compared values.
 #[derive(Debug, Clone, Copy)]
 pub struct At<'p> {
     /// The first value.
-    pub first: Written<'p>,
+    pub first: InputPath<'p>,
     /// The second value.
-    pub second: Written<'p>,
+    pub second: InputPath<'p>,
 }
 
 impl<'p> At<'p> {
-    /// Nothing is known about either.
-    pub const NOWHERE: At<'static> = At { first: Written::NOWHERE, second: Written::NOWHERE };
+    /// Neither position is known.
+    pub const NOWHERE: At<'static> = At { first: InputPath::NOWHERE, second: InputPath::NOWHERE };
 
-    /// A desired value and what the service holds.
-    pub fn live(first: Written<'p>) -> Self {
-        Self { first, second: Written::NOWHERE }
+    /// The positions for comparing an input with a live value.
+    pub fn live(first: InputPath<'p>) -> Self {
+        Self { first, second: InputPath::NOWHERE }
     }
 
-    /// One step down in both.
+    /// Descends to `key` on both sides.
     pub fn key<'b>(&'b self, key: &'b str) -> At<'b> {
         At { first: self.first.key(key), second: self.second.key(key) }
     }
 
-    /// An element of each.
+    /// Descends to an element on each side.
     pub fn indexes(&self, first: usize, second: usize) -> At<'_> {
         At { first: self.first.index(first), second: self.second.index(second) }
     }
@@ -107,18 +107,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn steps_are_told_from_the_root() {
+    fn steps_start_at_the_root() {
         let resource: metadata::view::Resource =
             metadata::encode(&metadata::model::Resource::default()).expect("a well-formed model").leak().into();
         let inputs = Map::new();
-        let rewrites = Rewrites::of(resource, &inputs, Constants::Refused);
+        let transforms = Transforms::of(resource, &inputs, Constants::Refused);
         let begin = [Step::Key("a"), Step::Index(1)];
-        let at = Written::at(&rewrites, &begin);
+        let at = InputPath::at(&transforms, &begin);
         let (below, name) = (at.key("b"), "c".to_owned());
         let leaf = below.key(&name);
         let steps = leaf.index(2).rules().map(|(_, steps)| steps);
         let expected = vec![Step::Key("a"), Step::Index(1), Step::Key("b"), Step::Key("c"), Step::Index(2)];
         assert_eq!(steps, Some(expected));
-        assert!(Written::NOWHERE.key("a").rules().is_none());
+        assert!(InputPath::NOWHERE.key("a").rules().is_none());
     }
 }

@@ -1,9 +1,8 @@
-//! Pairing the elements of two lists whose order carries no meaning.
+//! Pairs the elements of two unordered lists.
 //!
-//! Elements that are plainly equal are paired by a hash, in time linear in their number, and similar ones through an
-//! index of their scalars. Only what is left is compared each with each, within a budget, and paired as a maximum
-//! bipartite matching, since an element that says little can fit several partners. Pairing equal elements first rarely
-//! costs a better matching; where it may have, all are matched again.
+//! Equal elements are paired by hash in linear time, and similar ones through an index of their scalars. The rest get a
+//! maximum bipartite matching within a budget, because a sparse element can match several others. If the greedy passes
+//! may have prevented a better result, all elements are matched again.
 
 use std::cell::Cell;
 use std::collections::HashMap;
@@ -11,12 +10,12 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use value::Value;
 
-/// The comparisons of elements with elements that one whole comparison may make.
+/// The maximum number of pairwise element comparisons in one [`super::Comparison`].
 pub const BUDGET: usize = 65_536;
 
-/// For each element of `first` its partner in `second`, as far as one is found; `eq` compares by their indexes.
+/// Returns the matching index in `second` for each element of `first`. `eq` compares elements by index.
 ///
-/// What is not known yet has no partner: it may turn out to be anything.
+/// Elements that contain unknowns are never paired.
 pub fn pair(
     first: &[&Value],
     second: &[&Value],
@@ -60,7 +59,7 @@ pub fn pair(
     partners
 }
 
-/// Adds a maximum matching of what is left on both sides, if the budget allows it.
+/// Adds a maximum matching of the unpaired elements, if the budget allows.
 fn complete(
     partners: &mut [Option<usize>],
     (left, right): (&[usize], &[usize]),
@@ -78,12 +77,11 @@ fn complete(
     }
 }
 
-/// For each right-hand side its partner, by augmenting paths; `fits[l]` are the partners that `l` may have.
+/// Matches each right-hand element using augmenting paths. `fits[l]` lists the candidates of `l`.
 fn maximum_matching(fits: &[Vec<usize>], right: usize) -> Vec<Option<usize>> {
     let mut owners: Vec<Option<usize>> = vec![None; right];
     for start in 0..fits.len() {
-        // The path under construction: a left-hand side and the next of its partners to try. An explicit stack, so that
-        // long lists cannot overflow the thread's.
+        // The path holds left-hand elements with their next candidate. An explicit stack avoids overflow on long lists.
         let mut seen = vec![false; right];
         let mut path: Vec<(usize, usize)> = vec![(start, 0)];
         while let Some((left, next)) = path.last_mut() {
@@ -108,15 +106,15 @@ fn maximum_matching(fits: &[Vec<usize>], right: usize) -> Vec<Option<usize>> {
     owners
 }
 
-/// A hash that is the same for equal values, whatever is secret and however lists are ordered.
+/// Hashes a value, ignoring secretness and list order.
 pub fn hash(value: &Value) -> u64 {
     let mut hasher = DefaultHasher::new();
     match value.unsecret() {
         Value::Null => {}
-        Value::Bool(flag) => (1, flag).hash(&mut hasher),
+        Value::Bool(boolean) => (1, boolean).hash(&mut hasher),
         Value::Number(number) => (2, (number + 0.0).to_bits()).hash(&mut hasher),
         Value::String(text) => (3, text).hash(&mut hasher),
-        // Added up, so that the order has no part in it: nested lists may be unordered too.
+        // A sum is order-independent. Nested lists may be unordered too.
         Value::Array(items) => (4, items.iter().map(hash).fold(0, u64::wrapping_add)).hash(&mut hasher),
         Value::Object(members) => {
             5.hash(&mut hasher);
@@ -137,7 +135,7 @@ mod tests {
 
     use super::*;
 
-    /// Text equals itself, a list whatever it lists.
+    /// A string matches itself; a list matches any of its elements.
     fn eq(one: &Value, other: &Value) -> bool {
         one == other || one.as_array().is_some_and(|allowed| allowed.contains(other))
     }
@@ -150,10 +148,10 @@ mod tests {
         check(json!(["a", "b", "c"]), json!(["c", "x", "a"]), &[Some(2), None, Some(0)]);
         // Each partner once, first come first served.
         check(json!(["a", "a", "a"]), json!(["a", "a"]), &[Some(0), Some(1), None]);
-        // One that fits many gives way to one that fits only there.
+        // An element with many candidates yields to one with a single candidate.
         check(json!([["x", "y"], ["x"]]), json!(["x", "y"]), &[Some(1), Some(0)]);
         check(json!([["x", "y"], ["y", "z"], ["x"]]), json!(["x", "y", "z"]), &[Some(1), Some(2), Some(0)]);
-        // Plainly equal ones too, if more are paired thereby.
+        // Equal elements also yield if that pairs more.
         check(json!([["x", "y"], "x"]), json!([["x", "y"], "x"]), &[Some(0), Some(1)]);
         check(json!(["x", ["x"]]), json!(["x", "y"]), &[Some(0), None]);
 
@@ -165,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_known_yet_has_no_partner() {
+    fn unknowns_are_never_paired() {
         let unknown: Value = Unknown::String.into();
         let list = [unknown];
         assert_eq!(paired(&list, &list, BUDGET), [None]);

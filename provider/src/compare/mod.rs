@@ -1,19 +1,7 @@
-//! When two values mean the same to the service.
+//! Semantic equality of property values, shared by Diff, Read and patch generation.
 //!
-//! Lists without a meaningful order compare as multisets, tags as a set, an absent member equals a null and its own
-//! default. Where two values are not plainly equal, [`meaning`] asks the rules for what services rewrite, so that Diff, Read
-//! and the patch follow together:
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | [`meaning`] | the order in which the rules below are asked |
-//! | [`leaf`] | the hints of the metadata: case, dots, versions; numbers and flags as text |
-//! | [`document`], [`policy`] | JSON documents and policy documents, as text or as values |
-//! | [`arn`] | names and ARNs of the same thing |
-//! | [`printed`] | letter case of listed values, single precision, forms of times and addresses |
-//! | [`rewrites`] | what the schema says that the service makes of a value, on inputs at a place ([`written`]) |
-//! | [`matching`] | pairs of elements of lists without a meaningful order |
-//! | [`defaults`] | what is the same as nothing |
+//! Unordered lists compare as multisets and tags as a set. An absent property equals null and its default. Values that
+//! still differ go through the rules in [`equivalence`], which account for normalization by AWS.
 
 pub mod arn;
 mod candidates;
@@ -38,19 +26,19 @@ use input_context::At;
 
 pub use defaults::is_default;
 
-/// What the second value of a comparison is.
+/// The role of the second value in a comparison.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Against {
-    /// Another desired value: it must say as much as the first.
+    /// Another desired value, which must have the same properties.
     Desired,
-    /// What the service holds: it may say more, and says nothing about values that it never returns.
+    /// A live value, which may have extra properties and lacks write-only ones.
     Live(Hidden),
-    /// What the service holds, if it says as much as the first.
+    /// A live value that must have the same properties.
     Exactly,
 }
 
 impl Against {
-    /// Whether the second value is the service's.
+    /// Whether the second value is a live value.
     pub fn is_live(self) -> bool {
         match self {
             Self::Live(_) | Self::Exactly => true,
@@ -59,25 +47,25 @@ impl Against {
     }
 }
 
-/// What to think of a value that the service does not return because it is write-only.
+/// The treatment of write-only values that are absent from the live model.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Hidden {
-    /// It is as the user wrote it.
+    /// Assume that they match the inputs.
     Assumed,
-    /// It is absent.
+    /// Treat them as absent.
     Missing,
 }
 
-/// Whether marks of secrecy count.
+/// Whether secretness affects equality.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Secrecy {
     /// A secret equals only a secret.
     Counts,
-    /// Only the values below the marks count.
+    /// Secrets are compared by their plain values.
     Ignored,
 }
 
-/// One comparison of whole trees; the budget for matching lists is shared by all of it.
+/// A comparison of two value trees, with one shared budget for list matching.
 #[derive(Debug)]
 pub struct Comparison {
     against: Against,
@@ -93,7 +81,7 @@ impl Comparison {
         Self { against: Against::Desired, secrecy, arns: false, budget: Cell::new(matching::BUDGET) }
     }
 
-    /// A comparison of a desired value with what the service holds; secrecy never counts there.
+    /// Compares a desired value with a live value, ignoring secretness.
     pub fn live(hidden: Hidden) -> Self {
         Self {
             against: Against::Live(hidden),
@@ -103,32 +91,30 @@ impl Comparison {
         }
     }
 
-    /// A comparison of a desired value with what the service holds, which must say as much.
+    /// Like [`Self::live`], but extra live properties are a difference.
     pub fn exactly() -> Self {
         Self { against: Against::Exactly, ..Self::live(Hidden::Missing) }
     }
 
-    /// Without the rules that let a name stand for an ARN, if `changed` says that the user went from one ARN to another:
-    /// then a name says nothing about which of them it is.
+    /// Stops names from matching ARNs if the program changed an ARN, because a name could refer to the old or new one.
     pub fn unless_arns_changed(self, changed: bool) -> Self {
         Self { arns: self.arns && !changed, ..self }
     }
 
-    /// Whether `first`, which the user wrote, is met by `second`.
+    /// Whether `second` satisfies the input `first`. An unknown matches only an equal unknown.
     ///
-    /// An unknown is met by nothing but an equal unknown. Nothing is known of what is around the values; see
-    /// [`Self::matches_at`].
+    /// Property transforms are not applied; see [`Self::matches_at`].
     pub fn matches(&self, first: &Value, second: &Value, place: Place) -> bool {
         self.matches_at(first, second, place, At::NOWHERE)
     }
 
-    /// [`Self::matches`] for values that stand somewhere, so that rules of the schema count that look around them.
+    /// Like [`Self::matches`], and applies property transforms at the given positions.
     pub fn matches_at(&self, first: &Value, second: &Value, place: Place, at: At<'_>) -> bool {
         if self.secrecy == Secrecy::Counts && first.is_secret() != second.is_secret() {
             return false;
         }
         let (first, second) = (first.unsecret(), second.unsecret());
-        self.parts_match(first, second, place, at) || self.mean_the_same(first, second, place, at)
+        self.parts_match(first, second, place, at) || self.equivalent(first, second, place, at)
     }
 
     fn parts_match(&self, first: &Value, second: &Value, place: Place, at: At<'_>) -> bool {
@@ -146,40 +132,40 @@ impl Comparison {
         }
     }
 
-    /// Whether the members that the user wrote are met.
     fn declared_match(&self, first: &Map, second: &Map, object: Object, at: At<'_>) -> bool {
-        let met = first.iter().filter(|(_, value)| !value.is_null()).all(|(name, value)| {
+        let satisfied = first.iter().filter(|(_, value)| !value.is_null()).all(|(name, value)| {
             let (property, place) = object.member(name);
             match present(second.get(name)) {
                 Some(other) => self.matches_at(value, other, place, at.key(name)),
                 None => self.absence_matches(value, place, property),
             }
         });
-        met && match self.against {
-            Against::Live(_) => true,
-            Against::Desired | Against::Exactly => {
-                second.iter().all(|(name, value)| value.is_null() || present(first.get(name)).is_some())
+        satisfied
+            && match self.against {
+                Against::Live(_) => true,
+                Against::Desired | Against::Exactly => {
+                    second.iter().all(|(name, value)| value.is_null() || present(first.get(name)).is_some())
+                }
             }
-        }
     }
 
-    /// Whether nothing at all meets `value`.
+    /// Whether an absent value satisfies `value`.
     fn absence_matches(&self, value: &Value, place: Place, property: Option<Property>) -> bool {
         is_default(value, place, property)
             || match self.against {
                 Against::Desired | Against::Exactly => false,
-                Against::Live(hidden) => self.nothing_to_see(value, place, hidden),
+                Against::Live(hidden) => self.is_never_returned(value, place, hidden),
             }
     }
 
-    /// Whether the service returns nothing for `value` even if it holds it.
-    fn nothing_to_see(&self, value: &Value, place: Place, hidden: Hidden) -> bool {
+    /// Whether the service would omit `value` from its model even if it is set.
+    fn is_never_returned(&self, value: &Value, place: Place, hidden: Hidden) -> bool {
         if place.hidden() {
             return hidden == Hidden::Assumed;
         }
         let value = value.unsecret();
         match (value, place.shape(value)) {
-            // Services return nothing for an empty container, but to give one can still be a change.
+            // Services omit empty containers, but setting one can still be a change.
             (Value::Array(items), _) => items.is_empty() && hidden == Hidden::Assumed,
             (Value::String(text), _) => text.is_empty() && hidden == Hidden::Assumed,
             (Value::Object(members), _) if members.is_empty() => hidden == Hidden::Assumed,
@@ -195,7 +181,7 @@ impl Comparison {
 
     fn entries_match(&self, first: &Map, second: &Map, place: Place, entries: Entries, at: At<'_>) -> bool {
         let visible = |key: &str, value: &Value| !value.is_null() && place.shows(key);
-        let met = first.iter().filter(|(key, value)| visible(key, value)).all(|(key, value)| {
+        let satisfied = first.iter().filter(|(key, value)| visible(key, value)).all(|(key, value)| {
             let place = entries.entry(key);
             match (present(second.get(key)), self.against) {
                 (Some(other), _) => self.matches_at(value, other, place, at.key(key)),
@@ -203,7 +189,7 @@ impl Comparison {
                 (None, Against::Live(Hidden::Missing) | Against::Desired | Against::Exactly) => false,
             }
         });
-        met && second.iter().all(|(key, value)| !visible(key, value) || present(first.get(key)).is_some())
+        satisfied && second.iter().all(|(key, value)| !visible(key, value) || present(first.get(key)).is_some())
     }
 
     fn arrays_match(&self, first: &[Value], second: &[Value], place: Place, element: Place, at: At<'_>) -> bool {
@@ -223,7 +209,7 @@ impl Comparison {
         self.matches_at(first.1, second.1, element, at.indexes(first.0, second.0))
     }
 
-    /// Pairs elements of two lists, which stand at `at`: for each of the first its partner in the second.
+    /// Returns the matching index in `second` for each element of `first`.
     pub fn pair(&self, first: &[Item<'_>], second: &[Item<'_>], element: Place, at: At<'_>) -> Vec<Option<usize>> {
         matching::pair(&values(first), &values(second), &self.budget, |one, other| {
             self.items_match(first[one], second[other], element, at)
@@ -238,7 +224,7 @@ fn values<'v>(items: &[Item<'v>]) -> Vec<&'v Value> {
 /// An element with its index in the list.
 pub type Item<'v> = (usize, &'v Value);
 
-/// The elements of a list that take part in comparisons: in a list of tags not AWS's own.
+/// Returns the elements of a list, except ignored tags.
 pub fn visible(items: &[Value], place: Place) -> Vec<Item<'_>> {
     items.iter().enumerate().filter(|(_, item)| place.shows_item(item)).collect()
 }

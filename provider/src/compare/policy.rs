@@ -1,9 +1,8 @@
-//! When two policy documents mean the same.
+//! Compares IAM policy documents by normalizing them.
 //!
-//! By the [grammar of IAM policies](https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_grammar.html) the
-//! order of statements, actions, resources, principals and condition values carries no meaning, and one value is a list
-//! of it. Services print documents in an order and form of their own. Both documents are brought into one form and
-//! compared; what the grammar does not name counts as the JSON that it is.
+//! In the [policy grammar](https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_grammar.html),
+//! statements, actions, resources, principals and condition values are unordered, and a single value equals a
+//! one-element list. Everything else is compared as plain JSON.
 
 use std::collections::BTreeSet;
 
@@ -12,28 +11,28 @@ use value::Value;
 
 use super::document;
 
-/// Whether two policy documents, each as text or as a value of its own, mean the same; `None` when one of them is no
-/// policy document. Marks of secrecy do not count; a document that is not known yet is none.
+/// Whether two policies, each a JSON string or an object, are equivalent, ignoring secretness. Returns `None` if either
+/// is unknown or not a policy.
 pub fn equivalent(one: &Value, other: &Value) -> Option<bool> {
     let (one, other) = (Policy::of(one)?, Policy::of(other)?);
-    // A bare account says nothing about the partition; two ARNs do.
+    // A bare account ID matches any partition.
     let partitions = one.partitions.is_empty() || other.partitions.is_empty() || one.partitions == other.partitions;
-    Some(partitions && one.form == other.form)
+    Some(partitions && one.canonical == other.canonical)
 }
 
 /// A string that is equal for statements with the same meaning; `None` for anything but a known object.
 pub(crate) fn statement_key(value: &Value) -> Option<String> {
     let Json::Object(members) = json(value).filter(|_| !value.contains_unknown())? else { return None };
     let mut partitions = BTreeSet::new();
-    let mut form = statement(members, &mut partitions);
-    form.sort_all_objects();
-    Some(format!("{form}{partitions:?}"))
+    let mut canonical = statement(members, &mut partitions);
+    canonical.sort_all_objects();
+    Some(format!("{canonical}{partitions:?}"))
 }
 
-/// A document in the form in which equal meanings are equal.
+/// A normalized policy.
 struct Policy {
-    form: Json,
-    /// The partitions of the accounts that are named by ARN, which the form names by number.
+    canonical: Json,
+    /// The partitions of root ARNs, which normalization reduces to account IDs.
     partitions: BTreeSet<String>,
 }
 
@@ -47,18 +46,18 @@ impl Policy {
             _ => return None,
         };
         let mut partitions = BTreeSet::new();
-        let mut forms = Vec::with_capacity(statements.len());
+        let mut normalized = Vec::with_capacity(statements.len());
         for statement in statements {
             let Json::Object(statement) = statement else { return None };
-            forms.push(self::statement(statement, &mut partitions));
+            normalized.push(self::statement(statement, &mut partitions));
         }
-        forms.sort_by_cached_key(Json::to_string);
-        members.insert("Statement".to_owned(), Json::Array(forms));
-        Some(Self { form: Json::Object(members), partitions })
+        normalized.sort_by_cached_key(Json::to_string);
+        members.insert("Statement".to_owned(), Json::Array(normalized));
+        Some(Self { canonical: Json::Object(members), partitions })
     }
 }
 
-/// The document as JSON, without members that are null: they are absent. `None` for what JSON cannot say.
+/// Converts a document to JSON without null properties.
 fn json(document: &Value) -> Option<Json> {
     let mut json = value::json::to_json(document).ok()?;
     drop_nulls(&mut json);
@@ -77,30 +76,29 @@ fn drop_nulls(json: &mut Json) {
 }
 
 fn statement(members: JsonMap<String, Json>, partitions: &mut BTreeSet<String>) -> Json {
-    let form = members.into_iter().map(|(name, member)| {
-        let form = match name.as_str() {
-            "Effect" => folded(member),
-            "Action" | "NotAction" => set(member, folded),
+    let canonical = members.into_iter().map(|(name, member)| {
+        let canonical = match name.as_str() {
+            "Effect" => lowercase(member),
+            "Action" | "NotAction" => set(member, lowercase),
             "Resource" | "NotResource" => set(member, |item| item),
             "Principal" | "NotPrincipal" => principal(member, partitions),
             "Condition" => conditions(member),
             _ => member,
         };
-        (name, form)
+        (name, canonical)
     });
-    Json::Object(form.collect())
+    Json::Object(canonical.collect())
 }
 
-/// Text in lower case; anything else as it is.
-fn folded(json: Json) -> Json {
+fn lowercase(json: Json) -> Json {
     match json {
         Json::String(text) => Json::String(text.to_lowercase()),
         other => other,
     }
 }
 
-/// A text or a list of texts as a list in order, each text once; anything else as it is.
-fn set(json: Json, form: impl Fn(Json) -> Json) -> Json {
+/// Normalizes a string or list of strings to a sorted list without duplicates.
+fn set(json: Json, canonical: impl Fn(Json) -> Json) -> Json {
     let items = match json {
         Json::Array(items) => items,
         text @ Json::String(_) => vec![text],
@@ -109,7 +107,7 @@ fn set(json: Json, form: impl Fn(Json) -> Json) -> Json {
     if !items.iter().all(Json::is_string) {
         return Json::Array(items);
     }
-    let mut items: Vec<Json> = items.into_iter().map(form).collect();
+    let mut items: Vec<Json> = items.into_iter().map(canonical).collect();
     items.sort_by(|one, other| one.as_str().cmp(&other.as_str()));
     items.dedup();
     Json::Array(items)
@@ -118,26 +116,26 @@ fn set(json: Json, form: impl Fn(Json) -> Json) -> Json {
 fn principal(json: Json, partitions: &mut BTreeSet<String>) -> Json {
     let members = match json {
         Json::Object(members) => members,
-        // Everybody, in the longer of two forms that mean the same.
-        everybody if everybody == "*" => JsonMap::from_iter([("AWS".to_owned(), everybody)]),
+        // `"*"` is short for `{"AWS": "*"}`.
+        wildcard if wildcard == "*" => JsonMap::from_iter([("AWS".to_owned(), wildcard)]),
         other => return other,
     };
-    let mut form = JsonMap::new();
-    for (kind, named) in members {
-        let named = match kind.as_str() {
-            "AWS" => account_numbers(named, partitions),
-            _ => named,
+    let mut canonical = JsonMap::new();
+    for (kind, principals) in members {
+        let principals = match kind.as_str() {
+            "AWS" => account_numbers(principals, partitions),
+            _ => principals,
         };
-        let named = set(named, |item| item);
-        // Nobody is named.
-        if named.as_array().is_none_or(|named| !named.is_empty()) {
-            form.insert(kind, named);
+        let principals = set(principals, |item| item);
+        // An empty list equals an absent one.
+        if principals.as_array().is_none_or(|principals| !principals.is_empty()) {
+            canonical.insert(kind, principals);
         }
     }
-    Json::Object(form)
+    Json::Object(canonical)
 }
 
-/// The account that an ARN of its root user names, by its number: both forms mean the account.
+/// Replaces root user ARNs with their account IDs.
 fn account_numbers(json: Json, partitions: &mut BTreeSet<String>) -> Json {
     match json {
         Json::Array(items) => items.into_iter().map(|item| account_numbers(item, partitions)).collect(),
@@ -159,24 +157,25 @@ fn root_account(arn: &str) -> Option<(&str, &str)> {
     (account.len() == 12 && account.bytes().all(|byte| byte.is_ascii_digit())).then_some((partition, account))
 }
 
-/// Operators and keys in lower case, values as texts: a condition compares texts, whatever JSON calls them.
+/// Lowercases operators and keys, and converts values to strings, as IAM compares them.
 fn conditions(json: Json) -> Json {
-    folded_keys(json, |operator| folded_keys(operator, |values| set(as_texts(values), |item| item)))
+    lowercase_keys(json, |operator| lowercase_keys(operator, |values| set(stringify(values), |item| item)))
 }
 
-/// An object with its keys in lower case; as it is if two keys would be one.
-fn folded_keys(json: Json, form: impl Fn(Json) -> Json) -> Json {
+/// Lowercases an object's keys unless two would collide.
+fn lowercase_keys(json: Json, canonical: impl Fn(Json) -> Json) -> Json {
     let Json::Object(members) = json else { return json };
     let distinct: BTreeSet<String> = members.keys().map(|key| key.to_lowercase()).collect();
     let folds = distinct.len() == members.len();
-    let form = members.into_iter().map(|(key, member)| (if folds { key.to_lowercase() } else { key }, form(member)));
-    Json::Object(form.collect())
+    let canonical =
+        members.into_iter().map(|(key, member)| (if folds { key.to_lowercase() } else { key }, canonical(member)));
+    Json::Object(canonical.collect())
 }
 
-fn as_texts(json: Json) -> Json {
+fn stringify(json: Json) -> Json {
     match json {
-        Json::Array(items) => items.into_iter().map(as_texts).collect(),
-        Json::Bool(flag) => Json::String(flag.to_string()),
+        Json::Array(items) => items.into_iter().map(stringify).collect(),
+        Json::Bool(boolean) => Json::String(boolean.to_string()),
         Json::Number(number) => Json::String(number.to_string()),
         other => other,
     }

@@ -1,5 +1,4 @@
-//! Scalars as services print them, whatever the type of resource: listed values in a letter case of their own, numbers in
-//! single precision, times and addresses in one of their forms.
+//! Scalar normalizations common to all services: enum case, single precision, timestamps and IPv6 addresses.
 
 use std::net::Ipv6Addr;
 
@@ -8,20 +7,20 @@ use aws_smithy_types::date_time::Format;
 use metadata::view::Type;
 use value::Value;
 
-use crate::model::convert::EXACT;
+use crate::model::convert::MAX_EXACT_INTEGER;
 
-/// Whether `held`, which a service shows, is what `own` is called there.
-pub fn is_form_of(ty: Type, own: &Value, held: &Value) -> bool {
-    match (own.unsecret(), held.unsecret()) {
-        (Value::Number(own), Value::Number(held)) => matches!(ty, Type::Number) && is_single_of(*own, *held),
-        (Value::String(own), Value::String(held)) => {
-            is_case_of_listed(ty, own, held) || is_same_time(own, held) || is_same_address(own, held)
+/// Whether `live` is the service's normalization of `input`.
+pub fn is_form_of(ty: Type, input: &Value, live: &Value) -> bool {
+    match (input.unsecret(), live.unsecret()) {
+        (Value::Number(input), Value::Number(live)) => matches!(ty, Type::Number) && is_single_precision(*input, *live),
+        (Value::String(input), Value::String(live)) => {
+            is_enum_case_variant(ty, input, live) || is_same_time(input, live) || is_same_address(input, live)
         }
         _ => false,
     }
 }
 
-/// Whether the schema lists values for texts of this type.
+/// Whether the type is an enum or has an enum arm.
 pub fn is_listed(ty: Type) -> bool {
     match ty {
         Type::Union(arms) => arms.iter().any(|arm| matches!(arm, Type::Enum(_))),
@@ -29,44 +28,44 @@ pub fn is_listed(ty: Type) -> bool {
     }
 }
 
-/// Whether two texts differ in letter case alone where the schema lists one of them.
-fn is_case_of_listed(ty: Type, own: &str, held: &str) -> bool {
-    let is_listed_so = |ty| match ty {
-        Type::Enum(values) => values.contains(own) != values.contains(held),
+/// Whether two strings differ only in case and exactly one is an enum value.
+fn is_enum_case_variant(ty: Type, input: &str, live: &str) -> bool {
+    let contains_one = |ty| match ty {
+        Type::Enum(values) => values.contains(input) != values.contains(live),
         _ => false,
     };
-    own.eq_ignore_ascii_case(held)
+    input.eq_ignore_ascii_case(live)
         && match ty {
-            Type::Union(arms) => arms.iter().any(is_listed_so),
-            other => is_listed_so(other),
+            Type::Union(arms) => arms.iter().any(contains_one),
+            other => contains_one(other),
         }
 }
 
-/// Whether `held` is what is left of a number in single precision: 0.3 comes back as 0.30000001192092896. Whole numbers are
-/// exact, and what rounding leaves is longer than what it was made of: 0.5 is not what is left of 0.50000001.
-fn is_single_of(own: f64, held: f64) -> bool {
-    let is_whole = own.fract() == 0.0 && own.abs() <= EXACT;
-    !is_whole && f64::from(own as f32) == held && own.to_string().len() <= held.to_string().len()
+/// Whether `live` is `input` rounded to single precision, as 0.30000001192092896 is for 0.3. Integers must match exactly,
+/// and the result must not be shorter than the input: 0.5 does not match 0.50000001.
+fn is_single_precision(input: f64, live: f64) -> bool {
+    let is_integer = input.fract() == 0.0 && input.abs() <= MAX_EXACT_INTEGER;
+    !is_integer && f64::from(input as f32) == live && input.to_string().len() <= live.to_string().len()
 }
 
-/// Whether both are the same moment, each with its offset: `2026-01-01T00:00:00Z` and `2026-01-01T01:00:00.000+01:00`.
-fn is_same_time(own: &str, held: &str) -> bool {
-    // The shortest has 20 letters; most texts are told apart by their fifth.
+/// Whether two timestamps are the same instant: `2026-01-01T00:00:00Z` and `2026-01-01T01:00:00.000+01:00`.
+fn is_same_time(input: &str, live: &str) -> bool {
+    // The length and the first dash rule out most strings cheaply.
     let time = |text: &str| {
-        let may_be = text.len() >= 20 && text.as_bytes().get(4) == Some(&b'-');
-        may_be.then(|| DateTime::from_str(text, Format::DateTimeWithOffset).ok()).flatten()
+        let is_plausible = text.len() >= 20 && text.as_bytes().get(4) == Some(&b'-');
+        is_plausible.then(|| DateTime::from_str(text, Format::DateTimeWithOffset).ok()).flatten()
     };
-    time(own).is_some_and(|own| time(held) == Some(own))
+    time(input).is_some_and(|input| time(live) == Some(input))
 }
 
-/// Whether both are the same address of IP version 6, or the same block of them: `2001:DB8:0::/32` and `2001:db8::/32`.
-fn is_same_address(own: &str, held: &str) -> bool {
+/// Whether two IPv6 addresses or blocks are equal: `2001:DB8:0::/32` and `2001:db8::/32`.
+fn is_same_address(input: &str, live: &str) -> bool {
     let address = |text: &str| {
         let (address, bits) =
             text.split_once('/').map_or((text, None), |(address, bits)| (address, Some(bits.to_owned())));
         address.parse::<Ipv6Addr>().ok().map(|address| (address, bits))
     };
-    own.contains(':') && address(own).is_some_and(|own| address(held) == Some(own))
+    input.contains(':') && address(input).is_some_and(|input| address(live) == Some(input))
 }
 
 #[cfg(test)]
@@ -74,8 +73,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_and_addresses_have_several_forms() {
-        for (own, held, expected) in [
+    fn timestamps_and_addresses_are_normalized() {
+        for (input, live, expected) in [
             ("2026-01-01T00:00:00Z", "2026-01-01T00:00:00.000Z", true),
             ("2026-01-01T00:00:00Z", "2026-01-01T01:00:00+01:00", true),
             ("2026-01-01T00:00:00Z", "2026-01-01T00:00:00+01:00", false),
@@ -87,13 +86,13 @@ mod tests {
             ("2001:db8::/32", "2001:db8::/48", false),
             ("2001:db8::/32", "2001:db8::", false),
             ("2001:db8::1", "2001:db8::2", false),
-            // Two texts.
+            // Different strings.
             ("a:b", "A:B", false),
             ("10.0.0.0/8", "10.00.0.0/8", false),
             ("", ":", false),
         ] {
-            assert_eq!(is_form_of(Type::String, &own.into(), &held.into()), expected, "{own} {held}");
-            assert_eq!(is_form_of(Type::String, &held.into(), &own.into()), expected, "{held} {own}");
+            assert_eq!(is_form_of(Type::String, &input.into(), &live.into()), expected, "{input} {live}");
+            assert_eq!(is_form_of(Type::String, &live.into(), &input.into()), expected, "{live} {input}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Which accounts the provider may work in.
+//! Restricts the AWS accounts that the provider may use.
 
 use super::ConfigError;
 use super::parse::Reader;
@@ -12,8 +12,7 @@ pub struct AccountGuard {
     pub forbidden: Vec<String>,
 }
 
-/// The digits of an account number.
-const DIGITS: usize = 12;
+const ACCOUNT_ID_DIGITS: usize = 12;
 
 impl AccountGuard {
     /// Reads both lists. An entry that cannot be an account ID is an error, because it would protect nothing.
@@ -37,11 +36,11 @@ impl AccountGuard {
         !self.allowed.is_empty() || !self.forbidden.is_empty()
     }
 
-    /// Refuses an account that is forbidden or not allowed.
+    /// Checks an account against both lists.
     ///
     /// # Errors
     ///
-    /// [`ConfigError::ForbiddenAccount`] first, then [`ConfigError::AccountNotAllowed`].
+    /// [`ConfigError::ForbiddenAccount`] takes precedence over [`ConfigError::AccountNotAllowed`].
     pub fn admit(&self, account: &str) -> Result<(), ConfigError> {
         let listed = |list: &[String]| list.iter().any(|entry| entry == account);
         if listed(&self.forbidden) {
@@ -57,17 +56,21 @@ impl AccountGuard {
 /// The account ID as STS returns it. The console groups the digits, and JSON and YAML numbers lose leading zeros.
 fn account(entry: &str) -> Option<String> {
     let entry = entry.trim();
-    let id = if entry.contains(['-', ' ']) { entry.replace(['-', ' '], "") } else { format!("{entry:0>DIGITS$}") };
-    (!entry.is_empty() && id.len() == DIGITS && id.bytes().all(|byte| byte.is_ascii_digit())).then_some(id)
+    let id = if entry.contains(['-', ' ']) {
+        entry.replace(['-', ' '], "")
+    } else {
+        format!("{entry:0>ACCOUNT_ID_DIGITS$}")
+    };
+    (!entry.is_empty() && id.len() == ACCOUNT_ID_DIGITS && id.bytes().all(|byte| byte.is_ascii_digit())).then_some(id)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// A forbidden account must not be let through because of how its number is written.
+    /// Formatting must not let a forbidden account through.
     #[test]
-    fn accounts_are_recognized_however_they_are_written() {
+    fn account_ids_are_normalized() {
         for entry in ["012345678901", "12345678901", " 012345678901\n", "0123-4567-8901", "0123 4567 8901"] {
             assert_eq!(account(entry).as_deref(), Some("012345678901"), "{entry:?}");
         }

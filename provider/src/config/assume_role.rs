@@ -1,5 +1,4 @@
-//! `assumeRole`: the roles that wrap the base credentials, and `assumeRoleWithWebIdentity`: the role that a token of another
-//! party stands for.
+//! Parses `assumeRole`, `assumeRoles` and `assumeRoleWithWebIdentity`.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -12,47 +11,47 @@ use super::{ConfigError, Secret, formats};
 pub struct AssumeRole {
     /// ARN of the role.
     pub role_arn: String,
-    /// Name of the session; `None` = a generated one.
+    /// The session name. Generated if `None`.
     pub session_name: Option<String>,
     /// Lifetime of the credentials, 15 minutes to 12 hours.
     pub duration: Duration,
-    /// What the role's trust policy may ask for; some keep it like a password.
+    /// The external ID that the trust policy requires, treated as a secret.
     pub external_id: Option<Secret>,
-    /// A policy that narrows the session, JSON text.
+    /// An inline session policy, as JSON.
     pub policy: Option<String>,
-    /// Managed policies that narrow the session.
+    /// Managed session policies.
     pub policy_arns: Vec<String>,
     /// Session tags.
     pub tags: BTreeMap<String, String>,
-    /// Session tags that stay when the session assumes further roles.
+    /// Session tags that persist through role chaining.
     pub transitive_tag_keys: Vec<String>,
-    /// Who stands behind the session, for CloudTrail.
+    /// The source identity that CloudTrail records.
     pub source_identity: Option<String>,
 }
 
-/// A role that is had for a token of another party, as build machines get one.
+/// A role to assume with an OpenID Connect token.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebIdentity {
     /// ARN of the role.
     pub role_arn: String,
-    /// Name of the session; `None` = a generated one.
+    /// The session name. Generated if `None`.
     pub session_name: Option<String>,
     /// Lifetime of the credentials, 15 minutes to 12 hours.
     pub duration: Duration,
-    /// A policy that narrows the session, JSON text.
+    /// An inline session policy, as JSON.
     pub policy: Option<String>,
-    /// Managed policies that narrow the session.
+    /// Managed session policies.
     pub policy_arns: Vec<String>,
-    /// Where the token is.
+    /// The source of the token.
     pub token: WebToken,
 }
 
-/// The token of another party.
+/// The source of an OpenID Connect token.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum WebToken {
     /// The token itself.
     Text(Secret),
-    /// A file that has it, read anew whenever credentials are fetched: who wrote it renews it.
+    /// A token file, which is reread on every refresh because tokens rotate.
     File(String),
 }
 
@@ -62,7 +61,7 @@ pub(crate) const MAX_ROLES: usize = 16;
 /// STS's own limits for `DurationSeconds`.
 const DURATION_SECONDS: std::ops::RangeInclusive<i64> = 900..=43_200;
 
-/// What every way to a role has.
+/// The settings shared by both kinds of role.
 struct Session {
     role_arn: String,
     session_name: Option<String>,
@@ -82,7 +81,7 @@ impl Session {
             fields.integer("durationSeconds")?.filter(|seconds| *seconds != 0).unwrap_or(*DURATION_SECONDS.start());
         if !DURATION_SECONDS.contains(&seconds) {
             return Err(wrong(format!(
-                "durationSeconds {seconds} is out of range; allowed are {} to {}",
+                "durationSeconds {seconds} is out of range; expected {} to {}",
                 DURATION_SECONDS.start(),
                 DURATION_SECONDS.end()
             )));
@@ -117,7 +116,7 @@ impl AssumeRole {
     fn one(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
         let Session { role_arn, session_name, duration, policy, policy_arns } = Session::read(fields, key)?;
         let tags = fields.object("tags")?.unwrap_or_default();
-        let tags = Reader::nested(&tags, "assumeRole.tags").texts()?;
+        let tags = Reader::nested(&tags, "assumeRole.tags").string_map()?;
         Ok(Self {
             role_arn,
             session_name,
@@ -135,7 +134,7 @@ impl AssumeRole {
 impl WebIdentity {
     const KEY: &'static str = "assumeRoleWithWebIdentity";
 
-    /// Reads the key; `None` when it is absent. `expand` replaces a home directory at the beginning of a path.
+    /// Reads the setting, if present. `expand` expands a leading home directory in a path.
     pub(super) fn read(reader: &Reader<'_>, expand: &dyn Fn(&str) -> String) -> Result<Option<Self>, ConfigError> {
         let Some(object) = reader.object(Self::KEY)? else { return Ok(None) };
         let fields = Reader::nested(&object, Self::KEY);
@@ -144,7 +143,7 @@ impl WebIdentity {
             (Some(text), None) => WebToken::Text(Secret::new(text.trim().to_owned())),
             (None, Some(path)) => WebToken::File(expand(&path)),
             _ => {
-                let reason = "give either webIdentityToken or webIdentityTokenFile".to_owned();
+                let reason = "set either webIdentityToken or webIdentityTokenFile".to_owned();
                 return Err(ConfigError::AssumeRole { key: Self::KEY, reason });
             }
         };
@@ -187,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn c46_a_web_identity_has_its_token_in_a_file_or_not() {
+    fn c46_web_identity_token_is_inline_or_in_a_file() {
         let role = |rest: &str| format!(r#"{{"roleArn":"arn:aws:iam::111122223333:role/x"{rest}}}"#);
         for (rest, expected) in [
             (r#","webIdentityToken":"e.y.J\n""#, Ok(WebToken::Text(Secret::new("e.y.J".to_owned())))),
@@ -230,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn tags_are_written_out_as_a_stack_has_them() {
+    fn tag_values_become_strings() {
         let role = |tags: &str| format!(r#"{{"roleArn":"arn:aws:iam::111122223333:role/x","tags":{tags}}}"#);
         let found = read(&role(r#"{"cost":42,"on":true,"empty":"","gone":null}"#)).unwrap().remove(0).tags;
         let found: Vec<_> = found.iter().map(|(key, value)| format!("{key}={value}")).collect();
@@ -240,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_diagnosed() {
+    fn invalid_settings_are_rejected() {
         for (json, expected) in [
             (r#"{"sessionName":"x"}"#, "assumeRole: roleArn is missing; set it to the ARN of the role to assume"),
             (

@@ -1,4 +1,4 @@
-//! How often requests and operations are tried.
+//! Parses `maxRetries`.
 
 use super::error::ConfigError;
 use super::parse::Reader;
@@ -6,9 +6,9 @@ use super::parse::Reader;
 /// Attempts per request and per operation when `maxRetries` is not set.
 pub const DEFAULT_MAX_ATTEMPTS: u32 = 25;
 
-/// `maxRetries` counts attempts. Zero means one attempt; less than zero is refused, since "never try" would make deletes
-/// report success.
-pub(super) fn most(get: &Reader<'_>) -> Result<Option<u32>, ConfigError> {
+/// Reads `maxRetries`, which counts attempts. Zero means one attempt. Negative values are rejected, because a delete
+/// that is never attempted would report success.
+pub(super) fn read(get: &Reader<'_>) -> Result<Option<u32>, ConfigError> {
     match get.integer("maxRetries")? {
         None => Ok(None),
         Some(attempts) if attempts < 0 => {

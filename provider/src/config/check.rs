@@ -1,7 +1,6 @@
-//! CheckConfig: what is wrong with a provider's inputs before anything is configured.
+//! CheckConfig: reports, per key, the values that Configure would reject.
 //!
-//! What Configure would refuse in a single value is said here already, beside the key. A provider that is only read from state
-//! is never checked, so the rules here must not be needed for safety.
+//! The engine does not check a provider that it loads from state, so safety must not depend on these checks.
 
 use value::{Map, Value};
 
@@ -15,7 +14,7 @@ use crate::model::requests::CheckFailure;
 /// Settings without effect: the provider never does what they skip.
 const NO_OP_KEYS: [&str; 3] = ["skipGetEc2Platforms", "skipMetadataApiCheck", "skipRegionValidation"];
 
-/// Everything that is wrong with `news`, sorted by key; empty when it may be used.
+/// Returns the failures in `news`, sorted by key.
 pub fn failures(news: &Map) -> Vec<CheckFailure> {
     let failure = |(key, value): (&String, &Value)| {
         let reason = match keys::unknown(key) {
@@ -26,7 +25,7 @@ pub fn failures(news: &Map) -> Vec<CheckFailure> {
                     matches!(value.unsecret(), Value::Bool(_) | Value::String(_) | Value::Unknown(_) | Value::Null);
                 (!is_valid).then(|| format!("{key} must be true or false"))
             }
-            None => refusal(key, value),
+            None => value_error(key, value),
         };
         Some(CheckFailure { property: key.clone(), reason: reason? })
     };
@@ -40,8 +39,8 @@ pub(super) fn rejects_unknown(news: &Map, key: &str) -> bool {
         || Reader::new(news).boolean("strictValidation") == Ok(Some(true))
 }
 
-/// Why Configure would refuse the value of a key that it knows; what is not known yet is not refused.
-fn refusal(key: &str, value: &Value) -> Option<String> {
+/// Returns the error that Configure would report for a known key. Unknown values pass.
+fn value_error(key: &str, value: &Value) -> Option<String> {
     let values = Map::from([(key.to_owned(), value.clone())]);
     let reader = Reader::new(&values);
     let read = match key {
@@ -53,12 +52,12 @@ fn refusal(key: &str, value: &Value) -> Option<String> {
         "defaultTags" => tags::defaults(&reader).map(drop),
         "endpoints" => Endpoints::read(&reader).map(drop),
         "ignoreTags" => tags::ignored(&reader).map(drop),
-        "maxRetries" => attempts::most(&reader).map(drop),
+        "maxRetries" => attempts::read(&reader).map(drop),
         "maxRetryRateTokens" => reader.integer(key).map(drop),
         "profile" | "region" | "sharedCredentialsFile" => reader.text(key).map(drop),
-        "roleArn" => reader.role_arn(key, formats::role_arn_of_requests).map(drop),
+        "roleArn" => reader.role_arn(key, formats::cloud_control_role_arn).map(drop),
         "insecure" | "strictValidation" | "verifyDeletes" => reader.boolean(key).map(drop),
-        // Read only where others are not given, or never; or another word is taken for no by the published provider.
+        // The remaining settings are optional fallbacks, unused, or parsed leniently as in the Go provider.
         _ => Ok(()),
     };
     match read {
@@ -129,7 +128,7 @@ mod tests {
                         .to_owned(),
                 ),
             ),
-            // What other tools share, or what matches no account, works today.
+            // Endpoints of other services and account lists that match nothing are accepted.
             ("endpoints", text(r#"{"sns":"http://host"}"#), None),
             ("allowedAccountIds", text(r#"["1"]"#), None),
             ("region", text("nowhere"), None),

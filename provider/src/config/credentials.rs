@@ -1,4 +1,4 @@
-//! Base credentials as the configuration names them; what is behind them is found by `identity`.
+//! Parses the configured source of credentials. `aws::identity` resolves it.
 
 use super::Environment;
 use super::assume_role::WebIdentity;
@@ -6,7 +6,7 @@ use super::error::ConfigError;
 use super::parse::Reader;
 use super::secret::{NOT_SENDABLE, Secret, sendable};
 
-/// Where base credentials come from, in order of precedence.
+/// The source of base credentials, in order of precedence.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Credentials {
     /// `accessKey`, `secretKey` and `token` of the configuration.
@@ -18,21 +18,16 @@ pub enum Credentials {
         /// The session token, if any.
         token: Option<Secret>,
     },
-    /// `assumeRoleWithWebIdentity`: a role that a token of another party stands for.
+    /// `assumeRoleWithWebIdentity`.
     WebIdentity(WebIdentity),
-    /// The profile that the configuration names; it outranks keys in the environment.
+    /// The configured profile, which takes precedence over keys in the environment.
     Profile(String),
     /// The default chain of the AWS SDK for Go: environment, web identity, shared files, container, instance.
     Default,
 }
 
 impl Credentials {
-    /// The credentials that the configuration gives or leaves to others. `expand` replaces a home directory at the beginning of
-    /// a path.
-    ///
-    /// # Errors
-    ///
-    /// One of the keys is missing, or cannot be sent.
+    /// Reads the source. `expand` expands a leading home directory in a path.
     pub(super) fn read(get: &Reader<'_>, expand: &dyn Fn(&str) -> String) -> Result<Self, ConfigError> {
         match (key(get, "accessKey")?, key(get, "secretKey")?, key(get, "token")?) {
             (None, None, None) => Ok(match WebIdentity::read(get, expand)? {
@@ -50,11 +45,7 @@ impl Credentials {
     }
 }
 
-/// One of the static keys.
-///
-/// # Errors
-///
-/// The value is no text, or has characters that no header can carry.
+/// Reads a static key, which must be valid in an HTTP header.
 pub(super) fn key(get: &Reader<'_>, name: &str) -> Result<Option<String>, ConfigError> {
     match get.text(name)? {
         Some(text) if !sendable(&text) => {

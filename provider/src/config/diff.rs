@@ -1,4 +1,4 @@
-//! DiffConfig: what a change of a provider's inputs means for its resources.
+//! DiffConfig: compares provider configurations.
 
 use std::collections::BTreeMap;
 
@@ -7,19 +7,19 @@ use value::{Map, Value};
 use super::region;
 use crate::model::requests::ChangeKind;
 
-/// Changed keys and whether they move every resource to another place.
+/// The differences between two configurations.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct ConfigDiff {
-    /// Changed top-level keys with their kinds; empty = nothing changed.
+    /// The changed top-level keys.
     pub detailed: BTreeMap<String, ChangeKind>,
     /// Keys that force a replacement.
     pub replaces: Vec<String>,
 }
 
-/// Compares a provider's recorded inputs with its new ones; absent equals null, secret marks do not count.
+/// Compares old and new provider inputs, ignoring nulls and secretness.
 ///
-/// A change from one known region to another replaces the provider and with it every resource: the old ones live in the
-/// old region, and a provider of the new region would take them for gone.
+/// Changing one known region to another replaces the provider and all its resources, which would otherwise appear
+/// deleted in the new region.
 pub fn diff(olds: &Map, news: &Map) -> ConfigDiff {
     let mut result = ConfigDiff::default();
     let keys: std::collections::BTreeSet<&String> = olds.keys().chain(news.keys()).collect();

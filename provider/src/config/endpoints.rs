@@ -1,7 +1,6 @@
-//! `endpoints`: where each AWS service is reached.
+//! Parses `endpoints`: a list of objects in the package schema, a single object in stack configuration.
 //!
-//! The package schema types the key as a list of objects, stack configuration as one JSON object; both are read here.
-//! Services without an entry follow the SDK's own rules (`AWS_ENDPOINT_URL_<SERVICE>`, `AWS_ENDPOINT_URL`, profile).
+//! Services without an entry fall back to `AWS_ENDPOINT_URL_<SERVICE>`, `AWS_ENDPOINT_URL` and the profile.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +22,7 @@ impl Endpoints {
     /// Reads both shapes; later list elements win over earlier ones.
     pub(super) fn read(reader: &Reader<'_>) -> Result<Self, ConfigError> {
         let mut endpoints = Self::default();
-        match reader.compound("endpoints", "an object from service to URL, or a list of such objects")? {
+        match reader.compound("endpoints", "a map of services to URLs, or a list of such maps")? {
             None => {}
             Some(Value::Object(object)) => endpoints.merge(&object)?,
             Some(Value::Array(items)) => {
@@ -31,11 +30,11 @@ impl Endpoints {
                     match item.unsecret() {
                         Value::Object(object) => endpoints.merge(object)?,
                         Value::Null => {}
-                        _ => return Err(shape("expected a list of objects from service to URL")),
+                        _ => return Err(shape_error("expected a list of maps of services to URLs")),
                     }
                 }
             }
-            Some(_) => return Err(shape("expected an object from service to URL, or a list of such objects")),
+            Some(_) => return Err(shape_error("expected a map of services to URLs, or a list of such maps")),
         }
         Ok(endpoints)
     }
@@ -46,44 +45,44 @@ impl Endpoints {
                 Value::Null => {}
                 Value::String(url) if url.is_empty() => {}
                 Value::String(url) => {
-                    let id = known(service)?;
+                    let id = service_id(service)?;
                     if SERVICES.contains(&id.as_str()) {
                         check_url(service, url)?;
                     }
                     self.0.insert(id, url.clone());
                 }
                 Value::Unknown(_) => return Err(ConfigError::Unknown { key: format!("endpoints.{service}") }),
-                _ => return Err(shape(&format!("the URL of {service} must be text"))),
+                _ => return Err(shape_error(&format!("the URL of {service} must be a string"))),
             }
         }
         Ok(())
     }
 }
 
-/// Services whose endpoints this provider looks at, by SDK identifier.
+/// The SDK identifiers of the services that the provider calls.
 pub const SERVICES: [&str; 9] =
     ["cloudcontrol", "cloudformation", "ec2", "lambda", "s3", "ssm", "sso", "sso oidc", "sts"];
 
-/// The service under its SDK identifier. Others are ignored, since people share one list of endpoints among tools; a name
-/// that is almost one of ours is refused, because ignoring it would send the requests to AWS.
-fn known(service: &str) -> Result<String, ConfigError> {
+/// Normalizes a service name. Other services are accepted, because tools share endpoint lists. A likely typo is
+/// rejected, because ignoring it would send requests to AWS.
+fn service_id(service: &str) -> Result<String, ConfigError> {
     let lower = service.to_lowercase();
     match lower.as_str() {
         "cloudcontrolapi" => return Ok("cloudcontrol".to_owned()),
         "ssooidc" | "sso-oidc" | "sso_oidc" => return Ok("sso oidc".to_owned()),
         _ => {}
     }
-    // Short names are near each other without being meant: `sns` is no `sts`.
+    // Short names are similar by coincidence: `sns` is not a typo of `sts`.
     let long = SERVICES.into_iter().filter(|name| name.len() > 4 && *name != lower);
     match suggest::closest(&lower, long) {
-        Some(meant) if !SERVICES.contains(&lower.as_str()) => {
-            Err(shape(&format!("unknown service {service:?}; did you mean {meant:?}?")))
+        Some(suggestion) if !SERVICES.contains(&lower.as_str()) => {
+            Err(shape_error(&format!("unknown service {service:?}; did you mean {suggestion:?}?")))
         }
         _ => Ok(lower),
     }
 }
 
-/// The URL as it may be shown: without a user and password in it.
+/// Returns the URL with its user name and password redacted.
 pub fn shown_url(url: &str) -> String {
     let Some((scheme, rest)) = url.split_once("//") else { return url.to_owned() };
     let end = rest.find(['/', '?', '#']).unwrap_or(rest.len());
@@ -93,31 +92,34 @@ pub fn shown_url(url: &str) -> String {
     }
 }
 
-/// Refuses a URL that no request can be sent to: without a scheme that we speak, a host, a port that there is.
+/// Validates the scheme, host and port.
 fn check_url(service: &str, url: &str) -> Result<(), ConfigError> {
     let lower = url.to_ascii_lowercase();
     let Some(rest) = lower.strip_prefix("http://").or_else(|| lower.strip_prefix("https://")) else {
-        return Err(shape(&format!("the URL of {service}, {:?}, must start with http:// or https://", shown_url(url))));
+        return Err(shape_error(&format!(
+            "the URL of {service}, {:?}, must start with http:// or https://",
+            shown_url(url)
+        )));
     };
-    let wrong = |what: &str| Err(shape(&format!("the URL of {service}, {:?}, {what}", shown_url(url))));
+    let wrong = |what: &str| Err(shape_error(&format!("the URL of {service}, {:?}, {what}", shown_url(url))));
     if !url.bytes().all(|byte| byte.is_ascii_graphic()) {
-        return wrong("has a character that no URL has");
+        return wrong("contains an invalid character");
     }
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
-    let place = authority.rsplit('@').next().unwrap_or_default();
-    let (host, port) = match place.strip_prefix('[') {
+    let host_and_port = authority.rsplit('@').next().unwrap_or_default();
+    let (host, port) = match host_and_port.strip_prefix('[') {
         Some(address) => address.split_once(']').unwrap_or_default(),
-        None => place.split_at(place.find(':').unwrap_or(place.len())),
+        None => host_and_port.split_at(host_and_port.find(':').unwrap_or(host_and_port.len())),
     };
     match port.strip_prefix(':') {
         _ if host.is_empty() => wrong("has no host"),
         None if port.is_empty() => Ok(()),
         Some(port) if port.is_empty() || port.parse::<u16>().is_ok() => Ok(()),
-        _ => wrong("has no port from 0 to 65535"),
+        _ => wrong("has an invalid port; expected 0 to 65535"),
     }
 }
 
-fn shape(reason: &str) -> ConfigError {
+fn shape_error(reason: &str) -> ConfigError {
     ConfigError::Shape { key: "endpoints".to_owned(), reason: reason.to_owned() }
 }
 
@@ -137,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn passwords_in_urls_are_not_repeated() {
+    fn url_passwords_are_redacted() {
         for url in ["htp://u:canary@host", "http://u:canary@", "https://u:canary@/x@y"] {
             let error = read(&format!(r#"{{"sts":"{url}"}}"#), true).unwrap_err();
             assert!(!error.contains("canary") && error.contains("//…@"), "{error}");
@@ -145,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn both_shapes_typed_and_as_text() {
+    fn objects_and_lists_are_read_typed_or_as_json() {
         for json in [
             r#"{"STS":"http://a","cloudcontrol":"http://b","ssm":""}"#,
             r#"[{"sts":"http://x"},{"Sts":"http://a","ssm":null},{"cloudControl":"http://b"}]"#,
@@ -161,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn endpoints_of_other_services_are_nobodys_business() {
+    fn endpoints_of_other_services_are_ignored() {
         let found =
             read(r#"{"sns":"http://a","dynamodb":"http://b","cloudcontrolapi":"http://[::1]:8"}"#, true).unwrap();
         assert_eq!(found.get("sts"), None);
@@ -169,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn wrong_shapes_are_named() {
+    fn invalid_endpoints_are_rejected() {
         for (json, expected) in [
             ("7", "expected an object from service to URL, or a list of such objects"),
             ("[7]", "expected a list of objects from service to URL"),

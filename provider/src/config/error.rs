@@ -1,6 +1,6 @@
-//! What can be wrong with a configuration.
+//! Configuration errors.
 
-/// Why a configuration was refused. Texts that users of the Go provider may match on are kept.
+/// An invalid configuration. Messages start like the Go provider's, because scripts may match on them.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ConfigError {
     /// Neither configuration, environment nor profile names a region.
@@ -10,43 +10,43 @@ pub enum ConfigError {
          `AWS_DEFAULT_REGION`."
     )]
     MissingRegion,
-    /// JSON text that does not parse, or a value of the wrong shape.
+    /// Invalid JSON or a value of the wrong type.
     #[error("failed to unmarshal '{key}' config: {reason}")]
     Shape {
-        /// The key, with a path below it where there is one.
+        /// The path of the setting.
         key: String,
-        /// What was expected and found.
+        /// The expected and actual types.
         reason: String,
     },
-    /// A number that is none, or out of range.
+    /// An invalid or out-of-range integer.
     #[error("invalid config value for '{key}': {text:?}: {reason}")]
     Integer {
-        /// The key, with a path below it where there is one.
+        /// The path of the setting.
         key: String,
-        /// What was given.
+        /// The configured value.
         text: String,
-        /// What was expected.
+        /// The violated constraint.
         reason: String,
     },
-    /// A text of another form than its key takes.
+    /// A string in the wrong format.
     #[error("invalid config value for '{key}': {reason}")]
     Form {
-        /// The key, with a path below it where there is one.
+        /// The path of the setting.
         key: String,
-        /// What is wrong, and what the form is.
+        /// The problem and the expected format.
         reason: String,
     },
-    /// A flag that is neither true nor false.
+    /// An invalid boolean.
     #[error("invalid config value for '{key}': {text:?}: expected true or false")]
     Boolean {
         /// The key.
         key: String,
-        /// What was given.
+        /// The configured value.
         text: String,
     },
     /// A value that is known only after the deployment.
     #[error(
-        "{key} is not known yet: the provider cannot be configured with it; give it a value that does not depend on a new resource"
+        "cannot configure the provider: {key} is not known yet; use a value that does not depend on a new resource"
     )]
     Unknown {
         /// The key.
@@ -54,8 +54,8 @@ pub enum ConfigError {
     },
     /// One of the three static keys without the others.
     #[error(
-        "{missing} is missing: accessKey and secretKey are given together, and token with both of them; give {missing} too, or \
-         remove the others, so that a profile or the environment has the credentials"
+        "{missing} is missing: static credentials require both accessKey and secretKey; set {missing}, or remove \
+         the other keys to use a profile or the environment"
     )]
     IncompleteKeys {
         /// The absent key.
@@ -66,31 +66,31 @@ pub enum ConfigError {
     AssumeRole {
         /// The key.
         key: &'static str,
-        /// What is wrong with it.
+        /// The problem.
         reason: String,
     },
-    /// `defaultTags` or `ignoreTags` say what cannot be meant.
+    /// Invalid `defaultTags` or `ignoreTags`.
     #[error("{key}: {reason}")]
     Tags {
         /// The key.
         key: &'static str,
-        /// What is wrong with it.
+        /// The problem.
         reason: String,
     },
-    /// The account is on the list of forbidden ones.
+    /// The account is in `forbiddenAccountIds`.
     #[error(
-        "forbidden account ID ({0}): `aws-native:forbiddenAccountIds` has it; use credentials of another account, or take it off \
-         the list"
+        "forbidden account ID ({0}): it is listed in `aws-native:forbiddenAccountIds`; use credentials for \
+         another account, or remove it from the list"
     )]
     ForbiddenAccount(String),
-    /// The account is not on the list of allowed ones.
+    /// The account is not in `allowedAccountIds`.
     #[error(
-        "account ID not allowed ({0}): `aws-native:allowedAccountIds` does not have it; use credentials of an account on the \
-         list, or add it"
+        "account ID not allowed ({0}): it is not listed in `aws-native:allowedAccountIds`; use credentials for a \
+         listed account, or add it to the list"
     )]
     AccountNotAllowed(String),
 }
 
-/// The package schema's words for `region`.
+/// The description of `region` in the package schema.
 pub const REGION_DESCRIPTION: &str =
     "The region where AWS operations will take place. Examples are eu-east-1, eu-west-2, etc.";

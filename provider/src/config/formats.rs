@@ -1,45 +1,43 @@
-//! Values of a configuration that have a form.
+//! Validates IAM role ARNs.
 
-/// What a role's ARN looks like.
-const EXAMPLE: &str = "it should look like arn:aws:iam::123456789012:role/NAME";
+const EXAMPLE: &str = "expected arn:aws:iam::123456789012:role/NAME";
 /// Cloud Control's and STS's own limits.
-const LONGEST_ARN: usize = 2048;
+const MAX_ARN_LENGTH: usize = 2048;
 
-/// The digits of an account number.
-const DIGITS: usize = 12;
+const ACCOUNT_ID_DIGITS: usize = 12;
 
-/// What is wrong with the ARN of an IAM role, as the end of a sentence that begins with it; any partition is fine, and any
-/// account: a stand-in for STS may have its own.
+/// Validates a role ARN. The error is a clause that follows the ARN in a message. Any partition and numeric account are
+/// accepted, because STS emulators use their own.
 pub(super) fn role_arn(arn: &str) -> Result<(), String> {
     let parts: Vec<&str> = arn.splitn(6, ':').collect();
     let ["arn", partition, service, region, account, name] = parts.as_slice() else {
-        return Err(format!("is no ARN; {EXAMPLE}"));
+        return Err(format!("is not an ARN; {EXAMPLE}"));
     };
-    if partition.is_empty() || arn.len() > LONGEST_ARN || arn.chars().any(char::is_whitespace) {
-        return Err(format!("is no ARN; {EXAMPLE}"));
+    if partition.is_empty() || arn.len() > MAX_ARN_LENGTH || arn.chars().any(char::is_whitespace) {
+        return Err(format!("is not an ARN; {EXAMPLE}"));
     }
     match (*service, name.split_once('/')) {
         ("iam", Some(("role", name))) if region.is_empty() && !name.is_empty() => {}
         ("sts", Some(("assumed-role", name))) => {
             let name = name.split('/').next().unwrap_or_default();
             return Err(format!(
-                "is the ARN of a session; that of its role is like arn:{partition}:iam::{account}:role/{name}"
+                "is a session ARN; use the role ARN, such as arn:{partition}:iam::{account}:role/{name}"
             ));
         }
         _ => return Err(format!("is not the ARN of an IAM role; {EXAMPLE}")),
     }
     match !account.is_empty() && account.bytes().all(|byte| byte.is_ascii_digit()) {
         true => Ok(()),
-        false => Err(format!("has no account of {DIGITS} digits; {EXAMPLE}")),
+        false => Err(format!("does not contain a {ACCOUNT_ID_DIGITS}-digit account ID; {EXAMPLE}")),
     }
 }
 
-/// [`role_arn`], as Cloud Control demands it of every request.
-pub(super) fn role_arn_of_requests(arn: &str) -> Result<(), String> {
+/// Also requires a 12-digit account ID, as Cloud Control does.
+pub(super) fn cloud_control_role_arn(arn: &str) -> Result<(), String> {
     role_arn(arn)?;
-    match arn.split(':').nth(4).is_some_and(|account| account.len() == DIGITS) {
+    match arn.split(':').nth(4).is_some_and(|account| account.len() == ACCOUNT_ID_DIGITS) {
         true => Ok(()),
-        false => Err(format!("has no account of {DIGITS} digits; {EXAMPLE}")),
+        false => Err(format!("does not contain a {ACCOUNT_ID_DIGITS}-digit account ID; {EXAMPLE}")),
     }
 }
 
@@ -48,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn arns_of_roles() {
+    fn role_arns_are_validated() {
         for arn in [
             "arn:aws:iam::111122223333:role/Deploy",
             "arn:aws:iam::111122223333:role/a/path/Deploy",
@@ -57,7 +55,7 @@ mod tests {
             "arn:aws-iso-b:iam::111122223333:role/Deploy",
             "arn:aws-eusc:iam::000000000000:role/aws-reserved/sso.amazonaws.com/R_1+=,.@-",
         ] {
-            assert_eq!((role_arn(arn), role_arn_of_requests(arn)), (Ok(()), Ok(())), "{arn}");
+            assert_eq!((role_arn(arn), cloud_control_role_arn(arn)), (Ok(()), Ok(())), "{arn}");
         }
         for (arn, expected) in [
             ("Deploy", format!("is no ARN; {EXAMPLE}")),
@@ -75,11 +73,11 @@ mod tests {
             ("arn:aws:iam:::role/D", format!("has no account of 12 digits; {EXAMPLE}")),
             ("arn:aws:iam::ACCOUNT:role/D", format!("has no account of 12 digits; {EXAMPLE}")),
         ] {
-            assert_eq!((role_arn(arn), role_arn_of_requests(arn)), (Err(expected.clone()), Err(expected)), "{arn}");
+            assert_eq!((role_arn(arn), cloud_control_role_arn(arn)), (Err(expected.clone()), Err(expected)), "{arn}");
         }
         assert_eq!(role_arn("arn:aws:iam::1:role/D"), Ok(()));
         assert_eq!(
-            role_arn_of_requests("arn:aws:iam::1:role/D"),
+            cloud_control_role_arn("arn:aws:iam::1:role/D"),
             Err(format!("has no account of 12 digits; {EXAMPLE}"))
         );
         assert!(role_arn(&format!("arn:aws:iam::111122223333:role/{}", "x".repeat(2048))).is_err());

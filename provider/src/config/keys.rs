@@ -1,4 +1,4 @@
-//! The keys that a configuration may have.
+//! The known configuration keys.
 
 use crate::diagnostics::suggest;
 

@@ -1,8 +1,7 @@
-//! The provider's configuration: typed, validated and immutable.
+//! The provider's typed, validated configuration.
 //!
-//! [`read`] turns what the engine sends with Configure into a [`Configuration`]; [`check`] and [`diff`] are the rules of
-//! CheckConfig and DiffConfig. Nothing here reaches a file or the network: the environment comes in as a function, and
-//! what needs AWS (the region of a profile, credentials, the account) is resolved by [`crate::aws::identity`].
+//! [`read`] implements the parsing for Configure; [`check`] and [`diff`] implement CheckConfig and DiffConfig. This
+//! module performs no I/O. [`crate::aws::identity`] resolves profiles, credentials and the account.
 
 use std::collections::BTreeMap;
 
@@ -44,30 +43,30 @@ mod warnings;
 /// Looks up an environment variable; empty counts as unset.
 pub type Environment<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// What Configure was given, after validation. Two equal configurations make two providers that behave alike.
+/// A validated configuration. Providers with equal configurations behave identically.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Configuration {
-    /// `region` or its variables; `None` leaves it to the profile.
+    /// `region` or its environment variables. If `None`, the profile's region applies.
     pub region: Option<String>,
-    /// Where base credentials come from.
+    /// The source of base credentials.
     pub credentials: Credentials,
     /// `sharedCredentialsFile`, with the home directory expanded.
     pub shared_credentials_file: Option<String>,
     /// Endpoints per service.
     pub endpoints: Endpoints,
-    /// The roles that wrap the base credentials, one after the other.
+    /// The chain of roles to assume.
     pub assume_roles: Vec<AssumeRole>,
     /// `roleArn`, sent with every Cloud Control operation; unrelated to [`Self::assume_roles`].
     pub role_arn: Option<String>,
     /// Attempts per request and per operation, at least 1, by `maxRetries` or `AWS_MAX_ATTEMPTS`.
     pub max_attempts: Option<u32>,
-    /// Size of the retry token bucket; `None` = no bucket.
+    /// The size of the retry token bucket, if any.
     pub retry_rate_tokens: Option<u32>,
-    /// Which accounts may be used.
+    /// The account restrictions.
     pub guard: AccountGuard,
-    /// Do not ask STS who we are during Configure, unless the guard needs to know.
+    /// Skips the STS call in Configure, unless account restrictions need it.
     pub skip_credentials_validation: bool,
-    /// What the rules read.
+    /// The settings that affect the lifecycle.
     pub settings: Settings,
 }
 
@@ -78,15 +77,14 @@ impl Configuration {
     }
 }
 
-/// Reads a configuration from Configure's typed `args` and its string `variables` (`aws-native:config:<key>`).
+/// Parses Configure's typed `args` and string `variables` (`aws-native:config:<key>`).
 ///
-/// A key in `args` wins over the same key in `variables`; null and empty text count as unset; JSON text stands for a
-/// compound value everywhere. Unknown keys are ignored here: state written by another version must stay destroyable.
-/// They are reported by [`check::failures`].
+/// `args` takes precedence. Null and empty strings count as unset, and compound values may be JSON strings. Unknown
+/// keys are ignored, so that a stack written by another version can be destroyed.
 ///
 /// # Errors
 ///
-/// [`ConfigError`] names the key that is wrong; secrets never appear in its text.
+/// A setting is invalid. The error names its key and never contains a secret.
 pub fn read(
     args: &Map,
     variables: &BTreeMap<String, String>,
@@ -100,7 +98,7 @@ pub fn read(
         region: [get.text("region")?, environment("AWS_REGION"), environment("AWS_DEFAULT_REGION")]
             .into_iter()
             .flatten()
-            // Files and commands end with a line break, which is in no region's name.
+            // Values read from files or commands often end in a newline.
             .map(|region| region.trim().to_owned())
             .find(|region| !region.is_empty()),
         credentials: Credentials::read(&get, &expand)?,
@@ -110,8 +108,8 @@ pub fn read(
             .map(|path| expand(&path)),
         endpoints: Endpoints::read(&get)?,
         assume_roles: AssumeRole::read(&get)?,
-        role_arn: get.role_arn("roleArn", formats::role_arn_of_requests)?,
-        max_attempts: attempts::most(&get)?
+        role_arn: get.role_arn("roleArn", formats::cloud_control_role_arn)?,
+        max_attempts: attempts::read(&get)?
             .or_else(|| environment("AWS_MAX_ATTEMPTS")?.parse().ok().filter(|count| *count > 0)),
         retry_rate_tokens: get
             .integer("maxRetryRateTokens")?
@@ -223,7 +221,7 @@ mod tests {
         ] {
             assert_eq!(configuration(&[], &[(key, text)], &[]).unwrap_err(), expected, "{key} = {text}");
         }
-        // Every key with parts that text may stand for.
+        // Every compound setting that may be a JSON string.
         let other = "got other text: write it as JSON, or set its parts with `--path`";
         for (key, expected) in [
             ("allowedAccountIds", "a list of text"),
@@ -273,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn a_role_is_taken_without_the_space_around_it_and_not_quoted_when_secret() {
+    fn role_arn_is_trimmed_and_not_quoted_when_secret() {
         let role = "arn:aws-us-gov:iam::111122223333:role/a/R";
         let found = configuration(&[], &[("roleArn", &format!("{role}\n"))], &[]).unwrap();
         assert_eq!(found.role_arn.as_deref(), Some(role));

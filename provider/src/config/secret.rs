@@ -1,9 +1,9 @@
-//! Text that no log and no error may show.
+//! Credentials that must not appear in logs or errors.
 
-/// What is wrong with a key that is not [`sendable`].
-pub const NOT_SENDABLE: &str = "holds a space, a line break or another character that no AWS key has";
+/// The error for a key that is not [`sendable`].
+pub const NOT_SENDABLE: &str = "contains whitespace or another character that is invalid in an AWS key";
 
-/// Whether a header can carry a key; most often it is the line break at the end of a file that it cannot.
+/// Whether a key is valid in an HTTP header. The usual problem is a trailing newline.
 pub fn sendable(key: &str) -> bool {
     key.bytes().all(|byte| byte.is_ascii_graphic())
 }
@@ -18,7 +18,7 @@ impl Secret {
         Self(text)
     }
 
-    /// The text itself, for signing only.
+    /// Returns the plaintext, for signing only.
     pub fn expose(&self) -> &str {
         &self.0
     }

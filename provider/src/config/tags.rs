@@ -1,36 +1,33 @@
-//! `defaultTags` and `ignoreTags`.
+//! Parses `defaultTags` and `ignoreTags`.
 
 use value::{Map, Value};
 
 use super::{ConfigError, parse::Reader};
 use crate::model::tags::{DefaultTags, TagRules, is_managed};
 
-/// The tags that every resource gets unless it has one with the same key.
-///
-/// Shapes: `{"tags": {key: value}}` as the package schema has it, or the bare `{key: value}`. A `tags` that is no object is
-/// itself a tag of the bare shape.
+/// Reads `{"tags": {key: value}}` or a bare `{key: value}`. A `tags` entry that is not an object is itself a tag.
 pub(super) fn defaults(reader: &Reader<'_>) -> Result<DefaultTags, ConfigError> {
     let Some(object) = reader.object("defaultTags")? else { return Ok(DefaultTags::new()) };
     let given = Reader::nested(&object, "defaultTags").get("tags");
-    let (tags, below) = match given.map(Value::unsecret) {
+    let (tags, is_inner_secret) = match given.map(Value::unsecret) {
         Some(Value::Object(tags)) => (tags, given.is_some_and(Value::is_secret)),
         Some(Value::Null) if object.len() == 1 => return Ok(DefaultTags::new()),
         Some(Value::Unknown(_)) => return Err(ConfigError::Unknown { key: "defaultTags.tags".to_owned() }),
         _ => (&object, false),
     };
-    let all_secret = below || reader.is_secret("defaultTags");
-    let texts = Reader::nested(tags, "defaultTags").texts()?;
+    let all_secret = is_inner_secret || reader.is_secret("defaultTags");
+    let string_map = Reader::nested(tags, "defaultTags").string_map()?;
     let mut defaults = DefaultTags::new();
     for key in tags.keys() {
         if key.is_empty() {
-            return Err(ConfigError::Tags { key: "defaultTags", reason: "a tag has no key".to_owned() });
+            return Err(ConfigError::Tags { key: "defaultTags", reason: "a tag key is empty".to_owned() });
         }
         if is_managed(key) {
-            let reason = format!("{key}: keys that begin with aws: belong to AWS");
+            let reason = format!("{key}: the aws: prefix is reserved");
             return Err(ConfigError::Tags { key: "defaultTags", reason });
         }
     }
-    for (key, text) in texts {
+    for (key, text) in string_map {
         let is_secret = all_secret || tags.get(&key).is_some_and(Value::is_secret);
         let value = if is_secret { Value::secret(text) } else { Value::from(text) };
         defaults.insert(key, value);
@@ -38,20 +35,20 @@ pub(super) fn defaults(reader: &Reader<'_>) -> Result<DefaultTags, ConfigError> 
     Ok(defaults)
 }
 
-/// The tags that the provider leaves to others: `{"keys": […], "keyPrefixes": […]}`.
+/// Reads `{"keys": […], "keyPrefixes": […]}`.
 pub(super) fn ignored(reader: &Reader<'_>) -> Result<TagRules, ConfigError> {
-    const MEMBERS: [&str; 2] = ["keys", "keyPrefixes"];
+    const PROPERTIES: [&str; 2] = ["keys", "keyPrefixes"];
     let Some(object) = reader.object("ignoreTags")? else { return Ok(TagRules::default()) };
-    // Not to understand a rule would be to remove the tags that it speaks of.
-    if let Some(stranger) = object.keys().find(|name| !MEMBERS.contains(&name.as_str())) {
-        let reason = format!("unknown member {stranger:?}; known are keys and keyPrefixes");
+    // Ignoring a misspelled rule would remove the tags that it should protect.
+    if let Some(unknown) = object.keys().find(|name| !PROPERTIES.contains(&name.as_str())) {
+        let reason = format!("unknown property {unknown:?}; expected keys or keyPrefixes");
         return Err(ConfigError::Tags { key: "ignoreTags", reason });
     }
     let fields = Reader::nested(&object, "ignoreTags");
-    let texts = |member: &str| Ok(fields.strings(member)?.unwrap_or_default());
-    let (keys, prefixes) = (texts(MEMBERS[0])?, texts(MEMBERS[1])?);
+    let string_map = |member: &str| Ok(fields.strings(member)?.unwrap_or_default());
+    let (keys, prefixes) = (string_map(PROPERTIES[0])?, string_map(PROPERTIES[1])?);
     if prefixes.iter().any(String::is_empty) {
-        let reason = "an empty key prefix would hide every tag; remove it".to_owned();
+        let reason = "an empty key prefix would match every tag; remove it".to_owned();
         return Err(ConfigError::Tags { key: "ignoreTags", reason });
     }
     Ok(TagRules::new(keys, prefixes))
@@ -64,10 +61,7 @@ pub(super) fn warnings(news: &Map) -> Vec<String> {
     let ignored = defaults.keys().filter(|key| rules.ignores(key));
     ignored
         .map(|key| {
-            format!(
-                "defaultTags: the tag {key} is ignored by ignoreTags: resources get it at creation, and it is neither \
-                 compared nor changed afterwards"
-            )
+            format!("defaultTags: the tag {key} matches ignoreTags, so it is not compared or updated after creation")
         })
         .collect()
 }
@@ -77,7 +71,7 @@ mod tests {
     #![allow(clippy::unwrap_used)] // a failed unwrap is the test's failure
     use super::*;
 
-    /// A configuration with this key, typed and as text; both must come out alike.
+    /// Reads a setting both typed and as JSON, and asserts that the results agree.
     fn each(key: &str, json: &str, check: impl Fn(&Reader<'_>)) {
         let typed = value::json::from_json(&serde_json::from_str(json).unwrap());
         for value in [typed.clone(), Value::String(json.to_owned()), Value::secret(typed)] {
@@ -111,7 +105,7 @@ mod tests {
         assert!(defaults(&Reader::new(&Map::new())).unwrap().is_empty());
     }
 
-    /// What is secret in a configuration must not stand in the clear in the inputs of every resource.
+    /// A secret setting must not become plaintext in resource inputs.
     #[test]
     fn secret_default_tags_stay_secret() {
         let object = |key: &str, value: Value| Value::Object(Map::from([(key.to_owned(), value)]));
@@ -136,7 +130,7 @@ mod tests {
     #[test]
     fn ignored_tags_in_every_shape() {
         let rules = |keys: &[&str], prefixes: &[&str]| {
-            let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
+            let owned = |string_map: &[&str]| string_map.iter().map(|text| (*text).to_owned()).collect();
             TagRules::new(owned(keys), owned(prefixes))
         };
         for (json, expected) in [
@@ -150,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_meant_is_refused() {
+    fn invalid_tag_settings_are_rejected() {
         for (key, json, expected) in [
             ("defaultTags", r#"{"tags":{"aws:x":"1"}}"#, "defaultTags: aws:x: keys that begin with aws: belong to AWS"),
             ("defaultTags", r#"{"":"1"}"#, "defaultTags: a tag has no key"),
@@ -189,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn default_tags_that_are_ignored_are_worth_a_warning() {
+    fn ignored_default_tags_cause_a_warning() {
         let news = |ignored: &str| {
             let text = |text: &str| Value::String(text.to_owned());
             Map::from([

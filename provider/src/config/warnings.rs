@@ -1,4 +1,4 @@
-//! What is worth a warning in the inputs of a provider: it may be used, but hardly means what it says.
+//! Warnings about valid but suspicious provider settings.
 
 use value::Map;
 
@@ -6,7 +6,7 @@ use super::parse::Reader;
 use super::{ConfigError, check, keys, region, tags};
 use crate::diagnostics::suggest;
 
-/// All warnings. Values of a wrong shape are left to Configure, which names them.
+/// Returns all warnings. Values of the wrong type are left for Configure to reject.
 pub fn warnings(news: &Map) -> Vec<String> {
     let reader = Reader::new(news);
     let mut warnings = tags::warnings(news);
@@ -15,15 +15,15 @@ pub fn warnings(news: &Map) -> Vec<String> {
         let Ok(objects) = reader.objects(key) else { continue };
         let names = objects.iter().flat_map(Map::keys);
         let is_known = |name: &str| known.iter().any(|known| known.eq_ignore_ascii_case(name));
-        let strangers = names.filter(|name| !is_known(name) && !keys::is_engine_key(name));
-        warnings.extend(strangers.map(|name| match suggest::closest(name, known.iter().copied()) {
-            Some(meant) => format!("{key}: unknown member {name:?} is not read; did you mean {meant:?}?"),
-            None => format!("{key}: unknown member {name:?} is not read; known are {}", known.join(", ")),
+        let unknown = names.filter(|name| !is_known(name) && !keys::is_engine_key(name));
+        warnings.extend(unknown.map(|name| match suggest::closest(name, known.iter().copied()) {
+            Some(suggestion) => format!("{key}: ignoring unknown property {name:?}; did you mean {suggestion:?}?"),
+            None => format!("{key}: ignoring unknown property {name:?}; known properties are {}", known.join(", ")),
         }));
     }
     for key in ["s3UsePathStyle", "skipCredentialsValidation"] {
         if matches!(reader.boolean(key), Err(ConfigError::Boolean { .. })) {
-            warnings.push(format!("{key} is neither true nor false and counts as false"));
+            warnings.push(format!("{key} is neither true nor false and is treated as false"));
         }
     }
     warnings.extend(region::configured_warning(news));
@@ -36,7 +36,7 @@ mod tests {
     use value::Value;
 
     #[test]
-    fn what_is_not_read_is_told() {
+    fn ignored_settings_cause_warnings() {
         for (key, json, expected) in [
             ("assumeRole", r#"{"roleArn":"arn:aws:iam::111122223333:role/x","durationSeconds":900}"#, &[][..]),
             (

@@ -1,10 +1,9 @@
-//! How deep JSON text is nested, told before anything recurses.
+//! Measures the nesting depth of JSON without recursion.
 
-/// Deepest nesting of a document of the service; deeper ones are refused, so that nothing that walks one can run out of
-/// stack.
+/// Deeper responses are rejected, so that recursive code cannot overflow the stack.
 pub(crate) const MAX_DEPTH: usize = value::MAX_DEPTH;
 
-/// The deepest nesting of objects and arrays in JSON text, without parsing it.
+/// Returns the maximum nesting depth of objects and arrays.
 pub(crate) fn depth(text: &[u8]) -> usize {
     let (mut depth, mut deepest) = (0usize, 0usize);
     let (mut in_string, mut escaped) = (false, false);

@@ -1,12 +1,11 @@
-//! "Did you mean": the name that somebody probably wanted to write.
+//! "Did you mean" suggestions.
 
-/// The closest of `names`, if one is close enough: the same but for case and separators, or at most a third of its
-/// letters apart.
+/// Returns the closest name within an edit distance of a third of the length (1 to 3), ignoring case and separators.
 pub fn closest<'n>(wrong: &str, names: impl Iterator<Item = &'n str>) -> Option<&'n str> {
-    /// Names longer than any property has; beyond that the distance is not worth its time.
-    const LONGEST: usize = 100;
+    /// Longer than any property name. Bounds the quadratic cost.
+    const MAX_LENGTH: usize = 100;
     let folded = fold(wrong);
-    if folded.len() > LONGEST {
+    if folded.len() > MAX_LENGTH {
         return None;
     }
     let allowed = (folded.len() / 3).clamp(1, 3);
@@ -38,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slips_are_recognized() {
+    fn typos_get_suggestions() {
         check("BucketName", Some("bucketName"));
         check("bucket_name", Some("bucketName"));
         check("bucketNme", Some("bucketName"));

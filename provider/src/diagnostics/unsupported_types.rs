@@ -1,49 +1,45 @@
-//! Types of CloudFormation that Cloud Control does not manage, so that the package has no resource for them.
-//!
-//! A table beside the generated ones, since it must also say what else to use: `data/left-out.tsv`. A test holds it against
-//! what the generator leaves out.
+//! CloudFormation types that Cloud Control does not support, and their alternatives.
 
 use std::fmt::Write as _;
 
-/// `token`, CloudFormation type, the handlers that are missing, and the resource of the `aws` package that does the same
-/// where one is known.
+/// A test compares this table with the types that the generator skips.
 const TABLE: &str = include_str!("../../../cf-schemas/semantics/unsupported-types.tsv");
 
-/// A type that is left out.
+/// A CloudFormation type that has no resource in the package.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct LeftOut {
+pub struct UnsupportedType {
     /// The token that its resource would have.
     pub token: &'static str,
     /// The CloudFormation type.
     pub cfn_type: &'static str,
-    /// Why Cloud Control does not manage it.
+    /// The handlers that the type lacks.
     pub reason: &'static str,
-    /// The resource of the `aws` package for the same; none is known for most.
+    /// The equivalent resource of the `aws` package, if known.
     pub classic: Option<&'static str>,
 }
 
-/// All types that are left out, in order of their CloudFormation names.
-pub fn all() -> impl Iterator<Item = LeftOut> {
+/// Returns all unsupported types, sorted by CloudFormation name.
+pub fn all() -> impl Iterator<Item = UnsupportedType> {
     TABLE.lines().filter(|line| !line.starts_with('#')).skip(1).filter_map(|line| {
         let mut cells = line.split('\t');
         let (token, cfn_type, reason) = (cells.next()?, cells.next()?, cells.next()?);
-        Some(LeftOut { token, cfn_type, reason, classic: cells.next().filter(|classic| !classic.is_empty()) })
+        Some(UnsupportedType { token, cfn_type, reason, classic: cells.next().filter(|classic| !classic.is_empty()) })
     })
 }
 
-/// The type that is left out under this token.
-pub fn find(token: &str) -> Option<LeftOut> {
-    all().find(|left_out| left_out.token == token)
+/// Looks up an unsupported type by token.
+pub fn find(token: &str) -> Option<UnsupportedType> {
+    all().find(|unsupported| unsupported.token == token)
 }
 
-impl LeftOut {
-    /// What is missing and what to use, as the end of a sentence that begins with the token.
+impl UnsupportedType {
+    /// Explains why the type is unsupported and what to use instead.
     pub fn advice(&self) -> String {
-        let mut text = format!("Cloud Control does not manage {} ({}); use ", self.cfn_type, self.reason);
+        let mut text = format!("Cloud Control does not support {} ({}); use ", self.cfn_type, self.reason);
         // Writing to a string does not fail.
         let _ = match self.classic {
-            Some(classic) => write!(text, "{classic} of the aws provider"),
-            None => write!(text, "a provider that has the service's own API"),
+            Some(classic) => write!(text, "{classic} from the aws provider"),
+            None => write!(text, "a provider that calls the service's own API"),
         };
         text
     }
@@ -56,11 +52,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_row_is_whole_and_there_once() {
-        let tokens: BTreeSet<&str> = all().map(|left_out| left_out.token).collect();
+    fn rows_are_complete_and_unique() {
+        let tokens: BTreeSet<&str> = all().map(|unsupported| unsupported.token).collect();
         let rows = TABLE.lines().filter(|line| !line.starts_with('#')).count() - 1;
         assert!(rows > 100 && all().count() == rows && tokens.len() == rows, "{rows} rows, {} tokens", tokens.len());
-        for LeftOut { token, cfn_type, reason, classic } in all() {
+        for UnsupportedType { token, cfn_type, reason, classic } in all() {
             assert!(token.starts_with("aws-native:") && cfn_type.split("::").count() == 3, "{token} {cfn_type}");
             assert!(reason.starts_with("no ") && classic.is_none_or(|classic| classic.starts_with("aws:")), "{token}");
             assert_eq!(find(token).map(|found| found.cfn_type), Some(cfn_type));
@@ -69,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn the_advice_names_what_to_use() {
+    fn advice_names_the_alternative() {
         for (token, expected) in [
             (
                 "aws-native:appmesh:Mesh",
@@ -82,7 +78,7 @@ mod tests {
                  has the service's own API",
             ),
         ] {
-            assert_eq!(find(token).map(|left_out| left_out.advice()).as_deref(), Some(expected));
+            assert_eq!(find(token).map(|unsupported| unsupported.advice()).as_deref(), Some(expected));
         }
     }
 }

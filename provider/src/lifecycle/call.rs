@@ -1,4 +1,4 @@
-//! What every call to the cloud carries, and what is said when a model or inputs cannot be converted.
+//! Helpers shared by the operations that call Cloud Control.
 
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ pub(super) fn operation<'a>(
     }
 }
 
-/// The refusal of inputs or a model without a form on the other side.
+/// Returns the failure for inputs or a model that cannot be converted.
 pub(crate) fn unconvertible(resource: Resource, error: &ConvertError) -> Failure {
     let message = format!("failed to convert value for {}: {error}", resource.token());
     Failure::Refused { code: Code::InvalidArgument, message }

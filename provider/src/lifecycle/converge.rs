@@ -1,29 +1,27 @@
-//! Sending an update: a patch that fits the model that the service has, twice at most.
+//! Sends an update, recomputing the patch at most once.
 //!
-//! A patch is decided on the model that was read, tried on it, and sent. Two things may come in between: the model was not
-//! what the patch is for (which would be a bug of ours, or a model that a service returns in two ways), and somebody else
-//! changed the resource between the read and the update. Either is worth one more look; what does not fit then either is
-//! told, and a patch that does not fit is never sent.
+//! A patch is verified against the live model before it is sent. If it does not apply, locally or in AWS after a
+//! concurrent change, it is recomputed from a fresh read. A second failure is reported.
 
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
 use crate::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, Model, Operation, UpdateFailure};
-use crate::change::patch::verify::{self, Misfit};
+use crate::change::patch::verify::{self, PatchError};
 
-/// How sending an update ended.
+/// The outcome of sending an update.
 #[derive(Debug)]
-pub(super) enum Sent {
-    /// Nothing is left to send; the model is as it was read.
+pub(super) enum UpdateOutcome {
+    /// The patch was empty. Holds the live model.
     Nothing(Model),
-    /// The service has what was wanted; the model that it has now.
+    /// Holds the model after the update.
     Updated(Model),
-    /// The service refused or failed; the model before.
+    /// Holds the model from before the update.
     Failed(Model, UpdateFailure),
-    /// The patch does not fit, even after a second read. Nothing was sent.
-    Misfit(Misfit),
+    /// The patch does not apply, even after a second read. Nothing was sent.
+    PatchError(PatchError),
     /// The second read failed.
-    Unread(CloudError),
+    ReadFailed(CloudError),
     /// The second read found nothing.
     Gone,
 }
@@ -33,36 +31,32 @@ pub(super) struct Calls<'a> {
     pub(super) read: Operation<'a>,
     pub(super) update: Operation<'a>,
     pub(super) identifier: &'a str,
-    /// When the first of them began: all of them share one limit of time.
+    /// The start of the timeout that all calls share.
     pub(super) started: Instant,
 }
 
-/// Sends what `patch` makes of the live model, which is `model` at first.
-///
-/// # Errors
-///
-/// Those of `patch`, before anything is sent.
+/// Sends the patch that `patch` computes from the live model, which is initially `model`.
 pub(super) async fn converge<C: CloudControl, E>(
     cloud: &C,
     calls: &Calls<'_>,
     mut model: Model,
     patch: impl Fn(&Model) -> Result<Vec<Json>, E>,
-) -> Result<Sent, E> {
+) -> Result<UpdateOutcome, E> {
     let mut first = true;
     loop {
         let operations = patch(&model)?;
         if operations.is_empty() {
-            return Ok(Sent::Nothing(model));
+            return Ok(UpdateOutcome::Nothing(model));
         }
-        if let Err(misfit) = verify::applied(&model, &operations) {
+        if let Err(patch_error) = verify::applied(&model, &operations) {
             if !first {
-                return Ok(Sent::Misfit(misfit));
+                return Ok(UpdateOutcome::PatchError(patch_error));
             }
             first = false;
             model = match cloud.read(&calls.read.since(calls.started), calls.identifier).await {
                 Ok(Some(model)) => model,
-                Ok(None) => return Ok(Sent::Gone),
-                Err(error) => return Ok(Sent::Unread(error)),
+                Ok(None) => return Ok(UpdateOutcome::Gone),
+                Err(error) => return Ok(UpdateOutcome::ReadFailed(error)),
             };
             continue;
         }
@@ -71,31 +65,32 @@ pub(super) async fn converge<C: CloudControl, E>(
             cloud.debug(calls.update.urn, &text).await;
         }
         match cloud.update(&calls.update.since(calls.started), calls.identifier, &document).await {
-            Ok(model) => return Ok(Sent::Updated(model)),
+            Ok(model) => return Ok(UpdateOutcome::Updated(model)),
             Err(UpdateFailure { model: Some(now), unsettled: false, error })
-                if first && now != model && is_about_a_path(&error) =>
+                if first && now != model && is_missing_path(&error) =>
             {
                 first = false;
                 model = now;
             }
-            Err(failure) => return Ok(Sent::Failed(model, failure)),
+            Err(failure) => return Ok(UpdateOutcome::Failed(model, failure)),
         }
     }
 }
 
-/// Whether the service could not apply the patch, by its code and the words of those who apply patches.
-fn is_about_a_path(error: &CloudError) -> bool {
+/// Whether AWS rejected the patch because one of its paths does not exist.
+fn is_missing_path(error: &CloudError) -> bool {
     let CloudErrorKind::Service { code } = &error.kind else { return false };
     let code = code.strip_suffix("Exception").unwrap_or(code);
     let text = error.message.to_lowercase();
-    let words = ["nosuchpath", "no such path", "missing or invalid"];
-    matches!(code, "Validation" | "GeneralService" | "InvalidRequest") && words.iter().any(|word| text.contains(word))
+    let patterns = ["nosuchpath", "no such path", "missing or invalid"];
+    matches!(code, "Validation" | "GeneralService" | "InvalidRequest")
+        && patterns.iter().any(|pattern| text.contains(pattern))
 }
 
-/// Logs the exact operations, without what is secret, for whoever looks into a problem. Returns the text for the engine.
+/// Logs the redacted operations and returns the debug message for the engine.
 fn log(calls: &Calls<'_>, document: &Json) -> Option<String> {
     let Operation { urn, secrets, .. } = calls.update;
-    // Where nobody has said what is secret, everything may be.
+    // Log nothing unless the secrets are known.
     let secrets = secrets?;
     let identifier = calls.identifier;
     let operations = secrets.hide_json(document);
@@ -116,7 +111,7 @@ mod tests {
     use super::*;
     use crate::aws::cloud_control::{CreateFailure, Created};
 
-    /// A cloud whose answers to reads and updates come from lists.
+    /// A cloud with scripted reads and updates.
     #[derive(Default)]
     struct Script {
         reads: Mutex<VecDeque<Result<Option<Model>, CloudError>>>,
@@ -153,8 +148,8 @@ mod tests {
         Err(UpdateFailure { model: now, unsettled: false, error: error(code, message) })
     }
 
-    /// Removes `/A` from a model that may not have it, which a patch of ours never would.
-    async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> Sent {
+    /// Removes `/A` unconditionally, which a real patch never does.
+    async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> UpdateOutcome {
         let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets: None };
         let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
         converge(cloud, &calls, model, |model| Ok::<_, Infallible>(patch(model))).await.unwrap()
@@ -165,36 +160,38 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_patch_that_does_not_fit_is_decided_again_and_never_sent() {
+    async fn inapplicable_patch_is_recomputed_and_never_sent() {
         let read_again = |answer| {
             let cloud = Script::default();
             cloud.reads.lock().unwrap().push_back(answer);
             cloud
         };
-        // The model that is read again has it.
+        // The second read has the path.
         let cloud = read_again(Ok(Some(json!({"A": 1}))));
         cloud.updates.lock().unwrap().push_back(Ok(json!({})));
-        assert!(matches!(run(&cloud, json!({}), remove).await, Sent::Updated(model) if model == json!({})));
-        // It never has.
+        assert!(matches!(run(&cloud, json!({}), remove).await, UpdateOutcome::Updated(model) if model == json!({})));
+        // Neither read has it.
         let cloud = read_again(Ok(Some(json!({}))));
         match run(&cloud, json!({}), remove).await {
-            Sent::Misfit(misfit) => assert_eq!(misfit.to_string(), "remove /A: the model has nothing there"),
+            UpdateOutcome::PatchError(patch_error) => {
+                assert_eq!(patch_error.to_string(), "remove /A: the model has nothing there")
+            }
             other => panic!("{other:?}"),
         }
         assert!(cloud.sent.lock().unwrap().is_empty());
-        assert!(matches!(run(&read_again(Ok(None)), json!({}), remove).await, Sent::Gone));
+        assert!(matches!(run(&read_again(Ok(None)), json!({}), remove).await, UpdateOutcome::Gone));
         let failed = read_again(Err(error("Throttling", "slow")));
-        assert!(matches!(run(&failed, json!({}), remove).await, Sent::Unread(_)));
+        assert!(matches!(run(&failed, json!({}), remove).await, UpdateOutcome::ReadFailed(_)));
     }
 
     #[tokio::test]
-    async fn the_exact_operations_are_told_without_secrets() {
+    async fn reported_patch_operations_redact_secrets() {
         let inputs = [("p".to_owned(), value::Value::secret(value::Value::from("hunter22")))].into_iter().collect();
         let secrets = crate::diagnostics::redact::Secrets::of([&inputs]);
         let patch = |_: &Model| Ok::<_, Infallible>(vec![json!({"op": "add", "path": "/A", "value": "x hunter22"})]);
         for (secrets, told) in [
             (Some(&secrets), &[r#"u updating i: [{"op":"add","path":"/A","value":"x [secret]"}]"#][..]),
-            // Nobody knows what is secret.
+            // The secrets are unknown.
             (None, &[]),
         ] {
             let cloud = Script::default();
@@ -205,15 +202,15 @@ mod tests {
             assert_eq!(*cloud.told.lock().unwrap(), told);
             assert_eq!(cloud.sent.lock().unwrap().len(), 1);
         }
-        // A patch that is not sent is not told.
+        // An unsent patch is not reported.
         let cloud = Script::default();
         cloud.reads.lock().unwrap().push_back(Ok(None));
-        assert!(matches!(run(&cloud, json!({}), remove).await, Sent::Gone));
+        assert!(matches!(run(&cloud, json!({}), remove).await, UpdateOutcome::Gone));
         assert!(cloud.told.lock().unwrap().is_empty());
     }
 
     #[tokio::test]
-    async fn a_model_that_changed_in_between_is_worth_one_more_patch() {
+    async fn concurrent_change_causes_one_retry() {
         let set = |model: &Model| match model["A"] == json!(2) {
             true => Vec::new(),
             false => vec![json!({"op": "add", "path": "/A", "value": 2})],
@@ -223,25 +220,25 @@ mod tests {
             ("ValidationException", no_path, Some(json!({"B": 1})), 1, 2),
             ("GeneralServiceException", no_path, Some(json!({"B": 1})), 1, 2),
             ("InvalidRequest", "no such path in target JSON document", Some(json!({"B": 1})), 1, 2),
-            // Somebody has done it already.
+            // The concurrent change made the update unnecessary.
             ("ValidationException", no_path, Some(json!({"A": 2})), 0, 1),
-            // The same model: the same patch would be refused again.
+            // The model is unchanged, so the same patch would fail again.
             ("ValidationException", no_path, Some(json!({"A": 1})), 0, 1),
             ("ValidationException", no_path, None, 0, 1),
-            // Another reason.
+            // An unrelated error.
             ("ValidationException", "the value is too long", Some(json!({"B": 1})), 0, 1),
             ("AccessDeniedException", no_path, Some(json!({"B": 1})), 0, 1),
         ] {
             let cloud = Script::default();
             cloud.updates.lock().unwrap().push_back(refused(code, text, now.clone()));
-            // A second misfortune of the same kind is told.
+            // A second conflict is reported.
             cloud.updates.lock().unwrap().push_back(refused(code, no_path, Some(json!({"C": 1}))));
             let outcome = run(&cloud, json!({"A": 1}), set).await;
             assert_eq!(cloud.sent.lock().unwrap().len(), sent, "{code} {text} {now:?}");
             match outcome {
-                Sent::Failed(before, _) if updates == 1 => assert_eq!(Some(before), now),
-                Sent::Failed(before, _) => assert_eq!(before, json!({"A": 1})),
-                Sent::Nothing(model) => assert_eq!(model, json!({"A": 2})),
+                UpdateOutcome::Failed(before, _) if updates == 1 => assert_eq!(Some(before), now),
+                UpdateOutcome::Failed(before, _) => assert_eq!(before, json!({"A": 1})),
+                UpdateOutcome::Nothing(model) => assert_eq!(model, json!({"A": 2})),
                 other => panic!("{other:?}"),
             }
         }
@@ -283,7 +280,7 @@ mod tests {
             assert!(text.contains(part), "{part} in {text}");
         }
         assert!(!text.contains("pw"), "{text}");
-        // Nothing at lower levels, and nothing where nobody knows what is secret.
+        // Nothing is logged at lower verbosity or with unknown secrets.
         assert_eq!(shown(Some(&secrets), tracing::Level::INFO), "");
         assert_eq!(shown(None, debug), "");
     }

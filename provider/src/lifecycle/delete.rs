@@ -5,19 +5,19 @@ use metadata::view::Operation;
 use super::{DeleteRequest, Failure, operation};
 use crate::aws::cloud_control::CloudControl;
 use crate::lifecycle::advice;
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 
-/// Deletes the resource; one that is gone already counts as deleted.
+/// Deletes the resource. Deleting a missing resource succeeds.
 ///
 /// # Errors
 ///
-/// The service's refusal, the end of the deadline, or cancellation; the resource then stays in the state.
+/// The delete failed, timed out or was canceled. The resource stays in the state.
 pub async fn delete<C: CloudControl>(
-    subject: impl Into<Subject>,
+    resource_type: impl Into<ResourceType>,
     request: DeleteRequest,
     cloud: &C,
 ) -> Result<(), Failure> {
-    let resource = subject.into().resource;
+    let resource = resource_type.into().resource;
     advice::check_recorded_id(resource, &request.id)?;
     let call = operation(resource, Operation::Delete, &request.urn, request.timeout, request.secrets.as_ref());
     cloud.delete(&call, &request.id).await.map_err(|error| {

@@ -1,42 +1,39 @@
-//! Diff: what an update would change.
+//! Diff: compares new inputs with the state. It does not call AWS.
 
 use std::collections::BTreeSet;
 
 use metadata::view::Resource;
 
 use super::sides::Sides;
-use super::{DiffAnswer, DiffRequest};
+use super::{DiffRequest, DiffResult};
 use crate::change::plan::{Plan, replacement};
 use crate::change::predict::stable::Stable;
 use crate::compare::transforms::report;
 use crate::lifecycle::advice;
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::state::checkpoint;
 use crate::state_keys;
 
-/// Compares new inputs with the recorded state. Pure.
-///
-/// The recorded inputs are those of the checkpoint; a state without one is compared by the inputs that the engine has,
-/// else by its outputs, of which then only what the program mentions counts.
-pub fn diff(subject: impl Into<Subject>, request: &DiffRequest) -> DiffAnswer {
-    let subject = subject.into();
-    let resource = subject.resource;
-    // Most previews change nothing, and plainly equal inputs need no rules to tell.
+/// Compares new inputs with the checkpoint, or else with the engine's old inputs, or else with the outputs that the
+/// program mentions.
+pub fn diff(resource_type: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {
+    let resource_type = resource_type.into();
+    let resource = resource_type.resource;
+    // Fast path: most resources are unchanged in a preview.
     if checkpoint::inputs(&request.olds) == Some(&request.news) && !request.olds.contains_key(state_keys::UNSENT) {
-        return DiffAnswer::default();
+        return DiffResult::default();
     }
     let state = (&request.olds, request.old_inputs.as_ref());
-    let sides = Sides::new(subject, &request.urn, state, &request.news, &request.ignore_changes);
+    let sides = Sides::new(resource_type, &request.urn, state, &request.news, &request.ignore_changes);
     let (olds, news, recorded) = (&*sides.olds, &*sides.news, sides.recorded());
     let plan = sides.plan();
     let before = recorded.inputs.unwrap_or(olds);
-    // Also where nothing here replaces: the engine may make a replacement of any change (`replaceOnChanges`), and
-    // asks for the order only then.
+    // Any change needs an order, because `replaceOnChanges` can turn it into a replacement.
     let deletes_first = !plan.is_empty() && {
         // The resource also holds the names and addresses that AWS chose for it.
-        let mut held = olds.clone();
-        held.extend(before.clone());
-        replacement::deletes_first(resource, &request.urn, &held, news)
+        let mut actual = olds.clone();
+        actual.extend(before.clone());
+        replacement::deletes_first(resource, &request.urn, &actual, news)
     };
     let stables = match plan.detailed.is_empty() || !plan.replaces.is_empty() {
         true => Vec::new(),
@@ -46,7 +43,7 @@ pub fn diff(subject: impl Into<Subject>, request: &DiffRequest) -> DiffAnswer {
     warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
     warnings.extend(unowned_values(&sides, &plan));
     let warnings_once = report::unreadable(resource, plan.unreadable);
-    DiffAnswer {
+    DiffResult {
         detailed: plan.detailed,
         record_only: plan.record_only,
         replaces: plan.replaces.into_iter().collect(),
@@ -88,20 +85,19 @@ fn warnings(resource: Resource, plan: &Plan) -> Vec<String> {
     if plan.replaces.is_empty() && !plan.conditional.is_empty() {
         let paths = plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         warnings.push(format!(
-            "changing {paths} may replace the resource: {} allows it in place only under conditions that the service \
-             decides",
+            "changing {paths} may replace the resource: {} can only sometimes update it in place",
             resource.cfn_type()
         ));
     }
-    let demanded = advice::demanded_and_hidden(resource);
-    if plan.replaces.is_empty() && !plan.detailed.is_empty() && !demanded.is_empty() {
-        warnings.push(format!("this update may fail: {}", advice::cannot_be_patched(&demanded)));
+    let unpatchable = advice::unpatchable_properties(resource);
+    if plan.replaces.is_empty() && !plan.detailed.is_empty() && !unpatchable.is_empty() {
+        warnings.push(format!("this update may fail: {}", advice::cannot_be_patched(&unpatchable)));
     }
     let fixed_tags = resource.tags().is_some_and(|tags| !tags.updatable);
     if let Some(tags) = plan.tags.as_ref().filter(|tags| fixed_tags && !plan.replaces.contains(*tags)) {
         warnings.push(format!(
-            "changing {tags} may fail: by its schema, {} cannot change tags after creation; if it does, replace the resource \
-             with `pulumi up --replace`",
+            "changing {tags} may fail: the schema of {} does not allow tag updates; if it fails, replace the \
+             resource with `pulumi up --replace`",
             resource.cfn_type()
         ));
     }

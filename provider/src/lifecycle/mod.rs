@@ -1,7 +1,4 @@
-//! The life cycle of a resource as functions over values; `rpc` converts wire messages to these requests and back.
-//!
-//! Requests and answers are in [`crate::model::requests`]; each function is in the module of its name. What the functions decide
-//! by is in the modules beside this one, as pure rules.
+//! The resource lifecycle as functions over plain values, with one module per operation.
 
 pub mod advice;
 mod call;
@@ -19,11 +16,17 @@ mod update;
 
 pub use crate::aws::cloud_control::DEFAULT_DEADLINE;
 pub use crate::model::requests::{
-    AutoNamingSettings, ChangeKind, CheckAnswer, CheckFailure, CheckRequest, Code, CreateAnswer, CreateRequest,
-    DeleteRequest, DiffAnswer, DiffRequest, EngineNaming, EngineNamingMode, Failure, ReadAnswer, ReadFound,
-    ReadRequest, Settings, UpdateAnswer, UpdateRequest,
+    AutoNamingSettings, ChangeKind, CheckFailure, CheckRequest, CheckResult, Code, CreateRequest, CreateResult,
+    DeleteRequest, DiffRequest, DiffResult, EngineNaming, EngineNamingMode, Failure, ReadFound, ReadRequest,
+    ReadResult, Settings, UpdateRequest, UpdateResult,
 };
 use call::operation;
+// Names from the first release. They cannot live in `released.rs`, because this module kept its path.
+#[doc(hidden)]
+pub use crate::model::requests::{
+    CheckResult as CheckAnswer, CreateResult as CreateAnswer, DiffResult as DiffAnswer, ReadResult as ReadAnswer,
+    UpdateResult as UpdateAnswer,
+};
 pub(crate) use call::unconvertible;
 pub use check::{Absence, Facts, check, check_with};
 pub use create::create;

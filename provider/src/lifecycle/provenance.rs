@@ -8,8 +8,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use value::{Map, Urn, Value};
 
 use crate::inputs::autoname;
-use crate::model::requests::{DiffAnswer, DiffRequest};
-use crate::model::resource_type::Subject;
+use crate::model::requests::{DiffRequest, DiffResult};
+use crate::model::resource_type::ResourceType;
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::checkpoint;
 use crate::state_keys;
@@ -33,8 +33,8 @@ pub(crate) enum NameOrigin {
 
 impl NameOrigin {
     /// The origin of the name that Check returns for these unchecked inputs.
-    pub(crate) fn of(subject: Subject, news: &Map) -> Self {
-        match name(subject, news) {
+    pub(crate) fn of(resource_type: ResourceType, news: &Map) -> Self {
+        match name(resource_type, news) {
             Some(_) => Self::Program,
             None => Self::Provider,
         }
@@ -46,8 +46,8 @@ impl Provenance {
         self.entries().imports.insert(urn.to_owned());
     }
 
-    pub(crate) fn checked(&self, subject: Subject, urn: &Urn, origin: NameOrigin, inputs: &Map) {
-        let Some((spec, name)) = subject.auto_name().zip(name(subject, inputs)) else { return };
+    pub(crate) fn checked(&self, resource_type: ResourceType, urn: &Urn, origin: NameOrigin, inputs: &Map) {
+        let Some((spec, name)) = resource_type.auto_name().zip(name(resource_type, inputs)) else { return };
         match autoname::has_generated_name(spec, urn, inputs) == (origin == NameOrigin::Provider) {
             true => self.entries().names.remove(urn.as_str()),
             false => self.entries().names.insert(urn.as_str().to_owned(), (name.clone(), origin)),
@@ -55,12 +55,12 @@ impl Provenance {
     }
 
     /// Adjusts the state and inputs of a Diff or Update.
-    pub(crate) fn apply(&self, subject: Subject, urn: &Urn, olds: &mut Map, news: &mut Map) {
+    pub(crate) fn apply(&self, resource_type: ResourceType, urn: &Urn, olds: &mut Map, news: &mut Map) {
         let Some(recorded) = checkpoint::inputs(olds) else { return };
         // A name from a `pulumi:autonaming` pattern must not rename an existing resource either.
-        if let Some(spec) = subject.auto_name()
+        if let Some(spec) = resource_type.auto_name()
             && !recorded.contains_key(spec.property)
-            && self.origin(subject, urn, news) == Some(NameOrigin::Provider)
+            && self.origin(resource_type, urn, news) == Some(NameOrigin::Provider)
         {
             news.remove(spec.property);
         }
@@ -68,24 +68,29 @@ impl Provenance {
         // code contained every entry too, so the user has removed those that are missing.
         if checkpoint::has_flag(olds, state_keys::UNCLAIMED)
             && !self.entries().imports.contains(urn.as_str())
-            && Adoption::new(subject, recorded, news).gap == Gap::Entries
+            && Adoption::new(resource_type, recorded, news).gap == Gap::Entries
         {
             olds.remove(state_keys::UNCLAIMED);
         }
     }
 
     /// Deletes first if the program pins the current name although it looks generated: a replacement would reuse it.
-    pub(crate) fn ordered(&self, subject: Subject, request: &DiffRequest, mut diff: DiffAnswer) -> DiffAnswer {
+    pub(crate) fn ordered(
+        &self,
+        resource_type: ResourceType,
+        request: &DiffRequest,
+        mut diff: DiffResult,
+    ) -> DiffResult {
         diff.delete_before_replace |= !diff.detailed.is_empty()
-            && self.origin(subject, &request.urn, &request.news) == Some(NameOrigin::Program)
-            && name(subject, &request.olds) == name(subject, &request.news);
+            && self.origin(resource_type, &request.urn, &request.news) == Some(NameOrigin::Program)
+            && name(resource_type, &request.olds) == name(resource_type, &request.news);
         diff
     }
 
-    fn origin(&self, subject: Subject, urn: &Urn, news: &Map) -> Option<NameOrigin> {
+    fn origin(&self, resource_type: ResourceType, urn: &Urn, news: &Map) -> Option<NameOrigin> {
         let entries = self.entries();
         let (checked, origin) = entries.names.get(urn.as_str())?;
-        (name(subject, news) == Some(checked)).then_some(*origin)
+        (name(resource_type, news) == Some(checked)).then_some(*origin)
     }
 
     fn entries(&self) -> MutexGuard<'_, Entries> {
@@ -93,6 +98,6 @@ impl Provenance {
     }
 }
 
-fn name(subject: Subject, properties: &Map) -> Option<&Value> {
-    properties.get(subject.auto_name()?.property).map(Value::unsecret).filter(|name| !name.is_null())
+fn name(resource_type: ResourceType, properties: &Map) -> Option<&Value> {
+    properties.get(resource_type.auto_name()?.property).map(Value::unsecret).filter(|name| !name.is_null())
 }

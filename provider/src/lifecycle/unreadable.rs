@@ -6,32 +6,36 @@ use metadata::view::Operation as Handler;
 use serde_json::Value as Json;
 use value::Map;
 
-use crate::aws::cloud_control::classify::Answer;
+use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::{
     CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
 };
 use crate::change::patch::verify;
 use crate::model::convert;
 use crate::model::place::Object;
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 
 /// A cloud that substitutes known inputs when the service cannot read the type. Other types pass through.
 pub(super) struct ReadFallback<'a, C> {
     cloud: &'a C,
-    subject: Subject,
+    resource_type: ResourceType,
     /// `None` for an import, which needs a real read.
     inputs: Option<&'a Map>,
 }
 
 impl<'a, C> ReadFallback<'a, C> {
-    pub(super) fn new(cloud: &'a C, subject: Subject, inputs: Option<&'a Map>) -> Self {
-        Self { cloud, subject, inputs: inputs.filter(|_| subject.resource.handler(Handler::Read).is_none()) }
+    pub(super) fn new(cloud: &'a C, resource_type: ResourceType, inputs: Option<&'a Map>) -> Self {
+        Self {
+            cloud,
+            resource_type,
+            inputs: inputs.filter(|_| resource_type.resource.handler(Handler::Read).is_none()),
+        }
     }
 
     /// The inputs as a model, completed by the properties of the identifier.
     fn model(&self, identifier: &str) -> Option<Model> {
-        let mut model = convert::to_cfn(self.inputs?, Object::of(self.subject)).ok()?;
-        let resource = self.subject.resource;
+        let mut model = convert::to_cfn(self.inputs?, Object::of(self.resource_type)).ok()?;
+        let resource = self.resource_type.resource;
         let names = resource.primary_identifier();
         for (name, part) in names.iter().zip(identifier.splitn(names.len(), '|')) {
             if let Some(property) = resource.properties().get(name) {
@@ -48,7 +52,7 @@ impl<'a, C> ReadFallback<'a, C> {
 }
 
 fn is_unsupported(error: &CloudError) -> bool {
-    matches!(&error.kind, CloudErrorKind::Service { code } if Answer::of(code) == Answer::UnsupportedAction)
+    matches!(&error.kind, CloudErrorKind::Service { code } if ErrorClass::of(code) == ErrorClass::UnsupportedAction)
 }
 
 impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {

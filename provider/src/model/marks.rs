@@ -1,8 +1,7 @@
-//! The path lists of a resource and its hints of equality, compiled once into a trie that a walk follows step by step.
+//! A trie of a type's path annotations: create-only, read-only, equality hints and so on.
 //!
-//! The lists (create-only, read-only …) are patterns such as `rules/*/name`. Matching each path against each pattern
-//! costs their product; a [`Marks`] is compiled on first use, cached for ever, and followed with a [`Cursor`] beside the
-//! value that is being walked, at a few nanoseconds a step.
+//! The annotations are patterns such as `rules/*/name`. Instead of matching every path against every pattern, a
+//! traversal advances a [`Cursor`] through the trie.
 
 use std::collections::HashMap;
 use std::sync::{OnceLock, PoisonError, RwLock};
@@ -10,36 +9,36 @@ use std::sync::{OnceLock, PoisonError, RwLock};
 use metadata::model::EqualityHint;
 use metadata::view::{Operation, Resource};
 
-/// What the service makes of a value, by the schema (`propertyTransform`); [`crate::compare::transforms`] applies it.
+/// A `propertyTransform` of the schema, evaluated by [`crate::compare::transforms`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rule {
-    /// The pattern of paths that it is for.
+    /// The path pattern that it applies to.
     pub path: &'static str,
     /// Alternatives, joined by `$OR`.
     pub expression: &'static str,
 }
 
-/// A property of a path, as a bit.
+/// An annotation of a path, as a bit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Mark {
-    /// May only be given at creation.
+    /// Can be set only at creation.
     CreateOnly = 1,
     /// May need a replacement.
     Conditional = 2,
     /// Set by the service.
     ReadOnly = 4,
-    /// Accepted, but by the schema never returned.
+    /// Accepted but never returned.
     WriteOnly = 8,
-    /// An array whose order carries no meaning.
+    /// An unordered array.
     Unordered = 16,
 }
 
-/// Marks that hold for everything below the path that carries them.
+/// Marks that also apply to descendants.
 const INHERITED: u8 = Mark::CreateOnly as u8 | Mark::Conditional as u8 | Mark::ReadOnly as u8 | Mark::WriteOnly as u8;
 
-/// A step that leads out of the trie: nothing below is marked.
-const NOWHERE: u32 = u32::MAX;
+/// The node index for paths outside the trie.
+const NO_NODE: u32 = u32::MAX;
 
 /// The compiled path lists of one resource.
 #[derive(Debug)]
@@ -54,13 +53,11 @@ struct Node {
     here: u8,
     /// Marks of any path strictly below.
     below: u8,
-    /// Where `*` leads.
+    /// The child for `*`.
     any: Option<u32>,
-    /// Where names lead, sorted by name.
+    /// The other children, sorted by name.
     named: Vec<(&'static str, u32)>,
-    /// Why two different values of exactly this path may mean the same.
     hint: Option<EqualityHint>,
-    /// What the service may make of a value of exactly this path.
     rewrite: Option<Rule>,
 }
 
@@ -103,7 +100,7 @@ impl Marks {
         marks
     }
 
-    /// The node of a pattern, made if it is missing.
+    /// Returns the node for a pattern, inserting it if necessary.
     fn node(&mut self, path: &'static str) -> &mut Node {
         let mut node = 0;
         for segment in path.split('/').filter(|segment| !segment.is_empty()) {
@@ -112,27 +109,27 @@ impl Marks {
         &mut self.nodes[node as usize]
     }
 
-    /// The child of `node` for a segment of a pattern, made if it is missing.
+    /// Returns the child for a pattern segment, inserting it if necessary.
     fn child(&mut self, node: u32, segment: &'static str) -> u32 {
-        let fresh = self.nodes.len() as u32;
+        let next_index = self.nodes.len() as u32;
         let parent = &mut self.nodes[node as usize];
         let found = match segment {
-            "*" => *parent.any.get_or_insert(fresh),
+            "*" => *parent.any.get_or_insert(next_index),
             _ => match parent.named.binary_search_by(|(name, _)| (*name).cmp(segment)) {
-                Ok(place) => parent.named[place].1,
-                Err(place) => {
-                    parent.named.insert(place, (segment, fresh));
-                    fresh
+                Ok(index) => parent.named[index].1,
+                Err(index) => {
+                    parent.named.insert(index, (segment, next_index));
+                    next_index
                 }
             },
         };
-        if found == fresh {
+        if found == next_index {
             self.nodes.push(Node::default());
         }
         found
     }
 
-    /// Adds what holds below `*` to every named sibling, so that a walk needs to follow one node only.
+    /// Merges each `*` subtree into its named siblings, so that a cursor tracks only one node.
     fn spread_wildcards(&mut self, node: u32) {
         let Node { any, named, .. } = self.nodes[node as usize].clone();
         for (_, child) in &named {
@@ -171,7 +168,7 @@ impl Marks {
     }
 }
 
-/// A place in the trie: what is known about the path that led there.
+/// A position in the trie.
 #[derive(Debug, Clone, Copy)]
 pub struct Cursor {
     marks: &'static Marks,
@@ -185,12 +182,12 @@ impl Cursor {
         Self { marks: Marks::of(resource), node: 0, covered: 0 }
     }
 
-    /// One step down: a member, a map key, or `*` for an array element.
+    /// Descends to a property, a map key, or `*` for an array element.
     pub fn enter(self, segment: &str) -> Self {
         let Some(node) = self.marks.nodes.get(self.node as usize) else { return self };
         let child = match node.named.binary_search_by(|(name, _)| (*name).cmp(segment)) {
-            Ok(place) => node.named[place].1,
-            Err(_) => node.any.unwrap_or(NOWHERE),
+            Ok(index) => node.named[index].1,
+            Err(_) => node.any.unwrap_or(NO_NODE),
         };
         let here = self.marks.nodes.get(child as usize).map_or(0, |node| node.here);
         Self { marks: self.marks, node: child, covered: self.covered | (here & INHERITED) }
@@ -211,12 +208,12 @@ impl Cursor {
         self.marks.nodes.get(self.node as usize).is_some_and(|node| node.here & Mark::Unordered as u8 != 0)
     }
 
-    /// Why two different values of exactly this path may mean the same.
+    /// Returns the equality hint for exactly this path.
     pub fn hint(self) -> Option<EqualityHint> {
         self.marks.nodes.get(self.node as usize)?.hint
     }
 
-    /// What the service may make of a value of exactly this path.
+    /// Returns the property transform for exactly this path.
     pub fn rewrite(self) -> Option<Rule> {
         self.marks.nodes.get(self.node as usize)?.rewrite
     }

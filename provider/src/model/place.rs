@@ -1,6 +1,6 @@
-//! A place in a resource: the type that its schema gives a value there, and the marks of its path.
+//! Schema information at a property path.
 //!
-//! Every rule that walks values walks places beside them. A [`Place`] is `Copy` and costs nothing to make.
+//! Code that traverses a value tracks a [`Place`] alongside it. Places are `Copy` and do not allocate.
 
 use std::borrow::Cow;
 
@@ -9,46 +9,46 @@ use metadata::view::{Properties, Property, Type};
 use value::{Map, Value};
 
 use crate::model::marks::{Cursor, Mark};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 use crate::model::union;
 
-/// What the schema says about a value at some path.
+/// The schema's type and path marks for one position in a resource.
 #[derive(Debug, Clone, Copy)]
 pub struct Place {
-    /// The type; [`Type::Any`] where the schema says nothing.
+    /// The declared type, or [`Type::Any`].
     pub ty: Type,
     /// The marks of the path.
     pub marks: Cursor,
-    /// Which tags are invisible, if this is the resource's tags property.
+    /// The rules for ignored tags, if this is the resource's tags property.
     pub tags: Option<&'static TagRules>,
-    /// The declared name of the member that this is; `None` for elements, entries and undeclared members.
+    /// The property name. `None` for array elements, map entries and undeclared properties.
     pub name: Option<&'static str>,
 }
 
-/// An object whose members the schema declares: a resource or a nested object type.
+/// A resource or nested object type with declared properties.
 #[derive(Debug, Clone, Copy)]
 pub struct Object {
-    /// The declared members.
+    /// The declared properties.
     pub properties: Properties,
     marks: Cursor,
     tags: Option<(&'static str, &'static TagRules)>,
 }
 
-/// How a value is to be walked.
+/// The structure of a value, which determines how to traverse it.
 #[derive(Debug, Clone, Copy)]
 pub enum Shape {
-    /// An object with declared members.
+    /// An object with declared properties.
     Declared(Object),
-    /// An object with free keys.
+    /// An object with arbitrary keys.
     Entries(Entries),
     /// An array; all elements share this place.
     Items(Place),
-    /// Anything that has no parts.
+    /// A value without children.
     Leaf,
 }
 
-/// An object with free keys: a map, or free-form JSON.
+/// A map or a free-form JSON object.
 #[derive(Debug, Clone, Copy)]
 pub struct Entries {
     ty: Type,
@@ -56,9 +56,9 @@ pub struct Entries {
 }
 
 impl Object {
-    /// A resource seen as the object of its properties.
-    pub fn of(subject: impl Into<Subject>) -> Self {
-        let Subject { resource, tags: rules } = subject.into();
+    /// Returns the root object of a resource type.
+    pub fn of(resource_type: impl Into<ResourceType>) -> Self {
+        let ResourceType { resource, tags: rules } = resource_type.into();
         let tags = resource.tags().filter(|tags| match tags.style {
             TagsStyle::NestedKeyValueArrayWithResourceType => false,
             TagsStyle::Unknown
@@ -76,14 +76,14 @@ impl Object {
         }
     }
 
-    /// The place of a declared member.
+    /// Returns the place of a declared property.
     pub fn place(self, property: Property) -> Place {
         let name = property.name();
         let tags = self.tags.filter(|(tags, _)| *tags == name).map(|(_, rules)| rules);
         Place { ty: property.ty(), marks: self.marks.enter(name), tags, name: Some(name) }
     }
 
-    /// The member with this SDK name and its place; an undeclared name is free-form.
+    /// Looks up a property by SDK name. An undeclared property is free-form.
     pub fn member(self, name: &str) -> (Option<Property>, Place) {
         match self.properties.get(name) {
             Some(property) => (Some(property), self.place(property)),
@@ -105,10 +105,9 @@ impl Entries {
 }
 
 impl Place {
-    /// How to walk `value` here. Unions are settled by the value; a value of another kind than the schema says is
-    /// walked as free-form.
+    /// Returns the shape of `value`, which must not be wrapped in a secret.
     ///
-    /// `value` must have its secret wrapper taken off.
+    /// The value selects the arm of a union. A value that does not match the declared type is free-form.
     pub fn shape(self, value: &Value) -> Shape {
         let ty = match self.ty {
             Type::Union(arms) => union::choose(arms, value),
@@ -130,12 +129,12 @@ impl Place {
         Self { ty, marks: self.marks.enter("*"), tags: None, name: None }
     }
 
-    /// Whether the order of an array here carries no meaning.
+    /// Whether an array here is unordered.
     pub fn is_set(self) -> bool {
         self.tags.is_some() || self.marks.unordered()
     }
 
-    /// Whether the entry under `key` of a map here is visible: in the tags property, invisible tags are not.
+    /// Whether the map entry `key` is visible, that is, not an ignored tag.
     pub fn shows(self, key: &str) -> bool {
         self.tags.is_none_or(|rules| !rules.hides(key))
     }
@@ -150,8 +149,8 @@ impl Place {
         self.tags.is_none_or(|rules| !rules.hides_json(item))
     }
 
-    /// Two values that are here on two sides, where null counts as absent. What holds nothing but invisible tags does so
-    /// too, opposite to nothing.
+    /// Normalizes two values for comparison. Null counts as absent, and so does a value that contains only ignored tags
+    /// if the other side is absent.
     pub fn sides<'v>(self, one: Option<&'v Value>, other: Option<&'v Value>) -> (Option<&'v Value>, Option<&'v Value>) {
         match (present(one), present(other)) {
             (Some(one), Some(other)) => (Some(one), Some(other)),
@@ -159,7 +158,7 @@ impl Place {
         }
     }
 
-    /// Whether a value here holds tags, and all of them are invisible.
+    /// Whether `value` is a non-empty collection of ignored tags.
     fn hides_all(self, value: &Value) -> bool {
         match value.unsecret() {
             _ if self.tags.is_none() => false,
@@ -169,7 +168,7 @@ impl Place {
         }
     }
 
-    /// The value without its invisible tags.
+    /// Returns `value` without ignored tags.
     pub fn visible(self, value: &Value) -> Cow<'_, Value> {
         match value.unsecret() {
             Value::Object(tags) if tags.keys().any(|key| !self.shows(key)) => {
@@ -183,7 +182,7 @@ impl Place {
         }
     }
 
-    /// Whether the user can never get the value back: write-only, by the schema.
+    /// Whether a value here is write-only.
     pub fn hidden(self) -> bool {
         self.marks.covered(Mark::WriteOnly)
     }
@@ -193,38 +192,37 @@ impl Place {
         self.marks.covered(Mark::CreateOnly) || !self.marks.updatable()
     }
 
-    /// Whether a value here may mean the same as another one without having the same parts: a document, or what the
-    /// service rewrites as one.
+    /// Whether values here must be compared as a whole: documents and values with a property transform.
     pub fn is_document(self) -> bool {
         self.marks.hint() == Some(EqualityHint::JsonDocument)
             || self.marks.rewrite().is_some()
             || self.may_hold_policy()
     }
 
-    /// Whether a policy document may be here: by a hint, or because a member without a shape of its own is called so.
+    /// Whether a value here may be a policy document, judging by its hint or by the name of a free-form property.
     pub fn may_hold_policy(self) -> bool {
         match self.marks.hint() {
             Some(EqualityHint::PolicyDocument) => true,
             Some(_) => false,
             None => {
-                let shapeless = match self.ty {
+                let is_free_form = match self.ty {
                     Type::Any | Type::String | Type::Map(_) | Type::Union(_) => true,
                     Type::Boolean | Type::Integer | Type::Number | Type::Enum(_) | Type::Array(_) | Type::Object(_) => {
                         false
                     }
                 };
-                let is_called_so = |name: &str| {
+                let is_policy_name = |name: &str| {
                     ["policy", "policyDocument", "policyText", "accessPolicies"].contains(&name)
                         || ["Policy", "PolicyDocument", "PolicyText", "PolicyBody"]
                             .iter()
                             .any(|end| name.ends_with(end))
                 };
-                shapeless && self.name.is_some_and(is_called_so)
+                is_free_form && self.name.is_some_and(is_policy_name)
             }
         }
     }
 
-    /// Whether `value`, which is here, holds anything at a path with this mark.
+    /// Whether `value` contains anything at a path with this mark.
     pub fn touches(self, value: &Value, mark: Mark) -> bool {
         if self.marks.covered(mark) {
             return !value.unsecret().is_null();
@@ -232,7 +230,7 @@ impl Place {
         self.marks.below(mark) && self.parts(value).any(|(part, place)| place.touches(part, mark))
     }
 
-    /// The members or elements of `value`, which is here, each with its place; none for a value without parts.
+    /// Returns the children of `value` with their places.
     pub fn parts(self, value: &Value) -> impl Iterator<Item = (&Value, Self)> {
         let value = value.unsecret();
         let shape = self.shape(value);
@@ -244,7 +242,7 @@ impl Place {
 }
 
 impl Shape {
-    /// The place of a member by its name, or of an element whatever its name; `None` where there are no parts.
+    /// Returns the place of a child. Arrays ignore `name`.
     pub(crate) fn part(self, name: &str) -> Option<Place> {
         match self {
             Self::Declared(object) => Some(object.member(name).1),
@@ -260,7 +258,7 @@ pub fn present(value: Option<&Value>) -> Option<&Value> {
     value.filter(|value| !value.is_null())
 }
 
-/// The value behind a `/` path of member names, through secrets; `None` where it is absent or null.
+/// Returns the non-null value at a `/`-separated path, looking through secrets.
 pub fn lookup<'v>(members: &'v Map, path: &str) -> Option<&'v Value> {
     let mut segments = path.split('/');
     let mut value = members.get(segments.next()?)?;

@@ -1,31 +1,30 @@
-//! What the life cycle is asked and what it answers, as values: the vocabulary of `rpc`, of [`crate::lifecycle`], and of the
-//! rules that decide parts of an answer.
+//! Requests and responses of the resource lifecycle, independent of the wire format.
 
 use std::time::Duration;
 
 use value::{Map, Urn};
 
-/// Answers that are no plain success.
+/// A failed lifecycle request.
 #[derive(Debug, Clone, thiserror::Error)]
 pub enum Failure {
-    /// The request is refused or failed; state stays as it is.
+    /// The request was rejected or failed. The state is unchanged.
     #[error("{message}")]
     Refused {
-        /// The gRPC code that fits what the caller should do next.
+        /// The gRPC status code.
         code: Code,
-        /// The text for people.
+        /// The error message.
         message: String,
     },
-    /// The resource exists but is not complete: the engine must record `id` and `properties`.
+    /// The resource exists but failed to initialize. The engine must record `id` and `properties`.
     #[error("{message}")]
     InitFailed {
         /// The identifier, never empty.
         id: String,
         /// Outputs to persist, `__inputs` included.
         properties: Map,
-        /// Inputs to record: the ones that a Create was given, the old ones when an Update failed.
+        /// Inputs to record: the new inputs after a Create, the old inputs after an Update.
         inputs: Map,
-        /// The text for people; also the only reason.
+        /// The error message.
         message: String,
     },
 }
@@ -42,49 +41,49 @@ impl From<CheckFailure> for Failure {
     }
 }
 
-/// The gRPC codes that this provider answers with, by what the caller should do next.
+/// The gRPC status codes that the provider returns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Code {
-    /// Something failed and the outcome is not known to be "nothing happened".
+    /// The operation failed and may have had effects.
     Unknown,
-    /// The request itself is wrong.
+    /// The request is invalid.
     InvalidArgument,
-    /// The type, the function or the resource does not exist here.
+    /// The type, function or resource does not exist.
     NotFound,
-    /// Somebody has it already: import it, or choose another name.
+    /// A resource with this identifier exists.
     AlreadyExists,
-    /// Get the permission first.
+    /// The caller lacks an IAM permission.
     PermissionDenied,
-    /// Too much at once, or a quota is used up: later, or with a higher quota.
+    /// The request was throttled or exceeded a quota.
     ResourceExhausted,
-    /// Another operation is in the way: wait for it, then try again.
+    /// Another operation is in progress.
     Aborted,
-    /// Configure first.
+    /// A prerequisite, such as Configure, is missing.
     FailedPrecondition,
-    /// Not there (yet).
+    /// The operation is not supported.
     Unimplemented,
     /// Canceled by the caller or a signal.
     Canceled,
     /// The deadline passed.
     DeadlineExceeded,
-    /// Credentials are missing or refused.
+    /// Credentials are missing or were rejected.
     Unauthenticated,
-    /// The endpoint does not answer.
+    /// The endpoint is unreachable.
     Unavailable,
 }
 
-/// Settings of a configured provider that rules read.
+/// The provider settings that affect the lifecycle.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Settings {
-    /// `autoNaming.autoTrim` and `autoNaming.randomSuffixMinLength`; `None` when the provider has no such setting.
+    /// `autoNaming`, if configured.
     pub auto_naming: Option<AutoNamingSettings>,
-    /// `defaultTags`: what every resource gets that can be tagged and has no tag with the same key.
+    /// `defaultTags`: tags to add to every taggable resource.
     pub default_tags: crate::model::tags::DefaultTags,
-    /// `ignoreTags`, which tags are left to others.
+    /// `ignoreTags`: tags that are managed elsewhere.
     pub ignore_tags: crate::model::tags::TagRules,
-    /// `strictValidation`: what the schema forbids fails in Check instead of being warned about.
+    /// `strictValidation`: schema violations are failures instead of warnings.
     pub strict: bool,
-    /// `verifyDeletes`: a deletion that succeeded is looked after once.
+    /// `verifyDeletes`: read a resource once after deleting it.
     pub verify_deletes: bool,
 }
 
@@ -93,7 +92,7 @@ pub struct Settings {
 pub struct AutoNamingSettings {
     /// Shorten the logical name when the generated name would be too long.
     pub auto_trim: bool,
-    /// Fewest random characters; 0 counts as 1.
+    /// The minimum number of random characters. 0 counts as 1.
     pub random_suffix_min_length: usize,
 }
 
@@ -102,7 +101,7 @@ pub struct AutoNamingSettings {
 pub struct EngineNaming {
     /// The proposed name; empty when disabled.
     pub proposed: String,
-    /// What to do with it.
+    /// The treatment of the proposed name.
     pub mode: EngineNamingMode,
 }
 
@@ -111,7 +110,7 @@ pub struct EngineNaming {
 pub enum EngineNamingMode {
     /// A proposal: a suffix may be added, lengths are checked.
     Propose,
-    /// The name as it is.
+    /// Use the name unchanged.
     Enforce,
     /// No generated name.
     Disable,
@@ -124,35 +123,35 @@ pub struct CheckRequest {
     pub urn: Urn,
     /// Previous checked inputs; empty on creation and replacement.
     pub olds: Map,
-    /// Proposed inputs; secrets and unknowns kept.
+    /// Proposed inputs, including secrets and unknowns.
     pub news: Map,
-    /// 32 bytes from the engine that determine a generated name; empty = [`crate::lifecycle::check`] draws them from the system.
+    /// The engine's seed for generated names. If empty, a random seed is used.
     pub random_seed: Vec<u8>,
     /// The engine's naming options.
     pub naming: Option<EngineNaming>,
 }
 
-/// Answer to [`CheckRequest`]: inputs, or at least one failure.
+/// The response to a [`CheckRequest`].
 #[derive(Debug, Clone, PartialEq)]
-pub struct CheckAnswer {
-    /// Checked inputs (present also beside failures; `rpc` leaves them out then).
+pub struct CheckResult {
+    /// Checked inputs. The gRPC response omits them if there are failures.
     pub inputs: Map,
-    /// What is wrong, sorted by property.
+    /// Validation failures, sorted by property.
     pub failures: Vec<CheckFailure>,
-    /// Things worth a warning in the engine's display.
+    /// Warnings for the engine to display.
     pub warnings: Vec<String>,
 }
 
-/// One thing that is wrong with the inputs.
+/// An invalid input.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CheckFailure {
     /// Property path.
     pub property: String,
-    /// Reason, with the path in it.
+    /// The error message, including the path.
     pub reason: String,
 }
 
-/// Diff: what would change.
+/// Diff: compares new inputs with the state.
 #[derive(Debug, Clone)]
 pub struct DiffRequest {
     /// The Cloud Control identifier.
@@ -169,44 +168,43 @@ pub struct DiffRequest {
     pub ignore_changes: Vec<String>,
 }
 
-/// Answer to [`DiffRequest`].
+/// The response to a [`DiffRequest`].
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct DiffAnswer {
-    /// Changed property paths in Pulumi's syntax, with their kinds; empty = nothing changed.
+pub struct DiffResult {
+    /// The changes, by Pulumi property path.
     pub detailed: std::collections::BTreeMap<String, ChangeKind>,
-    /// Something is to be recorded although no path above shows it (a secret mark, a value that cannot be read).
+    /// The state needs an update that `detailed` does not show, such as a change of secretness.
     pub record_only: bool,
     /// Top-level names of changed create-only properties.
     pub replaces: Vec<String>,
-    /// If the resource is replaced, because of `replaces` or because the user asks for it, the old one must go before the
-    /// new one comes.
+    /// A replacement, whether caused by `replaces` or requested by the user, must delete the old resource first.
     pub delete_before_replace: bool,
-    /// Top-level names of recorded outputs that the change leaves as they are; none when the resource is replaced.
+    /// Top-level outputs that will not change. Empty for a replacement.
     pub stables: Vec<String>,
-    /// Things worth a warning in the engine's display.
+    /// Warnings for the engine to display.
     pub warnings: Vec<String>,
-    /// Things worth a warning once in the life of a process, since they are about the type.
+    /// Warnings about the type, to display once per process.
     pub warnings_once: Vec<String>,
 }
 
 /// Kind of one change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ChangeKind {
-    /// Comes in.
+    /// Added.
     Add,
-    /// Comes in and forces a replacement.
+    /// Added, forcing a replacement.
     AddReplace,
-    /// Goes.
+    /// Removed.
     Delete,
-    /// Goes and forces a replacement.
+    /// Removed, forcing a replacement.
     DeleteReplace,
-    /// Changes.
+    /// Changed.
     Update,
-    /// Changes and forces a replacement.
+    /// Changed, forcing a replacement.
     UpdateReplace,
 }
 
-/// Create, in preview or for real.
+/// Create: creates a resource or previews its outputs.
 #[derive(Debug, Clone)]
 pub struct CreateRequest {
     /// The resource.
@@ -215,15 +213,15 @@ pub struct CreateRequest {
     pub properties: Map,
     /// `customTimeouts.create`.
     pub timeout: Option<Duration>,
-    /// The engine reads a resource before it compares anything, if it is told to.
+    /// Whether the engine supports `refreshBeforeUpdate`.
     pub reads_first: bool,
-    /// Without side effects.
+    /// Whether this is a preview.
     pub preview: bool,
 }
 
-/// Answer to [`CreateRequest`].
+/// The response to a [`CreateRequest`].
 #[derive(Debug, Clone, PartialEq)]
-pub struct CreateAnswer {
+pub struct CreateResult {
     /// The Cloud Control identifier; empty in preview.
     pub id: String,
     /// Outputs; `__inputs` included unless in preview.
@@ -245,8 +243,8 @@ pub struct ReadRequest {
     pub timeout: Option<Duration>,
 }
 
-/// Answer to [`ReadRequest`]; `None` = the resource is gone.
-pub type ReadAnswer = Option<ReadFound>;
+/// The response to a [`ReadRequest`]: `None` if the resource does not exist.
+pub type ReadResult = Option<ReadFound>;
 
 /// A resource that was found.
 #[derive(Debug, Clone, PartialEq)]
@@ -259,7 +257,7 @@ pub struct ReadFound {
     pub inputs: Map,
 }
 
-/// Update, in preview or for real.
+/// Update: updates a resource or previews its outputs.
 #[derive(Debug, Clone)]
 pub struct UpdateRequest {
     /// The Cloud Control identifier.
@@ -276,16 +274,16 @@ pub struct UpdateRequest {
     pub ignore_changes: Vec<String>,
     /// `customTimeouts.update`.
     pub timeout: Option<Duration>,
-    /// The engine reads a resource before it compares anything, if it is told to.
+    /// Whether the engine supports `refreshBeforeUpdate`.
     pub reads_first: bool,
-    /// Without side effects.
+    /// Whether this is a preview.
     pub preview: bool,
 }
 
-/// Answer to [`UpdateRequest`]: the new outputs.
-pub type UpdateAnswer = Map;
+/// The response to an [`UpdateRequest`]: the new outputs.
+pub type UpdateResult = Map;
 
-/// Delete.
+/// Delete: deletes a resource.
 #[derive(Debug, Clone)]
 pub struct DeleteRequest {
     /// The Cloud Control identifier.
@@ -294,6 +292,6 @@ pub struct DeleteRequest {
     pub urn: Urn,
     /// `customTimeouts.delete`.
     pub timeout: Option<Duration>,
-    /// What is secret in the state; `None` when the state cannot be read, so that the service is not quoted.
+    /// The secrets in the state. `None` if the state is unreadable, in which case AWS messages are not quoted.
     pub secrets: Option<crate::diagnostics::redact::Secrets>,
 }

@@ -1,4 +1,4 @@
-//! A resource type as a configured provider treats it.
+//! A resource type combined with the provider's tag configuration.
 
 use std::ops::Deref;
 
@@ -6,23 +6,23 @@ use metadata::view::Resource;
 
 use crate::model::tags::TagRules;
 
-/// A resource type: what the schema says about it, and which tags the configuration hides. `Copy`, and free to make.
+/// A resource type's metadata and the tags to ignore.
 #[derive(Debug, Clone, Copy)]
-pub struct Subject {
-    /// What the schema says.
+pub struct ResourceType {
+    /// The type's metadata.
     pub resource: Resource,
-    /// Which of the resource's tags are invisible.
+    /// The tags to ignore.
     pub tags: &'static TagRules,
 }
 
-/// A type in a provider that hides no tags but AWS's own.
-impl From<Resource> for Subject {
+/// Ignores only `aws:` tags.
+impl From<Resource> for ResourceType {
     fn from(resource: Resource) -> Self {
         Self { resource, tags: TagRules::AWS }
     }
 }
 
-impl Deref for Subject {
+impl Deref for ResourceType {
     type Target = Resource;
 
     fn deref(&self) -> &Resource {

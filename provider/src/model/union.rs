@@ -1,43 +1,42 @@
-//! Which arm of a union a value is of.
+//! Selects the arm of a union that best matches a value. The SDKs send no discriminator.
 //!
-//! An arm of another kind is out. Of the others the one wins that leaves the fewest members unrecognized, where a member
-//! counts for more the nearer to the top it is, then the one that misses the fewest required members, then the one that
-//! recognizes most; the first of equals. Published SDKs send no tag that would say it.
+//! Arms of the right type are ranked by fewest unrecognized properties (weighted towards the top level), then fewest
+//! missing required properties, then most recognized properties. The first arm wins a tie.
 
 use metadata::view::{Properties, Type, TypeList};
 use serde_json::Value as Json;
 use value::Value;
 
-/// How deep a value is looked into. Arms differ near the top, and nested unions would multiply the work.
+/// The depth to inspect. Arms differ near the top, and nested unions multiply the work.
 const LOOK_AHEAD: usize = 4;
 
-/// The arm for an SDK value, which may be secret at any depth. [`Type::Any`] when no arm has its kind.
+/// Selects the arm for an SDK value, or [`Type::Any`] if none matches.
 pub fn choose(arms: TypeList, value: &Value) -> Type {
     best(arms, value)
 }
 
-/// The arm for a model of the service.
+/// Selects the arm for a Cloud Control model.
 pub fn choose_cfn(arms: TypeList, model: &Json) -> Type {
     best(arms, model)
 }
 
-/// Whether two objects are of arms that exclude each other: each has a member that the other's arm does not know.
+/// Whether each object has a property that the other's arm does not declare.
 pub fn exclude_each_other(arms: TypeList, one: &Value, other: &Value) -> bool {
     let (one, other) = (one.unsecret(), other.unsecret());
     let (Type::Object(of_one), Type::Object(of_other)) = (choose(arms, one), choose(arms, other)) else { return false };
-    let is_stranger = |value: &Value, properties: Properties| {
+    let has_undeclared = |value: &Value, properties: Properties| {
         let members = value.as_object().into_iter().flatten();
         members.filter(|(_, member)| !member.is_null()).any(|(name, _)| properties.get(name).is_none())
     };
     of_one.index() != of_other.index()
-        && is_stranger(one, of_other.properties())
-        && is_stranger(other, of_one.properties())
+        && has_undeclared(one, of_other.properties())
+        && has_undeclared(other, of_one.properties())
 }
 
 /// Lower is better, field by field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 struct Score {
-    /// Weighted by depth: a slip deep down must not speak for an arm that does not know what is at the top.
+    /// Weighted by depth, so that a nested typo counts less than a top-level mismatch.
     unrecognized: u32,
     missing: u32,
     /// Counted downwards, so that more is better.
@@ -55,7 +54,7 @@ impl std::ops::AddAssign for Score {
 const RECOGNIZED: Score = Score { unrecognized: 0, missing: 0, recognized: -1 };
 const MISSING: Score = Score { unrecognized: 0, missing: 1, recognized: 0 };
 
-/// What SDK values and models have in common.
+/// A common view of SDK values and JSON models.
 trait Tree: Sized {
     fn kind(&self) -> Kind<'_, Self>;
     fn property(properties: Properties, name: &str) -> Option<metadata::view::Property>;
@@ -63,27 +62,27 @@ trait Tree: Sized {
 }
 
 enum Kind<'a, T> {
-    /// Unknown or null: fits everywhere.
-    Open,
+    /// Unknown or null, which matches every type.
+    Unknown,
     Bool,
-    Whole,
+    Integer,
     Number,
-    Text(&'a str),
-    Items(&'a [T]),
-    Members(Box<dyn Iterator<Item = (&'a str, &'a T)> + 'a>),
+    String(&'a str),
+    Array(&'a [T]),
+    Object(Box<dyn Iterator<Item = (&'a str, &'a T)> + 'a>),
     Other,
 }
 
 impl Tree for Value {
     fn kind(&self) -> Kind<'_, Self> {
         match self.unsecret() {
-            Self::Null | Self::Unknown(_) | Self::Output(_) | Self::Secret(_) => Kind::Open,
+            Self::Null | Self::Unknown(_) | Self::Output(_) | Self::Secret(_) => Kind::Unknown,
             Self::Bool(_) => Kind::Bool,
-            Self::Number(number) if number.fract() == 0.0 => Kind::Whole,
+            Self::Number(number) if number.fract() == 0.0 => Kind::Integer,
             Self::Number(_) => Kind::Number,
-            Self::String(text) => Kind::Text(text),
-            Self::Array(items) => Kind::Items(items),
-            Self::Object(members) => Kind::Members(Box::new(members.iter().map(|(key, value)| (key.as_str(), value)))),
+            Self::String(text) => Kind::String(text),
+            Self::Array(items) => Kind::Array(items),
+            Self::Object(members) => Kind::Object(Box::new(members.iter().map(|(key, value)| (key.as_str(), value)))),
             Self::Asset(_) | Self::Archive(_) | Self::Reference(_) => Kind::Other,
         }
     }
@@ -100,13 +99,13 @@ impl Tree for Value {
 impl Tree for Json {
     fn kind(&self) -> Kind<'_, Self> {
         match self {
-            Self::Null => Kind::Open,
+            Self::Null => Kind::Unknown,
             Self::Bool(_) => Kind::Bool,
-            Self::Number(number) if number.as_f64().is_some_and(|number| number.fract() == 0.0) => Kind::Whole,
+            Self::Number(number) if number.as_f64().is_some_and(|number| number.fract() == 0.0) => Kind::Integer,
             Self::Number(_) => Kind::Number,
-            Self::String(text) => Kind::Text(text),
-            Self::Array(items) => Kind::Items(items),
-            Self::Object(members) => Kind::Members(Box::new(members.iter().map(|(key, value)| (key.as_str(), value)))),
+            Self::String(text) => Kind::String(text),
+            Self::Array(items) => Kind::Array(items),
+            Self::Object(members) => Kind::Object(Box::new(members.iter().map(|(key, value)| (key.as_str(), value)))),
         }
     }
 
@@ -139,31 +138,31 @@ fn ranked<T: Tree>(arms: TypeList, value: &T, depth: usize) -> Option<(Score, Ty
     }
 }
 
-/// How well the value fits the type; `None` = it is of another kind.
+/// Scores a value against a type. Returns `None` on a type mismatch.
 fn score<T: Tree>(ty: Type, value: &T, depth: usize) -> Option<Score> {
     if depth == 0 {
         return Some(Score::default());
     }
     match (ty, value.kind()) {
-        (_, Kind::Open)
+        (_, Kind::Unknown)
         | (Type::Any, _)
         | (Type::Boolean, Kind::Bool)
-        | (Type::Integer | Type::Number, Kind::Whole)
+        | (Type::Integer | Type::Number, Kind::Integer)
         | (Type::Number, Kind::Number)
-        | (Type::String, Kind::Text(_)) => Some(Score::default()),
-        (Type::Enum(values), Kind::Text(text)) => {
+        | (Type::String, Kind::String(_)) => Some(Score::default()),
+        (Type::Enum(values), Kind::String(text)) => {
             Some(if values.contains(text) { RECOGNIZED } else { Score::default() })
         }
         (Type::Union(arms), _) => ranked(arms, value, depth - 1).map(|(score, _)| score),
-        (Type::Array(element), Kind::Items(items)) => {
+        (Type::Array(element), Kind::Array(items)) => {
             let element = element.get();
             Some(sum(depth, items.iter().map(|item| score(element, item, depth - 1))))
         }
-        (Type::Map(element), Kind::Members(members)) => {
+        (Type::Map(element), Kind::Object(members)) => {
             let element = element.get();
             Some(sum(depth, members.map(|(_, member)| score(element, member, depth - 1))))
         }
-        (Type::Object(object), Kind::Members(members)) => {
+        (Type::Object(object), Kind::Object(members)) => {
             let properties = object.properties();
             if properties.is_empty() {
                 return Some(Score::default());
@@ -187,8 +186,7 @@ fn score<T: Tree>(ty: Type, value: &T, depth: usize) -> Option<Score> {
     }
 }
 
-/// The sum of the scores of parts; a part of another kind counts as unrecognized. `depth` is what is left of the look
-/// ahead.
+/// Sums the scores of children. A mismatch counts as unrecognized. `depth` is the remaining look-ahead.
 fn sum(depth: usize, parts: impl Iterator<Item = Option<Score>>) -> Score {
     let unrecognized = Score { unrecognized: 1 << (2 * depth), ..Score::default() };
     let mut total = Score::default();

@@ -1,14 +1,14 @@
-//! Panics in code that is not ours, which are answers and no bugs of ours.
+//! Catches panics in third-party code and treats them as failed calls.
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 thread_local! {
-    /// A panic of this thread is caught by [`caught`].
+    /// Whether this thread is inside [`caught`].
     static CAUGHT: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Runs code that may panic; `None` when it did. The panic hook then says nothing of a bug ([`is_caught`]).
+/// Runs `code` and returns `None` if it panics. The panic hook does not report such a panic as a bug.
 pub(crate) fn caught<T>(code: impl FnOnce() -> T) -> Option<T> {
     let before = CAUGHT.replace(true);
     let result = catch_unwind(AssertUnwindSafe(code));
@@ -16,7 +16,7 @@ pub(crate) fn caught<T>(code: impl FnOnce() -> T) -> Option<T> {
     result.ok()
 }
 
-/// Whether a panic that happens now on this thread is one that [`caught`] makes an answer of.
+/// Whether a panic on this thread would be handled by [`caught`].
 pub(crate) fn is_caught() -> bool {
     CAUGHT.get()
 }
@@ -26,13 +26,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_panic_is_no_answer_and_no_alarm() {
+    fn panic_returns_none_and_is_not_reported() {
         let empty: &[u8] = &[];
         let at = std::hint::black_box(0);
         assert_eq!(caught(is_caught), Some(true));
         assert_eq!(caught(|| empty[at]), None);
         assert!(!is_caught());
-        // One in another leaves the outer one in force.
+        // A nested call restores the outer state.
         assert_eq!(caught(|| (caught(|| empty[at]), is_caught())), Some((None, true)));
         assert!(!is_caught());
     }

@@ -1,11 +1,11 @@
-//! Where resource types come from: generated tables in the program, hand-made records in tests.
+//! Resolves resource tokens to their implementations.
 
 use metadata::view::Resource;
 use tonic::Status;
 
 use super::{Provider, VERSION};
 use crate::diagnostics::unsupported_types;
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 use crate::resources::custom;
 use crate::resources::extension::{self, Extension};
@@ -22,7 +22,7 @@ pub struct Catalog {
 /// The implementation behind a resource token.
 #[derive(Clone, Copy)]
 pub(super) enum Kind {
-    Standard(Subject),
+    Standard(ResourceType),
     Extension(Extension),
     Custom,
 }
@@ -32,7 +32,7 @@ impl Provider {
     pub(super) fn kind(&self, token: &str, noun: &str) -> Result<Kind, Status> {
         let tags = self.configured.get().map_or(TagRules::AWS, |configured| configured.tags);
         match ((self.catalog.resource)(token), token) {
-            (Some(resource), _) => Ok(Kind::Standard(Subject { resource, tags })),
+            (Some(resource), _) => Ok(Kind::Standard(ResourceType { resource, tags })),
             (None, extension::TOKEN) => Ok(Kind::Extension(Extension { tags, embedded_schema: self.knowledge.schema })),
             (None, custom::TOKEN) => Ok(Kind::Custom),
             (None, _) => Err(match unsupported_types::find(token) {
@@ -47,7 +47,7 @@ impl Provider {
 
 pub(super) fn unknown_token(noun: &str, token: &str) -> Status {
     Status::not_found(format!(
-        "{noun} {token} not found: version {VERSION} of the aws-native plugin does not have it; check the \
-         spelling, or use the plugin version that belongs to the SDK"
+        "{noun} {token} not found in version {VERSION} of the aws-native plugin; check the spelling, or use the \
+         plugin version that matches the SDK"
     ))
 }

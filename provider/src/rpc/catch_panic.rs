@@ -1,4 +1,4 @@
-//! Panics of ours become answers; the process and the other calls live on.
+//! Converts panics in RPC handlers to errors, so that other calls continue.
 
 use std::cell::RefCell;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -7,42 +7,42 @@ use std::task::Poll;
 use tonic::Status;
 
 thread_local! {
-    /// Where the last panic of this thread happened.
-    static PLACE: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The source location of this thread's last panic.
+    static LOCATION: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Notes where panics happen and logs the place. Their messages may quote values, so they are neither logged nor sent.
+/// Installs a hook that logs the location of a panic. Its message may contain secrets and is discarded.
 pub fn install_panic_hook() {
     std::panic::set_hook(Box::new(|info| {
         if crate::process::panics::is_caught() {
             return;
         }
-        let place = info.location().map_or_else(|| "an unknown place".to_owned(), ToString::to_string);
-        tracing::error!(%place, "a bug in the provider was hit");
-        PLACE.with(|slot| *slot.borrow_mut() = Some(place));
+        let location = info.location().map_or_else(|| "an unknown location".to_owned(), ToString::to_string);
+        tracing::error!(%location, "the provider panicked");
+        LOCATION.with(|slot| *slot.borrow_mut() = Some(location));
     }));
 }
 
-/// Runs a handler; a panic inside becomes an `Internal` status that says so.
-pub(super) async fn shield<T>(
+/// Runs a handler, converting a panic to an `Internal` status and truncating long error messages.
+pub(super) async fn catch_panic<T>(
     method: &str,
     about: &str,
     handler: impl Future<Output = Result<T, Status>>,
 ) -> Result<T, Status> {
     let mut handler = std::pin::pin!(handler);
     std::future::poll_fn(|context| match catch_unwind(AssertUnwindSafe(|| handler.as_mut().poll(context))) {
-        Ok(poll) => poll.map_err(super::status::fitting),
+        Ok(poll) => poll.map_err(super::status::truncate_status),
         Err(_) => Poll::Ready(Err(bug(method, about))),
     })
     .await
 }
 
 fn bug(method: &str, about: &str) -> Status {
-    let place = PLACE.with(|slot| slot.borrow_mut().take()).unwrap_or_else(|| "an unknown place".to_owned());
+    let location = LOCATION.with(|slot| slot.borrow_mut().take()).unwrap_or_else(|| "an unknown location".to_owned());
     let call = if about.is_empty() { method.to_owned() } else { format!("{method} of {about:?}") };
-    Status::internal(super::status::bounded(format!(
-        "{call} hit a bug in the aws-native provider, version {}, at {place}; please report it with this \
-         message and the program that leads to it",
+    Status::internal(super::status::truncate(format!(
+        "{call} hit a bug in the aws-native provider, version {}, at {location}; please report it with this message \
+         and a program that reproduces it",
         super::VERSION
     )))
 }
@@ -52,9 +52,9 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_panic_is_an_answer() {
+    async fn panic_becomes_an_internal_error() {
         let handler = async { if VALUES.is_empty() { Ok(VALUES[std::hint::black_box(0)]) } else { Ok(1) } };
-        let status = shield("Check", "urn:x", handler).await.err();
+        let status = catch_panic("Check", "urn:x", handler).await.err();
         let text = status.map(|status| (status.code(), status.message().to_owned()));
         assert!(
             matches!(&text, Some((tonic::Code::Internal, text)) if text.starts_with("Check of \"urn:x\" hit a bug")),

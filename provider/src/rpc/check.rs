@@ -9,13 +9,13 @@ use value::Value;
 use super::catalog::Kind;
 use super::configuration::check_failure;
 use super::{Provider, decode, pb, status};
-use crate::aws::journal::names::Draw;
+use crate::aws::journal::names::NameTracker;
 use crate::inputs::assets;
 use crate::lifecycle::provenance::NameOrigin;
 use crate::lifecycle::{
-    self, Absence, CheckAnswer, CheckRequest, EngineNaming, EngineNamingMode, Facts, Failure, Settings,
+    self, Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Facts, Failure, Settings,
 };
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::resources::custom;
 
 impl Provider {
@@ -26,7 +26,9 @@ impl Provider {
             urn,
             olds: match (kind, decode::field(&request.olds, decode::RECORDED, "malformed old inputs")) {
                 // Old inputs are essential only where they supply a generated name.
-                (Kind::Standard(subject), olds) if subject.auto_name().is_none() => olds.unwrap_or_default(),
+                (Kind::Standard(resource_type), olds) if resource_type.auto_name().is_none() => {
+                    olds.unwrap_or_default()
+                }
                 (_, olds) => olds?,
             },
             news: decode::field(&request.news, DecodeOptions::KEEP, "malformed resource inputs")?,
@@ -37,10 +39,10 @@ impl Provider {
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
         let failures = if has_assets { assets::inline(&mut check.news) } else { Vec::new() };
         let checked = match kind {
-            _ if !failures.is_empty() => Ok(CheckAnswer { inputs: check.news, failures, warnings: Vec::new() }),
-            Kind::Standard(subject) => self.check_against_schema(subject, check),
+            _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
+            Kind::Standard(resource_type) => self.check_against_schema(resource_type, check),
             Kind::Extension(extension) => {
-                extension.check(check, |subject, check| self.check_with(subject, check, Facts::default()))
+                extension.check(check, |resource_type, check| self.check_with(resource_type, check, Facts::default()))
             }
             Kind::Custom => Ok(custom::check(check)),
         };
@@ -51,27 +53,33 @@ impl Provider {
         Ok(pb::CheckResponse { inputs, failures })
     }
 
-    fn check_against_schema(&self, subject: Subject, check: CheckRequest) -> Result<CheckAnswer, Failure> {
+    fn check_against_schema(&self, resource_type: ResourceType, check: CheckRequest) -> Result<CheckResult, Failure> {
         let configured = self.configured.get();
-        let schema = self.schemas.get(subject.cfn_type());
+        let schema = self.schemas.get(resource_type.cfn_type());
         let region = configured.as_ref().map(|configured| configured.session.region.as_str());
-        let offered_in = self.knowledge.elsewhere(*subject, region);
+        let offered_in = self.knowledge.elsewhere(*resource_type, region);
         let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
-        let (urn, origin) = (check.urn.clone(), NameOrigin::of(subject, &check.news));
-        let checked = self.check_with(subject, check, Facts { schema: schema.as_deref(), absent })?;
-        self.provenance.checked(subject, &urn, origin, &checked.inputs);
+        let (urn, origin) = (check.urn.clone(), NameOrigin::of(resource_type, &check.news));
+        let checked = self.check_with(resource_type, check, Facts { schema: schema.as_deref(), absent })?;
+        self.provenance.checked(resource_type, &urn, origin, &checked.inputs);
         Ok(checked)
     }
 
     /// Runs Check with the provider's settings, reusing the generated name of an interrupted Create.
-    fn check_with(&self, subject: Subject, mut check: CheckRequest, facts: Facts<'_>) -> Result<CheckAnswer, Failure> {
+    fn check_with(
+        &self,
+        resource_type: ResourceType,
+        mut check: CheckRequest,
+        facts: Facts<'_>,
+    ) -> Result<CheckResult, Failure> {
         let Some(configured) = self.configured.get() else {
-            return lifecycle::check_with(subject, check, &Settings::default(), facts);
+            return lifecycle::check_with(resource_type, check, &Settings::default(), facts);
         };
-        let draw = subject.auto_name().map(|name| Draw::begin(&configured.journal, name.property, &mut check));
-        let checked = lifecycle::check_with(subject, check, &configured.configuration.settings, facts)?;
-        if let Some(draw) = draw {
-            draw.end(&checked.inputs);
+        let tracker =
+            resource_type.auto_name().map(|name| NameTracker::begin(&configured.journal, name.property, &mut check));
+        let checked = lifecycle::check_with(resource_type, check, &configured.configuration.settings, facts)?;
+        if let Some(tracker) = tracker {
+            tracker.end(&checked.inputs);
         }
         Ok(checked)
     }

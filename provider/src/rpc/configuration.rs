@@ -23,7 +23,7 @@ impl Provider {
         let mut warnings = config::warnings(&news);
         warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
         self.warn(&request.urn, &warnings).await;
-        // The inputs go back as they came, so that what this version does not know survives.
+        // Return the inputs unchanged, to preserve settings that this version does not know.
         let inputs = failures.is_empty().then(|| request.news.clone().unwrap_or_default());
         Ok(pb::CheckResponse { inputs, failures })
     }
@@ -56,7 +56,7 @@ impl Provider {
             config::read(&args, &variables, &self.variables).map_err(|error| status::configuration(&error))?;
         let connection = Connection::read(&args, &variables).map_err(|error| status::configuration(&error))?;
 
-        // A preview does not know the id of a provider that is not in the state; then nothing that was begun is its own.
+        // A new provider's ID is unknown in a preview. The empty ID matches no journal entry.
         let unknown = value::Unknown::String.sentinel();
         let provider = request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let _configuring = self.configured.configuring.lock().await;
@@ -69,7 +69,8 @@ impl Provider {
             }
             Some(_) => {
                 return Err(Status::failed_precondition(
-                    "the provider is configured already, with other values; start another provider process for these",
+                    "the provider is already configured with different settings; start another provider process \
+                     for these",
                 ));
             }
         }
@@ -96,7 +97,7 @@ impl Provider {
         let session = identity::connect_with(&configuration, &connection, &self.variables, &mut warnings)
             .map_err(|error| status::identity(&error))?;
         self.warn("", &warnings).await;
-        // A list of accounts is a promise: it is kept even when validation is skipped, as SDKs do by default.
+        // Account restrictions apply even when validation is skipped, which is the SDKs' default.
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {
             let account = tokio::select! {
                 () = self.operations.cancelled() => return Err(Status::cancelled("Configure was canceled")),
@@ -116,7 +117,7 @@ impl Provider {
             self.operations.clone(),
             configuration.attempts(),
         );
-        // One configuration per process: what is leaked is bounded.
+        // The leak is bounded, because a process is configured once.
         let tags = configuration.settings.ignore_tags.leaked();
         let journal = Arc::new(self.open_journal(&configuration, &session.region, provider).await);
         self.inflight.set_journal(journal.clone());
@@ -127,12 +128,12 @@ impl Provider {
         Ok(Configured { configuration, connection, cloud, session, services, tags, journal })
     }
 
-    /// The journal of creations that belongs to the program, the region and the endpoint.
+    /// Opens the create journal for this program, backend, region and endpoint.
     async fn open_journal(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> Journal {
         let folder = journal::location::folder(&self.variables);
         let configured = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
         let place = Place {
-            // The engine starts plugins in the folder of the program; what Handshake names is the plugin's own folder.
+            // The engine starts plugins in the program's directory. Handshake reports the plugin's own directory.
             program: std::env::current_dir().map(|path| path.to_string_lossy().into_owned()).unwrap_or_default(),
             backend: (self.variables)("PULUMI_BACKEND_URL").unwrap_or_default(),
             region: region.to_owned(),
@@ -147,7 +148,6 @@ impl Provider {
     }
 }
 
-/// A check failure as a message.
 pub(super) fn check_failure(failure: crate::lifecycle::CheckFailure) -> pb::CheckFailure {
     pb::CheckFailure { property: failure.property, reason: failure.reason }
 }

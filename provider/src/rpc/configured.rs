@@ -1,4 +1,4 @@
-//! What Configure makes, published once and never changed.
+//! The immutable result of Configure.
 
 use std::sync::{Arc, PoisonError, RwLock};
 
@@ -11,26 +11,22 @@ use crate::model::tags::TagRules;
 
 /// A configured provider.
 pub(super) struct Configured {
-    /// What it was configured with.
     pub(super) configuration: Configuration,
-    /// The profile and TLS settings that it was configured with.
     pub(super) connection: Connection,
-    /// The way to the cloud.
     pub(super) cloud: Cloud,
     /// The region, account and credentials.
     pub(super) session: Session,
     pub(super) services: Services,
-    /// Which tags it hides.
+    /// The tags to ignore.
     pub(super) tags: &'static TagRules,
-    /// Creations that the state may not have.
     pub(super) journal: Arc<Journal>,
 }
 
-/// The place of the one configuration.
+/// Holds the configuration once it is set.
 #[derive(Default)]
 pub(super) struct Slot {
     current: RwLock<Option<Arc<Configured>>>,
-    /// Held while a Configure runs, so that two of them cannot both be the first.
+    /// Serializes concurrent Configure calls.
     pub(super) configuring: tokio::sync::Mutex<()>,
 }
 

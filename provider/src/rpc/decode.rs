@@ -1,4 +1,4 @@
-//! How each field of a request is read.
+//! Decodes request fields.
 //!
 //! | field | unknowns | secrets | nulls | assets |
 //! |---|---|---|---|---|
@@ -19,7 +19,7 @@ use super::Field;
 
 /// CheckConfig news, DiffConfig olds.
 pub(super) const CONFIGURATION: DecodeOptions = DecodeOptions::UNWRAP_SECRETS;
-/// Configure args: default tags that are secret go into inputs.
+/// Configure args. Secrets stay marked, because default tags end up in resource inputs.
 pub(super) const ARGUMENTS: DecodeOptions = DecodeOptions::KEEP;
 /// DiffConfig news.
 pub(super) const NEW_CONFIGURATION: DecodeOptions =
@@ -29,23 +29,22 @@ pub(super) const INPUTS: DecodeOptions = DecodeOptions::KEEP_REJECT_ASSETS;
 /// Check olds, Read properties and inputs.
 pub(super) const RECORDED: DecodeOptions = DecodeOptions::SKIP_NULLS;
 
-/// Reads a field; an absent one is empty. `what` begins the text of the error.
-pub(super) fn field(bytes: &Field, options: DecodeOptions, what: &str) -> Result<Map, Status> {
-    optional(bytes, options, what).map(Option::unwrap_or_default)
+/// Decodes a field, which is empty if absent. `context` prefixes the error message.
+pub(super) fn field(bytes: &Field, options: DecodeOptions, context: &str) -> Result<Map, Status> {
+    optional(bytes, options, context).map(Option::unwrap_or_default)
 }
 
-/// Reads a field whose absence means something.
-pub(super) fn optional(bytes: &Field, options: DecodeOptions, what: &str) -> Result<Option<Map>, Status> {
+/// Decodes a field, distinguishing absent from empty.
+pub(super) fn optional(bytes: &Field, options: DecodeOptions, context: &str) -> Result<Option<Map>, Status> {
     let decode = |bytes: &bytes::Bytes| decode(bytes, options);
-    bytes.as_ref().map(decode).transpose().map_err(|error| Status::invalid_argument(format!("{what}: {error}")))
+    bytes.as_ref().map(decode).transpose().map_err(|error| Status::invalid_argument(format!("{context}: {error}")))
 }
 
-/// Reads the URN of a request.
 pub(super) fn urn(text: &str) -> Result<Urn, Status> {
     Urn::parse(text).map_err(|error| Status::invalid_argument(error.to_string()))
 }
 
-/// Reads a timeout in seconds; none, zero and nonsense leave it to the provider.
+/// Reads a timeout in seconds. Zero and invalid values select the default.
 pub(super) fn timeout(seconds: f64) -> Option<Duration> {
     Duration::try_from_secs_f64(seconds).ok().filter(|timeout| !timeout.is_zero())
 }
@@ -69,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn malformed_urns_are_the_callers_fault() {
+    fn malformed_urn_is_an_invalid_argument() {
         for text in ["", "urn", "urn:pulumi:", "urn:pulumi:s::p"] {
             let code = urn(text).err().map(|status| status.code());
             assert_eq!(code, Some(tonic::Code::InvalidArgument), "{text:?}");

@@ -1,7 +1,6 @@
-//! The answers of Diff and DiffConfig as messages.
+//! Encodes the responses of Diff and DiffConfig.
 //!
-//! The engine relies on this: each name in `diffs` begins at least one path in `detailedDiff`, each path begins with a
-//! name in `diffs`, and nothing is named twice.
+//! The engine requires `diffs` to be exactly the distinct top-level names of the paths in `detailedDiff`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,17 +10,17 @@ use protocol::pulumirpc::{DiffResponse, PropertyDiff};
 use value::{PropertyPath, Segment};
 
 use crate::config::ConfigDiff;
-use crate::lifecycle::{ChangeKind, DiffAnswer};
+use crate::lifecycle::{ChangeKind, DiffResult};
 
-/// The answer of Diff. Paths are input paths: the engine shows old and new inputs at them.
-pub(super) fn answer(answer: &DiffAnswer) -> DiffResponse {
+/// Encodes the result of Diff. All paths are input paths.
+pub(super) fn result(result: &DiffResult) -> DiffResponse {
     DiffResponse {
-        stables: answer.stables.clone(),
-        ..response(&answer.detailed, &answer.replaces, answer.record_only, answer.delete_before_replace)
+        stables: result.stables.clone(),
+        ..response(&result.detailed, &result.replaces, result.record_only, result.delete_before_replace)
     }
 }
 
-/// The answer of DiffConfig.
+/// Encodes the result of DiffConfig.
 pub(super) fn configuration(diff: &ConfigDiff) -> DiffResponse {
     response(&diff.detailed, &diff.replaces, false, false)
 }
@@ -72,16 +71,16 @@ fn kind(kind: ChangeKind) -> Kind {
 mod tests {
     use super::*;
 
-    fn detailed(paths: &[(&str, ChangeKind)]) -> DiffAnswer {
-        DiffAnswer {
+    fn detailed(paths: &[(&str, ChangeKind)]) -> DiffResult {
+        DiffResult {
             detailed: paths.iter().map(|(path, kind)| ((*path).to_owned(), *kind)).collect(),
-            ..DiffAnswer::default()
+            ..DiffResult::default()
         }
     }
 
     #[test]
     fn names_and_paths_agree() {
-        let found = answer(&detailed(&[
+        let found = result(&detailed(&[
             ("tags[0].value", ChangeKind::Update),
             ("tags[1]", ChangeKind::Add),
             (r#"["a.b"].c"#, ChangeKind::DeleteReplace),
@@ -94,9 +93,9 @@ mod tests {
     }
 
     #[test]
-    fn nothing_and_something_to_record() {
-        assert_eq!(answer(&DiffAnswer::default()).changes, i32::from(DiffChanges::DiffNone));
-        let recorded = answer(&DiffAnswer { record_only: true, ..DiffAnswer::default() });
+    fn record_only_diff_reports_changes() {
+        assert_eq!(result(&DiffResult::default()).changes, i32::from(DiffChanges::DiffNone));
+        let recorded = result(&DiffResult { record_only: true, ..DiffResult::default() });
         assert_eq!(recorded.changes, i32::from(DiffChanges::DiffSome));
         assert!(!recorded.has_detailed_diff && recorded.diffs.is_empty());
     }

@@ -1,4 +1,4 @@
-//! Which operations are running, for the person who interrupted them.
+//! Tracks running operations, to report them if the process is interrupted.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -22,11 +22,10 @@ pub struct InFlight {
 struct List {
     next: u64,
     running: BTreeMap<u64, Running>,
-    /// What knows whether a creation that is cut off is picked up by the next run.
+    /// Determines whether the next run can resume a create.
     journal: Option<Arc<Journal>>,
 }
 
-/// One operation, with what its service has told so far.
 #[derive(Debug, Clone, Default)]
 struct Running {
     method: &'static str,
@@ -48,7 +47,7 @@ impl InFlight {
         self.lock().running.values().map(Running::name).collect()
     }
 
-    /// What to say about each running operation when the process ends: its request, its resource, and how to go on.
+    /// Returns a shutdown warning for each running operation, with its request token, identifier and next step.
     pub fn last_words(&self) -> Vec<String> {
         let list = self.lock();
         let resumes = |urn: &str| list.journal.as_ref().is_some_and(|journal| journal.picks_up(urn));
@@ -74,13 +73,13 @@ impl InFlight {
         Entry { inflight: self.clone(), number }
     }
 
-    /// What an answer told about the mutation that runs on `urn`.
+    /// Records the request token and identifier of the mutation running on `urn`.
     pub(super) fn observe(&self, urn: &str, request_token: Option<&str>, identifier: Option<&str>) {
         let mut list = self.lock();
         for running in list.running.values_mut().filter(|running| running.urn == urn && running.method != "Read") {
-            let take = |told: Option<&str>, known: &mut Option<String>| {
-                if told.is_some() && known.as_deref() != told {
-                    *known = told.map(str::to_owned);
+            let take = |reported: Option<&str>, known: &mut Option<String>| {
+                if reported.is_some() && known.as_deref() != reported {
+                    *known = reported.map(str::to_owned);
                 }
             };
             take(request_token, &mut running.request_token);
@@ -88,7 +87,6 @@ impl InFlight {
         }
     }
 
-    /// Gives the journal by which the next run picks up creations that are cut off.
     pub(super) fn set_journal(&self, journal: Arc<Journal>) {
         self.lock().journal = Some(journal);
     }
@@ -109,14 +107,14 @@ impl Running {
         };
         let known = [named("request token", &self.request_token), named("identifier", &self.identifier)].concat();
         let known = if known.is_empty() { String::new() } else { format!(": {}", known.join(", ")) };
-        let way = interrupted::way_on(
+        let next = interrupted::next_step(
             self.method,
             &self.urn,
             resumes,
             self.request_token.as_deref(),
             self.identifier.as_deref(),
         );
-        format!("{} was interrupted{known}; {way}", self.name())
+        format!("{} was interrupted{known}; {next}", self.name())
     }
 }
 
@@ -132,7 +130,7 @@ mod tests {
     use crate::aws::journal::{self, Place};
 
     #[test]
-    fn operations_come_and_go() {
+    fn operations_are_tracked_until_dropped() {
         let inflight = InFlight::default();
         let first = inflight.enter("Create", "a");
         let second = inflight.enter("Delete", "b");
@@ -144,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn c97_last_words_name_the_request_and_the_way_on() {
+    fn c97_shutdown_warnings_name_the_request_and_next_step() {
         let inflight = InFlight::default();
         let _create = inflight.enter("Create", "urn:a");
         let _update = inflight.enter("Update", "urn:b");
@@ -162,7 +160,7 @@ mod tests {
         inflight.observe("urn:a", Some("r-1"), None);
         inflight.observe("urn:b", Some("r-2"), Some("b"));
         inflight.observe("urn:c", Some("r-3"), Some("c"));
-        // A later answer may leave out what an earlier one told.
+        // A later event may omit fields.
         inflight.observe("urn:a", None, Some("a"));
         let words = inflight.last_words();
         assert_eq!(
@@ -173,7 +171,7 @@ mod tests {
         );
         assert!(words[1].starts_with("Update of urn:b was interrupted: request token r-2, identifier b; run `pulumi"));
         assert_eq!(words[2], "Read of urn:b was interrupted; run the command again");
-        // A journal that is switched off promises nothing, nor does one that cannot be written.
+        // A disabled or unwritable journal cannot resume the create.
         inflight.set_journal(Arc::new(Journal::off()));
         assert_eq!(inflight.last_words(), words);
         let home = tempfile::tempdir().unwrap_or_else(|error| unreachable!("{error}"));

@@ -1,14 +1,14 @@
-//! What the program knows about types beyond their metadata: tables that it embeds, nothing in most tests.
+//! Embedded resource schemas and region availability.
 
 use metadata::view::Resource;
 
 use crate::diagnostics::regions;
 use crate::lifecycle::Failure;
 
-/// Tables about types.
+/// Lookups for information that is not in a type's metadata.
 #[derive(Debug, Clone, Copy)]
 pub struct Knowledge {
-    /// The CloudFormation schema of a type by its CloudFormation name, as JSON text.
+    /// Returns the JSON schema for a CloudFormation type name.
     pub schema: fn(&str) -> Option<String>,
     /// Whether a region offers a type; `None` when that is not known.
     pub offered: fn(Resource, &str) -> Option<bool>,
@@ -17,10 +17,10 @@ pub struct Knowledge {
 }
 
 impl Knowledge {
-    /// Nothing is known.
+    /// Lookups that always return `None`.
     pub const NONE: Self = Self { schema: |_| None, offered: |_, _| None, regions: |_| None };
 
-    /// The failure, with the regions that offer the type where another one is the way out.
+    /// Adds the regions that offer the type to a failure that suggests another region.
     pub(super) fn naming_regions(&self, failure: Failure, resource: Resource) -> Failure {
         let named = |message: &str| regions::named(message, &(self.regions)(resource)?);
         match failure {

@@ -14,17 +14,19 @@ impl Provider {
         let configured = self.configured()?;
         let failed = |failure| status::failure(failure, &None, &[&request.query]);
         let (limit, page_size) = (count("limit", request.limit)?, count("page_size", request.page_size)?);
-        let subject = match self.kind(&request.token, "resource") {
-            Ok(Kind::Standard(subject)) => subject,
+        let resource_type = match self.kind(&request.token, "resource") {
+            Ok(Kind::Standard(resource_type)) => resource_type,
             Ok(Kind::Extension(_) | Kind::Custom) => return Err(failed(list::unsupported(&request.token))),
             Err(unknown) => return Err(Status::invalid_argument(unknown.message())),
         };
         let inputs = decode::field(&request.query, decode::INPUTS, "failed to parse List query")?;
-        if inputs.values().any(Value::contains_unknown) && subject.handler(metadata::view::Operation::List).is_some() {
+        if inputs.values().any(Value::contains_unknown)
+            && resource_type.handler(metadata::view::Operation::List).is_some()
+        {
             return Ok(vec![Response::Computed(list_response::Computed {})]);
         }
         let request = ListRequest {
-            query: Query::new(subject.resource, inputs, self.knowledge.schema).map_err(failed)?,
+            query: Query::new(resource_type.resource, inputs, self.knowledge.schema).map_err(failed)?,
             limit,
             page_size,
             continuation_token: Some(request.continuation_token.clone()).filter(|token| !token.is_empty()),

@@ -1,8 +1,4 @@
-//! The gRPC service of the provider: converts messages to requests of [`crate::lifecycle`] and back, and delegates.
-//!
-//! No rule about resources is decided here. What is here: which fields are decoded how ([`decode`]), which answers need
-//! Configure first ([`configured`]), how failures become statuses ([`status`]), that no failure of ours ends the process
-//! ([`shield`]), and the log of RPCs ([`record`]).
+//! The gRPC service: decodes requests, calls [`crate::lifecycle`] and encodes the results. It has no resource rules.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
@@ -55,9 +51,9 @@ pub type ReadVariable = fn(&str) -> Option<String>;
 pub struct Provider {
     catalog: Catalog,
     engine: EngineClient,
-    /// The engine reads a resource before its next change, where an answer asks for it (`refresh_before_update`).
+    /// Whether the engine supports `refresh_before_update`.
     engine_reads_first: AtomicBool,
-    /// Cancelled by Cancel and by the end of the process; ends every wait, and is never re-armed.
+    /// Ends every wait on Cancel or shutdown. It is never reset.
     operations: CancellationToken,
     variables: ReadVariable,
     configured: configured::Slot,
@@ -94,7 +90,7 @@ impl Provider {
         }
     }
 
-    /// The provider with what is known about types beyond the catalog.
+    /// Adds resource schemas and region availability.
     #[must_use]
     pub fn knowing(self, knowledge: Knowledge) -> Self {
         Self { knowledge, schemas: Schemas::new(knowledge.schema), ..self }
@@ -106,25 +102,24 @@ impl Provider {
         Self { resource_by_cfn_type, ..self }
     }
 
-    /// The operations that are running, for the last words of the process.
+    /// Returns a handle to the running operations, for shutdown warnings.
     pub fn inflight(&self) -> InFlight {
         self.inflight.clone()
     }
 
-    /// Answers GetSchema chunk by chunk, for [`protocol::schema::WithSchema`].
+    /// Returns the streaming GetSchema handler for [`protocol::schema::WithSchema`].
     pub fn schema_source(
         &self,
     ) -> impl Fn(pb::GetSchemaRequest) -> Result<protocol::schema::SchemaText, Status> + Send + Sync + use<> {
         let (recorder, schema) = (self.recorder.clone(), self.catalog.package_schema);
         move |request| {
             let line = recorder.line("GetSchema", &request);
-            let answer = schema::open(schema, &request);
-            line.into_iter().for_each(|mut line| line.end(&answer, |_| serde_json::json!({"schema": "(streamed)"})));
-            answer
+            let result = schema::open(schema, &request);
+            line.into_iter().for_each(|mut line| line.end(&result, |_| serde_json::json!({"schema": "(streamed)"})));
+            result
         }
     }
 
-    /// What Configure made.
     fn configured(&self) -> Result<Arc<configured::Configured>, Status> {
         self.configured.get().ok_or_else(|| {
             Status::failed_precondition(
@@ -152,11 +147,11 @@ impl Provider {
     }
 }
 
-/// The warnings of one call as one text, a line each; none for no warning. Beyond a dozen they are only counted.
+/// Joins warnings into one message. Beyond a dozen, they are only counted.
 fn merge(warnings: &[String]) -> Option<String> {
-    const SHOWN: usize = 12;
-    let left = warnings.len().saturating_sub(SHOWN);
-    let mut text = warnings.iter().take(SHOWN).map(String::as_str).collect::<Vec<_>>().join("\n");
+    const MAX_WARNINGS: usize = 12;
+    let left = warnings.len().saturating_sub(MAX_WARNINGS);
+    let mut text = warnings.iter().take(MAX_WARNINGS).map(String::as_str).collect::<Vec<_>>().join("\n");
     if left > 0 {
         text.push_str(&format!("\nand {left} more"));
     }
@@ -166,10 +161,9 @@ fn merge(warnings: &[String]) -> Option<String> {
 /// The version of the provider and of its package.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// An absent struct of a request, as bytes.
+/// An optional encoded `Struct` field of a request.
 type Field = Option<bytes::Bytes>;
 
-/// Re-exported for the service.
 use pulumirpc as pb;
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Messages of the cloud client, by way of the engine.
+//! Forwards the Cloud Control client's messages to the engine.
 
 use std::pin::Pin;
 
@@ -9,7 +9,6 @@ use crate::aws::cloud_control::event::Event;
 use crate::aws::cloud_control::notices::{NoticeKind, Notices};
 use crate::aws::cloud_control::tap;
 
-/// Shows messages in the engine's display.
 pub(super) struct EngineNotices(pub(super) EngineClient, pub(super) InFlight);
 
 impl Notices for EngineNotices {
@@ -24,7 +23,7 @@ impl Notices for EngineNotices {
                 tap::said("info status", text);
                 Box::pin(self.0.status(urn, text))
             }
-            // In the log of RPCs it would say what the request says that stands beside it.
+            // Not captured: the RPC log already has the request that this message describes.
             NoticeKind::Debug => Box::pin(self.0.debug(urn, text)),
             NoticeKind::Warning => {
                 tap::said("warning", text);

@@ -19,8 +19,8 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { mut olds, old_inputs, mut news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
-        if let Kind::Standard(subject) = kind {
-            self.provenance.apply(subject, &urn, &mut olds, &mut news);
+        if let Kind::Standard(resource_type) = kind {
+            self.provenance.apply(resource_type, &urn, &mut olds, &mut news);
         }
         let configured = self.configured.get();
         if let Some(configured) = &configured {
@@ -28,23 +28,25 @@ impl Provider {
             configured.cloud.replacements.compared(&request.urn, &request.id);
         }
         let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
-        let answer = match kind {
-            Kind::Standard(subject) => Ok(self.provenance.ordered(subject, &diff, lifecycle::diff(subject, &diff))),
+        let result = match kind {
+            Kind::Standard(resource_type) => {
+                Ok(self.provenance.ordered(resource_type, &diff, lifecycle::diff(resource_type, &diff)))
+            }
             Kind::Extension(extension) => extension.diff(&diff),
             Kind::Custom => custom::diff(&diff),
         };
-        let mut answer =
-            answer.map_err(|failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]))?;
+        let mut result =
+            result.map_err(|failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]))?;
         if let Kind::Standard(resource) = kind
             && configured.is_some_and(|configured| !configured.configuration.settings.default_tags.is_empty())
         {
-            answer.warnings.extend(tags::defaults::replacement_warning(*resource, &answer.replaces));
+            result.warnings.extend(tags::defaults::replacement_warning(*resource, &result.replaces));
         }
-        answer
+        result
             .warnings
-            .extend(std::mem::take(&mut answer.warnings_once).into_iter().filter(|text| self.once.is_new(text)));
-        self.warn(&request.urn, &answer.warnings).await;
-        Ok(diff::answer(&answer))
+            .extend(std::mem::take(&mut result.warnings_once).into_iter().filter(|text| self.once.is_new(text)));
+        self.warn(&request.urn, &result.warnings).await;
+        Ok(diff::result(&result))
     }
 
     pub(super) async fn create_resource(&self, request: pb::CreateRequest) -> Result<pb::CreateResponse, Status> {
@@ -59,16 +61,16 @@ impl Provider {
             preview: request.preview,
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Create", &request.urn));
-        let answer = match kind {
-            Kind::Standard(subject) => lifecycle::create(subject, create, &configured.cloud).await,
+        let result = match kind {
+            Kind::Standard(resource_type) => lifecycle::create(resource_type, create, &configured.cloud).await,
             Kind::Extension(extension) => Box::pin(extension.create(create, &configured.cloud)).await,
             Kind::Custom => Box::pin(self.custom_resource(&configured).create(create)).await,
         };
-        let answer =
-            answer.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
+        let result =
+            result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
         Ok(pb::CreateResponse {
-            id: answer.id,
-            properties: Some(encode(&answer.properties, EncodeOptions::SKIP_NULLS)),
+            id: result.id,
+            properties: Some(encode(&result.properties, EncodeOptions::SKIP_NULLS)),
             refresh_before_update: false,
         })
     }
@@ -88,18 +90,18 @@ impl Provider {
             self.provenance.imported(&request.urn);
         }
         let _entry = self.inflight.enter("Read", &request.urn);
-        let answer = match kind {
-            Kind::Standard(subject) => lifecycle::read(subject, read, &configured.cloud).await,
+        let result = match kind {
+            Kind::Standard(resource_type) => lifecycle::read(resource_type, read, &configured.cloud).await,
             Kind::Extension(extension) => {
                 Box::pin(self.cancelable(extension.read(read, &configured.cloud, &configured.services))).await
             }
             Kind::Custom => custom::read(read),
         };
-        let answer = answer
+        let result = result
             .map_err(|failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]))?;
-        Ok(match answer {
-            // Empty id and absent properties: gone for a refresh, not existing for an import. A creation that was cut off may
-            // only be on its way, so that its entry stays: the engine asks to create what is not there.
+        Ok(match result {
+            // An empty response means "not found". The journal entry stays, because an interrupted create may still be
+            // running and the engine will create the resource again.
             None => pb::ReadResponse::default(),
             Some(found) => {
                 configured.journal.settle(&request.urn, &found.id);
@@ -118,8 +120,8 @@ impl Provider {
         let configured = self.configured()?;
         let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { mut olds, old_inputs, mut news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
-        if let Kind::Standard(subject) = kind {
-            self.provenance.apply(subject, &urn, &mut olds, &mut news);
+        if let Kind::Standard(resource_type) = kind {
+            self.provenance.apply(resource_type, &urn, &mut olds, &mut news);
         }
         configured.journal.settle(&request.urn, &request.id);
         let update = UpdateRequest {
@@ -134,12 +136,12 @@ impl Provider {
             preview: request.preview,
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
-        let answer = match kind {
-            Kind::Standard(subject) => lifecycle::update(subject, update, &configured.cloud).await,
+        let result = match kind {
+            Kind::Standard(resource_type) => lifecycle::update(resource_type, update, &configured.cloud).await,
             Kind::Extension(extension) => Box::pin(extension.update(update, &configured.cloud)).await,
             Kind::Custom => Box::pin(self.custom_resource(&configured).update(update)).await,
         };
-        let outputs = answer.map_err(|failure| {
+        let outputs = result.map_err(|failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         })?;
         Ok(pb::UpdateResponse {
@@ -163,7 +165,7 @@ impl Provider {
         let state = || decode::field(&request.properties, decode::RECORDED, "malformed recorded state");
         let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
         let deleted = match kind {
-            Kind::Standard(subject) => lifecycle::delete(subject, delete, &configured.cloud).await,
+            Kind::Standard(resource_type) => lifecycle::delete(resource_type, delete, &configured.cloud).await,
             Kind::Extension(extension) => {
                 Box::pin(extension.delete(delete, &state()?, &inputs()?, &configured.cloud)).await
             }
@@ -177,7 +179,7 @@ impl Provider {
     /// The status of a call to the cloud that failed; see [`status::failure`].
     fn failed(&self, failure: Failure, kind: Kind, request_inputs: &Field, request: &[&Field]) -> Status {
         let failure = match kind {
-            Kind::Standard(subject) => self.knowledge.naming_regions(failure, *subject),
+            Kind::Standard(resource_type) => self.knowledge.naming_regions(failure, *resource_type),
             Kind::Extension(_) | Kind::Custom => failure,
         };
         status::failure(failure, request_inputs, request)
@@ -188,7 +190,7 @@ impl Provider {
     }
 }
 
-/// What Diff and Update compare.
+/// The decoded state and inputs of a Diff or Update.
 struct Sides {
     olds: Map,
     /// The inputs that the engine recorded. They are essential only for a state without a checkpoint.

@@ -16,7 +16,7 @@ pub fn open(frame: &'static [u8], request: &GetSchemaRequest) -> Result<SchemaTe
     Ok(SchemaText::new(length, decoder))
 }
 
-/// The whole text at once, for callers without a connection.
+/// Decompresses the whole schema, for in-process callers.
 pub(super) fn read(frame: &'static [u8], request: &GetSchemaRequest) -> Result<bytes::Bytes, Status> {
     let (length, mut decoder) = decoder(frame, request)?;
     let mut text = Vec::with_capacity(length);
@@ -24,7 +24,7 @@ pub(super) fn read(frame: &'static [u8], request: &GetSchemaRequest) -> Result<b
     Ok(text.into())
 }
 
-const DAMAGED: &str = "failure loading schema: the schema inside the plugin is damaged; install the plugin again";
+const DAMAGED: &str = "failure loading schema: the embedded schema is corrupt; reinstall the plugin";
 
 type Decoder = zstd::stream::read::Decoder<'static, &'static [u8]>;
 
@@ -48,7 +48,7 @@ mod tests {
     }
 
     #[test]
-    fn the_text_comes_whole_or_not_at_all() {
+    fn schema_is_returned_whole_or_fails() {
         let text = "{\"name\":\"aws-native\"}".repeat(1000);
         let frame: &'static [u8] = zstd::bulk::compress(text.as_bytes(), 3).unwrap().leak();
         assert_eq!(read(frame, &request(0)).unwrap(), text.as_bytes());
@@ -58,7 +58,7 @@ mod tests {
         }
     }
 
-    /// The bytes lie ready in the plugin and are the same for everybody who asks; nothing is bound or written again.
+    /// The schema is embedded, not rebuilt per request.
     #[cfg(feature = "embedded")]
     #[test]
     fn c79_the_schema_is_ready_and_always_the_same() {

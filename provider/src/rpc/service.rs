@@ -1,4 +1,4 @@
-//! The methods of `pulumirpc.ResourceProvider`: every one is shielded from panics and can be logged.
+//! Implements `pulumirpc.ResourceProvider`, wrapping every method with panic handling and logging.
 
 use std::pin::Pin;
 use std::sync::atomic::Ordering;
@@ -6,16 +6,16 @@ use std::sync::atomic::Ordering;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider;
 use tonic::{Request, Response, Status};
 
-use super::catch_panic::shield;
-use super::record::{Form, around};
+use super::catch_panic::catch_panic;
+use super::record::{ToJson, around};
 use super::{Provider, VERSION, list, pb, schema};
 
 /// The stream type of List.
 type Results = Pin<Box<dyn tonic::codegen::tokio_stream::Stream<Item = Result<pb::ListResponse, Status>> + Send>>;
 
 impl Provider {
-    /// Answers one request. `about` says in the text of a bug what the call was about.
-    async fn answer<Q: Form, R: Form, F: Future<Output = Result<R, Status>>>(
+    /// Handles one request. `about` is the URN or token to name if the handler panics.
+    async fn handle<Q: ToJson, R: ToJson, F: Future<Output = Result<R, Status>>>(
         &self,
         method: &'static str,
         about: &str,
@@ -23,7 +23,7 @@ impl Provider {
         handler: impl FnOnce(Q) -> F,
     ) -> Result<Response<R>, Status> {
         let line = self.recorder.line(method, &request);
-        around(line, shield(method, about, handler(request)), R::form).await.map(Response::new)
+        around(line, catch_panic(method, about, handler(request)), R::to_json).await.map(Response::new)
     }
 }
 
@@ -46,7 +46,7 @@ impl ResourceProvider for Provider {
                 ..pb::ProviderHandshakeResponse::default()
             })
         };
-        self.answer("Handshake", "", request.into_inner(), handler).await
+        self.handle("Handshake", "", request.into_inner(), handler).await
     }
 
     async fn attach(&self, request: Request<pb::PluginAttach>) -> Result<Response<()>, Status> {
@@ -54,12 +54,12 @@ impl ResourceProvider for Provider {
             self.engine.attach(&request.address);
             Ok(())
         };
-        self.answer("Attach", "", request.into_inner(), handler).await
+        self.handle("Attach", "", request.into_inner(), handler).await
     }
 
     async fn get_plugin_info(&self, request: Request<()>) -> Result<Response<pb::PluginInfo>, Status> {
         let handler = async |()| Ok(pb::PluginInfo { version: VERSION.to_owned() });
-        self.answer("GetPluginInfo", "", request.into_inner(), handler).await
+        self.handle("GetPluginInfo", "", request.into_inner(), handler).await
     }
 
     async fn get_schema(
@@ -70,21 +70,21 @@ impl ResourceProvider for Provider {
             let schema = schema::read(self.catalog.package_schema, &request)?;
             Ok(pb::GetSchemaResponse { schema })
         };
-        self.answer("GetSchema", "", request.into_inner(), handler).await
+        self.handle("GetSchema", "", request.into_inner(), handler).await
     }
 
     async fn check_config(&self, request: Request<pb::CheckRequest>) -> Result<Response<pb::CheckResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
         let handler = async |request: pb::CheckRequest| self.check_config(&request).await;
-        self.answer("CheckConfig", &urn, request, handler).await
+        self.handle("CheckConfig", &urn, request, handler).await
     }
 
     async fn diff_config(&self, request: Request<pb::DiffRequest>) -> Result<Response<pb::DiffResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
         let handler = async |request: pb::DiffRequest| self.diff_config(&request).await;
-        self.answer("DiffConfig", &urn, request, handler).await
+        self.handle("DiffConfig", &urn, request, handler).await
     }
 
     async fn configure(
@@ -93,60 +93,59 @@ impl ResourceProvider for Provider {
     ) -> Result<Response<pb::ConfigureResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone().unwrap_or_default();
-        self.answer("Configure", &urn, request, |request| self.set_configuration(request)).await
+        self.handle("Configure", &urn, request, |request| self.set_configuration(request)).await
     }
 
     async fn check(&self, request: Request<pb::CheckRequest>) -> Result<Response<pb::CheckResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.answer("Check", &urn, request, |request| self.check_resource(request)).await
+        self.handle("Check", &urn, request, |request| self.check_resource(request)).await
     }
 
     async fn diff(&self, request: Request<pb::DiffRequest>) -> Result<Response<pb::DiffResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.answer("Diff", &urn, request, |request| self.diff_resource(request)).await
+        self.handle("Diff", &urn, request, |request| self.diff_resource(request)).await
     }
 
     async fn create(&self, request: Request<pb::CreateRequest>) -> Result<Response<pb::CreateResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.answer("Create", &urn, request, |request| self.create_resource(request)).await
+        self.handle("Create", &urn, request, |request| self.create_resource(request)).await
     }
 
     async fn read(&self, request: Request<pb::ReadRequest>) -> Result<Response<pb::ReadResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.answer("Read", &urn, request, |request| self.read_resource(request)).await
+        self.handle("Read", &urn, request, |request| self.read_resource(request)).await
     }
 
     async fn update(&self, request: Request<pb::UpdateRequest>) -> Result<Response<pb::UpdateResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.answer("Update", &urn, request, |request| self.update_resource(request)).await
+        self.handle("Update", &urn, request, |request| self.update_resource(request)).await
     }
 
     async fn delete(&self, request: Request<pb::DeleteRequest>) -> Result<Response<()>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.answer("Delete", &urn, request, |request| self.delete_resource(request)).await
+        self.handle("Delete", &urn, request, |request| self.delete_resource(request)).await
     }
 
     async fn cancel(&self, request: Request<()>) -> Result<Response<()>, Status> {
-        // The answer goes out first; the engine interrupts the process afterwards. Cancelling runs the wakers of whoever
-        // waits, hence the shield.
+        // The engine signals the process after this response. Canceling runs wakers, which could panic.
         let handler = async |()| {
             self.operations.cancel();
             self.inflight.finish_run(&self.engine).await;
             Ok(())
         };
-        self.answer("Cancel", "", request.into_inner(), handler).await
+        self.handle("Cancel", "", request.into_inner(), handler).await
     }
 
     async fn invoke(&self, request: Request<pb::InvokeRequest>) -> Result<Response<pb::InvokeResponse>, Status> {
         let request = request.into_inner();
         let token = request.tok.clone();
-        self.answer("Invoke", &token, request, |request| self.invoke_function(request)).await
+        self.handle("Invoke", &token, request, |request| self.invoke_function(request)).await
     }
 
     type ListStream = Results;
@@ -154,7 +153,7 @@ impl ResourceProvider for Provider {
     async fn list(&self, request: Request<pb::ListRequest>) -> Result<Response<Self::ListStream>, Status> {
         let request = request.into_inner();
         let line = self.recorder.line("List", &request);
-        let handler = shield("List", &request.token, self.list_resources(&request));
+        let handler = catch_panic("List", &request.token, self.list_resources(&request));
         let page = around(line, handler, |page| page.iter().map(list::log_entry).collect()).await?;
         let messages = page.into_iter().map(|response| Ok(pb::ListResponse { response: Some(response) }));
         Ok(Response::new(Box::pin(tonic::codegen::tokio_stream::iter(messages))))
@@ -162,7 +161,7 @@ impl ResourceProvider for Provider {
 
     async fn call(&self, request: Request<pb::CallRequest>) -> Result<Response<pb::CallResponse>, Status> {
         let handler = async |_| Err(Status::unimplemented("Call is not yet implemented"));
-        self.answer("Call", "", request.into_inner(), handler).await
+        self.handle("Call", "", request.into_inner(), handler).await
     }
 
     async fn construct(
@@ -173,7 +172,7 @@ impl ResourceProvider for Provider {
             let token = request.r#type;
             Err(Status::unimplemented(format!("Construct of {token}: the aws-native provider has no components")))
         };
-        self.answer("Construct", "", request.into_inner(), handler).await
+        self.handle("Construct", "", request.into_inner(), handler).await
     }
 
     async fn parameterize(
@@ -181,7 +180,7 @@ impl ResourceProvider for Provider {
         request: Request<pb::ParameterizeRequest>,
     ) -> Result<Response<pb::ParameterizeResponse>, Status> {
         let handler = async |_| Err(Status::unimplemented("Parameterize: the aws-native provider has no sub-packages"));
-        self.answer("Parameterize", "", request.into_inner(), handler).await
+        self.handle("Parameterize", "", request.into_inner(), handler).await
     }
 
     async fn get_mapping(
@@ -189,7 +188,7 @@ impl ResourceProvider for Provider {
         request: Request<pb::GetMappingRequest>,
     ) -> Result<Response<pb::GetMappingResponse>, Status> {
         let handler = async |_| Ok(pb::GetMappingResponse::default());
-        self.answer("GetMapping", "", request.into_inner(), handler).await
+        self.handle("GetMapping", "", request.into_inner(), handler).await
     }
 
     async fn get_mappings(
@@ -197,6 +196,6 @@ impl ResourceProvider for Provider {
         request: Request<pb::GetMappingsRequest>,
     ) -> Result<Response<pb::GetMappingsResponse>, Status> {
         let handler = async |_| Ok(pb::GetMappingsResponse::default());
-        self.answer("GetMappings", "", request.into_inner(), handler).await
+        self.handle("GetMappings", "", request.into_inner(), handler).await
     }
 }

@@ -1,4 +1,4 @@
-//! Failures as gRPC statuses that the engine understands.
+//! Converts failures to gRPC statuses.
 
 use protocol::codec::{EncodeOptions, encode};
 use protocol::pulumirpc::ErrorResourceInitFailed;
@@ -11,21 +11,20 @@ use crate::config::ConfigError;
 use crate::diagnostics::redact::Secrets;
 use crate::lifecycle::{self, Failure};
 
-/// The longest text of a status in bytes. It travels in a header, and peers refuse larger ones whole, code and all.
-const LONGEST_TEXT: usize = 4096;
+/// The message is sent in a header, and peers drop an oversized status together with its code.
+const MAX_MESSAGE_BYTES: usize = 4096;
 
-/// The status of a failed life cycle call, without the secrets of `request`, the struct fields that it came with.
+/// Converts a lifecycle failure, redacting the secrets found in the `request` fields.
 ///
-/// `request_inputs` are the request's, untouched, for the detail of a partial create. A resource that was not made whole may
-/// be gone or complete by the next run (a cancelled request ends later than its caller), so the engine is to read it
-/// before it changes it.
+/// `request_inputs` is recorded if a partial failure has no inputs. The engine is asked to refresh such a resource
+/// first, because a canceled request may still complete or remove it.
 pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Field]) -> Status {
     let secrets = secrets(request);
     match failure {
-        // The shield around every handler sees to the length.
+        // `catch_panic` truncates the message.
         Failure::Refused { code, message } => Status::new(self::code(code), secrets.hide(message)),
         Failure::InitFailed { id, properties, inputs, message } => {
-            let message = bounded(secrets.hide(message));
+            let message = truncate(secrets.hide(message));
             let inputs = if inputs.is_empty() {
                 request_inputs.clone().unwrap_or_default()
             } else {
@@ -43,7 +42,7 @@ pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Fiel
     }
 }
 
-/// The secrets in the fields of a request; one that does not parse has been refused before.
+/// Collects the secrets in a request, skipping undecodable fields.
 fn secrets(fields: &[&Field]) -> Secrets {
     let maps: Vec<_> = fields
         .iter()
@@ -52,29 +51,28 @@ fn secrets(fields: &[&Field]) -> Secrets {
     Secrets::of(&maps)
 }
 
-/// The secrets in the fields of a request; `None` when not all of them can be read.
+/// Collects the secrets in a request. Returns `None` if a field is undecodable.
 pub(super) fn all_secrets(fields: &[&Field]) -> Option<Secrets> {
     let maps: Result<Vec<_>, Status> =
         fields.iter().map(|field| decode::optional(field, decode::RECORDED, "malformed request")).collect();
     maps.ok().map(|maps| Secrets::of(&maps.into_iter().flatten().collect::<Vec<_>>()))
 }
 
-/// The status with a text that fits, whatever of the request it quotes.
-pub(super) fn fitting(status: Status) -> Status {
-    match status.message().len() > LONGEST_TEXT && status.details().is_empty() {
-        true => Status::new(status.code(), bounded(status.message().to_owned())),
+pub(super) fn truncate_status(status: Status) -> Status {
+    match status.message().len() > MAX_MESSAGE_BYTES && status.details().is_empty() {
+        true => Status::new(status.code(), truncate(status.message().to_owned())),
         false => status,
     }
 }
 
-/// The beginning and the end of a text that is too long for a status.
-pub(super) fn bounded(text: String) -> String {
-    if text.len() <= LONGEST_TEXT {
+/// Removes the middle of a message that is too long for a status.
+pub(super) fn truncate(text: String) -> String {
+    if text.len() <= MAX_MESSAGE_BYTES {
         return text;
     }
-    let head = text.floor_char_boundary(LONGEST_TEXT * 3 / 4);
-    let tail = text.ceil_char_boundary(text.len() - LONGEST_TEXT / 4);
-    format!("{} … ({} bytes left out) … {}", &text[..head], tail - head, &text[tail..])
+    let head = text.floor_char_boundary(MAX_MESSAGE_BYTES * 3 / 4);
+    let tail = text.ceil_char_boundary(text.len() - MAX_MESSAGE_BYTES / 4);
+    format!("{} … ({} bytes omitted) … {}", &text[..head], tail - head, &text[tail..])
 }
 
 fn code(code: lifecycle::Code) -> Code {
@@ -95,7 +93,6 @@ fn code(code: lifecycle::Code) -> Code {
     }
 }
 
-/// The status of a configuration that cannot be used.
 pub(super) fn configuration(error: &ConfigError) -> Status {
     let text = error.to_string();
     match error {
@@ -105,7 +102,7 @@ pub(super) fn configuration(error: &ConfigError) -> Status {
         ConfigError::ForbiddenAccount(_) | ConfigError::AccountNotAllowed(_) => Status::permission_denied(text),
         ConfigError::Shape { .. }
         | ConfigError::Integer { .. }
-        | ConfigError::Form { .. }
+        | ConfigError::ToJson { .. }
         | ConfigError::Boolean { .. }
         | ConfigError::Unknown { .. }
         | ConfigError::IncompleteKeys { .. }
@@ -114,7 +111,6 @@ pub(super) fn configuration(error: &ConfigError) -> Status {
     }
 }
 
-/// The status of an identity that cannot be had.
 pub(super) fn identity(error: &IdentityError) -> Status {
     match error {
         IdentityError::Config(error) => configuration(error),
@@ -127,7 +123,7 @@ pub(super) fn identity(error: &IdentityError) -> Status {
 
 #[cfg(test)]
 mod tests {
-    use super::{LONGEST_TEXT, all_secrets, bounded};
+    use super::{MAX_MESSAGE_BYTES, all_secrets, truncate};
 
     #[test]
     fn secrets_are_all_known_or_none() {
@@ -143,10 +139,10 @@ mod tests {
     }
 
     #[test]
-    fn long_texts_keep_their_ends() {
-        assert_eq!(bounded("short".to_owned()), "short");
-        let text = bounded(format!("start {} end", "é".repeat(1_000_000)));
-        assert!(text.len() < LONGEST_TEXT + 64, "{}", text.len());
+    fn truncation_keeps_both_ends() {
+        assert_eq!(truncate("short".to_owned()), "short");
+        let text = truncate(format!("start {} end", "é".repeat(1_000_000)));
+        assert!(text.len() < MAX_MESSAGE_BYTES + 64, "{}", text.len());
         assert!(text.starts_with("start ") && text.ends_with(" end") && text.contains("bytes left out"), "{text}");
     }
 }

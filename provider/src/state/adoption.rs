@@ -11,10 +11,10 @@ use value::{Map, Value};
 
 use super::element_matching::{Guess, align, inverse, partners};
 use super::secrets::secret_if;
-use crate::compare::input_context::Written;
+use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Hidden};
 use crate::model::place::{Object, Place, Shape, present};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::model::union;
 
 /// How far a program departs from the imported inputs without asking for a change.
@@ -38,14 +38,14 @@ pub(crate) struct Adoption {
 }
 
 impl Adoption {
-    pub(crate) fn new(subject: Subject, imported: &Map, program: &Map) -> Self {
-        let object = Object::of(subject);
+    pub(crate) fn new(resource_type: ResourceType, imported: &Map, program: &Map) -> Self {
+        let object = Object::of(resource_type);
         let mut adoption = Self::default();
         for (name, value) in imported {
             let mut gap = Gap::None;
             match present(program.get(name)) {
-                Some(wanted) => {
-                    adoption.inputs.insert(name.clone(), narrow(value, wanted, object.member(name).1, &mut gap));
+                Some(desired) => {
+                    adoption.inputs.insert(name.clone(), narrow(value, desired, object.member(name).1, &mut gap));
                 }
                 None => gap = Gap::Properties,
             }
@@ -56,66 +56,66 @@ impl Adoption {
     }
 }
 
-fn narrow(imported: &Value, wanted: &Value, place: Place, gap: &mut Gap) -> Value {
-    let (held, plain) = (imported.unsecret(), wanted.unsecret());
+fn narrow(imported: &Value, desired: &Value, place: Place, gap: &mut Gap) -> Value {
+    let (actual, plain) = (imported.unsecret(), desired.unsecret());
     let is_document = place.may_hold_policy() || place.marks.hint() == Some(EqualityHint::JsonDocument);
-    if is_document || is_another_choice(held, plain, place) {
+    if is_document || is_another_choice(actual, plain, place) {
         return imported.clone();
     }
-    let narrowed = match (held, plain, place.shape(plain)) {
-        (Value::Object(held), Value::Object(wanted), shape) => {
+    let narrowed = match (actual, plain, place.shape(plain)) {
+        (Value::Object(actual), Value::Object(desired), shape) => {
             let mut members = Map::new();
-            for (name, value) in held {
-                match present(wanted.get(name)).zip(shape.part(name)) {
-                    Some((wanted, place)) => _ = members.insert(name.clone(), narrow(value, wanted, place, gap)),
+            for (name, value) in actual {
+                match present(desired.get(name)).zip(shape.part(name)) {
+                    Some((desired, place)) => _ = members.insert(name.clone(), narrow(value, desired, place, gap)),
                     None if matches!(shape, Shape::Entries(_)) => note_entries(place, gap),
                     None => *gap = Gap::Properties,
                 }
             }
             members.into()
         }
-        (Value::Array(held), Value::Array(wanted), Shape::Items(element)) => {
-            list(held, wanted, (place, element), gap).into()
+        (Value::Array(actual), Value::Array(desired), Shape::Items(element)) => {
+            list(actual, desired, (place, element), gap).into()
         }
-        _ if Comparison::live(Hidden::Missing).matches(plain, held, place) => plain.clone(),
+        _ if Comparison::live(Hidden::Missing).matches(plain, actual, place) => plain.clone(),
         // Letter case and surrounding white space are no reason to replace the resource that the user asked to import.
-        (Value::String(held), Value::String(wanted), _)
-            if place.is_immutable() && held.trim().eq_ignore_ascii_case(wanted.trim()) =>
+        (Value::String(actual), Value::String(desired), _)
+            if place.is_immutable() && actual.trim().eq_ignore_ascii_case(desired.trim()) =>
         {
             *gap = Gap::Properties;
             plain.clone()
         }
-        _ => held.clone(),
+        _ => actual.clone(),
     };
     secret_if(imported.is_secret(), narrowed)
 }
 
 /// Whether the program selects another alternative, as in `{allow: {}}` and `{block: {}}`. The imported one must then go.
-fn is_another_choice(held: &Value, wanted: &Value, place: Place) -> bool {
-    match (place.ty, held, wanted) {
-        (Type::Union(arms), ..) => union::exclude_each_other(arms, held, wanted),
+fn is_another_choice(actual: &Value, desired: &Value, place: Place) -> bool {
+    match (place.ty, actual, desired) {
+        (Type::Union(arms), ..) => union::exclude_each_other(arms, actual, desired),
         (Type::Object(_), Value::Object(one), Value::Object(other)) => {
             one.len() == 1
                 && other.len() == 1
                 && one.keys().ne(other.keys())
-                && place.parts(wanted).all(|(part, place)| !place.hidden() && part.unsecret().as_object().is_some())
+                && place.parts(desired).all(|(part, place)| !place.hidden() && part.unsecret().as_object().is_some())
         }
         _ => false,
     }
 }
 
-fn list(held: &[Value], wanted: &[Value], (place, element): (Place, Place), gap: &mut Gap) -> Vec<Value> {
+fn list(actual: &[Value], desired: &[Value], (place, element): (Place, Place), gap: &mut Gap) -> Vec<Value> {
     let pairs = match place.tags {
-        Some(_) => partners(wanted, held, element, Guess::ByName, Written::NOWHERE),
-        None => align(wanted, held, element),
+        Some(_) => partners(desired, actual, element, Guess::ByName, InputPath::NOWHERE),
+        None => align(desired, actual, element),
     };
-    let narrowed: Vec<Value> = (held.iter().zip(inverse(&pairs, held.len())))
-        .map(|(item, at)| at.map_or_else(|| item.clone(), |at| narrow(item, &wanted[at], element, gap)))
+    let narrowed: Vec<Value> = (actual.iter().zip(inverse(&pairs, actual.len())))
+        .map(|(item, at)| at.map_or_else(|| item.clone(), |at| narrow(item, &desired[at], element, gap)))
         .collect();
     let comparison = Comparison::live(Hidden::Assumed);
-    let is_satisfied = (wanted.iter().zip(&pairs))
+    let is_satisfied = (desired.iter().zip(&pairs))
         .all(|(item, at)| at.is_some_and(|at| comparison.matches(item, &narrowed[at], element)));
-    let has_extras = pairs.iter().flatten().count() < held.len();
+    let has_extras = pairs.iter().flatten().count() < actual.len();
     let has_fixed_order = place.is_immutable() && !place.is_set() && !pairs.iter().flatten().is_sorted();
     // A list that changes is sent whole, so the plan must show the elements that it loses. Tags are preserved in a patch.
     if (is_satisfied || place.tags.is_some()) && (has_extras || has_fixed_order) {

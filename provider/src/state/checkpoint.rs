@@ -1,7 +1,7 @@
-//! The input checkpoint: the inputs of the last operation, kept secret inside the recorded outputs.
+//! The input checkpoint: the last operation's inputs, stored as a secret in the outputs.
 //!
-//! The key and form are those of the Go provider, so that either provider reads what the other one wrote. What older
-//! versions wrote otherwise is mended before it is compared: [`heal`], [`canonical`], [`canonical_inputs`].
+//! The format is the Go provider's, so each provider can read the other's state. [`heal`], [`canonical`] and
+//! [`canonical_inputs`] normalize state written by older versions.
 
 use std::borrow::Cow;
 
@@ -21,9 +21,7 @@ pub(crate) fn copy_flags(keys: &[&str], from: &Map, to: &mut Map) {
     to.extend(keys.iter().filter(|key| has_flag(from, key)).map(|key| ((*key).to_owned(), true.into())));
 }
 
-/// The checkpointed inputs, if the state has any.
-///
-/// Every form heals: a bare object, a secret in a secret. A null or anything that is no object counts as absent.
+/// Returns the checkpointed inputs under any number of secret wrappers. A non-object counts as absent.
 pub fn inputs(state: &Map) -> Option<&Map> {
     state.get(INPUTS)?.unsecret().as_object()
 }
@@ -38,10 +36,9 @@ pub fn put(state: &mut Map, inputs: Map) {
     state.insert(INPUTS.to_owned(), Value::secret(Value::Object(inputs)));
 }
 
-/// Takes repeated layers of secrecy away, at any depth.
+/// Collapses nested secret wrappers at any depth.
 ///
-/// States of old providers hold one more for every refresh. What the engine sends has at most [`value::MAX_DEPTH`]
-/// layers: the codec refuses what is deeper.
+/// Old providers added a wrapper on every refresh. The codec limits the recursion to [`value::MAX_DEPTH`].
 pub fn heal(value: &mut Value) {
     if let Value::Secret(inner) = value
         && inner.is_secret()
@@ -52,24 +49,22 @@ pub fn heal(value: &mut Value) {
     value.each_child_mut(heal);
 }
 
-/// [`heal`] for all members.
+/// Applies [`heal`] to every property.
 pub fn heal_members(members: &mut Map) {
     members.values_mut().for_each(heal);
 }
 
-/// Recorded outputs as this version would have recorded them, at any depth, and the checkpoint as [`canonical_inputs`].
+/// Normalizes stored outputs at any depth, and their checkpoint with [`canonical_inputs`].
 ///
-/// A member under another spelling of its name, which differs only in case, takes its place, unless that is taken:
-/// published names have followed the schemas' spelling by several rules. Elements of lists that are null go, and tags that
-/// are empty: Check lets none through, and the Go provider's refresh left some.
+/// A property whose name differs only in case from a declared one is renamed, because naming rules have changed over
+/// time. Null elements and empty tags, which the Go provider's refresh left behind, are removed.
 pub fn canonical<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
-    Recording::Outputs.mend(members, object)
+    Section::Outputs.normalize(members, object)
 }
 
-/// Recorded inputs as Check would let them through: as [`canonical`], without members that the schema does not know and
-/// nulls, and every scalar of the kind that the schema has.
+/// Like [`canonical`], and also removes undeclared properties and nulls and converts scalars to their declared types.
 pub fn canonical_inputs<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
-    Recording::Inputs.mend(members, object)
+    Section::Inputs.normalize(members, object)
 }
 
 /// Adopts the engine's value of each create-only input that has a property transform.
@@ -92,20 +87,18 @@ pub(crate) fn with_suppressed_edits<'m>(mut state: Cow<'m, Map>, engine: Option<
     state
 }
 
-/// What is mended.
+/// The part of the state to normalize.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Recording {
-    /// What the service answered, which may be anything.
+enum Section {
     Outputs,
-    /// What a program gave.
     Inputs,
 }
 
-impl Recording {
-    fn mend<'m>(self, members: &'m Map, object: Object) -> Cow<'m, Map> {
+impl Section {
+    fn normalize<'m>(self, members: &'m Map, object: Object) -> Cow<'m, Map> {
         match self.is_canonical(members, object, Known::All) {
             true => Cow::Borrowed(members),
-            false => Cow::Owned(self.mended(members, object, Known::All)),
+            false => Cow::Owned(self.normalize_object(members, object, Known::All)),
         }
     }
 
@@ -117,7 +110,7 @@ impl Recording {
                 None => true,
             },
             (None, _) => {
-                let is_free = spelled(name, object).is_none_or(|name| members.contains_key(name));
+                let is_free = declared_name(name, object).is_none_or(|name| members.contains_key(name));
                 is_free && self.keeps_unknown(known)
             }
         })
@@ -139,21 +132,23 @@ impl Recording {
         }
     }
 
-    fn mended(self, members: &Map, object: Object, known: Known) -> Map {
+    fn normalize_object(self, members: &Map, object: Object, known: Known) -> Map {
         let mut canonical = Map::new();
         for (name, value) in members.iter().filter(|(_, value)| self.keeps(value)) {
             let (name, value) = match object.member(name) {
-                (Some(_), place) => (name.as_str(), self.mended_value(value, place)),
+                (Some(_), place) => (name.as_str(), self.normalize_value(value, place)),
                 (None, _) if self == Self::Outputs && name == INPUTS => (
                     INPUTS,
                     under_secret(value, |value| match value {
-                        Value::Object(inputs) => Value::Object(Self::Inputs.mended(inputs, object, known)),
+                        Value::Object(inputs) => Value::Object(Self::Inputs.normalize_object(inputs, object, known)),
                         other => other.clone(),
                     }),
                 ),
-                (None, place) => match spelled(name, object).filter(|spelled| !members.contains_key(*spelled)) {
-                    Some(spelled) => (spelled, self.mended_value(value, object.member(spelled).1)),
-                    None if self.keeps_unknown(known) => (name.as_str(), self.mended_value(value, place)),
+                (None, place) => match declared_name(name, object)
+                    .filter(|declared_name| !members.contains_key(*declared_name))
+                {
+                    Some(declared_name) => (declared_name, self.normalize_value(value, object.member(declared_name).1)),
+                    None if self.keeps_unknown(known) => (name.as_str(), self.normalize_value(value, place)),
                     None => continue,
                 },
             };
@@ -162,18 +157,18 @@ impl Recording {
         canonical
     }
 
-    fn mended_value(self, value: &Value, place: Place) -> Value {
+    fn normalize_value(self, value: &Value, place: Place) -> Value {
         under_secret(value, |plain| match (plain, place.shape(plain)) {
             (Value::Object(members), Shape::Declared(object)) => {
-                Value::Object(self.mended(members, object, Known::below(place)))
+                Value::Object(self.normalize_object(members, object, Known::below(place)))
             }
             (Value::Object(members), Shape::Entries(entries)) => {
                 let kept = members.iter().filter(|(_, member)| self.keeps_entry(member, place));
-                kept.map(|(key, member)| (key.clone(), self.mended_value(member, entries.entry(key)))).collect()
+                kept.map(|(key, member)| (key.clone(), self.normalize_value(member, entries.entry(key)))).collect()
             }
             (Value::Array(items), Shape::Items(element)) => {
                 let kept = items.iter().filter(|item| !is_gap(item, value, place));
-                kept.map(|item| self.mended_value(item, element)).collect()
+                kept.map(|item| self.normalize_value(item, element)).collect()
             }
             _ => {
                 let typed = hints::as_declared(plain, place.ty).filter(|_| self == Self::Inputs);
@@ -186,7 +181,7 @@ impl Recording {
         self == Self::Outputs || !value.is_null()
     }
 
-    /// Whether an entry stays: a null in free-form JSON says something.
+    /// Nulls are significant in free-form JSON.
     fn keeps_entry(self, value: &Value, place: Place) -> bool {
         self.keeps(value) || !matches!(place.ty, Type::Map(_))
     }
@@ -196,7 +191,7 @@ impl Recording {
     }
 }
 
-/// How many of an object's members the schema knows.
+/// Whether the schema declares all properties of an object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Known {
     All,
@@ -210,23 +205,24 @@ impl Known {
     }
 }
 
-/// Whether an element of `list` stands for none: a null, or what the Go provider's refresh left of a tag of AWS's.
+/// Whether an element is a null or an empty tag left by the Go provider's refresh.
 fn is_gap(item: &Value, list: &Value, place: Place) -> bool {
     let is_emptied = || place.tags.is_some() && item.as_object().is_some_and(Map::is_empty);
     !list.is_secret() && matches!(place.ty, Type::Array(_)) && (item.is_null() || is_emptied())
 }
 
-fn under_secret(value: &Value, mend: impl FnOnce(&Value) -> Value) -> Value {
+fn under_secret(value: &Value, normalize: impl FnOnce(&Value) -> Value) -> Value {
     match value.is_secret() {
-        true => Value::secret(mend(value.unsecret())),
-        false => mend(value),
+        true => Value::secret(normalize(value.unsecret())),
+        false => normalize(value),
     }
 }
 
-/// The declared member that a name means if its case does not count; none if it may be several.
-fn spelled(name: &str, object: Object) -> Option<&'static str> {
-    let means = |other: &str| other.eq_ignore_ascii_case(name);
-    let mut found = object.properties.iter().filter(|property| means(property.name()) || means(property.cfn_name()));
+/// Returns the only declared property that matches `name` case-insensitively.
+fn declared_name(name: &str, object: Object) -> Option<&'static str> {
+    let matches_name = |other: &str| other.eq_ignore_ascii_case(name);
+    let mut found =
+        object.properties.iter().filter(|property| matches_name(property.name()) || matches_name(property.cfn_name()));
     let first = found.next()?;
     found.next().is_none().then_some(first.name())
 }
@@ -236,7 +232,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn c88_every_form_of_the_checkpoint_heals() {
+    fn c88_every_checkpoint_format_is_read() {
         let plain = Value::object([("n", "a".into())]);
         check(plain.clone(), true);
         check(Value::secret(plain.clone()), true);
@@ -253,9 +249,9 @@ mod tests {
     }
 
     #[test]
-    fn c02_what_the_engine_sends_heals() {
+    fn c02_nested_secrets_from_the_wire_are_collapsed() {
         use protocol::codec::{DecodeOptions, EncodeOptions, decode_value, encode_value};
-        // Written as the plain objects that they are on the wire, since the codec itself writes no layer twice.
+        // Built from wire objects, because the codec never writes nested wrappers.
         let layer = |value: Value| {
             Value::object([
                 ("4dabf18193072939515e22adb298388d", "1b47061264138c4ac30d75fd1eb44270".into()),
@@ -270,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn c02_repeated_layers_of_secrecy_become_one() {
+    fn c02_nested_secret_wrappers_are_collapsed() {
         let deep = (0..4).fold(Value::from("t"), |value, _| Value::Secret(Box::new(value)));
         let mut state = Value::object([("env", Value::Secret(Box::new(Value::object([("TOKEN", deep)]))))]);
         heal(&mut state);

@@ -1,43 +1,41 @@
-//! Which element of a list is which, when one list is the user's and the other the service's.
+//! Pairs the elements of an input list with those of a live list.
 //!
-//! Services reorder lists and add members to their elements, so that positions say little. Elements are paired by what
-//! can be read of them.
+//! Services reorder lists and add properties to elements, so pairing relies on content rather than position.
 
 use std::collections::HashMap;
 
 use metadata::view::{Property, Type};
 use value::Value;
 
-use crate::compare::input_context::{At, Written};
+use crate::compare::input_context::{At, InputPath};
 use crate::compare::{Comparison, Hidden, Item};
 use crate::model::marks::Mark;
 use crate::model::place::{Place, Shape, present};
 
-/// Members that tell elements of a list apart, in the order in which they are tried.
+/// Properties that identify an element, in order of preference.
 const KEYS: [&str; 6] = ["key", "Key", "id", "name", "arn", "type"];
 
-/// How members end that name something (`indexName`, `region`), and so tell elements apart where nothing better does.
-const ENDS: [&str; 6] = ["name", "identifier", "id", "arn", "key", "region"];
+/// Suffixes of properties that may identify an element, such as `indexName`.
+const KEY_SUFFIXES: [&str; 6] = ["name", "identifier", "id", "arn", "key", "region"];
 
-/// The most pairs of elements that are compared by what only creation can set.
-const MOST_PAIRS: usize = 65_536;
+/// Bounds the comparisons of create-only values.
+const MAX_PAIRS: usize = 65_536;
 
-/// How far pairs may be guessed.
+/// The heuristics to use. Each level includes the previous ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Guess {
-    /// Only elements that say the same, as far as both can be read.
+    /// Pair only elements whose readable values match.
     Never,
-    /// Also elements that share what tells elements apart, or all that only creation can set.
+    /// Pair elements with the same key property or the same create-only values.
     ByKey,
-    /// Then also those that share what by its name may tell elements apart: enough for what a service added, too little for
-    /// secrets to go by.
+    /// Pair by properties that are named like identifiers. This is too weak for tracking secrets.
     ByName,
-    /// Then also those at the same index.
+    /// Pair by position.
     ByIndex,
 }
 
-/// For each element of `user` its partner in `live`; `user` stands at `at` in what the user wrote.
-pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at: Written<'_>) -> Vec<Option<usize>> {
+/// Returns the index in `live` for each element of `user`, which is at `at` in the inputs.
+pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at: InputPath<'_>) -> Vec<Option<usize>> {
     let comparison = Comparison::live(Hidden::Assumed);
     let mut found: Vec<Option<usize>> = user
         .iter()
@@ -49,7 +47,7 @@ pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at
         .collect();
     let in_place = found.iter().flatten().count();
     if in_place < user.len().min(live.len()) {
-        // Those in place stay so, unless more find a partner otherwise.
+        // Keep matches at the same index, unless rematching everything pairs more.
         let mut rest = found.clone();
         let (own, other) = unpaired(&found, live.len());
         pair_rest(&comparison, (user, &own), (live, &other), (element, at), &mut rest);
@@ -67,10 +65,10 @@ pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at
         for name in KEYS {
             pair_by_key(user, live, name, &mut found);
         }
-        pair_by_creation(user, live, element, &mut found);
+        pair_by_create_only(user, live, element, &mut found);
     }
     if matches!(guess, Guess::ByName | Guess::ByIndex) {
-        for name in telling(user, element) {
+        for name in identifier_properties(user, element) {
             pair_by_key(user, live, name, &mut found);
         }
     }
@@ -86,7 +84,7 @@ pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at
 /// [`partners`] for two versions of one list. Positions count only if no element was added or removed.
 pub(crate) fn align(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
     let guess = if first.len() == second.len() { Guess::ByIndex } else { Guess::ByName };
-    partners(first, second, element, guess, Written::NOWHERE)
+    partners(first, second, element, guess, InputPath::NOWHERE)
 }
 
 /// For each of the `length` elements of the second list, its partner in the first.
@@ -105,12 +103,12 @@ pub(crate) fn unmatched(pairs: &[Option<usize>], length: usize) -> Vec<usize> {
     unpaired(pairs, length).1
 }
 
-/// Pairs the elements at the given indexes by what can be read of them.
+/// Pairs the elements at the given indexes by their readable values.
 fn pair_rest(
     comparison: &Comparison,
     (user, own): (&[Value], &[usize]),
     (live, other): (&[Value], &[usize]),
-    (element, at): (Place, Written<'_>),
+    (element, at): (Place, InputPath<'_>),
     found: &mut [Option<usize>],
 ) {
     let owns: Vec<Item<'_>> = own.iter().map(|index| (*index, &user[*index])).collect();
@@ -120,23 +118,23 @@ fn pair_rest(
     }
 }
 
-/// Names of members that by their names may tell elements apart, if the schema requires them.
-fn telling(user: &[Value], element: Place) -> Vec<&'static str> {
+/// Returns the required string properties that are named like identifiers.
+fn identifier_properties(user: &[Value], element: Place) -> Vec<&'static str> {
     let declared = user.iter().find_map(|item| match element.shape(item.unsecret()) {
         Shape::Declared(object) => Some(object.properties),
         Shape::Entries(_) | Shape::Items(_) | Shape::Leaf => None,
     });
-    let is_telling = |property: &Property| {
+    let is_identifier = |property: &Property| {
         let name = property.name().to_ascii_lowercase();
-        let is_text = matches!(property.ty(), Type::String | Type::Enum(_));
-        // What may be left out does not name the element: a role or a key, which several may share.
-        property.required() && is_text && ENDS.iter().any(|end| name.ends_with(end))
+        let is_string = matches!(property.ty(), Type::String | Type::Enum(_));
+        // Optional properties, such as a role or a KMS key, are often shared.
+        property.required() && is_string && KEY_SUFFIXES.iter().any(|end| name.ends_with(end))
     };
     let properties = declared.into_iter().flat_map(|all| all.iter());
-    properties.filter(is_telling).map(|property| property.name()).collect()
+    properties.filter(is_identifier).map(|property| property.name()).collect()
 }
 
-/// Pairs what has the same text in the member `name`, if it is the only one on either side.
+/// Pairs elements whose value of `name` is equal and unique on both sides.
 fn pair_by_key(user: &[Value], live: &[Value], name: &str, found: &mut [Option<usize>]) {
     let (own, other) = unpaired(found, live.len());
     let (owns, others) = (by_key(user, &own, name), by_key(live, &other, name));
@@ -147,17 +145,18 @@ fn pair_by_key(user: &[Value], live: &[Value], name: &str, found: &mut [Option<u
     }
 }
 
-/// Pairs what has the same leaves that only creation can set, if it is the only one: an element keeps them for life.
-fn pair_by_creation(user: &[Value], live: &[Value], element: Place, found: &mut [Option<usize>]) {
+/// Pairs elements that uniquely match in their create-only values.
+fn pair_by_create_only(user: &[Value], live: &[Value], element: Place, found: &mut [Option<usize>]) {
     if !element.marks.below(Mark::CreateOnly) {
         return;
     }
     let (own, mut other) = unpaired(found, live.len());
-    if own.len().saturating_mul(other.len()) > MOST_PAIRS {
+    if own.len().saturating_mul(other.len()) > MAX_PAIRS {
         return;
     }
     for index in own {
-        let mut alike = other.iter().filter(|at| made_alike(&user[index], &live[**at], element) == Some(true)).copied();
+        let mut alike =
+            other.iter().filter(|at| create_only_matches(&user[index], &live[**at], element) == Some(true)).copied();
         if let (Some(only), None) = (alike.next(), alike.next()) {
             found[index] = Some(only);
             other.retain(|at| *at != only);
@@ -165,16 +164,15 @@ fn pair_by_creation(user: &[Value], live: &[Value], element: Place, found: &mut 
     }
 }
 
-/// Whether the service holds every leaf that the user wrote and that only creation can set; `None` when there is none that
-/// a read shows.
-fn made_alike(own: &Value, live: &Value, place: Place) -> Option<bool> {
+/// Whether all create-only values of the input match. Returns `None` if none is readable.
+fn create_only_matches(own: &Value, live: &Value, place: Place) -> Option<bool> {
     if place.hidden() {
         return None;
     }
     if place.marks.covered(Mark::CreateOnly) {
         return Some(Comparison::live(Hidden::Assumed).matches(own, live, place));
     }
-    let (Value::Object(members), Value::Object(held), Shape::Declared(object)) =
+    let (Value::Object(members), Value::Object(actual), Shape::Declared(object)) =
         (own.unsecret(), live.unsecret(), place.shape(own.unsecret()))
     else {
         return None;
@@ -182,8 +180,8 @@ fn made_alike(own: &Value, live: &Value, place: Place) -> Option<bool> {
     let mut found = None;
     for (name, member) in members.iter().filter(|(_, member)| !member.is_null()) {
         let (_, place) = object.member(name);
-        let alike = match present(held.get(name)) {
-            Some(held) => made_alike(member, held, place),
+        let alike = match present(actual.get(name)) {
+            Some(actual) => create_only_matches(member, actual, place),
             None => (place.marks.covered(Mark::CreateOnly) && !place.hidden()).then_some(false),
         };
         match alike {
@@ -195,7 +193,7 @@ fn made_alike(own: &Value, live: &Value, place: Place) -> Option<bool> {
     found
 }
 
-/// The elements at `indexes` by the text in the member `name`.
+/// Groups `indexes` by the string value of `name`.
 fn by_key<'v>(items: &'v [Value], indexes: &[usize], name: &str) -> HashMap<&'v str, Vec<usize>> {
     let mut found: HashMap<&str, Vec<usize>> = HashMap::new();
     for index in indexes {
@@ -215,7 +213,7 @@ fn unpaired(found: &[Option<usize>], live: usize) -> (Vec<usize>, Vec<usize>) {
     (own, (0..live).filter(|index| !taken[*index]).collect())
 }
 
-/// The elements of a list as the service returns it that the user can own: all but AWS's own tags.
+/// Returns the elements of a live list, except ignored tags.
 pub fn owned(live: &[Value], place: Place) -> Vec<Value> {
     live.iter().filter(|item| place.shows_item(item)).cloned().collect()
 }

@@ -1,4 +1,4 @@
-//! Inputs of an import: what the service holds and a program may write.
+//! Derives the inputs of an imported resource from its live model.
 
 use metadata::view::Type;
 use value::{Map, Value};
@@ -7,25 +7,24 @@ use crate::compare::encodings::is_redundant_encoding;
 use crate::compare::hints;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 
-/// The inputs that a program would need for the resource to be as it is.
+/// Returns the inputs that describe `live`.
 ///
-/// Left out, at every depth: what only the service sets, what it does not return by its schema, AWS's own tags, and
-/// containers of which therefore nothing is left. Properties that are empty from the start are left out too; deeper
-/// down they stay, where an empty object can be a choice (`{"none": {}}`). Required properties always stay.
+/// Omits read-only and write-only properties, ignored tags, and containers that this leaves empty. Empty top-level
+/// properties are omitted too, but nested ones can be meaningful (`{"none": {}}`). Required properties are preserved.
 pub fn project(live: &Map, object: Object) -> Map {
     members(live, object, |value| !is_empty(value))
 }
 
-fn members(live: &Map, object: Object, wanted: impl Fn(&Value) -> bool) -> Map {
+fn members(live: &Map, object: Object, include: impl Fn(&Value) -> bool) -> Map {
     let mut inputs = Map::new();
     for property in object.properties.iter().filter(|property| property.input()) {
         let (name, place) = (property.name(), object.place(property));
         let Some(value) = live.get(name) else { continue };
         let projected = if property.required() {
             project_value(value, place).or_else(|| emptied(value, place))
-        } else if wanted(value) && !is_redundant_encoding(name, &Map::new(), live) {
+        } else if include(value) && !is_redundant_encoding(name, &Map::new(), live) {
             project_value(value, place).filter(|value| !is_placeholder(value, place))
         } else {
             None
@@ -62,7 +61,7 @@ pub(super) fn is_placeholder(value: &Value, place: Place) -> bool {
     }
 }
 
-/// [`project`] for one value; `None` when nothing of it is left. What is empty from the start stays.
+/// Applies [`project`] to one value. Returns `None` if that empties it.
 pub fn project_value(value: &Value, place: Place) -> Option<Value> {
     if place.marks.covered(Mark::ReadOnly) || place.hidden() || value.is_null() {
         return None;
@@ -80,7 +79,7 @@ pub fn project_value(value: &Value, place: Place) -> Option<Value> {
         (Value::Array(items), Shape::Items(element)) => items
             .iter()
             .filter(|item| place.shows_item(item) && !item.is_null() && !is_placeholder(item, element))
-            // A list keeps its length, so that an element of which nothing is left stays.
+            // Preserve the list's length.
             .map(|item| project_value(item, element).unwrap_or_else(|| Value::Object(Map::new())))
             .collect(),
         _ => hints::as_declared(plain, place.ty).unwrap_or_else(|| plain.clone()),
@@ -101,14 +100,14 @@ fn is_empty(value: &Value) -> bool {
     }
 }
 
-/// The write-only inputs that are not in `live`, so that an import cannot know them; paths as in the metadata.
-pub fn unreadable(live: &Map, subject: impl Into<Subject>) -> Vec<&'static str> {
-    let subject = subject.into();
-    let object = Object::of(subject);
+/// Returns the paths of the write-only inputs that are missing from `live`.
+pub fn unreadable(live: &Map, resource_type: impl Into<ResourceType>) -> Vec<&'static str> {
+    let resource_type = resource_type.into();
+    let object = Object::of(resource_type);
     let is_input = |path: &&str| {
         let name = path.split('/').next().unwrap_or(path);
         object.properties.get(name).is_some_and(|property| property.input())
     };
     let is_missing = |path: &&str| crate::model::place::lookup(live, path).is_none();
-    subject.write_only().iter().filter(is_input).filter(is_missing).collect()
+    resource_type.write_only().iter().filter(is_input).filter(is_missing).collect()
 }

@@ -1,17 +1,15 @@
-//! What may be the user's after an update of which nobody knows how it ended.
+//! Inputs that may have been applied by an update whose outcome is unknown.
 //!
-//! The service may hold what was recorded, what was sent, or some of both, and the engine is told to read the resource
-//! before it compares anything. A refresh shows what the service holds, but only at places that the recorded inputs have.
-//! So the checkpoint of such a resource has more than the old inputs, and less:
+//! The engine refreshes such a resource before the next diff, but a refresh covers only checkpointed paths. The
+//! checkpoint is therefore adjusted so that the next plan is correct whether or not the update was applied:
 //!
-//! | input | in the checkpoint |
+//! | input | checkpoint |
 //! |---|---|
-//! | readable, and only in what was sent | yes, and in the outputs: the refresh keeps it if the service has it, and drops it if not |
-//! | write-only, and another one was sent | no: whatever the program gives next is a change, and is sent |
-//! | anything else | as it was |
+//! | readable and newly added | included, also in the outputs; the refresh drops it if AWS lacks it |
+//! | write-only and changed | omitted, so that the program's next value is sent |
+//! | anything else | unchanged |
 //!
-//! Then the next plan is true whether the program still wants the update or not. Lists and free-form maps are refreshed
-//! whole and stay as they were; what they hide inside is taken to be as it was.
+//! Lists and free-form maps are refreshed as a whole and stay unchanged, including their write-only values.
 
 use metadata::view::Property;
 use value::{Map, Value};
@@ -21,29 +19,29 @@ use crate::compare::is_default;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 
-/// What may be the user's.
+/// The state to record after an update with an unknown outcome.
 #[derive(Debug, Default, PartialEq)]
-pub struct Unsure {
+pub struct InterruptedUpdate {
     /// The inputs to put into the checkpoint.
     pub inputs: Map,
-    /// What of them the outputs may lack.
+    /// The newly added inputs, which the outputs may lack.
     pub sent: Map,
 }
 
-impl Unsure {
-    /// By the recorded inputs and those that were sent.
+impl InterruptedUpdate {
+    /// Combines the recorded inputs with those that were sent.
     pub fn of(old: &Map, new: &Map, object: Object) -> Self {
-        let mut unsure = Self::default();
+        let mut uncertain = Self::default();
         for (name, old) in old {
             let (_, place) = object.member(name);
             let (old, new) = place.sides(Some(old), new.get(name));
             match (old, new) {
                 (Some(old), Some(new)) => {
-                    if let Some(inner) = both(old, new, place) {
-                        unsure.put(name, inner);
+                    if let Some(inner) = combine(old, new, place) {
+                        uncertain.put(name, inner);
                     }
                 }
-                (Some(old), None) => _ = unsure.inputs.insert(name.clone(), old.clone()),
+                (Some(old), None) => _ = uncertain.inputs.insert(name.clone(), old.clone()),
                 (None, _) => {}
             }
         }
@@ -52,10 +50,10 @@ impl Unsure {
             if let (None, Some(new)) = place.sides(None, Some(new))
                 && let Some(new) = readable(new, place, property)
             {
-                unsure.put(name, (new.clone(), Some(new)));
+                uncertain.put(name, (new.clone(), Some(new)));
             }
         }
-        unsure
+        uncertain
     }
 
     fn put(&mut self, name: &str, (input, sent): (Value, Option<Value>)) {
@@ -65,26 +63,26 @@ impl Unsure {
         }
     }
 
-    /// Adds to the outputs what was sent, where they have nothing.
+    /// Adds the sent values that `outputs` lacks.
     pub fn complete(self, outputs: &mut Map) {
         add(self.sent, outputs);
     }
 }
 
-/// The input to keep of two, and what of it the outputs may lack; `None` when neither counts.
-fn both(old: &Value, new: &Value, place: Place) -> Option<(Value, Option<Value>)> {
+/// Returns the input to checkpoint and its newly added part, or `None` to omit it.
+fn combine(old: &Value, new: &Value, place: Place) -> Option<(Value, Option<Value>)> {
     if old == new {
         return Some((old.clone(), None));
     }
     if place.hidden() {
-        // What only creation can set is what it was.
+        // An update cannot have changed a create-only value.
         return place.marks.covered(Mark::CreateOnly).then(|| (old.clone(), None));
     }
     let (Value::Object(one), Value::Object(other)) = (old.unsecret(), new.unsecret()) else {
         return Some((old.clone(), None));
     };
     let Shape::Declared(object) = place.shape(new.unsecret()) else { return Some((old.clone(), None)) };
-    let Unsure { inputs, sent } = Unsure::of(one, other, object);
+    let InterruptedUpdate { inputs, sent } = InterruptedUpdate::of(one, other, object);
     let secret = old.is_secret() || new.is_secret();
     let wrapped = |members: Map| match secret {
         true => Value::secret(Value::Object(members)),
@@ -93,7 +91,7 @@ fn both(old: &Value, new: &Value, place: Place) -> Option<(Value, Option<Value>)
     Some((wrapped(inputs), (!sent.is_empty()).then(|| wrapped(sent))))
 }
 
-/// What a read would show of an input; `None` when that is nothing, or no more than what is there without it.
+/// Returns the part of an input that a read could confirm.
 fn readable(input: &Value, place: Place, property: Option<Property>) -> Option<Value> {
     if place.hidden() || place.marks.covered(Mark::ReadOnly) || place.marks.covered(Mark::CreateOnly) {
         return None;
@@ -105,7 +103,7 @@ fn readable(input: &Value, place: Place, property: Option<Property>) -> Option<V
     let (Value::Object(members), Shape::Declared(object)) = (plain, place.shape(plain)) else {
         return Some(input.clone());
     };
-    let Unsure { inputs, .. } = Unsure::of(&Map::new(), members, object);
+    let InterruptedUpdate { inputs, .. } = InterruptedUpdate::of(&Map::new(), members, object);
     match (inputs.is_empty(), input.is_secret()) {
         (true, _) => None,
         (false, true) => Some(Value::secret(Value::Object(inputs))),
@@ -113,12 +111,12 @@ fn readable(input: &Value, place: Place, property: Option<Property>) -> Option<V
     }
 }
 
-/// Members of `from` where `to` has none, at any depth.
+/// Recursively copies the properties that `to` lacks.
 fn add(from: Map, to: &mut Map) {
     for (name, value) in from {
         match to.get_mut(&name) {
             None => _ = to.insert(name, value),
-            Some(there) => add_below(value, there),
+            Some(existing) => add_below(value, existing),
         }
     }
 }
@@ -182,9 +180,9 @@ mod tests {
     }
 
     #[test]
-    fn what_may_be_the_users() {
+    fn checkpoint_covers_both_outcomes() {
         for (old, new, inputs, sent) in [
-            // The same, another value, gone.
+            // Unchanged, changed, removed.
             (json!({"a": "1"}), json!({"a": "1"}), json!({"a": "1"}), json!({})),
             (json!({"a": "1"}), json!({"a": "2"}), json!({"a": "1"}), json!({})),
             (json!({"a": "1"}), json!({}), json!({"a": "1"}), json!({})),
@@ -193,11 +191,11 @@ mod tests {
             (json!({}), json!({"hidden": "2"}), json!({}), json!({})),
             (json!({}), json!({"fixed": "2", "set": "3", "usual": "u", "list": [], "map": {}}), json!({}), json!({})),
             (json!({}), json!({"list": ["x"]}), json!({"list": ["x"]}), json!({"list": ["x"]})),
-            // Nobody can see which of the two it is; what is fixed is what it was.
+            // A changed write-only value is unknown, unless it is create-only.
             (json!({"hidden": "1"}), json!({"hidden": "2"}), json!({}), json!({})),
             (json!({"hidden": "1"}), json!({"hidden": "1"}), json!({"hidden": "1"}), json!({})),
             (json!({"once": "1"}), json!({"once": "2"}), json!({"once": "1"}), json!({})),
-            // Deeper down.
+            // Nested.
             (
                 json!({"inner": {"seen": "1", "hidden": "1"}}),
                 json!({"inner": {"hidden": "2", "set": "3"}}),
@@ -221,17 +219,21 @@ mod tests {
             (json!({"list": ["x"]}), json!({"list": ["x", "y"]}), json!({"list": ["x"]}), json!({})),
             (json!({"map": {"x": "1"}}), json!({"map": {"y": "2"}}), json!({"map": {"x": "1"}}), json!({})),
         ] {
-            let found = Unsure::of(&map(old.clone()), &map(new.clone()), object());
-            assert_eq!(found, Unsure { inputs: map(inputs), sent: map(sent) }, "{old} to {new}");
+            let found = InterruptedUpdate::of(&map(old.clone()), &map(new.clone()), object());
+            assert_eq!(found, InterruptedUpdate { inputs: map(inputs), sent: map(sent) }, "{old} to {new}");
         }
     }
 
     #[test]
-    fn marks_of_secrecy_stay() {
+    fn secrets_stay_marked() {
         let secret = |members: Json| Map::from([("inner".to_owned(), Value::secret(Value::Object(map(members))))]);
-        let found = Unsure::of(&secret(json!({"seen": "1"})), &secret(json!({"seen": "1", "hidden": "2"})), object());
+        let found = InterruptedUpdate::of(
+            &secret(json!({"seen": "1"})),
+            &secret(json!({"seen": "1", "hidden": "2"})),
+            object(),
+        );
         assert_eq!(found.inputs, secret(json!({"seen": "1"})));
-        let found = Unsure::of(&Map::new(), &secret(json!({"seen": "1", "hidden": "2"})), object());
+        let found = InterruptedUpdate::of(&Map::new(), &secret(json!({"seen": "1", "hidden": "2"})), object());
         assert_eq!((&found.inputs, &found.sent), (&secret(json!({"seen": "1"})), &secret(json!({"seen": "1"}))));
         let mut outputs = secret(json!({"other": "o"}));
         found.complete(&mut outputs);

@@ -1,4 +1,4 @@
-//! Marks of secrecy, carried into values that echo secret inputs.
+//! Propagates secret marks from inputs to outputs.
 
 use std::collections::BTreeSet;
 
@@ -6,37 +6,35 @@ use value::{Map, Value};
 
 use super::element_matching::{Guess, partners};
 use crate::compare::hints;
-use crate::compare::input_context::Written;
+use crate::compare::input_context::InputPath;
 use crate::diagnostics::redact;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::state_keys;
 
-/// Marks in `live` whatever is secret in `inputs`, at the same path, once.
+/// Marks the values in `live` whose inputs are secret.
 ///
-/// Elements of lists are paired by what can be read of them. Where a secret cannot be followed, because the service
-/// answers in another shape or an element has no clear partner, the whole is marked: better too much than in clear. A
-/// secret that is gone from its key may be under another one, so that all keys that the inputs do not have are marked.
-/// Of members, which the schema names, only those count that it does not know: the others have a meaning of their own.
+/// If a secret cannot be located, because the shape differs or a list element has no clear match, its container is
+/// marked. A secret missing from its key may have moved, so all new map entries and undeclared properties are marked.
 pub fn mark(inputs: &Map, live: &mut Map, object: Object) {
     for (name, input) in inputs {
-        if let Some(held) = live.get_mut(name) {
-            mark_value(input, held, object.member(name).1);
+        if let Some(actual) = live.get_mut(name) {
+            mark_value(input, actual, object.member(name).1);
         }
     }
-    mark_strangers(inputs, live, |name| object.properties.get(name).is_none());
+    mark_new_keys(inputs, live, |name| object.properties.get(name).is_none());
 }
 
-/// Marks what `inputs` do not have and `may_move` allows, if a secret of theirs is not where it was.
-fn mark_strangers(inputs: &Map, live: &mut Map, may_move: impl Fn(&str) -> bool) {
+/// Marks the new keys that satisfy `may_move` if a secret is missing from its key.
+fn mark_new_keys(inputs: &Map, live: &mut Map, may_move: impl Fn(&str) -> bool) {
     if loses_a_secret(inputs, live) {
-        let strangers = live.iter_mut().filter(|(key, _)| present(inputs.get(*key)).is_none() && may_move(key));
-        strangers.filter(|(_, held)| !held.is_null()).for_each(|(_, held)| wrap(held));
+        let added = live.iter_mut().filter(|(key, _)| present(inputs.get(*key)).is_none() && may_move(key));
+        added.filter(|(_, actual)| !actual.is_null()).for_each(|(_, actual)| wrap(actual));
     }
 }
 
 /// Whether the inputs have a secret under a key that `live` does not have.
 pub(super) fn loses_a_secret(inputs: &Map, live: &Map) -> bool {
-    // Recorded outputs have a checkpoint, which the service never has.
+    // `inputs` may be stored outputs, whose checkpoint is never in a live model.
     let mut inputs = inputs.iter().filter(|(key, _)| !state_keys::is_envelope(key));
     inputs.any(|(key, input)| present(live.get(key)).is_none() && input.contains_secret())
 }
@@ -54,24 +52,24 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
         return;
     }
     match (input, &mut *live, place.shape(input)) {
-        (Value::Object(members), Value::Object(held), Shape::Declared(object)) => mark(members, held, object),
-        (Value::Object(members), Value::Object(held), Shape::Entries(entries)) => {
+        (Value::Object(members), Value::Object(actual), Shape::Declared(object)) => mark(members, actual, object),
+        (Value::Object(members), Value::Object(actual), Shape::Entries(entries)) => {
             for (key, member) in members {
-                if let Some(held) = held.get_mut(key) {
-                    mark_value(member, held, entries.entry(key));
+                if let Some(actual) = actual.get_mut(key) {
+                    mark_value(member, actual, entries.entry(key));
                 }
             }
-            mark_strangers(members, held, |key| place.shows(key));
+            mark_new_keys(members, actual, |key| place.shows(key));
         }
-        (Value::Array(items), Value::Array(held), Shape::Items(element)) => {
-            let found = partners(items, held, element, Guess::ByKey, Written::NOWHERE);
+        (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
+            let found = partners(items, actual, element, Guess::ByKey, InputPath::NOWHERE);
             let all = found.iter().zip(items).all(|(partner, item)| partner.is_some() || !item.contains_secret());
             if !all {
                 return wrap(live);
             }
             for (partner, item) in found.into_iter().zip(items) {
-                if let Some(held) = partner.and_then(|partner| held.get_mut(partner)) {
-                    mark_value(item, held, element);
+                if let Some(actual) = partner.and_then(|partner| actual.get_mut(partner)) {
+                    mark_value(item, actual, element);
                 }
             }
         }
@@ -81,7 +79,7 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
 
 /// Marks the former secrets that a read after an update still returns, although the new inputs no longer have them.
 pub(crate) fn mark_former((old_inputs, old_outputs): (&Map, &Map), news: &Map, live: &mut Map) {
-    for (name, held) in live.iter_mut().filter(|(_, held)| !held.is_secret()) {
+    for (name, actual) in live.iter_mut().filter(|(_, actual)| !actual.is_secret()) {
         let (old, new) = (old_inputs.get(name), news.get(name));
         let is_declassified =
             old.zip(new).is_some_and(|(old, new)| old != new && value::equality::equal_ignoring_secrets(old, new));
@@ -89,7 +87,7 @@ pub(crate) fn mark_former((old_inputs, old_outputs): (&Map, &Map), news: &Map, l
         old.into_iter().chain(old_outputs.get(name)).for_each(|old| redact::collect(old, false, &mut former));
         if !former.is_empty() && !is_declassified {
             new.into_iter().for_each(|new| redact::collect(new, true, &mut current));
-            mark_scalars(held, &(&former - &current));
+            mark_scalars(actual, &(&former - &current));
         }
     }
 }
@@ -112,7 +110,7 @@ fn wrap(value: &mut Value) {
     *value = Value::secret(plain);
 }
 
-/// Takes inner marks away: the outer one covers them.
+/// Removes inner marks, which the outer one makes redundant.
 fn strip(value: &mut Value) {
     if value.is_secret() {
         *value = std::mem::take(value).into_unsecret();

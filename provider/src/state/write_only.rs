@@ -1,18 +1,16 @@
-//! Write-only values, carried into outputs from the inputs.
-//!
-//! The service never returns them, and the outputs are where later operations and other resources look.
+//! Copies write-only values from inputs to outputs, because AWS never returns them.
 
 use value::{Map, Value};
 
 use super::element_matching::{Guess, partners};
-use crate::compare::input_context::Written;
+use crate::compare::input_context::InputPath;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 
-/// Puts the write-only values of `inputs` into `live` where the service returned nothing; what it did return stays.
+/// Copies the write-only values of `inputs` that `live` lacks.
 ///
-/// Elements of lists are paired by what can be read of them; a value without a clear partner is left out. A parent that
-/// the service does not return comes back only if nothing but write-only values was given in it: else it was removed.
+/// List elements without a clear match are skipped. A missing parent is restored only if it contained nothing but
+/// write-only values; otherwise it was removed in AWS.
 pub fn carry(inputs: &Map, live: &mut Map, object: Object) {
     if !object.marks().below(Mark::WriteOnly) {
         return;
@@ -23,10 +21,10 @@ pub fn carry(inputs: &Map, live: &mut Map, object: Object) {
         if !touched || value.is_null() {
             continue;
         }
-        match live.get_mut(name).filter(|held| !held.is_null()) {
-            Some(held) => carry_value(value, held, place),
+        match live.get_mut(name).filter(|actual| !actual.is_null()) {
+            Some(actual) => carry_value(value, actual, place),
             None => {
-                if is_all_hidden(value, place) {
+                if is_all_write_only(value, place) {
                     live.insert(name.clone(), value.clone());
                 }
             }
@@ -43,20 +41,20 @@ fn carry_value(input: &Value, live: &mut Value, place: Place) {
     }
     let input = input.unsecret();
     match (input, live, place.shape(input)) {
-        (Value::Object(members), Value::Object(held), Shape::Declared(object)) => carry(members, held, object),
-        (Value::Object(members), Value::Object(held), Shape::Entries(entries)) => {
+        (Value::Object(members), Value::Object(actual), Shape::Declared(object)) => carry(members, actual, object),
+        (Value::Object(members), Value::Object(actual), Shape::Entries(entries)) => {
             for (key, member) in members {
-                if let Some(held) = held.get_mut(key) {
-                    carry_value(member, held, entries.entry(key));
+                if let Some(actual) = actual.get_mut(key) {
+                    carry_value(member, actual, entries.entry(key));
                 }
             }
         }
-        (Value::Array(items), Value::Array(held), Shape::Items(element)) => {
+        (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
             for (index, partner) in
-                partners(items, held, element, Guess::ByKey, Written::NOWHERE).into_iter().enumerate()
+                partners(items, actual, element, Guess::ByKey, InputPath::NOWHERE).into_iter().enumerate()
             {
-                if let Some(held) = partner.and_then(|partner| held.get_mut(partner)) {
-                    carry_value(&items[index], held, element);
+                if let Some(actual) = partner.and_then(|partner| actual.get_mut(partner)) {
+                    carry_value(&items[index], actual, element);
                 }
             }
         }
@@ -65,7 +63,7 @@ fn carry_value(input: &Value, live: &mut Value, place: Place) {
 }
 
 /// Whether a value is made of write-only values only.
-fn is_all_hidden(value: &Value, place: Place) -> bool {
+fn is_all_write_only(value: &Value, place: Place) -> bool {
     if place.hidden() {
         return true;
     }
@@ -73,5 +71,5 @@ fn is_all_hidden(value: &Value, place: Place) -> bool {
         return false;
     }
     let mut parts = place.parts(value).peekable();
-    parts.peek().is_some() && parts.all(|(part, place)| is_all_hidden(part, place))
+    parts.peek().is_some() && parts.all(|(part, place)| is_all_write_only(part, place))
 }

@@ -1,77 +1,63 @@
-//! Requests that are under way already: which of them to follow, or to wait for, instead of failing.
+//! Decides whether to follow or wait for a conflicting request instead of failing.
 //!
-//! A service refuses a request that came before (ClientTokenConflict) or while another one works on the resource
-//! (ConcurrentOperation). Whoever lost an answer, or whose process was ended, meets the own request again that way:
+//! After a lost response or a killed process, the provider can conflict with its own earlier request:
 //!
-//! | refusal | what is known | adoption |
+//! | error | request in progress | action |
 //! |---|---|---|
-//! | ClientTokenConflict | the service names a request | follow it |
+//! | ClientTokenConflict | named in the error | follow it |
 //! | ClientTokenConflict of a delete | a delete of the resource | follow it |
-//! | ClientTokenConflict of an update | an operation on the resource | wait for its end, then try anew |
+//! | ClientTokenConflict of an update | any operation on the resource | wait, then retry |
 //! | ConcurrentOperation of a delete | a delete of the resource | follow it |
-//! | ConcurrentOperation of an update or delete | another operation on the resource | wait for its end, then try anew |
-//! | ConcurrentOperation of a create | the request that an earlier process began for this resource | follow it |
-//! | anything else | | none: the usual rules decide |
+//! | ConcurrentOperation of an update or delete | another operation on the resource | wait, then retry |
+//! | ConcurrentOperation of a create | the journaled create of this resource | follow it |
+//! | anything else | | apply the retry rules |
 //!
-//! Nothing is adopted by likeness alone: two creates of one type look alike before they have identifiers, and an update
-//! that is under way may be somebody else's. To tell by the time when it began would compare this machine's clock with the
-//! service's. A delete is a delete, whoever asked for it; an update that is sent once more after the other has ended does no
-//! harm, since a patch that does not fit any more is decided again.
+//! Similarity is never enough: creates of one type look alike, an update may be another caller's, and comparing start
+//! times would depend on the local clock. Any caller's delete has the same effect. Resending an update is safe, because
+//! a patch that no longer applies is recomputed.
 
 use super::api::Mutation;
 use super::codes::Conflict;
 use super::event::Event;
 
-/// What to do about another request.
+/// The action to take on a conflicting request.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) enum Adoption {
-    /// It does what was asked for: its end is ours.
-    Follow {
-        /// Its token.
-        request_token: String,
-    },
-    /// It is in the way until it ends.
-    WaitFor {
-        /// Its last event.
-        event: Box<Event>,
-    },
+    /// Treat its result as this operation's result.
+    Follow { request_token: String },
+    /// Wait until it finishes, then retry.
+    WaitFor { event: Box<Event> },
 }
 
 impl Adoption {
-    /// Whether it has not been tried. To follow the same request again, or to wait for it again, means that it does not end,
-    /// whatever its status says: the usual pauses do then.
-    pub(super) fn is_new(&self, followed: Option<&str>, outwaited: Option<&str>) -> bool {
+    /// Whether this has not been tried yet. A request that conflicts twice falls back to normal backoff.
+    pub(super) fn is_new(&self, followed: Option<&str>, waited_for: Option<&str>) -> bool {
         match self {
             Self::Follow { request_token } => followed != Some(request_token),
-            Self::WaitFor { event } => outwaited != event.request_token.as_deref(),
+            Self::WaitFor { event } => waited_for != event.request_token.as_deref(),
         }
     }
 }
 
-/// A refusal of a submission.
+/// The error response to a submission.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Refusal<'a> {
-    /// The service's code.
+pub(super) struct Rejection<'a> {
     pub(super) code: &'a str,
-    /// The service's words.
     pub(super) message: &'a str,
-    /// The request that the service names beside its words.
+    /// The conflicting request, if the response has a field for it.
     pub(super) request_token: Option<&'a str>,
 }
 
-/// What is known about the request that was refused.
+/// The request that was rejected.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Asked<'a> {
-    /// CloudFormation type name.
+pub(super) struct RejectedRequest<'a> {
     pub(super) type_name: &'a str,
-    /// What was to be done.
     pub(super) mutation: Mutation<'a>,
-    /// The request by which an earlier process began to create this resource.
+    /// The request token of an earlier process's create of this resource.
     pub(super) begun: Option<&'a str>,
 }
 
-impl Refusal<'_> {
-    /// Whether the refusal may mean another request.
+impl Rejection<'_> {
     pub(super) fn is_conflict(&self) -> bool {
         self.is_token_conflict() || self.is_concurrent()
     }
@@ -84,39 +70,43 @@ impl Refusal<'_> {
         Conflict::of(self.code) == Some(Conflict::Concurrent)
     }
 
-    /// The request that the service names: beside its words, or in them as `RequestToken: X`.
-    fn named(&self) -> Option<&str> {
-        let in_words = || {
+    /// Returns the conflicting request's token, from its field or from the message.
+    fn conflicting_token(&self) -> Option<&str> {
+        let in_message = || {
             let (_, rest) = self.message.split_once("RequestToken: ")?;
             let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_').unwrap_or(rest.len());
             Some(&rest[..end])
         };
-        self.request_token.or_else(in_words).filter(|token| !token.is_empty())
+        self.request_token.or_else(in_message).filter(|token| !token.is_empty())
     }
 }
 
-/// Decides by what the refusal alone says; `None` when the requests under way must be known.
-pub(super) fn by_refusal(refusal: &Refusal<'_>) -> Option<Adoption> {
-    let token = refusal.named().filter(|_| refusal.is_token_conflict())?;
+/// Decides from the error alone. Returns `None` if the requests in progress must be listed.
+pub(super) fn by_rejection(rejection: &Rejection<'_>) -> Option<Adoption> {
+    let token = rejection.conflicting_token().filter(|_| rejection.is_token_conflict())?;
     Some(Adoption::Follow { request_token: token.to_owned() })
 }
 
-/// Decides by the requests that are under way.
-pub(super) fn by_requests(refusal: &Refusal<'_>, asked: &Asked<'_>, under_way: &[Event]) -> Option<Adoption> {
+/// Decides from the requests in progress.
+pub(super) fn by_requests(
+    rejection: &Rejection<'_>,
+    rejected: &RejectedRequest<'_>,
+    in_progress: &[Event],
+) -> Option<Adoption> {
     let follow = |event: &Event| event.request_token.clone().map(|request_token| Adoption::Follow { request_token });
-    let of_type = || under_way.iter().filter(|event| event.type_name.as_deref() == Some(asked.type_name));
-    let Some(identifier) = asked.mutation.identifier() else {
-        // A create has no identifier to be recognized by; only a request that is known to be its own counts.
-        let own = |event: &&Event| event.request_token.is_some() && event.request_token.as_deref() == asked.begun;
-        return of_type().find(own).filter(|_| refusal.is_concurrent()).and_then(follow);
+    let of_type = || in_progress.iter().filter(|event| event.type_name.as_deref() == Some(rejected.type_name));
+    let Some(identifier) = rejected.mutation.identifier() else {
+        // A create has no identifier yet, so only the journaled request token can identify it.
+        let own = |event: &&Event| event.request_token.is_some() && event.request_token.as_deref() == rejected.begun;
+        return of_type().find(own).filter(|_| rejection.is_concurrent()).and_then(follow);
     };
     let mut on_resource = of_type().filter(|event| event.identifier.as_deref() == Some(identifier));
-    let same = |event: &&Event| event.operation.as_deref() == Some(asked.mutation.name());
+    let same = |event: &&Event| event.operation.as_deref() == Some(rejected.mutation.name());
     let other = on_resource.clone().find(same).or_else(|| on_resource.next())?;
-    match asked.mutation {
+    match rejected.mutation {
         Mutation::Delete { .. } if same(&other) => follow(other),
-        // Another operation than a delete has nothing to do with the token.
-        Mutation::Delete { .. } if refusal.is_token_conflict() => None,
+        // An operation other than a delete cannot have caused the token conflict.
+        Mutation::Delete { .. } if rejection.is_token_conflict() => None,
         _ => other.request_token.is_some().then(|| Adoption::WaitFor { event: Box::new(other.clone()) }),
     }
 }
@@ -131,7 +121,7 @@ mod tests {
     const DELETE: Mutation<'static> = Mutation::Delete { identifier: "q" };
 
     /// `OPERATION@identifier=token`.
-    fn under_way(text: &str) -> Vec<Event> {
+    fn in_progress(text: &str) -> Vec<Event> {
         let event = |text: &str| {
             let (operation, rest) = text.split_once('@').unwrap_or_default();
             let (identifier, token) = rest.split_once('=').unwrap_or_default();
@@ -166,8 +156,8 @@ mod tests {
             ("ConcurrentOperationException", "busy (RequestToken: r-2)", None, "no"),
             ("ValidationException", "bad (RequestToken: r-2)", Some("r-1"), "no"),
         ] {
-            let refusal = Refusal { code, message, request_token: member };
-            assert_eq!(told(by_refusal(&refusal)), expected, "{refusal:?}");
+            let rejection = Rejection { code, message, request_token: member };
+            assert_eq!(told(by_rejection(&rejection)), expected, "{rejection:?}");
         }
     }
 
@@ -175,35 +165,35 @@ mod tests {
     fn nothing_is_adopted_twice() {
         let wait_for = |token: &str| Adoption::WaitFor { event: Box::new(Event::under_way(token)) };
         let follow = |token: &str| Adoption::Follow { request_token: token.to_owned() };
-        for (adoption, followed, outwaited, expected) in [
+        for (adoption, followed, waited_for, expected) in [
             (follow("r-1"), None, None, true),
             (follow("r-1"), Some("r-1"), None, false),
             (follow("r-2"), Some("r-1"), None, true),
-            // It was in the way first, and is the own one after all.
+            // A request that was waited for may later be followed.
             (follow("r-1"), None, Some("r-1"), true),
             (wait_for("r-1"), None, None, true),
             (wait_for("r-1"), None, Some("r-1"), false),
             (wait_for("r-2"), None, Some("r-1"), true),
             (wait_for("r-1"), Some("r-1"), None, true),
         ] {
-            assert_eq!(adoption.is_new(followed, outwaited), expected, "{adoption:?} {followed:?} {outwaited:?}");
+            assert_eq!(adoption.is_new(followed, waited_for), expected, "{adoption:?} {followed:?} {waited_for:?}");
         }
     }
 
     #[test]
-    fn requests_under_way() {
+    fn requests_in_progress() {
         for (code, mutation, requests, expected) in [
-            // A delete is a delete, whoever began it.
+            // Any caller's delete is followed.
             ("ConcurrentOperationException", DELETE, "DELETE@q=r-1", "follow r-1"),
             ("ConcurrentOperationException", DELETE, "UPDATE@q=r-1 DELETE@q=r-2", "follow r-2"),
             ("ConcurrentOperationException", DELETE, "UPDATE@q=r-1", "wait for r-1"),
             ("ConcurrentOperationException", UPDATE, "UPDATE@q=r-1", "wait for r-1"),
             ("ConcurrentOperationException", UPDATE, "CREATE@q=r-1", "wait for r-1"),
-            // Another resource's.
+            // A request for another resource.
             ("ConcurrentOperationException", UPDATE, "UPDATE@p=r-1", "no"),
             ("ConcurrentOperationException", UPDATE, "UPDATE@q=", "no"),
             ("ConcurrentOperationException", UPDATE, "", "no"),
-            // Perhaps the own request, whose answer was lost: nothing shows it.
+            // This may be our own request with a lost response, but there is no proof.
             ("ClientTokenConflictException", UPDATE, "UPDATE@q=r-1", "wait for r-1"),
             ("ClientTokenConflictException", UPDATE, "UPDATE@q=r-1 UPDATE@q=r-2", "wait for r-1"),
             ("ClientTokenConflictException", UPDATE, "DELETE@q=r-1", "wait for r-1"),
@@ -215,12 +205,12 @@ mod tests {
             ("ConcurrentOperationException", CREATE, "CREATE@=other", "no"),
             ("ClientTokenConflictException", CREATE, "CREATE@=mine", "no"),
         ] {
-            let refusal = Refusal { code, message: "", request_token: None };
-            let asked = Asked { type_name: "AWS::SQS::Queue", mutation, begun: Some("mine") };
-            let found = told(by_requests(&refusal, &asked, &under_way(requests)));
+            let rejection = Rejection { code, message: "", request_token: None };
+            let rejected = RejectedRequest { type_name: "AWS::SQS::Queue", mutation, begun: Some("mine") };
+            let found = told(by_requests(&rejection, &rejected, &in_progress(requests)));
             assert_eq!(found, expected, "{code} {mutation:?} {requests}");
-            let elsewhere = Asked { type_name: "AWS::SNS::Topic", ..asked };
-            assert_eq!(by_requests(&refusal, &elsewhere, &under_way(requests)), None);
+            let elsewhere = RejectedRequest { type_name: "AWS::SNS::Topic", ..rejected };
+            assert_eq!(by_requests(&rejection, &elsewhere, &in_progress(requests)), None);
         }
     }
 }

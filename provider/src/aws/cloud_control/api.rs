@@ -1,15 +1,15 @@
-//! The requests that the client needs from Cloud Control, one by one, without any waiting.
+//! The Cloud Control API calls, without polling or retries of operations.
 //!
-//! [`super::sdk`] sends them through the AWS SDK; tests answer them from a script.
+//! [`super::sdk`] implements them with the AWS SDK; tests use scripted responses.
 
 use std::fmt;
 
-use super::Hidden;
+use super::Redacted;
 use super::codes;
 use super::error::CloudErrorKind;
 use super::event::Event;
 
-/// What a mutation does, with its documents as JSON text; Debug output leaves those out.
+/// A mutating call with its JSON document, which `Debug` omits.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mutation<'a> {
     /// CreateResource.
@@ -50,7 +50,7 @@ impl<'a> Mutation<'a> {
         }
     }
 
-    /// The resource, where the caller names it.
+    /// The identifier of an update or delete.
     pub fn identifier(&self) -> Option<&'a str> {
         match self {
             Self::Create { .. } => None,
@@ -62,29 +62,29 @@ impl<'a> Mutation<'a> {
 impl fmt::Debug for Mutation<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Create { .. } => formatter.debug_struct("Create").field("desired", &Hidden).finish(),
+            Self::Create { .. } => formatter.debug_struct("Create").field("desired", &Redacted).finish(),
             Self::Update { identifier, .. } => {
-                formatter.debug_struct("Update").field("identifier", identifier).field("patch", &Hidden).finish()
+                formatter.debug_struct("Update").field("identifier", identifier).field("patch", &Redacted).finish()
             }
             Self::Delete { identifier } => formatter.debug_struct("Delete").field("identifier", identifier).finish(),
         }
     }
 }
 
-/// A request that got no usable answer.
+/// A failed API call.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RequestError {
-    /// What happened.
+    /// The kind of failure.
     pub kind: CloudErrorKind,
     /// The API call, for example `GetResource`.
     pub call: &'static str,
-    /// The service's words, or ours when it gave none.
+    /// The AWS error message, or a description of the failure.
     pub message: String,
     /// AWS's id of the request, for support cases.
     pub request_id: Option<String>,
-    /// Whether the same request may succeed a little later.
+    /// Whether a retry may succeed.
     pub transient: bool,
-    /// The request that the service names in a refusal, beside its words.
+    /// The token of a conflicting request, if the response has a field for it.
     pub request_token: Option<String>,
 }
 
@@ -97,36 +97,34 @@ impl RequestError {
         }
     }
 
-    /// What the failure means: a handler's own code stands in the words of an exception that says nothing by itself.
-    pub(super) fn meaning(&self) -> CloudErrorKind {
-        let vague = matches!(
+    /// Returns the kind, preferring a handler error code embedded in the message of a generic exception.
+    pub(super) fn effective_kind(&self) -> CloudErrorKind {
+        let is_generic = matches!(
             self.code(),
             Some("GeneralServiceException" | "HandlerFailureException" | "HandlerInternalFailureException")
         );
-        match handler_code(&self.message).filter(|code| vague && !code.is_empty()) {
+        match handler_code(&self.message).filter(|code| is_generic && !code.is_empty()) {
             Some(code) => CloudErrorKind::Service { code: code.to_owned() },
             None => self.kind.clone(),
         }
     }
 
-    /// Whether the service does not know the request that was asked about.
     pub(super) fn is_unknown_request(&self) -> bool {
         self.kind.is_unknown_request()
     }
 
-    /// Whether the resource does not exist: only by the service's own word, never by a bare HTTP status.
+    /// Whether AWS reported that the resource does not exist. A bare HTTP 404 does not count.
     pub fn is_gone(&self) -> bool {
         match self.code() {
-            Some(code) if codes::says_gone(code) => true,
-            // Some types report the handler's word inside another exception.
+            Some(code) if codes::is_not_found(code) => true,
+            // Some types wrap the handler's NotFound in another exception.
             Some("TypeNotFoundException") | None => false,
             Some(_) => handler_code(&self.message) == Some("NotFound"),
         }
     }
 }
 
-/// The handler's code in the words of a service: what it puts behind the handler's own message is last, as
-/// `(HandlerErrorCode: X, RequestToken: Y)` or `(RequestToken: Y, HandlerErrorCode: X)`.
+/// Extracts the code from a trailing `(HandlerErrorCode: X, RequestToken: Y)`, in either order.
 fn handler_code(message: &str) -> Option<&str> {
     let (_, trailer) = message.rsplit_once('(')?;
     let (_, code) = trailer.split_once("HandlerErrorCode: ")?;
@@ -135,11 +133,11 @@ fn handler_code(message: &str) -> Option<&str> {
 
 /// Single requests to Cloud Control.
 pub trait Api: Send + Sync {
-    /// Starts a mutation. The same `client_token` never starts a second one.
+    /// Starts a mutation, idempotently per `client_token`.
     ///
     /// # Errors
     ///
-    /// The request was refused or its outcome is unknown.
+    /// The request was rejected or its outcome is unknown.
     fn submit(
         &self,
         type_name: &str,
@@ -147,25 +145,25 @@ pub trait Api: Send + Sync {
         client_token: &str,
     ) -> impl Future<Output = Result<Event, RequestError>> + Send;
 
-    /// GetResourceRequestStatus, hooks included.
+    /// Calls GetResourceRequestStatus, which also reports hooks.
     ///
     /// # Errors
     ///
-    /// The poll failed; the operation goes on.
+    /// The poll failed. The operation is unaffected.
     fn status(&self, request_token: &str) -> impl Future<Output = Result<Event, RequestError>> + Send;
 
-    /// GetResource; the model's JSON text.
+    /// Calls GetResource and returns the model as JSON.
     ///
     /// # Errors
     ///
-    /// The read failed, or the resource is gone ([`RequestError::is_gone`]).
+    /// The read failed, or the resource does not exist ([`RequestError::is_gone`]).
     fn get(&self, type_name: &str, identifier: &str) -> impl Future<Output = Result<String, RequestError>> + Send;
 
-    /// GetResource; the primary identifier, if the response has one, and the model's JSON text.
+    /// Like [`Self::get`], and also returns the primary identifier if the response has one.
     ///
     /// # Errors
     ///
-    /// As [`Self::get`].
+    /// See [`Self::get`].
     fn describe(
         &self,
         type_name: &str,
@@ -174,12 +172,11 @@ pub trait Api: Send + Sync {
         async move { Ok((None, self.get(type_name, identifier).await?)) }
     }
 
-    /// ListResourceRequests: the operations that are under way in the account and region, a few hundred at most. Asked once
-    /// and not repeated, since it only helps to explain a refusal.
+    /// Lists up to a few hundred requests in progress. The call only explains conflicts, so it is not retried.
     ///
     /// # Errors
     ///
-    /// They could not be listed; the caller may lack the permission.
+    /// ListResourceRequests failed, for example for lack of permission.
     fn requests(&self) -> impl Future<Output = Result<Vec<Event>, RequestError>> + Send;
 
     /// CancelResourceRequest.
@@ -194,7 +191,7 @@ pub trait Api: Send + Sync {
 mod tests {
     use super::*;
 
-    fn refusal(code: &str, message: &str) -> RequestError {
+    fn rejection(code: &str, message: &str) -> RequestError {
         RequestError {
             kind: CloudErrorKind::Service { code: code.to_owned() },
             call: "GetResource",
@@ -206,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn gone_is_said_by_the_service_alone() {
+    fn only_service_errors_mean_not_found() {
         for (code, message, gone) in [
             ("ResourceNotFoundException", "", true),
             ("ResourceNotFound", "", true),
@@ -220,13 +217,13 @@ mod tests {
             ("TypeNotFoundException", "(HandlerErrorCode: NotFound, RequestToken: r-1)", false),
             ("ValidationException", "", false),
         ] {
-            let error = refusal(code, message);
+            let error = rejection(code, message);
             assert_eq!(error.is_gone(), gone, "{code} {message:?}");
         }
     }
 
     #[test]
-    fn c50_a_handler_says_in_the_words_what_the_exception_does_not() {
+    fn c50_handler_code_is_extracted_from_the_message() {
         for (code, message, expected) in [
             ("GeneralServiceException", "no (HandlerErrorCode: AccessDenied, RequestToken: r-1)", "AccessDenied"),
             ("HandlerFailureException", "no (HandlerErrorCode: ServiceTimeout)", "ServiceTimeout"),
@@ -235,8 +232,12 @@ mod tests {
             ("GeneralServiceException", "no", "GeneralServiceException"),
             ("ValidationException", "no (HandlerErrorCode: AccessDenied)", "ValidationException"),
         ] {
-            let error = refusal(code, message);
-            assert_eq!(error.meaning(), CloudErrorKind::Service { code: expected.to_owned() }, "{code} {message:?}");
+            let error = rejection(code, message);
+            assert_eq!(
+                error.effective_kind(),
+                CloudErrorKind::Service { code: expected.to_owned() },
+                "{code} {message:?}"
+            );
         }
     }
 }

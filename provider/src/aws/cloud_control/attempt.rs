@@ -1,6 +1,4 @@
-//! One request of an operation with its wait: sent or followed, kept, watched, told of, stopped.
-//!
-//! What comes after it is in [`super::run`].
+//! Runs one attempt of an operation: journals, submits, polls and cancels a single request.
 
 use std::time::Duration;
 
@@ -14,29 +12,29 @@ use super::error::CloudErrorKind;
 use super::event::{Event, Status};
 use super::failure::Context;
 use super::notices::NoticeKind;
-use super::outcome::{Ended, Interrupt, Verdict, interrupted};
-use super::ownership::{Claim, Named, is_longer_form};
+use super::outcome::{Interrupt, OperationFailure, RequestState, interrupted};
+use super::ownership::{Claim, ReportedResource, is_longer_form};
 use super::progress::Progress;
 use super::{CloudControl as _, Operation, model};
 use crate::aws::journal::Entry;
 use crate::aws::journal::entry::next_token;
 
-/// After cancellation: how long an unanswered submission may still answer, so that its resource is not lost.
+/// How long to wait for a pending submission after cancellation, so that its resource is not orphaned.
 const SUBMIT_GRACE: Duration = Duration::from_millis(400);
-/// After cancellation: how long the last poll and CancelResourceRequest may take.
+/// The timeout of the final poll and CancelResourceRequest after cancellation.
 const CANCEL_GRACE: Duration = Duration::from_millis(400);
 
-/// What one attempt sends, or follows.
+/// The request to submit or follow.
 pub(super) struct Submission {
-    /// Names the attempt; under the same token nothing happens twice.
+    /// The idempotency token.
     client_token: String,
-    /// A request that is under way already, to be followed instead of sending one.
+    /// The token of a request in progress to follow instead of submitting.
     pub(super) adopted: Option<String>,
-    /// The creation of an earlier process that the token belongs to.
+    /// The journal entry that the client token comes from.
     pub(super) resumed: Option<Entry>,
 }
 
-/// The operation that a wait is about.
+/// The operation to report progress for.
 pub(super) struct Watch<'a> {
     operation: &'a Operation<'a>,
     mutation: Mutation<'a>,
@@ -44,7 +42,7 @@ pub(super) struct Watch<'a> {
 }
 
 impl Submission {
-    /// The first request: a new one, or again that of an earlier process.
+    /// Returns the first submission, which reuses the token of a resumed create.
     pub(super) fn first(resumed: Option<Entry>) -> Self {
         let client_token = match &resumed {
             Some(entry) => entry.client_token.clone(),
@@ -53,15 +51,14 @@ impl Submission {
         Self { client_token, adopted: None, resumed }
     }
 
-    /// A new request.
+    /// Returns a retry with a new client token.
     pub(super) fn next(&self) -> Self {
         Self { client_token: next_token(&self.client_token), adopted: None, resumed: None }
     }
 }
 
 impl<A: Api> Client<A> {
-    /// One request with its wait, under one client token. What a create was called before it was called otherwise is added
-    /// to `earlier`.
+    /// Submits a request and waits for it. Superseded identifiers of a create are appended to `earlier`.
     pub(super) async fn attempt(
         &self,
         operation: &Operation<'_>,
@@ -69,16 +66,19 @@ impl<A: Api> Client<A> {
         submission: &Submission,
         started: Instant,
         deadline: Instant,
-        earlier: &mut Vec<Named>,
-    ) -> Result<Event, Ended> {
+        earlier: &mut Vec<ReportedResource>,
+    ) -> Result<Event, OperationFailure> {
         let context = self.context(operation, mutation.name(), mutation.identifier());
         if self.cancellation.is_cancelled() {
-            return Err(Ended { verdict: Verdict::Refused, ..Ended::without_event(context.not_started()) });
+            return Err(OperationFailure {
+                verdict: RequestState::Refused,
+                ..OperationFailure::without_event(context.not_started())
+            });
         }
         if let Mutation::Create { desired } = mutation
             && submission.adopted.is_none()
         {
-            self.keep(operation, desired, submission);
+            self.journal_create(operation, desired, submission);
         }
         let mut sent = std::pin::pin!(async {
             match &submission.adopted {
@@ -87,27 +87,34 @@ impl<A: Api> Client<A> {
             }
         });
         let (first, interrupt) = match self.interruptible(deadline, sent.as_mut()).await {
-            Ok(answer) => (answer, None),
-            // The service may have accepted the request already; its answer names what must not be lost.
+            Ok(response) => (response, None),
+            // AWS may already have accepted the request, and only the response identifies it.
             Err(interrupt) => match timeout(SUBMIT_GRACE, sent).await {
-                Ok(answer) => (answer, Some(interrupt)),
-                Err(_) => return Err(Ended::without_event(interrupted(&context, interrupt, started.elapsed(), None))),
+                Ok(response) => (response, Some(interrupt)),
+                Err(_) => {
+                    return Err(OperationFailure::without_event(interrupted(
+                        &context,
+                        interrupt,
+                        started.elapsed(),
+                        None,
+                    )));
+                }
             },
         };
-        let first = first.map_err(|error| Ended {
+        let first = first.map_err(|error| OperationFailure {
             code: error.code().map(str::to_owned),
             message: error.message.clone(),
-            verdict: Verdict::of(&error),
+            verdict: RequestState::of(&error),
             resumed: false,
             request_token: error.request_token.clone(),
             error: context.request(&error),
             named: None,
-            strays: false,
-            to_stop: None,
+            may_have_orphans: false,
+            to_cancel: None,
             retry_after: None,
         })?;
         let watch = Watch { operation, mutation, started };
-        self.saw(&watch, &first);
+        self.record_event(&watch, &first);
         let mut awaiter = Awaiter::new(first);
         let end = match interrupt {
             Some(interrupt) => Err(interrupt),
@@ -116,12 +123,12 @@ impl<A: Api> Client<A> {
         if let Err(interrupt) = end {
             self.wind_down(&watch, &mut awaiter, interrupt).await;
         }
-        // An end that the service reported stands, whatever interrupted the wait (for the hooks of a failure, say).
+        // A final status takes precedence over an interruption, for example of the poll for hook results.
         let end = end.or_else(|interrupt| End::of(&awaiter.last().status).ok_or(interrupt));
         let (event, renamed) = awaiter.into_last();
         if let (Mutation::Create { .. }, Some(now)) = (mutation, &event.identifier) {
             let others = renamed.into_iter().filter(|before| !is_longer_form(before, now));
-            earlier.extend(others.map(|identifier| Named { identifier, ..Named::default() }));
+            earlier.extend(others.map(|identifier| ReportedResource { identifier, ..ReportedResource::default() }));
         }
         let context = Context {
             identifier: event.identifier.as_deref().or(mutation.identifier()),
@@ -129,29 +136,30 @@ impl<A: Api> Client<A> {
             ..context
         };
         let verdict = match end {
-            Ok(End::Failed) => Verdict::Failed,
-            Ok(End::Canceled) => Verdict::Canceled,
-            Ok(_) | Err(_) => Verdict::Open,
+            Ok(End::Failed) => RequestState::Failed,
+            Ok(End::Canceled) => RequestState::Canceled,
+            Ok(_) | Err(_) => RequestState::Open,
         };
-        let mut to_stop = None;
+        let mut to_cancel = None;
         let mut error = match end {
             Ok(End::Succeeded) => {
-                self.tell_of_hooks(operation, &event).await;
+                self.warn_about_hooks(operation, &event).await;
                 return Ok(event);
             }
             Ok(End::Failed) => context.event(&event),
             Ok(End::Canceled) => context.other(
                 CloudErrorKind::Canceled,
-                format!("operation {} was canceled at the service; what it did so far remains", context.operation),
+                format!(
+                    "operation {} was canceled in AWS; changes made so far were not rolled back",
+                    context.operation
+                ),
             ),
             Ok(End::UnknownStatus) => context.other(
                 CloudErrorKind::Malformed,
-                format!("unknown status {:?}: the outcome is not known", event.status.name()),
+                format!("unknown status {:?}: the outcome of the operation is unknown", event.status.name()),
             ),
-            Ok(End::NoToken) => context.other(
-                CloudErrorKind::Malformed,
-                "missing request token: the operation runs, but the service gave nothing to follow it by",
-            ),
+            Ok(End::NoToken) => context
+                .other(CloudErrorKind::Malformed, "missing request token: the operation started but cannot be tracked"),
             Ok(End::Lost(error)) => {
                 let mut text = context.request(&error);
                 text.message.insert_str(0, "getting resource request status: ");
@@ -160,7 +168,7 @@ impl<A: Api> Client<A> {
             Err(interrupt) => {
                 if interrupt == Interrupt::DeadlinePassed {
                     // The caller cancels the request while it reads the resource.
-                    to_stop.clone_from(&event.request_token);
+                    to_cancel.clone_from(&event.request_token);
                 }
                 interrupted(&context, interrupt, started.elapsed(), Some(event.status.name()))
             }
@@ -169,14 +177,24 @@ impl<A: Api> Client<A> {
         let failed = event.status == Status::Failed;
         let code = event.code.filter(|_| failed);
         let message = event.message.unwrap_or_default();
-        let named = event.identifier.filter(|_| matches!(mutation, Mutation::Create { .. })).map(|identifier| Named {
-            // A failure without a code is a failure all the same.
-            code: failed.then(|| code.clone().unwrap_or_default()),
-            message: message.clone(),
-            identifier,
+        let named = event.identifier.filter(|_| matches!(mutation, Mutation::Create { .. })).map(|identifier| {
+            ReportedResource {
+                // An empty code marks a failure that has none.
+                code: failed.then(|| code.clone().unwrap_or_default()),
+                message: message.clone(),
+                identifier,
+            }
         });
         let retry_after = event.retry_after;
-        Err(Ended { verdict, named, retry_after, code, message, to_stop, ..Ended::without_event(error) })
+        Err(OperationFailure {
+            verdict,
+            named,
+            retry_after,
+            code,
+            message,
+            to_cancel,
+            ..OperationFailure::without_event(error)
+        })
     }
 
     /// Sends the last requests of an interrupted wait.
@@ -188,13 +206,14 @@ impl<A: Api> Client<A> {
         let Some(token) = request_token.filter(|_| End::of(&status).is_none()) else { return };
         let unproven = match (watch.mutation, identifier) {
             (Mutation::Create { desired }, Some(identifier)) => model::parse(desired).is_ok_and(|desired| {
-                self.claim(watch.operation, &Named { identifier, ..Named::default() }, &desired) != Claim::Ours
+                self.claim(watch.operation, &ReportedResource { identifier, ..ReportedResource::default() }, &desired)
+                    != Claim::Ours
             }),
             _ => false,
         };
         let poll = async {
             if unproven && let Ok(Ok(event)) = timeout(CANCEL_GRACE, self.api.status(&token)).await {
-                self.saw(watch, &event);
+                self.record_event(watch, &event);
                 awaiter.observe(event);
             }
         };
@@ -202,8 +221,8 @@ impl<A: Api> Client<A> {
         tokio::join!(poll, self.stop(watch.operation, cancels.then_some(token.as_str()), CANCEL_GRACE));
     }
 
-    /// Keeps a creation in the journal before its request is sent.
-    fn keep(&self, operation: &Operation<'_>, desired: &str, submission: &Submission) {
+    /// Journals a create before its request is sent.
+    fn journal_create(&self, operation: &Operation<'_>, desired: &str, submission: &Submission) {
         if !self.journal.is_on() {
             return;
         }
@@ -216,8 +235,8 @@ impl<A: Api> Client<A> {
         self.journal.begin(entry);
     }
 
-    /// Passes on what an answer tells.
-    fn saw(&self, watch: &Watch<'_>, event: &Event) {
+    /// Forwards an event to the observer and the journal.
+    fn record_event(&self, watch: &Watch<'_>, event: &Event) {
         self.notices.observed(watch.operation.urn, event);
         if let Mutation::Create { .. } = watch.mutation {
             let (token, identifier) = (event.request_token.as_deref(), event.identifier.as_deref());
@@ -225,7 +244,7 @@ impl<A: Api> Client<A> {
         }
     }
 
-    /// Performs the awaiter's steps until it is done. `watch` is the operation, where it is the caller's own.
+    /// Polls until the request ends. `watch` is `None` when waiting for another operation's request.
     pub(super) async fn wait(
         &self,
         awaiter: &mut Awaiter,
@@ -245,7 +264,7 @@ impl<A: Api> Client<A> {
             let pause = async {
                 let mut pause = std::pin::pin!(sleep(after));
                 if let (Some(watch), Some(line)) = (watch, &line) {
-                    // An engine that does not take the line must not hold up the polls.
+                    // A slow engine must not delay polling.
                     tokio::select! {
                         biased;
                         () = pause.as_mut() => return,
@@ -256,27 +275,27 @@ impl<A: Api> Client<A> {
             };
             self.interruptible(deadline, pause).await?;
             let Some(token) = awaiter.last().request_token.clone() else { return Ok(End::NoToken) };
-            let asked = Instant::now();
+            let polled_at = Instant::now();
             match self.interruptible(deadline, self.api.status(&token)).await? {
                 Ok(event) => {
                     if let Some(watch) = watch {
-                        self.saw(watch, &event);
+                        self.record_event(watch, &event);
                     }
                     awaiter.observe(event);
                 }
-                Err(error) => awaiter.poll_failed(error, asked.elapsed()),
+                Err(error) => awaiter.poll_failed(error, polled_at.elapsed()),
             }
         }
     }
 
-    /// Asks the service to stop the request, as far as that goes within `grace`.
+    /// Tries to cancel the request within `grace`.
     pub(super) async fn stop(&self, operation: &Operation<'_>, request_token: Option<&str>, grace: Duration) {
         if let Some(token) = request_token
             && let Ok(Err(error)) = timeout(grace, self.api.cancel(token)).await
         {
-            // Without the secrets the service is not quoted.
+            // The message can be logged only if its secrets are known.
             let message = operation.secrets.map(|secrets| secrets.hide(error.message));
-            tracing::debug!(call = error.call, message, "the operation could not be stopped");
+            tracing::debug!(call = error.call, message, "failed to cancel the request");
         }
     }
 
@@ -289,20 +308,20 @@ impl<A: Api> Client<A> {
         tokio::select! {
             biased;
             () = self.cancellation.cancelled() => Err(Interrupt::Canceled),
-            answer = future => Ok(answer),
+            response = future => Ok(response),
             () = sleep_until(deadline) => Err(Interrupt::DeadlinePassed),
         }
     }
 
-    /// Warns of hooks that objected and were configured to let the operation pass all the same.
-    async fn tell_of_hooks(&self, operation: &Operation<'_>, event: &Event) {
-        let objected = event.hooks.iter().filter(|hook| hook.failed() && hook.failure_mode == "WARN");
-        let lines: Vec<String> = objected
+    /// Warns about failed hooks in WARN mode.
+    async fn warn_about_hooks(&self, operation: &Operation<'_>, event: &Event) {
+        let failed_hooks = event.hooks.iter().filter(|hook| hook.failed() && hook.failure_mode == "WARN");
+        let lines: Vec<String> = failed_hooks
             .map(|hook| match operation.secrets {
                 Some(secrets) => {
-                    format!("hook {} objected, but only warns: {}", hook.name, secrets.hide(hook.message.clone()))
+                    format!("hook {} failed in WARN mode: {}", hook.name, secrets.hide(hook.message.clone()))
                 }
-                None => format!("hook {} objected, but only warns", hook.name),
+                None => format!("hook {} failed in WARN mode", hook.name),
             })
             .collect();
         if !lines.is_empty() {

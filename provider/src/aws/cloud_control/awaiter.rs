@@ -1,7 +1,7 @@
-//! Waiting for an operation as a state machine: events and failed polls go in, the next step comes out.
+//! A pure state machine for polling a request.
 //!
-//! Nothing here waits or calls; `run`, beside this module, performs the steps. The machine never forgets an identifier or a
-//! request token, whatever later answers leave out.
+//! It takes events and poll failures and returns the next step. An identifier or request token is retained even if
+//! later responses omit it.
 
 use std::time::Duration;
 
@@ -11,44 +11,44 @@ use super::error::CloudErrorKind;
 use super::event::{Event, Status};
 use crate::aws::identity::codes::Kind;
 
-/// How long polls may go on failing before the wait is given up.
-const PATIENCE_WITH_POLLS: Duration = Duration::from_secs(300);
+/// How long polls may keep failing before the wait ends.
+const POLL_FAILURE_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// How many polls in a row may get an answer that says nothing about the operation. A proxy's page for a moment is none, one
-/// that stays says that the endpoint is not AWS; and a token that was given out a moment ago may not be known everywhere.
-const ODD_POLLS: u32 = 3;
+/// The limit on consecutive malformed or unknown-token responses. A proxy may briefly return an error page, and a new
+/// token may not have propagated yet.
+const MAX_INVALID_POLLS: u32 = 3;
 
-/// What to do next.
+/// The next action of a wait.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Step {
     /// Pause, then poll the token.
     Poll {
-        /// How long to pause first.
+        /// The delay before polling.
         after: Duration,
     },
     /// Nothing more to wait for; the last event holds the details.
     Done(End),
 }
 
-/// How a wait ended.
+/// The result of a wait.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum End {
     /// The operation succeeded.
     Succeeded,
     /// The operation failed.
     Failed,
-    /// The operation was cancelled by someone.
+    /// The operation was canceled.
     Canceled,
     /// The service reported a status that this version does not know.
     UnknownStatus,
-    /// The operation runs, but the service gave nothing to poll it by.
+    /// The operation started without a request token.
     NoToken,
-    /// Polling failed for good; the operation may still finish.
+    /// Polling failed permanently. The operation may still finish.
     Lost(RequestError),
 }
 
 impl End {
-    /// The end that a status means by itself; `None` while the operation goes on.
+    /// Returns the result for a terminal status.
     pub fn of(status: &Status) -> Option<Self> {
         match status {
             Status::Success => Some(Self::Succeeded),
@@ -64,29 +64,28 @@ impl End {
 #[derive(Debug)]
 pub struct Awaiter {
     last: Event,
-    /// Polls answered so far.
+    /// The number of successful polls.
     polls: u32,
-    /// Polls that failed since the last answer, and what their pauses add up to.
+    /// The number of consecutive failed polls.
     failures: u32,
-    patience_used: Duration,
-    /// The hooks of a failure were asked for (or cannot be).
+    failing_for: Duration,
+    /// Whether hook results have been requested.
     hooks_known: bool,
-    /// What the resource was called while its handler ran.
     named_running: Option<String>,
-    /// What it was called before it was called otherwise.
+    /// Superseded identifiers.
     renamed: Vec<String>,
     lost: Option<RequestError>,
 }
 
 impl Awaiter {
-    /// Begins with the answer of the mutating call.
+    /// Starts from the response to the mutating call.
     pub fn new(first: Event) -> Self {
         let named_running = named_running(&first);
         Self {
             last: first,
             polls: 0,
             failures: 0,
-            patience_used: Duration::ZERO,
+            failing_for: Duration::ZERO,
             hooks_known: false,
             named_running,
             renamed: Vec::new(),
@@ -94,7 +93,7 @@ impl Awaiter {
         }
     }
 
-    /// The latest event, completed by what earlier ones said.
+    /// The latest event, with missing fields filled in from earlier ones.
     pub fn last(&self) -> &Event {
         &self.last
     }
@@ -104,18 +103,18 @@ impl Awaiter {
         self.named_running.as_deref()
     }
 
-    /// The latest event, and what the resource was called before, if the service has called it otherwise since.
+    /// Returns the latest event and any superseded identifiers.
     pub fn into_last(self) -> (Event, Vec<String>) {
         let Self { last, mut renamed, .. } = self;
         renamed.retain(|name| Some(name) != last.identifier.as_ref());
         (last, renamed)
     }
 
-    /// What to do now. `jitter` in 0..1 spreads the pauses after failed polls.
+    /// Returns the next step. `jitter`, in 0..1, scales the delay after a failed poll.
     pub fn next(&mut self, jitter: f64) -> Step {
         let waiting = match End::of(&self.last.status) {
             None => true,
-            // The reason of a hook's refusal is only in the status call.
+            // Only a status call reports why a hook failed.
             Some(End::Failed) if !self.hooks_known && self.last.request_token.is_some() => false,
             Some(end) => return Step::Done(end),
         };
@@ -131,18 +130,17 @@ impl Awaiter {
             (failures, _) => backoff::retry_delay(failures, jitter, None),
         };
         if self.failures > 0 {
-            self.patience_used = self.patience_used.saturating_add(after);
+            self.failing_for = self.failing_for.saturating_add(after);
         }
         Step::Poll { after }
     }
 
-    /// Takes the answer of a poll.
+    /// Records a successful poll.
     pub fn observe(&mut self, mut event: Event) {
-        // Only status calls report hooks, so an answered poll settles that question.
         self.hooks_known = true;
         self.polls += 1;
         self.failures = 0;
-        self.patience_used = Duration::ZERO;
+        self.failing_for = Duration::ZERO;
         self.named_running = named_running(&event).or_else(|| self.named_running.take());
         if let (Some(before), Some(now)) = (&self.last.identifier, &event.identifier)
             && before != now
@@ -152,7 +150,7 @@ impl Awaiter {
         }
         event.identifier = event.identifier.or_else(|| self.last.identifier.take());
         if self.last.status == Status::Failed && event.status == Status::Failed {
-            // The poll was for the hooks; the reasons are known.
+            // This poll was only for the hooks. Preserve the original error.
             event.code = event.code.or_else(|| self.last.code.take());
             event.message = event.message.or_else(|| self.last.message.take());
         }
@@ -160,25 +158,25 @@ impl Awaiter {
         self.last = event;
     }
 
-    /// Takes the failure of a poll that took `took`: transient ones are repeated for minutes, others end the wait.
+    /// Records a failed poll and its duration. Transient failures are retried for several minutes.
     pub fn poll_failed(&mut self, error: RequestError, took: Duration) {
         if self.last.status == Status::Failed {
-            // The failure itself is known already; only its hooks are not.
+            // The outcome is known; only the hook results are missing.
             self.hooks_known = true;
             return;
         }
         self.failures += 1;
-        self.patience_used = self.patience_used.saturating_add(took);
+        self.failing_for = self.failing_for.saturating_add(took);
         if error.transient && error.code().is_some_and(|code| Kind::of(code) == Kind::Throttled) {
-            // Somebody is there and will answer in time; many operations at once may take this long. The deadline ends it.
-            self.patience_used = Duration::ZERO;
+            // Throttling can last long under high parallelism. Only the deadline limits it.
+            self.failing_for = Duration::ZERO;
         }
-        let hopeless = match error.kind {
-            CloudErrorKind::Malformed if !error.transient => self.failures >= ODD_POLLS,
-            _ if error.is_unknown_request() => self.failures >= ODD_POLLS,
+        let is_permanent = match error.kind {
+            CloudErrorKind::Malformed if !error.transient => self.failures >= MAX_INVALID_POLLS,
+            _ if error.is_unknown_request() => self.failures >= MAX_INVALID_POLLS,
             _ => !error.transient,
         };
-        if hopeless || self.patience_used >= PATIENCE_WITH_POLLS {
+        if is_permanent || self.failing_for >= POLL_FAILURE_TIMEOUT {
             self.lost = Some(error);
         }
     }

@@ -1,32 +1,30 @@
-//! How long to wait, as pure functions of what is known.
+//! Delays between polls and retries.
 
 use std::time::Duration;
 
-/// The longest pause that an answer's RetryAfter may ask for; a service that asks for more is polled anyway.
-const LONGEST_RETRY_AFTER: Duration = Duration::from_secs(60);
+const MAX_RETRY_AFTER: Duration = Duration::from_secs(60);
 
-/// The shortest such pause: a time that has almost come would make a service be asked without a pause at all.
-const SHORTEST_RETRY_AFTER: Duration = Duration::from_millis(50);
+/// Prevents busy polling when RetryAfter is imminent.
+const MIN_RETRY_AFTER: Duration = Duration::from_millis(50);
 
-/// Pause before poll `index` (from 0): what the service asked for, else 0.5 s growing by half to 5 s.
+/// Returns the delay before the zero-based poll `index`: RetryAfter, or 0.5 s growing by half up to 5 s.
 pub fn poll_delay(index: u32, retry_after: Option<Duration>) -> Duration {
-    if let Some(asked) = retry_after.filter(|asked| !asked.is_zero()) {
-        return asked.clamp(SHORTEST_RETRY_AFTER, LONGEST_RETRY_AFTER);
+    if let Some(requested) = retry_after.filter(|requested| !requested.is_zero()) {
+        return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);
     }
     Duration::from_secs_f64((0.5 * 1.5f64.powi(index.min(16).cast_signed())).min(5.0))
 }
 
-/// Pause before attempt `attempt + 1` of an operation or after failed poll `attempt` (from 1): a random share, `jitter`
-/// in 0..1, of 2, 4, 8, 16 s, then 20 s.
+/// Returns the delay after the one-based failure `attempt`: RetryAfter, or `jitter` (in 0..1) times 2, 4, 8 and 16 s,
+/// then 20 s.
 pub fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> Duration {
-    if let Some(asked) = retry_after.filter(|asked| !asked.is_zero()) {
-        return asked.clamp(SHORTEST_RETRY_AFTER, LONGEST_RETRY_AFTER);
+    if let Some(requested) = retry_after.filter(|requested| !requested.is_zero()) {
+        return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);
     }
     if attempt > 4 { Duration::from_secs(20) } else { Duration::from_secs_f64(jitter * f64::from(1 << attempt)) }
 }
 
-/// Pauses after the reads that follow a successful create or update, in order; the window closes after the last.
-/// It covers the 12 s for which the Go provider waits at most.
+/// The delays between reads of a resource that is not yet visible after a write. They cover the Go provider's 12 s.
 pub const READ_WINDOW: [Duration; 4] =
     [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(3), Duration::from_secs(8)];
 

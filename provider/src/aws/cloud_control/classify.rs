@@ -1,129 +1,127 @@
-//! What Cloud Control and the handlers of types answer when something goes wrong, by what it means.
+//! Classifies Cloud Control error codes.
 //!
-//! A handler's code stands in the event of an operation (`NotUpdatable`), an exception refuses a request
-//! (`NotUpdatableException`); both mean the same. What follows from an answer is decided by exhaustive matches: whose fault it
-//! is here, by which gRPC code it is told and what helps in [`crate::lifecycle::advice`]. Which of them are worth a new request is in
-//! [`super::retry`], since that also depends on the operation and on the service's words.
+//! A handler error code (`NotUpdatable`) and its exception (`NotUpdatableException`) have the same class. Retries also
+//! depend on the operation and the message; see [`super::retry`].
 
 use crate::aws::identity::codes::Kind;
 
-/// What the service says went wrong.
+/// A class of error codes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Answer {
-    /// The caller, or the role of the handlers, may not.
+pub enum ErrorClass {
+    /// The caller or the handler's role lacks a permission.
     AccessDenied,
-    /// Something of that identity is there.
+    /// A resource with this identifier exists.
     AlreadyExists,
     /// The client token belongs to another request.
     ClientTokenConflict,
-    /// Another request is under way on the resource, or the request itself is just changing.
+    /// The resource or the request is being modified concurrently.
     ConcurrentOperation,
-    /// The service's own words have the reason, and no code fits.
+    /// A downstream error that only the message describes.
     GeneralService,
-    /// The handler failed in a way that it did not foresee.
+    /// The handler failed unexpectedly.
     HandlerFailure,
-    /// A CloudFormation hook objected.
+    /// A CloudFormation hook failed.
     Hook,
     /// The handler's credentials are not accepted.
     InvalidCredentials,
-    /// The handler does not take the properties or the identifier.
+    /// The handler rejected the properties or the identifier.
     InvalidRequest,
-    /// Not found: the resource, or what it refers to.
+    /// The resource or one that it refers to does not exist.
     NotFound,
     /// The resource did not become ready.
     NotStabilized,
     /// Only a replacement can change this.
     NotUpdatable,
-    /// The handler of a private type answered badly.
+    /// The handler of a private type returned an invalid response.
     PrivateType,
     /// The account has no access to the service or the region.
     RegionDisabled,
-    /// The service does not know the request that was asked about.
+    /// The request token is unknown.
     RequestUnknown,
-    /// The service has the resource in use.
+    /// The resource is in use.
     ResourceConflict,
-    /// The service failed or did not answer the handler.
+    /// The downstream service failed or timed out.
     ServiceFailure,
-    /// A quota is used up.
+    /// A quota is exceeded.
     ServiceLimitExceeded,
     /// Too many requests.
     Throttling,
     /// The type is not in the registry of the account and region.
     TypeNotFound,
-    /// What was sent is no request of Cloud Control.
+    /// The endpoint could not parse the request.
     Unreadable,
     /// The type has no handler for this.
     UnsupportedAction,
-    /// Cloud Control itself does not take what was sent.
+    /// Cloud Control rejected the request before calling the handler.
     Validation,
-    /// A code that none of the lists has.
+    /// An unrecognized code.
     Other,
 }
 
-/// Who has to do something.
+/// The party responsible for an error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Blame {
     /// The user: the program, the permissions, the account.
     User,
-    /// The service, or somebody else at it.
+    /// The service or another caller.
     Service,
-    /// This provider, or what stands between it and the service.
+    /// The provider or a proxy.
     Provider,
 }
 
-/// Every code of the API's model and of its handlers, and those that clients meet beside them, without `Exception`.
-const CODES: [(&str, Answer); 42] = [
-    ("AccessDenied", Answer::AccessDenied),
-    ("AlreadyExists", Answer::AlreadyExists),
-    ("ClientTokenConflict", Answer::ClientTokenConflict),
-    ("ConcurrentModification", Answer::ConcurrentOperation),
-    ("ConcurrentOperation", Answer::ConcurrentOperation),
-    ("GeneralService", Answer::GeneralService),
-    ("HandlerFailure", Answer::HandlerFailure),
-    ("HandlerInternalFailure", Answer::HandlerFailure),
-    ("InternalFailure", Answer::HandlerFailure),
-    ("InternalServerError", Answer::ServiceFailure),
-    ("InvalidCredentials", Answer::InvalidCredentials),
-    ("InvalidRequest", Answer::InvalidRequest),
-    ("InvalidTypeConfiguration", Answer::Hook),
-    ("NetworkFailure", Answer::ServiceFailure),
-    ("NonCompliant", Answer::Hook),
-    ("NotAuthorized", Answer::AccessDenied),
-    ("NotFound", Answer::NotFound),
-    ("NotStabilized", Answer::NotStabilized),
-    ("NotUpdatable", Answer::NotUpdatable),
-    ("OptInRequired", Answer::RegionDisabled),
-    ("PrivateType", Answer::PrivateType),
-    ("RegionDisabled", Answer::RegionDisabled),
-    ("RequestTokenNotFound", Answer::RequestUnknown),
-    ("ResourceConflict", Answer::ResourceConflict),
-    ("ResourceNotFound", Answer::NotFound),
-    ("Serialization", Answer::Unreadable),
-    ("ServiceInternalError", Answer::ServiceFailure),
-    ("ServiceLimitExceeded", Answer::ServiceLimitExceeded),
-    ("ServiceTimeout", Answer::ServiceFailure),
-    ("ServiceUnavailable", Answer::ServiceFailure),
-    ("SubscriptionRequired", Answer::RegionDisabled),
-    ("Throttling", Answer::Throttling),
-    ("TypeNotFound", Answer::TypeNotFound),
-    ("UnauthorizedTaggingOperation", Answer::AccessDenied),
-    ("UnknownOperation", Answer::Unreadable),
-    ("UnsupportedAction", Answer::UnsupportedAction),
-    ("UnsupportedOperation", Answer::UnsupportedAction),
-    ("UnsupportedTarget", Answer::Hook),
-    ("Validation", Answer::Validation),
-    // What the front of every AWS service calls them.
-    ("ValidationError", Answer::Validation),
-    ("InvalidAction", Answer::Unreadable),
-    ("MalformedQueryString", Answer::Unreadable),
+/// Known error codes, without the `Exception` suffix.
+const CODES: [(&str, ErrorClass); 42] = [
+    ("AccessDenied", ErrorClass::AccessDenied),
+    ("AlreadyExists", ErrorClass::AlreadyExists),
+    ("ClientTokenConflict", ErrorClass::ClientTokenConflict),
+    ("ConcurrentModification", ErrorClass::ConcurrentOperation),
+    ("ConcurrentOperation", ErrorClass::ConcurrentOperation),
+    ("GeneralService", ErrorClass::GeneralService),
+    ("HandlerFailure", ErrorClass::HandlerFailure),
+    ("HandlerInternalFailure", ErrorClass::HandlerFailure),
+    ("InternalFailure", ErrorClass::HandlerFailure),
+    ("InternalServerError", ErrorClass::ServiceFailure),
+    ("InvalidCredentials", ErrorClass::InvalidCredentials),
+    ("InvalidRequest", ErrorClass::InvalidRequest),
+    ("InvalidTypeConfiguration", ErrorClass::Hook),
+    ("NetworkFailure", ErrorClass::ServiceFailure),
+    ("NonCompliant", ErrorClass::Hook),
+    ("NotAuthorized", ErrorClass::AccessDenied),
+    ("NotFound", ErrorClass::NotFound),
+    ("NotStabilized", ErrorClass::NotStabilized),
+    ("NotUpdatable", ErrorClass::NotUpdatable),
+    ("OptInRequired", ErrorClass::RegionDisabled),
+    ("PrivateType", ErrorClass::PrivateType),
+    ("RegionDisabled", ErrorClass::RegionDisabled),
+    ("RequestTokenNotFound", ErrorClass::RequestUnknown),
+    ("ResourceConflict", ErrorClass::ResourceConflict),
+    ("ResourceNotFound", ErrorClass::NotFound),
+    ("Serialization", ErrorClass::Unreadable),
+    ("ServiceInternalError", ErrorClass::ServiceFailure),
+    ("ServiceLimitExceeded", ErrorClass::ServiceLimitExceeded),
+    ("ServiceTimeout", ErrorClass::ServiceFailure),
+    ("ServiceUnavailable", ErrorClass::ServiceFailure),
+    ("SubscriptionRequired", ErrorClass::RegionDisabled),
+    ("Throttling", ErrorClass::Throttling),
+    ("TypeNotFound", ErrorClass::TypeNotFound),
+    ("UnauthorizedTaggingOperation", ErrorClass::AccessDenied),
+    ("UnknownOperation", ErrorClass::Unreadable),
+    ("UnsupportedAction", ErrorClass::UnsupportedAction),
+    ("UnsupportedOperation", ErrorClass::UnsupportedAction),
+    ("UnsupportedTarget", ErrorClass::Hook),
+    ("Validation", ErrorClass::Validation),
+    // Codes common to all AWS services.
+    ("ValidationError", ErrorClass::Validation),
+    ("InvalidAction", ErrorClass::Unreadable),
+    ("MalformedQueryString", ErrorClass::Unreadable),
 ];
 
-impl Answer {
-    /// What a code means, of a handler or of an exception.
+impl ErrorClass {
+    /// Classifies a handler error code or exception name.
     pub fn of(code: &str) -> Self {
         let name = code.strip_suffix("Exception").unwrap_or(code);
         match CODES.iter().find(|(known, _)| *known == name) {
-            Some((_, answer)) => *answer,
+            Some((_, class)) => *class,
             None => match Kind::of(name) {
                 Kind::Throttled => Self::Throttling,
                 Kind::Denied => Self::AccessDenied,
@@ -134,12 +132,12 @@ impl Answer {
         }
     }
 
-    /// The codes that are known by name, without `Exception`, with what they mean.
+    /// Returns the known codes, without the `Exception` suffix, and their classes.
     pub fn known() -> impl Iterator<Item = (&'static str, Self)> {
         CODES.into_iter()
     }
 
-    /// Who has to do something about it, as far as the answer alone tells.
+    /// Returns the party that is usually responsible.
     pub fn blame(self) -> Blame {
         match self {
             Self::AccessDenied
@@ -194,7 +192,7 @@ mod tests {
         "NetworkFailure",
         "InternalFailure",
     ];
-    /// The exceptions of the API's model, then those that it leaves out.
+    /// The exceptions in the API model, followed by unmodeled ones.
     const EXCEPTIONS: [&str; 28] = [
         "AlreadyExistsException",
         "ClientTokenConflictException",
@@ -230,26 +228,26 @@ mod tests {
     fn every_code_of_the_api_and_its_handlers_is_known() {
         for code in HANDLERS.into_iter().chain(EXCEPTIONS) {
             let name = code.strip_suffix("Exception").unwrap_or(code);
-            assert!(Answer::known().any(|(known, _)| known == name), "{code}");
-            assert_ne!(Answer::of(code), Answer::Other, "{code}");
+            assert!(ErrorClass::known().any(|(known, _)| known == name), "{code}");
+            assert_ne!(ErrorClass::of(code), ErrorClass::Other, "{code}");
         }
-        let names: BTreeSet<_> = Answer::known().map(|(name, _)| name).collect();
+        let names: BTreeSet<_> = ErrorClass::known().map(|(name, _)| name).collect();
         assert_eq!(names.len(), CODES.len(), "a name stands twice");
     }
 
     #[test]
-    fn codes_of_all_of_aws_mean_the_same_here() {
+    fn common_aws_codes_are_classified() {
         for (code, expected) in [
-            ("TooManyRequestsException", Answer::Throttling),
-            ("ExpiredTokenException", Answer::InvalidCredentials),
-            ("ValidationError", Answer::Validation),
-            ("RegionDisabledException", Answer::RegionDisabled),
-            ("BucketNotEmpty", Answer::Other),
-            ("Exception", Answer::Other),
-            ("Unknown", Answer::Other),
-            ("", Answer::Other),
+            ("TooManyRequestsException", ErrorClass::Throttling),
+            ("ExpiredTokenException", ErrorClass::InvalidCredentials),
+            ("ValidationError", ErrorClass::Validation),
+            ("RegionDisabledException", ErrorClass::RegionDisabled),
+            ("BucketNotEmpty", ErrorClass::Other),
+            ("Exception", ErrorClass::Other),
+            ("Unknown", ErrorClass::Other),
+            ("", ErrorClass::Other),
         ] {
-            assert_eq!(Answer::of(code), expected, "{code}");
+            assert_eq!(ErrorClass::of(code), expected, "{code}");
         }
     }
 }

@@ -1,9 +1,6 @@
-//! Cloud Control with waiting, retries and read-after-write: [`CloudControl`] over any [`Api`].
+//! Implements [`CloudControl`] over an [`Api`], adding polling, retries and read-after-write.
 //!
-//! Here is what the outcome of an operation means: what a failed create owns, what is read back, what counts as gone.
-//! Running the operation is in [`super::run`]. Decisions are elsewhere and pure: what to do after an answer
-//! ([`super::awaiter`]), how long to pause ([`super::backoff`]), what deserves a new request ([`super::retry`]),
-//! whose a resource is ([`super::ownership`]), how failures read ([`super::failure`]).
+//! The decisions are pure functions in [`super::awaiter`], [`super::backoff`], [`super::retry`] and `ownership`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -26,12 +23,11 @@ use super::replacement::Replacements;
 use super::{CloudControl, Created, Model, Operation, model};
 use crate::aws::journal::Journal;
 
-/// How long a read that saves the model after a failure may take, and CancelResourceRequest after the deadline.
+/// The timeout of optional calls, such as a read after a failure or a cancellation after the deadline.
 pub(super) const GLANCE: Duration = Duration::from_secs(5);
-/// Longest deadline that is honored; beyond it the clock could overflow.
+/// Caps deadlines so that adding them to an instant cannot overflow.
 pub(super) const LONGEST: Duration = Duration::from_secs(60 * 60 * 24 * 30);
-/// Why a resource is left out that a create named.
-const NOT_RECORDED: &str = "nothing shows that this create made it, so it is not recorded";
+const NOT_RECORDED: &str = "it is not added to the state because this operation may not have created it";
 
 /// The client of one configured provider.
 pub struct Client<A> {
@@ -74,7 +70,7 @@ impl<A: Api> Client<A> {
         }
     }
 
-    /// The client that looks after deletions: one read after each that succeeded, and a warning if the resource is there.
+    /// Enables a read after each delete, with a warning if the resource still exists.
     #[must_use]
     pub fn verifying_deletes(self, verify_deletes: bool) -> Self {
         Self { verify_deletes, ..self }
@@ -93,32 +89,31 @@ impl<A: Api> Client<A> {
         claim(named, Origin { urn: operation.urn, desired, region, generated_name: name.as_deref() })
     }
 
-    /// The client that shares what its process has said once.
+    /// Shares the process's set of warnings that were already shown.
     #[must_use]
     pub fn saying_once(self, once: Arc<Once>) -> Self {
         Self { once, ..self }
     }
 
-    /// The client with a journal of its creations.
+    /// Sets the journal for creates.
     #[must_use]
     pub fn with_journal(self, journal: Arc<Journal>) -> Self {
         Self { journal, ..self }
     }
 
-    /// Decides what a create owns that did not succeed; [`super::ownership`] has the rules.
+    /// Decides whether an unsuccessful create leaves a resource to record.
     pub(super) async fn failed_create(&self, operation: &Operation<'_>, desired: &Json, ended: Ended) -> CreateFailure {
         let Ended { named, mut error, strays, verdict, to_stop, .. } = ended;
-        // A service that has gone silent is waited for once.
+        // Cancel and read concurrently, so that an unresponsive service costs only one timeout.
         let stop = self.stop(operation, to_stop.as_deref(), GLANCE);
         let Some(named) = named else {
             stop.await;
-            // After a failure, what was never named is not there. What nobody saw the end of may be.
+            // A definite failure without an identifier created nothing. An unknown outcome may have.
             error.accepted = strays || (error.accepted && matches!(verdict, Verdict::Open | Verdict::Canceled));
             return CreateFailure::Nothing(error);
         };
         let claim = self.claim(operation, &named, desired);
         let found = match claim {
-            // Somebody else's resource is nobody's business here.
             Claim::Foreign => {
                 stop.await;
                 Err(())
@@ -131,7 +126,7 @@ impl<A: Api> Client<A> {
             error.message.push_str(&note);
         };
         match (claim, found) {
-            // Services name resources that they then do not make; after a definite failure the absence is believed.
+            // Handlers can report an identifier without creating it. Trust NotFound after a definite failure.
             (Claim::Ours, Ok(None)) if failed => not_made(&mut error, &identifier, strays),
             (Claim::Doubtful, Ok(None)) if failed || verdict == Verdict::Canceled => {
                 not_made(&mut error, &identifier, strays);
@@ -145,14 +140,14 @@ impl<A: Api> Client<A> {
             }
             (Claim::Doubtful, Ok(Some(_))) => left_out(format!("\n  note: {identifier} exists, but {NOT_RECORDED}")),
             (Claim::Doubtful, Ok(None)) => {
-                left_out(format!("\n  note: {identifier} does not exist yet, and if it appears, {NOT_RECORDED}"))
+                left_out(format!("\n  note: {identifier} does not exist yet; even if it appears, {NOT_RECORDED}"))
             }
             (Claim::Doubtful, Err(())) => left_out(format!("\n  note: {identifier} may exist, but {NOT_RECORDED}")),
         }
         CreateFailure::Nothing(error)
     }
 
-    /// Shows a message; an engine that does not answer must not hold up the end of the process.
+    /// Shows a message, without letting an unresponsive engine delay shutdown.
     async fn show(&self, kind: NoticeKind, urn: &str, message: &str) {
         tokio::select! {
             biased;
@@ -221,7 +216,7 @@ impl<A: Api> CloudControl for Client<A> {
                 })
             }
             Err(ended) => {
-                // A failed update may have done part of its work: what is there now is the truth.
+                // A failed update may be partially applied, so read the current model.
                 let stop = self.stop(operation, ended.to_stop.as_deref(), GLANCE);
                 let model = tokio::join!(stop, self.glance(operation, identifier)).1.ok().flatten();
                 let unsettled = ended.verdict == Verdict::Open || (model.is_none() && ended.error.accepted);
@@ -249,13 +244,13 @@ impl<A: Api> CloudControl for Client<A> {
     }
 }
 
-/// Says of a create that the resource which it named is not there.
+/// Notes that the reported identifier does not exist.
 fn not_made(error: &mut CloudError, identifier: &str, strays: bool) {
     error.accepted = strays;
-    error.message.push_str(&format!("\n  note: the service named {identifier}, but no such resource exists"));
+    error.message.push_str(&format!("\n  note: AWS reported the identifier {identifier}, but no such resource exists"));
 }
 
-/// A random number in 0..1, so that parallel operations do not retry in step.
+/// Returns a random number in 0..1, so that parallel operations do not retry in lockstep.
 fn random_share() -> f64 {
     #[allow(clippy::cast_precision_loss)] // 53 bits fit a double exactly
     let share = (Uuid::new_v4().as_u128() >> 75) as f64 / (1u64 << 53) as f64;

@@ -1,38 +1,27 @@
-//! The codes by which Cloud Control refuses requests and handlers fail, each under one name.
-//!
-//! A refusal has the name of an exception (`AlreadyExistsException`), a failed event that of the handler's code
-//! (`AlreadyExists`), and some events have the exception's: both mean the same.
-//!
-//! | code | what is in the way | who asks |
-//! |---|---|---|
-//! | ClientTokenConflict | a request that has the client token | [`super::adopt`], [`super::resume`] |
-//! | ConcurrentOperation | a request that works on the resource | [`super::adopt`], [`super::retry`] |
-//! | AlreadyExists | a resource of that name | [`super::ownership`] |
+//! Normalizes error codes, which appear with or without the `Exception` suffix.
 
-/// What is in the way of a request.
+/// The cause of a conflict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Conflict {
-    /// A request with the same client token, for something else.
+    /// A different request used the same client token.
     Token,
-    /// Another request for the resource that has not ended.
+    /// Another request on the resource is in progress.
     Concurrent,
-    /// A resource that somebody else made.
-    Taken,
+    AlreadyExists,
 }
 
 impl Conflict {
-    /// What the code says is in the way.
     pub(super) fn of(code: &str) -> Option<Self> {
         match handler_code(code) {
             "ClientTokenConflict" => Some(Self::Token),
             "ConcurrentOperation" => Some(Self::Concurrent),
-            "AlreadyExists" => Some(Self::Taken),
+            "AlreadyExists" => Some(Self::AlreadyExists),
             _ => None,
         }
     }
 }
 
-/// The code of a failed event as handlers have it: some events give it under the name of the exception.
+/// Converts an exception name to its handler error code.
 pub(super) fn handler_code(code: &str) -> &str {
     match code {
         "GeneralServiceException" => code,
@@ -40,8 +29,8 @@ pub(super) fn handler_code(code: &str) -> &str {
     }
 }
 
-/// Whether the code says that there is no such resource. A type that is not there is another matter.
-pub(super) fn says_gone(code: &str) -> bool {
+/// Whether the code reports a missing resource, as opposed to a missing type.
+pub(super) fn is_not_found(code: &str) -> bool {
     matches!(handler_code(code), "ResourceNotFound" | "NotFound")
 }
 
@@ -69,8 +58,8 @@ mod tests {
             ("ClientTokenConflictException", Some(Conflict::Token)),
             ("ConcurrentOperation", Some(Conflict::Concurrent)),
             ("ConcurrentOperationException", Some(Conflict::Concurrent)),
-            ("AlreadyExists", Some(Conflict::Taken)),
-            ("AlreadyExistsException", Some(Conflict::Taken)),
+            ("AlreadyExists", Some(Conflict::AlreadyExists)),
+            ("AlreadyExistsException", Some(Conflict::AlreadyExists)),
             ("ResourceConflict", None),
             ("ConcurrentModification", None),
             ("", None),
@@ -80,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn absence_is_that_of_a_resource() {
+    fn missing_type_is_not_a_missing_resource() {
         for (code, expected) in [
             ("NotFound", true),
             ("NotFoundException", true),
@@ -91,7 +80,7 @@ mod tests {
             ("RequestTokenNotFoundException", false),
             ("", false),
         ] {
-            assert_eq!(says_gone(code), expected, "{code}");
+            assert_eq!(is_not_found(code), expected, "{code}");
         }
     }
 }

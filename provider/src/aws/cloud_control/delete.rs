@@ -1,14 +1,14 @@
-//! Deletion, and the cases in which the resource must stay.
+//! Deletes resources, except those that the stack still needs or never owned.
 
 use metadata::view::Operation as Handler;
 use tokio::time::Instant;
 
 use super::api::{Api, Mutation};
 use super::awaiter::{Awaiter, End};
-use super::client::{Client, GLANCE, LONGEST};
+use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
 use super::codes::Conflict;
 use super::event::Event;
-use super::outcome::Ended;
+use super::outcome::OperationFailure;
 use super::{CloudControl as _, CloudError, CloudErrorKind, Operation};
 
 impl<A: Api> Client<A> {
@@ -23,23 +23,25 @@ impl<A: Api> Client<A> {
         let creation = self.await_creation(operation, identifier).await;
         if creation.as_ref().is_some_and(Event::is_collision) {
             let warning = format!(
-                "{identifier} is removed from the state but not deleted: its creation failed with AlreadyExists, so it \
-                 existed before"
+                "{identifier} was removed from the state but not deleted: its create failed with AlreadyExists, \
+                 so this stack does not own it"
             );
             self.warn(operation.urn, &warning).await;
             return Ok(());
         }
         match self.run(&operation.since(started), Mutation::Delete { identifier }, None).await {
             Ok(_) => self.verify_deletion(operation, identifier).await,
-            Err(ended) if ended.is_gone() => {}
-            Err(ended) => {
+            Err(failure) if failure.is_gone() => {}
+            Err(failure) => {
                 // Some handlers delete the resource and then report a failure.
                 let may_appear = creation.is_some_and(|event| End::of(&event.status).is_none());
                 let is_gone = async {
-                    !may_appear && read_is_conclusive(&ended) && self.glance(operation, identifier).await == Ok(None)
+                    !may_appear
+                        && read_is_conclusive(&failure)
+                        && self.read_once(operation, identifier).await == Ok(None)
                 };
-                if !tokio::join!(self.stop(operation, ended.to_stop.as_deref(), GLANCE), is_gone).1 {
-                    return Err(ended.error);
+                if !tokio::join!(self.stop(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT), is_gone).1 {
+                    return Err(failure.error);
                 }
             }
         }
@@ -51,13 +53,13 @@ impl<A: Api> Client<A> {
     fn reason_to_retain(&self, operation: &Operation<'_>, identifier: &str) -> Option<String> {
         if self.journal.was_picked_up(operation.urn, identifier) {
             return Some(format!(
-                "{identifier} was made by a run that was cut off, and is what this run has for the resource now: it is \
-                 neither replaced nor deleted; run the command again to replace it"
+                "{identifier} was not replaced or deleted: this run recovered it from an interrupted create; run \
+                 the command again to replace it"
             ));
         }
-        self.replacements
-            .retains(operation.type_name, identifier)
-            .then(|| format!("{identifier} is not deleted: the resource that this run created has the same identifier"))
+        self.replacements.retains(operation.type_name, identifier).then(|| {
+            format!("{identifier} was not deleted: the resource that this run created has the same identifier")
+        })
     }
 
     /// Waits for an interrupted creation of the resource, which could otherwise appear after its deletion. Returns the last
@@ -67,11 +69,12 @@ impl<A: Api> Client<A> {
         let entry = entry.filter(|entry| entry.identifier.as_deref() == Some(identifier))?;
         let token = entry.request_token.as_deref()?;
         let deadline =
-            self.request_deadline(operation, Handler::Create, Instant::now() + operation.deadline.min(LONGEST));
-        let mut awaiter = Awaiter::new(self.event_of(&entry, deadline.min(Instant::now() + GLANCE)).await?);
+            self.request_deadline(operation, Handler::Create, Instant::now() + operation.deadline.min(MAX_DEADLINE));
+        let mut awaiter =
+            Awaiter::new(self.event_of(&entry, deadline.min(Instant::now() + BEST_EFFORT_TIMEOUT)).await?);
         if End::of(&awaiter.last().status).is_none() {
-            let text = format!("waiting for the creation that was cut off (request token {token})");
-            self.tell(operation, deadline, &text).await;
+            let text = format!("waiting for an interrupted create (request token {token})");
+            self.show_status(operation, deadline, &text).await;
             // An interruption of this wait also ends the deletion.
             let _ = self.wait(&mut awaiter, deadline, None).await;
         }
@@ -80,15 +83,15 @@ impl<A: Api> Client<A> {
 
     /// Warns if `verifyDeletes` is set and the deleted resource is still readable.
     async fn verify_deletion(&self, operation: &Operation<'_>, identifier: &str) {
-        if self.verify_deletes && matches!(self.glance(operation, identifier).await, Ok(Some(_))) {
+        if self.verify_deletes && matches!(self.read_once(operation, identifier).await, Ok(Some(_))) {
             let type_name = operation.type_name;
-            let text = format!("the service reported {type_name} {identifier} as deleted, but still returns it");
+            let text = format!("AWS reported {type_name} {identifier} as deleted, but still returns it");
             self.warn(operation.urn, &text).await;
         }
     }
 }
 
 /// Whether the service itself failed the deletion, and no other request is running that could still create the resource.
-fn read_is_conclusive(ended: &Ended) -> bool {
-    matches!(&ended.error.kind, CloudErrorKind::Service { code } if Conflict::of(code) != Some(Conflict::Concurrent))
+fn read_is_conclusive(failure: &OperationFailure) -> bool {
+    matches!(&failure.error.kind, CloudErrorKind::Service { code } if Conflict::of(code) != Some(Conflict::Concurrent))
 }

@@ -1,50 +1,48 @@
-//! What can go wrong at the cloud, with everything a person needs to go on.
+//! Errors of Cloud Control operations.
 
 use std::fmt;
 
-use super::{Hidden, Model};
+use super::{Model, Redacted};
 
 /// A failed request or operation.
 ///
-/// The text holds the service's message, type, operation, identifier, request token, region and account as far as they
-/// are known; it never holds a desired state, a credential or an internal structure. What to do next is not in it: that
-/// is added where the resource and its inputs are known ([`crate::lifecycle::advice`]).
+/// The message has the AWS error and its context, but never a desired state or credentials.
+/// [`crate::lifecycle::advice`] adds the next step.
 #[derive(Debug, Clone, thiserror::Error)]
 #[error("{message}")]
 pub struct CloudError {
-    /// What happened, for telling cases apart.
+    /// The kind of failure.
     pub kind: CloudErrorKind,
-    /// The text for people.
+    /// The error message.
     pub message: String,
-    /// The identifier of a resource that stands, or may stand, outside the state, as the service spelled it: what an
-    /// import would take in.
+    /// The identifier of a resource that may exist outside the state and could be imported.
     pub existing: Option<Box<str>>,
-    /// The service took the operation up, so that what it did remains: the resource is not known to be as it was.
+    /// Whether AWS accepted the operation, so that it may have had effects.
     pub accepted: bool,
-    /// The request is kept, so that the next run picks up what became of it.
+    /// Whether the request is journaled, so that the next run resumes it.
     pub kept: bool,
 }
 
 impl CloudError {
-    /// A failure of a request that was not taken up, about nothing that stands outside the state.
+    /// Creates an error for a request that had no effects.
     pub fn new(kind: CloudErrorKind, message: impl Into<String>) -> Self {
         Self { kind, message: message.into(), existing: None, accepted: false, kept: false }
     }
 }
 
-/// Kinds of cloud failures that a caller can tell apart.
+/// The kind of a [`CloudError`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CloudErrorKind {
-    /// The service answered with this code (a `HandlerErrorCode` or an exception name).
+    /// AWS returned a `HandlerErrorCode` or an exception.
     Service {
         /// For example `NotUpdatable` or `ValidationException`.
         code: String,
     },
-    /// No answer: connection refused, name not found, TLS, an endpoint that speaks another protocol.
+    /// There was no response: a connection, DNS, TLS or protocol failure.
     Unreachable,
     /// No credentials, or credentials that cannot be used.
     Credentials {
-        /// What helps; only where they were looked for is that known.
+        /// The next step, which depends on the source of the credentials.
         next: String,
     },
     /// The deadline passed; the operation may still finish.
@@ -53,47 +51,46 @@ pub enum CloudErrorKind {
     Canceled,
     /// Cancel or a signal came before anything was sent.
     NotStarted,
-    /// The answer could not be understood.
+    /// The response could not be parsed.
     Malformed,
-    /// The resource is there, but as an earlier run wanted it, which was cut off.
+    /// An interrupted run created the resource with different inputs.
     MadeBefore,
 }
 
 impl CloudErrorKind {
-    /// Whether the service does not know a request by its token, or not any more.
+    /// Whether the request token is unknown or expired.
     pub(super) fn is_unknown_request(&self) -> bool {
         matches!(self, Self::Service { code } if code == "RequestTokenNotFoundException" || code == "RequestTokenNotFound")
     }
 }
 
-/// Why a create gave no complete resource. Debug output leaves the model out.
+/// A failed create. `Debug` omits the model.
 #[derive(Clone, thiserror::Error)]
 pub enum CreateFailure {
-    /// Nothing exists that this create owns.
+    /// The create owns no resource.
     #[error("{0}")]
     Nothing(CloudError),
-    /// The resource with this identifier exists, as far as anyone knows, and belongs to this create.
+    /// The create owns a resource that probably exists.
     #[error("{error}")]
     Partial {
         /// The Cloud Control identifier.
         identifier: String,
         /// The live model, when it could be read.
         model: Option<Model>,
-        /// What failed.
+        /// The cause.
         error: CloudError,
     },
 }
 
-/// Why an update failed. Debug output leaves the model out.
+/// A failed update. `Debug` omits the model.
 #[derive(Clone, thiserror::Error)]
 #[error("{error}")]
 pub struct UpdateFailure {
     /// The live model after the failure, when it could be read.
     pub model: Option<Model>,
-    /// Nobody knows what becomes of the resource: the update may still be carried out, or it has ended, with whatever it did,
-    /// and the resource cannot be read.
+    /// Whether the resource's state is unknown: the update may still be running, or the read after it failed.
     pub unsettled: bool,
-    /// What failed.
+    /// The cause.
     pub error: CloudError,
 }
 
@@ -104,7 +101,7 @@ impl fmt::Debug for CreateFailure {
             Self::Partial { identifier, model, error } => formatter
                 .debug_struct("Partial")
                 .field("identifier", identifier)
-                .field("model", &model.as_ref().map(|_| Hidden))
+                .field("model", &model.as_ref().map(|_| Redacted))
                 .field("error", error)
                 .finish(),
         }
@@ -115,7 +112,7 @@ impl fmt::Debug for UpdateFailure {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter
             .debug_struct("UpdateFailure")
-            .field("model", &self.model.as_ref().map(|_| Hidden))
+            .field("model", &self.model.as_ref().map(|_| Redacted))
             .field("unsettled", &self.unsettled)
             .field("error", &self.error)
             .finish()

@@ -1,4 +1,4 @@
-//! What Cloud Control says about an operation, in our own types.
+//! Cloud Control progress events, independent of the SDK's types.
 
 use std::time::Duration;
 
@@ -15,9 +15,9 @@ pub enum Status {
     Success,
     /// Failed; nothing was rolled back.
     Failed,
-    /// Asked to stop, not stopped yet.
+    /// Cancellation was requested.
     CancelInProgress,
-    /// Stopped; side effects may remain.
+    /// Canceled; side effects may remain.
     CancelComplete,
     /// A status that this version does not know.
     Other(String),
@@ -51,18 +51,18 @@ impl Status {
     }
 }
 
-/// One answer about an operation.
+/// A progress event.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Event {
-    /// Where the operation stands.
+    /// The operation's status.
     pub status: Status,
-    /// Names the operation for polls.
+    /// The token for polling.
     pub request_token: Option<String>,
-    /// The resource, as soon as the service knows.
+    /// The resource identifier, once known.
     pub identifier: Option<String>,
     /// `HandlerErrorCode` of a failure.
     pub code: Option<String>,
-    /// The service's words.
+    /// The status message.
     pub message: Option<String>,
     /// How long to wait before the next poll, counted from the receipt of this event.
     pub retry_after: Option<Duration>,
@@ -72,12 +72,12 @@ pub struct Event {
     pub type_name: Option<String>,
     /// `CREATE`, `UPDATE` or `DELETE`.
     pub operation: Option<String>,
-    /// AWS's id of the request whose answer this is, for support cases.
+    /// The AWS request ID, for support cases.
     pub request_id: Option<String>,
 }
 
 impl Event {
-    /// An event that tells its status and nothing else.
+    /// Creates an event with only a status.
     pub fn new(status: Status) -> Self {
         Self {
             status,
@@ -95,10 +95,10 @@ impl Event {
 
     /// Whether the request failed because the resource already existed.
     pub(super) fn is_collision(&self) -> bool {
-        self.status == Status::Failed && self.code.as_deref().and_then(Conflict::of) == Some(Conflict::Taken)
+        self.status == Status::Failed && self.code.as_deref().and_then(Conflict::of) == Some(Conflict::AlreadyExists)
     }
 
-    /// The event of an operation of which only its token is known.
+    /// Creates an in-progress event for a request token.
     pub fn under_way(request_token: &str) -> Self {
         Self { request_token: Some(request_token.to_owned()), ..Self::new(Status::InProgress) }
     }
@@ -126,7 +126,7 @@ pub struct Hook {
 }
 
 impl Hook {
-    /// Whether this hook objected.
+    /// Whether the hook failed.
     pub fn failed(&self) -> bool {
         matches!(self.status.as_str(), "HOOK_COMPLETE_FAILED" | "HOOK_FAILED")
     }

@@ -1,7 +1,6 @@
-//! The texts of failed requests and operations.
+//! Formats errors of failed requests and operations.
 //!
-//! Every text begins with what happened, then lists what is known (type, identifier, request token, region, account,
-//! AWS's request id). Documents that were sent are never in it. What to do next is added by [`crate::lifecycle::advice`].
+//! A message is a summary followed by a context line: type, identifier, request token and ID, region and account.
 
 use std::fmt::Write as _;
 
@@ -9,23 +8,22 @@ use super::api::RequestError;
 use super::error::{CloudError, CloudErrorKind};
 use super::event::{Event, Hook};
 
-/// For a failure without words.
-pub(super) const NO_REASON: &str = "the service gave no reason";
-/// What stands before the words of hooks that objected.
+pub(super) const NO_REASON: &str = "AWS returned no error message";
+/// The separator before hook failures in a message.
 pub const HOOKS: &str = ". Hook failures: ";
 
-/// Where the provider works, as far as it is known.
+/// The region and identity that the provider uses, where known.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Location {
     /// The AWS region.
     pub region: Option<String>,
     /// The AWS account.
     pub account: Option<String>,
-    /// The ARN of whom the credentials belong to.
+    /// The caller's ARN.
     pub caller: Option<String>,
 }
 
-/// What a failure is about.
+/// The context of a failure.
 #[derive(Debug, Clone)]
 pub struct Context<'a> {
     /// CloudFormation type name.
@@ -36,15 +34,15 @@ pub struct Context<'a> {
     pub identifier: Option<&'a str>,
     /// The operation's token, if known.
     pub request_token: Option<&'a str>,
-    /// Where.
+    /// The region and identity.
     pub location: &'a Location,
 }
 
 impl Context<'_> {
-    /// An operation whose final event is a failure.
+    /// Returns the error for a FAILED event.
     pub fn event(&self, event: &Event) -> CloudError {
         let code = event.code.as_deref().unwrap_or("Unknown");
-        let message = event.message.as_deref().filter(|words| !words.trim().is_empty()).unwrap_or(NO_REASON);
+        let message = event.message.as_deref().filter(|summary| !summary.trim().is_empty()).unwrap_or(NO_REASON);
         let mut text = format!("operation {} failed with {code:?}: {message}", self.operation);
         let clauses: Vec<String> = event.hooks.iter().filter(|hook| hook.failed()).map(hook_clause).collect();
         if !clauses.is_empty() {
@@ -53,19 +51,19 @@ impl Context<'_> {
         self.finish(service(code), text, event.request_id.as_deref())
     }
 
-    /// A request that was refused or got no usable answer.
+    /// Returns the error for a failed API call.
     pub fn request(&self, error: &RequestError) -> CloudError {
         let message = if error.message.trim().is_empty() { NO_REASON } else { &error.message };
         let text = match error.code() {
             Some(code) => format!("{} failed with {code:?}: {message}", error.call),
             None => format!("{} failed: {message}", error.call),
         };
-        self.finish(error.meaning(), text, error.request_id.as_deref())
+        self.finish(error.effective_kind(), text, error.request_id.as_deref())
     }
 
-    /// The deadline passed.
+    /// Returns the error for an expired deadline.
     pub fn timed_out(&self, waited: std::time::Duration, status: Option<&str>) -> CloudError {
-        let status = status.map_or_else(|| "no answer yet".to_owned(), |status| format!("last status {status}"));
+        let status = status.map_or_else(|| "no response yet".to_owned(), |status| format!("last status {status}"));
         let text = format!(
             "operation {} did not finish within {} ({status}); it may still finish",
             self.operation,
@@ -74,13 +72,13 @@ impl Context<'_> {
         self.finish(CloudErrorKind::TimedOut, text, None)
     }
 
-    /// Cancel or a signal ended the wait.
+    /// Returns the error for a canceled wait.
     pub fn canceled(&self) -> CloudError {
         let text = format!("operation {} was canceled while it was running; it may still finish", self.operation);
         self.finish(CloudErrorKind::Canceled, text, None)
     }
 
-    /// Cancel or a signal came before anything was sent.
+    /// Returns the error for a cancellation before submission.
     pub fn not_started(&self) -> CloudError {
         self.finish(
             CloudErrorKind::NotStarted,
@@ -89,13 +87,13 @@ impl Context<'_> {
         )
     }
 
-    /// An answer that makes no sense, or a way to end that has its own words.
+    /// Returns an error with a custom summary.
     pub fn other(&self, kind: CloudErrorKind, text: impl Into<String>) -> CloudError {
         self.finish(kind, text.into(), None)
     }
 
     fn finish(&self, kind: CloudErrorKind, mut text: String, request_id: Option<&str>) -> CloudError {
-        let _ = write!(text, "{FACTS}{}", self.type_name);
+        let _ = write!(text, "{CONTEXT_PREFIX}{}", self.type_name);
         for (name, value) in [
             ("identifier", self.identifier),
             ("request token", self.request_token),
@@ -112,12 +110,11 @@ impl Context<'_> {
     }
 }
 
-/// What stands before the facts about a failure.
-const FACTS: &str = "\n  type: ";
+const CONTEXT_PREFIX: &str = "\n  type: ";
 
-/// What happened, without the facts that follow.
-pub fn words(message: &str) -> &str {
-    message.split_once(FACTS).map_or(message, |(words, _)| words)
+/// Returns a message without its context line.
+pub fn summary(message: &str) -> &str {
+    message.split_once(CONTEXT_PREFIX).map_or(message, |(summary, _)| summary)
 }
 
 fn service(code: &str) -> CloudErrorKind {
@@ -139,7 +136,7 @@ fn hook_clause(hook: &Hook) -> String {
     )
 }
 
-/// A duration in the words of people: `90 s`, `0.5 s`.
+/// Formats a duration as `90 s` or `0.5 s`.
 pub fn seconds(duration: std::time::Duration) -> String {
     let tenths = (duration.as_secs_f64() * 10.0).round() / 10.0;
     format!("{tenths} s")
@@ -165,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn what_happened_comes_before_what_is_known() {
+    fn summary_precedes_the_context() {
         let location = Location {
             region: Some("eu-west-1".to_owned()),
             account: Some("111122223333".to_owned()),
@@ -179,16 +176,16 @@ mod tests {
     }
 
     #[test]
-    fn c50_a_failure_without_words_says_so() {
+    fn c50_empty_message_gets_a_placeholder() {
         let location = Location::default();
-        for words in ["", " \n"] {
-            let text = context(&location, None).event(&failed("AccessDenied", words, vec![])).message;
+        for summary in ["", " \n"] {
+            let text = context(&location, None).event(&failed("AccessDenied", summary, vec![])).message;
             let expected = "operation CREATE failed with \"AccessDenied\": the service gave no reason\n";
             assert!(text.starts_with(expected), "{text}");
             let error = RequestError {
                 kind: service("ThrottlingException"),
                 call: "GetResource",
-                message: words.to_owned(),
+                message: summary.to_owned(),
                 request_id: None,
                 transient: true,
                 request_token: None,

@@ -1,9 +1,7 @@
-//! Words of services, by which cases are told apart where a code says too little. Nothing here is said to users.
-//!
-//! All are in lower case; [`contains_any`] takes messages in any.
+//! Lowercase fragments of AWS error messages, for cases that the error code does not distinguish.
 
-/// Words by which services say that a role or principal made a moment ago is not known to them yet.
-pub(super) const PROPAGATION_WORDS: &[&str] = &[
+/// A new role or principal is not yet visible to the service.
+pub(super) const ROLE_NOT_PROPAGATED: &[&str] = &[
     "be assumed",
     "unable to assume",
     "not able to assume",
@@ -23,9 +21,8 @@ pub(super) const PROPAGATION_WORDS: &[&str] = &[
     "does not exist yet",
 ];
 
-/// Those among them by which the caller itself may be denied a role, so that they do not count as new where the service
-/// says AccessDenied.
-pub(super) const DENIED_ASSUMPTION_WORDS: &[&str] = &[
+/// A role cannot be assumed. Under AccessDenied this may concern the caller rather than a new role.
+pub(super) const ASSUME_ROLE_DENIED: &[&str] = &[
     "not authorized to perform sts:assumerole",
     "not authorized to perform: sts:assumerole",
     "not authorized to perform assumerole",
@@ -33,8 +30,8 @@ pub(super) const DENIED_ASSUMPTION_WORDS: &[&str] = &[
     "unable to perform: sts:assumerole",
 ];
 
-/// Words by which a service was busy whose handler gives no code for that.
-pub(super) const BUSY_WORDS: &[&str] = &[
+/// Throttling that the handler reports under a generic code.
+pub(super) const THROTTLED: &[&str] = &[
     "rate exceeded",
     "requestlimitexceeded",
     "requestthrottled",
@@ -46,8 +43,8 @@ pub(super) const BUSY_WORDS: &[&str] = &[
     "status code: 429",
 ];
 
-/// Words by which a service was down for a moment whose handler gives no code for that.
-pub(super) const DOWN_WORDS: &[&str] = &[
+/// An outage that the handler reports under a generic code.
+pub(super) const UNAVAILABLE: &[&str] = &[
     "status code: 500",
     "status code: 502",
     "status code: 503",
@@ -56,11 +53,11 @@ pub(super) const DOWN_WORDS: &[&str] = &[
     "serviceunavailable",
 ];
 
-/// Words by which the connection between a handler and its service broke.
-pub(super) const BROKEN_WORDS: &[&str] = &["connection reset", "unable to execute http request"];
+/// The connection between the handler and its service failed.
+pub(super) const CONNECTION_FAILED: &[&str] = &["connection reset", "unable to execute http request"];
 
-/// Words by which services say that a role may not, is not there or is not right: a new one may soon be.
-pub(super) const REFUSALS: &[&str] = &[
+/// A role is unauthorized, missing or invalid, which may be temporary for a new role.
+pub(super) const ROLE_UNUSABLE: &[&str] = &[
     "is not authorized to perform",
     "is not authorized to call",
     "not have permission",
@@ -82,14 +79,14 @@ pub(super) const REFUSALS: &[&str] = &[
     "trust policy",
 ];
 
-/// Actions on roles that are the caller's to be allowed.
-pub(super) const CALLERS_RIGHTS: &[&str] =
+/// IAM actions that the caller needs, as opposed to the role.
+pub(super) const CALLER_IAM_ACTIONS: &[&str] =
     &["iam:passrole", "iam:create", "iam:attach", "iam:put", "iam:get", "iam:list", "iam:tag", "iam:update"];
 
-/// What SQS and ECR say of a policy whose principal they do not know.
+/// The SQS and ECR messages for a policy with an unknown principal.
 pub(super) const UNKNOWN_PRINCIPALS: &[&str] = &["invalid value for the parameter policy", "invalid repository policy"];
 
-/// Words by which services say that a policy denies something, whatever the code of the failure is.
+/// A policy denied the request, under any error code.
 pub(crate) const DENIALS: &[&str] = &[
     "not authorized to perform",
     "accessdenied",
@@ -99,7 +96,7 @@ pub(crate) const DENIALS: &[&str] = &[
     "not have permission",
 ];
 
-/// Words by which they say that a policy forbids what others may allow.
+/// A policy denied the request explicitly.
 pub(crate) const EXPLICIT_DENIALS: &[&str] = &["explicit deny"];
 
 /// The message for a desired state that violates the schema.
@@ -123,8 +120,8 @@ pub(crate) const NOT_UPDATABLE: &[&str] = &[
     "requires replacement",
 ];
 
-/// Whether the message has one of these words, which are in lower case.
-pub(crate) fn contains_any(message: &str, words: &[&str]) -> bool {
+/// Whether the message contains any of the lowercase patterns, ignoring case.
+pub(crate) fn contains_any(message: &str, patterns: &[&str]) -> bool {
     let message = message.to_lowercase();
-    words.iter().any(|word| message.contains(word))
+    patterns.iter().any(|pattern| message.contains(pattern))
 }

@@ -1,7 +1,6 @@
-//! The cloud as the life cycle sees it: desired states in, models out, every wait bounded and cancellable.
+//! The Cloud Control client. Every wait is bounded and cancelable.
 //!
-//! [`CloudControl`] is the seam between rules and effects: `lifecycle` is generic over it, [`client`] implements it over
-//! the AWS SDK, and tests implement it with a script.
+//! `lifecycle` is generic over [`CloudControl`]. [`client`] implements it for AWS, and tests use fakes.
 
 use std::fmt;
 use std::time::Duration;
@@ -48,10 +47,10 @@ pub mod tap;
 /// The Cloud Control client of a configured provider.
 pub(crate) type AwsCloud = client::Client<tap::Tapped<sdk::SdkApi>>;
 
-/// A model as the service returns it, CloudFormation names.
+/// A resource model under CloudFormation names.
 pub type Model = Json;
 
-/// What every operation carries: which resource it is about and how long it may take.
+/// The parameters common to all operations.
 #[derive(Debug, Clone)]
 pub struct Operation<'a> {
     /// URN of the resource, for log lines to the engine.
@@ -61,21 +60,19 @@ pub struct Operation<'a> {
     /// The longest time to wait for the service to finish, counted from the start of the call. With [`Duration::MAX`] only
     /// the individual requests are bounded, by the timeout of their handler.
     pub deadline: Duration,
-    /// The secrets of the request, which the service may repeat; `None` when nobody knows them, so that it is not quoted
-    /// while the operation runs.
+    /// The secrets to redact. If `None`, AWS messages are not quoted in progress output.
     pub secrets: Option<&'a Secrets>,
 }
 
 impl Operation<'_> {
-    /// The operation with the time that is left of it, when it began with something else: what the program allows is for all
-    /// of it.
+    /// Returns the operation with the time since `started` subtracted from its deadline.
     #[must_use]
     pub fn since(&self, started: Instant) -> Self {
         Self { deadline: self.deadline.saturating_sub(started.elapsed()), ..self.clone() }
     }
 }
 
-/// A resource that exists. Debug output leaves the model out.
+/// An existing resource. `Debug` omits the model.
 #[derive(Clone, PartialEq)]
 pub struct Created {
     /// The Cloud Control identifier.
@@ -86,39 +83,39 @@ pub struct Created {
 
 impl fmt::Debug for Created {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.debug_struct("Created").field("identifier", &self.identifier).field("model", &Hidden).finish()
+        formatter.debug_struct("Created").field("identifier", &self.identifier).field("model", &Redacted).finish()
     }
 }
 
-/// Stands for a document in Debug output: models, desired states and patches hold secrets in the clear.
-struct Hidden;
+/// A `Debug` placeholder for documents, which contain plaintext secrets.
+struct Redacted;
 
-impl fmt::Debug for Hidden {
+impl fmt::Debug for Redacted {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("[redacted]")
     }
 }
 
-/// The four mutations and reads of Cloud Control, with waiting, retries and read-after-write inside.
+/// Cloud Control operations, including polling, retries and read-after-write.
 ///
-/// Every method returns within a second once the process-wide cancellation is signalled.
+/// Every method returns within a second of process-wide cancellation.
 pub trait CloudControl: Send + Sync {
-    /// Creates a resource from `desired` (CloudFormation names) and reads it back.
+    /// Creates a resource from `desired` and reads it back.
     ///
     /// # Errors
     ///
-    /// [`CreateFailure::Nothing`] when nothing of ours exists; [`CreateFailure::Partial`] when an identifier is owned.
+    /// [`CreateFailure::Partial`] if the failed create owns a resource, otherwise [`CreateFailure::Nothing`].
     fn create(
         &self,
         operation: &Operation<'_>,
         desired: &Json,
     ) -> impl Future<Output = Result<Created, CreateFailure>> + Send;
 
-    /// The live model, or `None` when the resource is gone.
+    /// Returns the live model, or `None` if the resource does not exist.
     ///
     /// # Errors
     ///
-    /// Anything but "gone", unchanged.
+    /// The read failed for any other reason.
     fn read(
         &self,
         operation: &Operation<'_>,
@@ -153,26 +150,26 @@ pub trait CloudControl: Send + Sync {
         patch: &Json,
     ) -> impl Future<Output = Result<Model, UpdateFailure>> + Send;
 
-    /// Deletes the resource; one that is gone already counts as deleted.
+    /// Deletes the resource. Deleting a missing resource succeeds.
     ///
     /// # Errors
     ///
-    /// The service's refusal, the end of the deadline, or cancellation.
+    /// The delete failed, timed out or was canceled.
     fn delete(
         &self,
         operation: &Operation<'_>,
         identifier: &str,
     ) -> impl Future<Output = Result<(), CloudError>> + Send;
 
-    /// Shows a message on the resource in the engine's display; never fails, and does not outlast cancellation.
+    /// Shows a warning on the resource in the engine's display.
     fn warn(&self, urn: &str, message: &str) -> impl Future<Output = ()> + Send;
 
-    /// [`Self::warn`], if this process has not said the same before on any resource.
+    /// Like [`Self::warn`], but at most once per process for each message.
     fn warn_once(&self, urn: &str, message: &str) -> impl Future<Output = ()> + Send {
         self.warn(urn, message)
     }
 
-    /// Gives the engine a message for whoever looks into a problem; like [`Self::warn`] otherwise.
+    /// Sends a debug message to the engine.
     fn debug(&self, _urn: &str, _message: &str) -> impl Future<Output = ()> + Send {
         std::future::ready(())
     }

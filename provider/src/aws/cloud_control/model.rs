@@ -1,13 +1,13 @@
-//! Reading models out of answers.
+//! Parses resource models.
 
 use super::Model;
 use crate::diagnostics::json_depth::{MAX_DEPTH, depth};
 
-/// Parses the JSON text of a resource's properties.
+/// Parses a resource's properties.
 ///
 /// # Errors
 ///
-/// What is wrong with the text, without quoting it.
+/// The input is not a JSON object or is nested too deeply. The error does not quote it.
 pub fn parse(text: &str) -> Result<Model, String> {
     if depth(text.as_bytes()) > MAX_DEPTH {
         return Err(format!("the resource's properties are nested deeper than {MAX_DEPTH} levels"));
@@ -16,10 +16,10 @@ pub fn parse(text: &str) -> Result<Model, String> {
     deserializer.disable_recursion_limit();
     let model: Model = serde::Deserialize::deserialize(&mut deserializer)
         .and_then(|model| deserializer.end().map(|()| model))
-        .map_err(|error| format!("the resource's properties are no JSON ({error})"))?;
+        .map_err(|error| format!("the resource's properties are not valid JSON ({error})"))?;
     match model {
         Model::Object(_) => Ok(model),
-        _ => Err("the resource's properties are no JSON object".to_owned()),
+        _ => Err("the resource's properties are not a JSON object".to_owned()),
     }
 }
 
@@ -28,7 +28,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hostile_models_are_refused() {
+    fn invalid_models_are_rejected() {
         let deep = format!("{{\"a\":{}{}}}", "[".repeat(100_000), "]".repeat(100_000));
         for (text, expected) in [
             (deep.as_str(), "the resource's properties are nested deeper than 512 levels"),

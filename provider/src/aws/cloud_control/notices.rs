@@ -1,4 +1,4 @@
-//! Messages to the person who watches the deployment.
+//! Progress messages and warnings for the engine's display.
 
 use std::collections::HashSet;
 use std::pin::Pin;
@@ -6,26 +6,26 @@ use std::sync::{Mutex, PoisonError};
 
 use super::event::Event;
 
-/// How a message is shown.
+/// The severity of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NoticeKind {
-    /// Beside the running operation, replaced by the next one.
+    /// An ephemeral status line.
     Status,
-    /// As a warning that stays.
+    /// A warning.
     Warning,
-    /// To those who look into a problem (`--debug`).
+    /// Shown only with `--debug`.
     Debug,
 }
 
-/// What this process has said and need not say again: warnings about a type, which has many resources.
+/// Deduplicates warnings within a process.
 #[derive(Debug, Default)]
 pub struct Once(Mutex<HashSet<String>>);
 
 impl Once {
-    /// Whether the text is said for the first time.
+    /// Records a message and returns whether it is new.
     pub fn is_new(&self, text: &str) -> bool {
-        let mut said = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        !said.contains(text) && said.insert(text.to_owned())
+        let mut seen = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        !seen.contains(text) && seen.insert(text.to_owned())
     }
 }
 
@@ -39,7 +39,7 @@ pub trait Notices: Send + Sync {
         text: &'a str,
     ) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>>;
 
-    /// An answer about the running operation of `urn`, for whoever has to tell what was interrupted.
+    /// Receives each progress event, so that interrupted operations can be reported.
     fn observed(&self, _urn: &str, _event: &Event) {}
 }
 
@@ -48,7 +48,7 @@ mod tests {
     use super::Once;
 
     #[test]
-    fn what_was_said_once_is_not_new() {
+    fn repeated_message_is_not_new() {
         let once = Once::default();
         let news = ["a", "b", "a", "b", "c"].map(|text| once.is_new(text));
         assert_eq!(news, [true, true, false, false, true]);

@@ -1,20 +1,20 @@
-//! Decides whether a create that did not succeed owns the resource that it named.
+//! Decides whether an unsuccessful create owns the resource that it reported.
 //!
-//! Cloud Control repeats a name from the desired state in its first response and in every poll, whether or not the handler
-//! has checked that the name is free. Recording a foreign resource in the state would eventually delete it, so a claim
-//! needs proof (decision 16). The first matching row applies:
+//! Cloud Control echoes a name from the desired state in every response, even before the handler has checked that it is
+//! unused. Recording a foreign resource would eventually delete it, so a claim needs proof. The first matching row
+//! applies:
 //!
 //! | evidence | claim |
 //! |---|---|
 //! | failed with AlreadyExists | foreign |
-//! | failed with a message that this identifier already exists | doubtful |
+//! | failed with a message that this identifier already exists | unproven |
 //! | failed with NotStabilized: the handler created the resource and waited for it | ours |
 //! | the identifier contains a random name that Check generated for this resource | ours |
 //! | the identifier contains a part that the service generated for this request | ours |
-//! | anything else, including any number of IN_PROGRESS events | doubtful |
+//! | anything else, including any number of IN_PROGRESS events | unproven |
 //!
-//! A doubtful resource is named in the error and is not recorded. A request that is still open stays in the journal, so the
-//! next run can get the proof from its final status.
+//! An unproven resource is named in the error but not recorded. An unfinished request stays in the journal, so the next
+//! run can get the proof from its final status.
 
 use std::collections::HashSet;
 
@@ -24,16 +24,14 @@ use value::Urn;
 
 use super::codes::{Conflict, handler_code};
 use super::message_patterns::contains_any;
-use crate::inputs::autoname::{is_drawn_freely, stems};
+use crate::inputs::autoname::{looks_random, stems};
 
-/// A resource as the attempt that named it left it.
+/// A resource that an attempt reported, with that attempt's error.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Named {
-    /// What the service called it.
+pub(super) struct ReportedResource {
     pub(super) identifier: String,
-    /// The code of the attempt's failure, empty when the service gave none; `None` when it was never seen to fail.
+    /// The error code, which is empty if AWS gave none. `None` if no failure was observed.
     pub(super) code: Option<String>,
-    /// The service's words.
     pub(super) message: String,
 }
 
@@ -52,15 +50,12 @@ const DELIMITERS: [char; 5] = ['|', ':', '/', ',', '#'];
 /// The number of digits in an AWS account ID.
 const ACCOUNT_DIGITS: usize = 12;
 
-/// Whose it is.
+/// The ownership of a reported resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Claim {
-    /// This create made it, if it exists.
     Ours,
-    /// Somebody else made it.
     Foreign,
-    /// Nothing shows who made it.
-    Doubtful,
+    Unproven,
 }
 
 /// Whether one identifier is the other in a longer form: a name in an ARN, a part of a composite one.
@@ -74,16 +69,16 @@ pub(super) fn is_longer_form(one: &str, other: &str) -> bool {
 }
 
 /// Applies the table above.
-pub(super) fn claim(named: &Named, origin: Origin<'_>) -> Claim {
+pub(super) fn claim(named: &ReportedResource, origin: Origin<'_>) -> Claim {
     let has_random_name =
         |name: &str| is_random(name, origin.urn) && contains_any(&named.identifier, &[&name.to_lowercase()]);
     match named.code.as_deref() {
-        Some(code) if Conflict::of(code) == Some(Conflict::Taken) => Claim::Foreign,
-        Some(_) if says_that_it_exists(named) => Claim::Doubtful,
+        Some(code) if Conflict::of(code) == Some(Conflict::AlreadyExists) => Claim::Foreign,
+        Some(_) if message_reports_collision(named) => Claim::Unproven,
         Some(code) if handler_code(code) == "NotStabilized" => Claim::Ours,
         _ if origin.generated_name.is_some_and(has_random_name) => Claim::Ours,
         _ if has_generated_part(&named.identifier, origin) => Claim::Ours,
-        _ => Claim::Doubtful,
+        _ => Claim::Unproven,
     }
 }
 
@@ -109,13 +104,13 @@ fn resource_path(part: &str) -> &str {
     part.strip_prefix("arn:").and_then(|rest| rest.splitn(5, ':').nth(4)).unwrap_or(part)
 }
 
-fn says_that_it_exists(named: &Named) -> bool {
+fn message_reports_collision(named: &ReportedResource) -> bool {
     contains_any(&named.message, &["already exists", "alreadyexists"])
         && contains_any(&named.message, &[&named.identifier.to_lowercase()])
 }
 
 /// Whether the desired state spells every part of the identifier, so that it could have been another resource's before.
-pub(super) fn is_chosen(identifier: &str, desired: &Json) -> bool {
+pub(super) fn is_explicit(identifier: &str, desired: &Json) -> bool {
     let values = scalars(desired);
     identifier.to_lowercase().split('|').all(|part| ends_with_any(part, &values))
 }
@@ -141,8 +136,8 @@ fn scalars(document: &Json) -> Vec<String> {
     found
 }
 
-/// Whether the identifier holds a generated name of the resource: its logical name, in any of the spellings that services
-/// take, a separator and as many random characters as are drawn: years, dates and numbers of accounts are none. A name that was shortened to fit is not recognized; then other evidence must do.
+/// Whether the identifier contains the resource's logical name, possibly sanitized, followed by a random suffix.
+/// Trimmed names are not recognized.
 fn is_random(identifier: &str, urn: &str) -> bool {
     let Ok(urn) = Urn::parse(urn) else { return false };
     let separators = [(Separator::Dash, '-'), (Separator::Underscore, '_')];
@@ -152,7 +147,7 @@ fn is_random(identifier: &str, urn: &str) -> bool {
         identifier.split(['|', ':', '/']).any(|name| {
             let random = stems.iter().filter_map(|stem| name.strip_prefix(stem.as_str())?.strip_prefix(sign));
             let mut random = random.map(|random| random.strip_suffix(".fifo").unwrap_or(random));
-            random.any(|random| random.bytes().all(|byte| byte.is_ascii_hexdigit()) && is_drawn_freely(random))
+            random.any(|random| random.bytes().all(|byte| byte.is_ascii_hexdigit()) && looks_random(random))
         })
     })
 }
@@ -181,8 +176,11 @@ mod tests {
     const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::orders";
 
     fn claim_of(identifier: &str, code: Option<&str>, message: &str, name: &str, generated: bool) -> Claim {
-        let named =
-            Named { identifier: identifier.to_owned(), code: code.map(str::to_owned), message: message.to_owned() };
+        let named = ReportedResource {
+            identifier: identifier.to_owned(),
+            code: code.map(str::to_owned),
+            message: message.to_owned(),
+        };
         let desired = json!({"Name": name, "Rules": [{"Priority": 7}]});
         let generated_name = generated.then_some(name);
         claim(&named, Origin { urn: URN, desired: &desired, region: Some("eu-west-1"), generated_name })
@@ -191,28 +189,28 @@ mod tests {
     #[test]
     fn k01_only_unpredictable_identifiers_prove_ownership() {
         for (identifier, name, generated, expected) in [
-            ("orders", "orders", false, Claim::Doubtful),
-            ("ORDERS|7", "orders", false, Claim::Doubtful),
-            ("arn:aws:sqs:eu-west-1:1:orders", "orders", false, Claim::Doubtful),
-            ("https://sqs.eu-west-1.amazonaws.com/111122223333/orders", "orders", false, Claim::Doubtful),
-            ("arn:aws:logs:eu-west-1:111122223333:log-group:orders2:*", "orders2", false, Claim::Doubtful),
-            ("arn:aws:ssm:eu-west-1:111122223333:parameter/app/v2", "/app/v2", false, Claim::Doubtful),
-            ("orders", "orders/", false, Claim::Doubtful),
-            ("orders", "arn:aws:lambda:eu-west-1:111122223333:function:orders", false, Claim::Doubtful),
-            ("111122223333|eu-west-1|orders|REGIONAL", "orders", false, Claim::Doubtful),
+            ("orders", "orders", false, Claim::Unproven),
+            ("ORDERS|7", "orders", false, Claim::Unproven),
+            ("arn:aws:sqs:eu-west-1:1:orders", "orders", false, Claim::Unproven),
+            ("https://sqs.eu-west-1.amazonaws.com/111122223333/orders", "orders", false, Claim::Unproven),
+            ("arn:aws:logs:eu-west-1:111122223333:log-group:orders2:*", "orders2", false, Claim::Unproven),
+            ("arn:aws:ssm:eu-west-1:111122223333:parameter/app/v2", "/app/v2", false, Claim::Unproven),
+            ("orders", "orders/", false, Claim::Unproven),
+            ("orders", "arn:aws:lambda:eu-west-1:111122223333:function:orders", false, Claim::Unproven),
+            ("111122223333|eu-west-1|orders|REGIONAL", "orders", false, Claim::Unproven),
             // One resource per account or region.
-            ("111122223333", "", false, Claim::Doubtful),
-            ("arn:aws:securityhub:eu-west-1:111122223333:hub/default", "", false, Claim::Doubtful),
+            ("111122223333", "", false, Claim::Unproven),
+            ("arn:aws:securityhub:eu-west-1:111122223333:hub/default", "", false, Claim::Unproven),
             ("vpc-0a1", "orders", false, Claim::Ours),
             ("orders|i-1", "orders", false, Claim::Ours),
             ("arn:aws:elasticloadbalancing:eu-west-1:1:targetgroup/orders/73e2d6", "orders", false, Claim::Ours),
             ("orders-0a1b2c3", "orders-0a1b2c3", true, Claim::Ours),
             // Copied from another stack into the program.
-            ("orders-0a1b2c3", "orders-0a1b2c3", false, Claim::Doubtful),
+            ("orders-0a1b2c3", "orders-0a1b2c3", false, Claim::Unproven),
             // Proposed by the engine's naming pattern, without a random part.
-            ("orders-123456789012", "orders-123456789012", true, Claim::Doubtful),
-            ("orders-20240131", "orders-20240131", true, Claim::Doubtful),
-            ("orders-db", "orders-db", true, Claim::Doubtful),
+            ("orders-123456789012", "orders-123456789012", true, Claim::Unproven),
+            ("orders-20240131", "orders-20240131", true, Claim::Unproven),
+            ("orders-db", "orders-db", true, Claim::Unproven),
         ] {
             for code in [None, Some("AccessDenied")] {
                 assert_eq!(claim_of(identifier, code, "", name, generated), expected, "{identifier} {code:?}");
@@ -225,9 +223,9 @@ mod tests {
         for (identifier, code, message, expected) in [
             ("orders", "AlreadyExists", "", Claim::Foreign),
             ("q-1", "AlreadyExistsException", "", Claim::Foreign),
-            ("q-1", "InvalidRequest", "Q-1 Already Exists", Claim::Doubtful),
+            ("q-1", "InvalidRequest", "Q-1 Already Exists", Claim::Unproven),
             ("q-1", "ResourceConflict", "policy p already exists", Claim::Ours),
-            ("orders", "ResourceConflict", "policy p already exists", Claim::Doubtful),
+            ("orders", "ResourceConflict", "policy p already exists", Claim::Unproven),
             ("orders", "NotStabilized", "", Claim::Ours),
         ] {
             assert_eq!(claim_of(identifier, Some(code), message, "orders", false), expected, "{identifier} {code}");

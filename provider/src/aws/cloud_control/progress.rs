@@ -1,7 +1,6 @@
-//! What is said about an operation while it runs. Pure.
+//! Chooses the status lines to show while an operation runs.
 //!
-//! The service's own words come first, as soon as they change but not more often than every few seconds; where it has none,
-//! a line now and then says that the operation still runs and for how long.
+//! New AWS status messages are shown at a limited rate. Otherwise the elapsed time is shown periodically.
 
 use std::time::Duration;
 
@@ -9,27 +8,23 @@ use super::event::Event;
 use super::failure::seconds;
 use crate::diagnostics::redact::Secrets;
 
-/// The least time between two lines, and before the first.
-const BETWEEN: Duration = Duration::from_secs(3);
-/// When an operation without words is first told of.
-const FIRST: Duration = Duration::from_secs(10);
-/// How often it is told of then.
-const EVERY: Duration = Duration::from_secs(15);
-/// The longest line in bytes; a status line has room for less.
-const LONGEST: usize = 512;
+/// The minimum time before the first line and between lines.
+const MIN_INTERVAL: Duration = Duration::from_secs(3);
+/// The delay before the first elapsed-time line.
+const INITIAL_DELAY: Duration = Duration::from_secs(10);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);
+const MAX_LINE_BYTES: usize = 512;
 
-/// What has been shown of one operation.
 #[derive(Debug, Default)]
 pub(super) struct Progress {
     /// When the last line was shown, since the start of the operation.
     last: Option<Duration>,
-    /// The service's words of the last line that had some.
-    words: Option<String>,
+    /// The last AWS message shown.
+    status_message: Option<String>,
 }
 
 impl Progress {
-    /// The line to show `elapsed` after the start, if there is one. Without `secrets` the service is not quoted, since
-    /// nobody knows what it may repeat.
+    /// Returns the line to show after `elapsed`, if one is due. AWS messages are quoted only if `secrets` is known.
     pub(super) fn line(
         &mut self,
         elapsed: Duration,
@@ -37,23 +32,24 @@ impl Progress {
         event: &Event,
         secrets: Option<&Secrets>,
     ) -> Option<String> {
-        if elapsed < self.last.unwrap_or_default().saturating_add(BETWEEN) {
+        if elapsed < self.last.unwrap_or_default().saturating_add(MIN_INTERVAL) {
             return None;
         }
-        let words = event.message.as_deref().map(str::trim).filter(|words| !words.is_empty());
-        let new = words.filter(|words| self.words.as_deref() != Some(*words));
+        let status_message =
+            event.message.as_deref().map(str::trim).filter(|status_message| !status_message.is_empty());
+        let new = status_message.filter(|status_message| self.status_message.as_deref() != Some(*status_message));
         let line = match (new, secrets) {
-            (Some(words), Some(secrets)) => {
-                self.words = Some(words.to_owned());
-                one_line(secrets.hide(words.to_owned()))
+            (Some(status_message), Some(secrets)) => {
+                self.status_message = Some(status_message.to_owned());
+                one_line(secrets.hide(status_message.to_owned()))
             }
             _ => {
-                let due = self.last.map_or(FIRST, |last| last.saturating_add(EVERY));
+                let due = self.last.map_or(INITIAL_DELAY, |last| last.saturating_add(PROGRESS_INTERVAL));
                 if elapsed < due {
                     return None;
                 }
                 let whole = Duration::from_secs(elapsed.as_secs());
-                format!("{} is {} for {}", operation.to_lowercase(), event.status.name(), seconds(whole))
+                format!("{} has been {} for {}", operation.to_lowercase(), event.status.name(), seconds(whole))
             }
         };
         self.last = Some(elapsed);
@@ -61,11 +57,11 @@ impl Progress {
     }
 }
 
-/// The text without line breaks, cut where it is too long for a line.
+/// Collapses whitespace and truncates.
 fn one_line(text: String) -> String {
     let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    if text.len() > LONGEST {
-        text.truncate(text.floor_char_boundary(LONGEST));
+    if text.len() > MAX_LINE_BYTES {
+        text.truncate(text.floor_char_boundary(MAX_LINE_BYTES));
         text.push('…');
     }
     text
@@ -78,11 +74,11 @@ mod tests {
     use super::*;
     use crate::aws::cloud_control::event::Status;
 
-    /// Shows events (second, words) and returns the lines with their seconds.
+    /// Feeds (second, message) events and returns the lines with their seconds.
     fn lines(events: &[(u64, &str)], secrets: Option<&Secrets>) -> Vec<String> {
         let mut progress = Progress::default();
-        let line = |&(second, words): &(u64, &str)| {
-            let message = Some(words.to_owned()).filter(|words| !words.is_empty());
+        let line = |&(second, status_message): &(u64, &str)| {
+            let message = Some(status_message.to_owned()).filter(|status_message| !status_message.is_empty());
             let event = Event { message, ..Event::new(Status::InProgress) };
             let line = progress.line(Duration::from_secs(second), "CREATE", &event, secrets)?;
             Some(format!("{second}: {line}"))
@@ -91,13 +87,13 @@ mod tests {
     }
 
     #[test]
-    fn words_are_shown_when_they_change_but_not_too_often() {
+    fn changed_messages_are_shown_at_a_limited_rate() {
         let none = Secrets::default();
         for (events, expected) in [
             (&[(1, "a"), (2, "a"), (3, "a"), (4, "a")][..], &["3: a"][..]),
             (&[(3, "a"), (4, "b"), (5, "c"), (6, "d"), (7, "d")], &["3: a", "6: d"]),
             (&[(3, "a"), (6, "b"), (9, "a")], &["3: a", "6: b", "9: a"]),
-            // Words that stay are followed by the time that it takes.
+            // An unchanged message is followed by the elapsed time.
             (&[(3, "a"), (10, "a"), (17, "a"), (18, "a")], &["3: a", "18: CREATE is"]),
             (&[(1, ""), (9, ""), (10, ""), (24, ""), (25, " \n")], &["10: CREATE is", "25: CREATE is"]),
             (&[(3, "two\n  lines")], &["3: two lines"]),
@@ -115,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn secrets_stay_out() {
+    fn secrets_are_redacted_from_progress() {
         let inputs = [("password".to_owned(), Value::secret(Value::from("hunter22")))].into_iter().collect();
         let secrets = Secrets::of([&inputs]);
         assert_eq!(lines(&[(3, "set hunter22 now")], Some(&secrets)), ["3: set [secret] now"]);
@@ -123,9 +119,9 @@ mod tests {
     }
 
     #[test]
-    fn long_words_are_cut() {
-        let words = "é".repeat(10_000);
-        let found = lines(&[(3, &words)], Some(&Secrets::default()));
-        assert!(found[0].len() < LONGEST + 16 && found[0].ends_with('…'), "{}", found[0].len());
+    fn long_messages_are_truncated() {
+        let status_message = "é".repeat(10_000);
+        let found = lines(&[(3, &status_message)], Some(&Secrets::default()));
+        assert!(found[0].len() < MAX_LINE_BYTES + 16 && found[0].ends_with('…'), "{}", found[0].len());
     }
 }

@@ -1,20 +1,19 @@
-//! Creating, with what an earlier process may have begun.
+//! Creates a resource, resuming an interrupted create from the [`crate::aws::journal`].
 //!
-//! [`crate::aws::journal`] knows of creations that the state does not have. One that asked for the same document is asked for
-//! again with the same client token, so that the service answers with the request that it has:
+//! A journaled create with the same desired state is resubmitted with its client token, so AWS returns the original
+//! request:
 //!
-//! | that request | then |
+//! | original request | action |
 //! |---|---|
-//! | runs, or has succeeded | as if nothing had happened |
-//! | has succeeded, but its resource is gone | a new request |
-//! | has failed or was cancelled, and left something of ours | the resource is partly made, as ever |
-//! | has failed or was cancelled otherwise | a new request |
-//! | is not the same after all (ClientTokenConflict) | the user is told, then a new request |
+//! | running or succeeded | continue normally |
+//! | succeeded, but the resource no longer exists | send a new request |
+//! | failed or canceled, leaving a resource that it owns | report a partial create |
+//! | failed or canceled otherwise | send a new request |
+//! | ClientTokenConflict | warn, then send a new request |
 //!
-//! One that asked for this resource with another document is waited for. What it made is ours, since its request token says
-//! so, and mostly has the very name that a new request would ask for: it goes into the state as partly made, and the engine
-//! changes it in its next run. Where nothing shows what became of it, or it asked for another type or account, it is named
-//! to the user with its request and its resource, and a new request is made.
+//! A journaled create with a different desired state is awaited, and its resource is recorded as a partial create for
+//! the next run to update. If its outcome is unknown, or its type or account differs, the provider warns and sends a
+//! new request.
 
 use metadata::view::Operation as Handler;
 use serde_json::Value as Json;
@@ -22,45 +21,44 @@ use tokio::time::Instant;
 
 use super::api::{Api, Mutation};
 use super::awaiter::{Awaiter, End};
-use super::client::{Client, GLANCE, LONGEST};
+use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
 use super::codes::Conflict;
 use super::error::{CloudErrorKind, CreateFailure};
 use super::event::{Event, Status};
-use super::outcome::{Ended, Finished, Verdict, interrupted};
+use super::outcome::{Finished, OperationFailure, RequestState, interrupted};
 use super::{CloudControl as _, Created, Operation};
 use crate::aws::journal::decide::{self, Resume};
 use crate::aws::journal::{Entry, Outcome};
 
-/// The request of an earlier process leads nowhere.
-struct Anew;
+/// The resumed request is unusable, and a new one is needed.
+struct Restart;
 
-/// What an earlier process has begun.
-enum Begun {
-    /// Nothing that a new request could not stand beside.
+/// The effect of an earlier process's create.
+enum EarlierCreate {
+    /// Nothing that conflicts with a new request.
     Nothing,
-    /// This very request.
+    /// The same request.
     Same(Entry),
-    /// The resource, with other inputs.
+    /// The same resource with different inputs.
     Other(CreateFailure),
 }
 
 impl<A: Api> Client<A> {
-    /// Creates the resource, or picks up where an earlier process was cut off.
     pub(super) async fn create_or_resume(
         &self,
         operation: &Operation<'_>,
         desired: &Json,
     ) -> Result<Created, CreateFailure> {
         let started = Instant::now();
-        let deadline = started + operation.deadline.min(LONGEST);
+        let deadline = started + operation.deadline.min(MAX_DEADLINE);
         let document = desired.to_string();
         let mut resumed = match self.unfinished(operation, &document, deadline).await {
-            Begun::Nothing => None,
-            Begun::Same(entry) => Some(entry),
-            Begun::Other(failure) => return Err(failure),
+            EarlierCreate::Nothing => None,
+            EarlierCreate::Same(entry) => Some(entry),
+            EarlierCreate::Other(failure) => return Err(failure),
         };
         loop {
-            // Without an earlier request there is no second round.
+            // Only a resumed request can cause a second iteration.
             let operation = &operation.since(started);
             if let Ok(outcome) = self.create_once(operation, desired, &document, resumed.take(), deadline).await {
                 return outcome;
@@ -75,17 +73,17 @@ impl<A: Api> Client<A> {
         document: &str,
         resumed: Option<Entry>,
         deadline: Instant,
-    ) -> Result<Result<Created, CreateFailure>, Anew> {
+    ) -> Result<Result<Created, CreateFailure>, Restart> {
         let entry = resumed.clone();
         let Finished { event, resumed } =
             match self.run(operation, Mutation::Create { desired: document }, resumed).await {
                 Ok(finished) => finished,
-                Err(ended) => return self.not_created(operation, desired, entry, ended).await.map(Err),
+                Err(result) => return self.not_created(operation, desired, entry, result).await.map(Err),
             };
         let mut context = self.context(operation, "CREATE", None);
         context.request_token = event.request_token.as_deref();
         let Some(identifier) = event.identifier.clone().filter(|identifier| !identifier.is_empty()) else {
-            // A new request could make a second one.
+            // A new request could create a duplicate.
             self.journal.end(operation.urn, Outcome::Open);
             let text = "received nil identifier while awaiting completion";
             let mut error = context.other(CloudErrorKind::Malformed, text);
@@ -95,55 +93,55 @@ impl<A: Api> Client<A> {
         context.identifier = Some(&identifier);
         let outcome = match self.read_back(operation, &context, deadline).await {
             Ok(model) => Ok(Created { identifier, model }),
-            Err(unread) if unread.gone && resumed => return Err(Anew),
-            Err(unread) => Err(CreateFailure::Partial { identifier, model: None, error: unread.error }),
+            Err(failure) if failure.gone && resumed => return Err(Restart),
+            Err(failure) => Err(CreateFailure::Partial { identifier, model: None, error: failure.error }),
         };
         self.journal.end(operation.urn, Outcome::Made { picked_up: resumed });
         Ok(outcome)
     }
 
-    /// What a creation that did not succeed leaves, and what the journal keeps of it.
+    /// Builds the failure of an unsuccessful create and updates the journal.
     async fn not_created(
         &self,
         operation: &Operation<'_>,
         desired: &Json,
         entry: Option<Entry>,
-        ended: Ended,
-    ) -> Result<CreateFailure, Anew> {
-        let (verdict, resumed) = (ended.verdict, ended.resumed);
+        result: OperationFailure,
+    ) -> Result<CreateFailure, Restart> {
+        let (verdict, resumed) = (result.verdict, result.resumed);
         if resumed
-            && verdict == Verdict::Refused
-            && ended.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
+            && verdict == RequestState::Refused
+            && result.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
         {
             if let Some(entry) = entry {
-                let event = self.event_of(&entry, Instant::now() + GLANCE).await;
-                self.tell_of_left_behind(operation, &entry, event).await;
+                let event = self.event_of(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
+                self.warn_about_earlier_create(operation, &entry, event).await;
             }
-            return Err(Anew);
+            return Err(Restart);
         }
-        let over = self.cancellation.is_cancelled();
-        if resumed && verdict == Verdict::Canceled && !over {
-            // What was cancelled has made what can be read, and nothing else.
-            let identifier = ended.named.as_ref().map(|named| named.identifier.as_str());
+        let is_over = self.cancellation.is_cancelled();
+        if resumed && verdict == RequestState::Canceled && !is_over {
+            // A canceled request whose resource does not exist created nothing.
+            let identifier = result.named.as_ref().map(|named| named.identifier.as_str());
             let found = match identifier {
-                Some(identifier) => self.glance(operation, identifier).await,
+                Some(identifier) => self.read_once(operation, identifier).await,
                 None => Ok(None),
             };
             if let Ok(None) = found {
-                return Err(Anew);
+                return Err(Restart);
             }
         }
-        let mut failure = self.failed_create(operation, desired, ended).await;
+        let mut failure = self.failed_create(operation, desired, result).await;
         let outcome = match (&failure, verdict) {
-            // The engine is told of it, but it may not be there yet when the next run looks: that one is to ask again.
-            (CreateFailure::Partial { .. }, Verdict::Open) => Outcome::Open,
+            // The resource may still be invisible in the next run, which must then resume the request.
+            (CreateFailure::Partial { .. }, RequestState::Open) => Outcome::Open,
             (CreateFailure::Partial { .. }, _) => Outcome::Made { picked_up: resumed },
-            (CreateFailure::Nothing(_), Verdict::Failed) if resumed && !over => return Err(Anew),
-            (CreateFailure::Nothing(_), Verdict::Failed | Verdict::Canceled) => Outcome::Nothing,
-            // The refusal says nothing about the request of the earlier process.
-            (CreateFailure::Nothing(_), Verdict::Refused) if resumed => Outcome::Open,
-            (CreateFailure::Nothing(_), Verdict::Refused) => Outcome::Nothing,
-            (CreateFailure::Nothing(_), Verdict::Open) => Outcome::Open,
+            (CreateFailure::Nothing(_), RequestState::Failed) if resumed && !is_over => return Err(Restart),
+            (CreateFailure::Nothing(_), RequestState::Failed | RequestState::Canceled) => Outcome::Nothing,
+            // Rejection of the resubmission reveals nothing about the original request.
+            (CreateFailure::Nothing(_), RequestState::Refused) if resumed => Outcome::Open,
+            (CreateFailure::Nothing(_), RequestState::Refused) => Outcome::Nothing,
+            (CreateFailure::Nothing(_), RequestState::Open) => Outcome::Open,
         };
         if let (CreateFailure::Nothing(error), Outcome::Open) = (&mut failure, outcome) {
             error.kept = self.journal.picks_up(operation.urn);
@@ -152,37 +150,36 @@ impl<A: Api> Client<A> {
         Ok(failure)
     }
 
-    /// The creation of an earlier process that asked for `document`; others are told.
-    async fn unfinished(&self, operation: &Operation<'_>, document: &str, deadline: Instant) -> Begun {
+    /// Looks up an interrupted create, and warns about one that cannot be resumed.
+    async fn unfinished(&self, operation: &Operation<'_>, document: &str, deadline: Instant) -> EarlierCreate {
         if let Some(entry) = self.journal.of_another(operation.urn) {
             self.warn(operation.urn, &decide::of_another(&entry)).await;
         }
         let entry = self.journal.unfinished(operation.urn);
         let account = self.location.account.as_deref();
         match decide::resume(entry, operation.type_name, account, document, self.journal.now()) {
-            Resume::Fresh => Begun::Nothing,
+            Resume::Fresh => EarlierCreate::Nothing,
             Resume::SameRequest(entry) => {
-                let deadline = Instant::now() + GLANCE;
-                self.tell(operation, deadline, &decide::picked_up(&entry)).await;
-                Begun::Same(entry)
+                let deadline = Instant::now() + BEST_EFFORT_TIMEOUT;
+                self.show_status(operation, deadline, &decide::picked_up(&entry)).await;
+                EarlierCreate::Same(entry)
             }
             Resume::OtherInputs(entry) => match self.made_before(operation, &entry, deadline).await {
-                Ok(failure) => Begun::Other(failure),
+                Ok(failure) => EarlierCreate::Other(failure),
                 Err(event) => {
-                    self.tell_of_left_behind(operation, &entry, event).await;
-                    Begun::Nothing
+                    self.warn_about_earlier_create(operation, &entry, event).await;
+                    EarlierCreate::Nothing
                 }
             },
             Resume::Other(entry) => {
-                let event = self.event_of(&entry, Instant::now() + GLANCE).await;
-                self.tell_of_left_behind(operation, &entry, event).await;
-                Begun::Nothing
+                let event = self.event_of(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
+                self.warn_about_earlier_create(operation, &entry, event).await;
+                EarlierCreate::Nothing
             }
         }
     }
 
-    /// What an earlier creation with other inputs has made, once it has ended. The error is the last that is known of a
-    /// creation that made nothing, or of which nothing shows what it made.
+    /// Awaits an earlier create with different inputs. If it left no provable resource, the error holds its last event.
     async fn made_before(
         &self,
         operation: &Operation<'_>,
@@ -190,12 +187,12 @@ impl<A: Api> Client<A> {
         deadline: Instant,
     ) -> Result<CreateFailure, Option<Event>> {
         let started = Instant::now();
-        let mut awaiter = Awaiter::new(self.event_of(entry, started + GLANCE).await.ok_or(None)?);
-        let ended = match End::of(&awaiter.last().status) {
+        let mut awaiter = Awaiter::new(self.event_of(entry, started + BEST_EFFORT_TIMEOUT).await.ok_or(None)?);
+        let result = match End::of(&awaiter.last().status) {
             Some(_) => Ok(()),
             None => {
                 let deadline = self.request_deadline(operation, Handler::Create, deadline);
-                self.tell(operation, deadline, &decide::waited_for(entry)).await;
+                self.show_status(operation, deadline, &decide::waited_for(entry)).await;
                 self.wait(&mut awaiter, deadline, None).await.map(|_| ())
             }
         };
@@ -203,14 +200,14 @@ impl<A: Api> Client<A> {
         let identifier = event.identifier.as_deref().or(entry.identifier.as_deref()).filter(|id| !id.is_empty());
         let mut context = self.context(operation, "CREATE", identifier);
         context.request_token = entry.request_token.as_deref();
-        if let Err(interrupt) = ended {
+        if let Err(interrupt) = result {
             let mut error = interrupted(&context, interrupt, started.elapsed(), Some(event.status.name()));
             error.accepted = true;
             error.kept = self.journal.picks_up(operation.urn);
             return Ok(CreateFailure::Nothing(error));
         }
         if let Some(identifier) = identifier.filter(|_| event.status == Status::Success)
-            && let Ok(Some(model)) = self.glance(operation, identifier).await
+            && let Ok(Some(model)) = self.read_once(operation, identifier).await
         {
             let mut error = context.other(CloudErrorKind::MadeBefore, decide::made_before(entry));
             error.accepted = true;
@@ -221,28 +218,28 @@ impl<A: Api> Client<A> {
         Err(Some(event.clone()))
     }
 
-    /// How far the service is with the request of an earlier process, if it says so before `until`.
+    /// Polls a journaled request once, giving up at `until`.
     pub(super) async fn event_of(&self, entry: &Entry, until: Instant) -> Option<Event> {
         let token = entry.request_token.as_deref()?;
         self.interruptible(until, self.api.status(token)).await.ok()?.ok()
     }
 
-    /// Warns of what an earlier creation made or may have made that is not picked up; `event` is the last that is known of it.
-    async fn tell_of_left_behind(&self, operation: &Operation<'_>, entry: &Entry, event: Option<Event>) {
+    /// Warns that an earlier create may have orphaned a resource. `event` is its last known event.
+    async fn warn_about_earlier_create(&self, operation: &Operation<'_>, entry: &Entry, event: Option<Event>) {
         if event.as_ref().is_some_and(Event::is_collision) {
             return;
         }
-        let over = event
+        let is_over = event
             .as_ref()
             .is_some_and(|event| matches!(event.status, Status::Success | Status::Failed | Status::CancelComplete));
         let identifier = event.and_then(|event| event.identifier).or_else(|| entry.identifier.clone());
         let exists = match &identifier {
-            Some(identifier) => match self.glance(operation, identifier).await {
+            Some(identifier) => match self.read_once(operation, identifier).await {
                 Ok(Some(_)) => true,
-                Ok(None) if over => return,
+                Ok(None) if is_over => return,
                 Ok(None) | Err(()) => false,
             },
-            None if over => return,
+            None if is_over => return,
             None => false,
         };
         self.warn(operation.urn, &decide::left_behind(entry, identifier.as_deref(), exists)).await;

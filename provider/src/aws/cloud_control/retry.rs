@@ -1,30 +1,28 @@
-//! Which failures of an operation are worth a whole new request.
-//!
-//! Whose resource a failed create leaves behind is decided in `ownership`.
+//! Decides which failed operations to retry with a new request.
 
 use std::time::Duration;
 
 use super::api::Mutation;
 use super::codes::{Conflict, handler_code};
 use super::message_patterns::{
-    BROKEN_WORDS, BUSY_WORDS, CALLERS_RIGHTS, DENIED_ASSUMPTION_WORDS, DOWN_WORDS, INVALID_MODEL, PROPAGATION_WORDS,
-    REFUSALS, UNKNOWN_PRINCIPALS, contains_any,
+    ASSUME_ROLE_DENIED, CALLER_IAM_ACTIONS, CONNECTION_FAILED, INVALID_MODEL, ROLE_NOT_PROPAGATED, ROLE_UNUSABLE,
+    THROTTLED, UNAVAILABLE, UNKNOWN_PRINCIPALS, contains_any,
 };
 use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
 
-/// How often a failure may be answered by a new request.
+/// The retry policy for a failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Retry {
-    /// Never: the answer would be the same, or a repetition could do harm.
+    /// Do not retry: the failure is permanent, or a retry is unsafe.
     No,
     /// Up to `maxRetries` attempts.
     Attempts,
-    /// As long as this time since the first such failure has not passed.
+    /// Retry for this long after the first such failure.
     Within(Duration),
 }
 
-/// New IAM roles and principals take this long, at most, to be known everywhere.
-const PROPAGATION: Duration = Duration::from_secs(90);
+/// The maximum propagation delay of new IAM principals.
+const PROPAGATION_WINDOW: Duration = Duration::from_secs(90);
 
 /// The retry window for failures that are as likely to be permanent as temporary.
 const SHORT_WINDOW: Duration = Duration::from_secs(30);
@@ -38,16 +36,16 @@ pub(super) enum RoleMention {
     Request,
 }
 
-/// Decides about a failure that involves a new role, however the service words it.
+/// Returns the policy for a failure that mentions a new role.
 pub(super) fn involves_new_role(mutation: Mutation<'_>, code: &str, message: &str, mention: RoleMention) -> Retry {
     if !may_reject_a_role(mutation, code)
-        || contains_any(message, CALLERS_RIGHTS)
+        || contains_any(message, CALLER_IAM_ACTIONS)
         || contains_any(message, INVALID_MODEL)
     {
         return Retry::No;
     }
     match mention {
-        RoleMention::Error => Retry::Within(PROPAGATION),
+        RoleMention::Error => Retry::Within(PROPAGATION_WINDOW),
         RoleMention::Request if is_handler_crash(code) => Retry::No,
         RoleMention::Request => Retry::Within(SHORT_WINDOW),
     }
@@ -63,30 +61,30 @@ fn may_reject_a_role(mutation: Mutation<'_>, code: &str) -> bool {
         "AccessDenied" => !is_delete(mutation),
         // In an update, the updated resource itself is missing.
         "NotFound" => is_create(mutation),
-        code => !is_delete(mutation) && is_of_roles(code),
+        code => !is_delete(mutation) && is_role_error_code(code),
     }
 }
 
-/// Decides about a failed create or update shortly after a role was made: that something is denied, missing or invalid may
-/// then mean that the role is not known yet, or not what it may do. Without a new role it means what it says.
+/// Returns the policy for a failure shortly after a role was created, when a denied, missing or invalid role may only
+/// be a propagation delay.
 pub fn blames_a_new_role(mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
-    let refused = may_reject_a_role(mutation, code);
-    // The caller is often a role of its own, which is not the one that is new.
+    let rejected = may_reject_a_role(mutation, code);
+    // Ignore the caller's own assumed role.
     let message = message.to_lowercase();
     let message =
         message.split_whitespace().filter(|word| !word.contains("assumed-role")).collect::<Vec<_>>().join(" ");
-    let of_role =
-        contains_any(&message, &["role", "instance profile", "instanceprofile"]) && contains_any(&message, REFUSALS);
-    // To make a role, or to pass one on, is the caller's own right.
-    let of_caller = contains_any(&message, CALLERS_RIGHTS);
-    match refused && !of_caller && (of_role || contains_any(&message, UNKNOWN_PRINCIPALS)) {
-        true => Retry::Within(PROPAGATION),
+    let of_role = contains_any(&message, &["role", "instance profile", "instanceprofile"])
+        && contains_any(&message, ROLE_UNUSABLE);
+    // Creating or passing a role needs the caller's permissions, not the new role's.
+    let of_caller = contains_any(&message, CALLER_IAM_ACTIONS);
+    match rejected && !of_caller && (of_role || contains_any(&message, UNKNOWN_PRINCIPALS)) {
+        true => Retry::Within(PROPAGATION_WINDOW),
         false => Retry::No,
     }
 }
 
-/// The codes by which handlers tell that a role is no use, whatever they mean elsewhere.
-fn is_of_roles(code: &str) -> bool {
+/// Whether handlers use this code for an unusable role.
+fn is_role_error_code(code: &str) -> bool {
     matches!(
         handler_code(code),
         "InvalidRequest"
@@ -107,29 +105,27 @@ fn is_delete(mutation: Mutation<'_>) -> bool {
     matches!(mutation, Mutation::Delete { .. })
 }
 
-/// Decides by operation, code (a handler's or an exception's), message and whether the failed attempt named a resource that
-/// may exist.
+/// Returns the policy for a failure. `named` is whether the attempt reported a resource that may exist.
 ///
-/// A create that named such a resource is repeated only for throttling: after other failures something may exist already,
-/// and a second request could make another.
+/// Such a create is retried only after throttling or a concurrent operation, to avoid creating a duplicate.
 pub fn verdict(mutation: Mutation<'_>, code: &str, message: &str, named: bool) -> Retry {
-    let made = is_create(mutation) && named;
-    let unknown_role = || !is_delete(mutation) && contains_any(message, PROPAGATION_WORDS);
-    let denied_assumption = || contains_any(message, DENIED_ASSUMPTION_WORDS);
+    let may_exist = is_create(mutation) && named;
+    let unknown_role = || !is_delete(mutation) && contains_any(message, ROLE_NOT_PROPAGATED);
+    let denied_assumption = || contains_any(message, ASSUME_ROLE_DENIED);
     match code {
-        // An exception for throttling was repeated by the SDK already; an event is not.
+        // The SDK retries throttling exceptions, but not throttled events.
         "Throttling" => Retry::Attempts,
         _ if Conflict::of(code) == Some(Conflict::Concurrent) => Retry::Attempts,
-        _ if made => Retry::No,
+        _ if may_exist => Retry::No,
         // For a create, the conflict is usually an existing resource.
         "ResourceConflict" | "ResourceConflictException" if !is_create(mutation) => Retry::Within(SHORT_WINDOW),
         "ServiceInternalError" | "ServiceTimeout" | "NetworkFailure" => Retry::Attempts,
-        _ if is_of_roles(code) && (unknown_role() || (!is_delete(mutation) && denied_assumption())) => {
-            Retry::Within(PROPAGATION)
+        _ if is_role_error_code(code) && (unknown_role() || (!is_delete(mutation) && denied_assumption())) => {
+            Retry::Within(PROPAGATION_WINDOW)
         }
-        "AccessDenied" if unknown_role() && !denied_assumption() => Retry::Within(PROPAGATION),
+        "AccessDenied" if unknown_role() && !denied_assumption() => Retry::Within(PROPAGATION_WINDOW),
         "GeneralServiceException" | "InternalFailure" | "HandlerInternalFailure" | ""
-            if contains_any(message, DOWN_WORDS) =>
+            if contains_any(message, UNAVAILABLE) =>
         {
             Retry::Attempts
         }
@@ -138,8 +134,8 @@ pub fn verdict(mutation: Mutation<'_>, code: &str, message: &str, named: bool) -
         | "HandlerInternalFailure"
         | "InvalidRequest"
         | "ServiceLimitExceeded"
-        | "" if contains_any(message, BUSY_WORDS) => Retry::Attempts,
-        _ if contains_any(message, BROKEN_WORDS) => Retry::Attempts,
+        | "" if contains_any(message, THROTTLED) => Retry::Attempts,
+        _ if contains_any(message, CONNECTION_FAILED) => Retry::Attempts,
         _ => Retry::No,
     }
 }

@@ -1,78 +1,74 @@
-//! Running one operation to its end: submit, wait, submit again where that helps, stop when told to.
-//!
-//! Nothing here decides what the end means for the caller; that is in [`super::client`].
+//! Runs an operation to completion, retrying and adopting conflicting requests.
 
 use std::time::Duration;
 
 use metadata::view::Operation as Handler;
 use tokio::time::{Instant, sleep};
 
-use super::adopt::{self, Adoption, Asked, Refusal};
+use super::adopt::{self, Adoption, RejectedRequest, Rejection};
 use super::api::{Api, Mutation};
 use super::attempt::Submission;
 use super::awaiter::Awaiter;
-use super::client::{Client, LONGEST};
+use super::client::{Client, MAX_DEADLINE};
 use super::codes::handler_code;
 use super::event::Event;
 use super::failure::seconds;
-use super::message_patterns::{PROPAGATION_WORDS, contains_any};
+use super::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
 use super::notices::NoticeKind;
-use super::outcome::{Ended, Finished, Verdict, names};
-use super::ownership::{Named, is_chosen};
+use super::outcome::{Finished, OperationFailure, RequestState, names};
+use super::ownership::{ReportedResource, is_explicit};
 use super::retry::{self, History, Retry, RoleMention};
 use super::{CloudControl as _, Operation, backoff, model};
 use crate::aws::journal::Entry;
 
 impl<A: Api> Client<A> {
-    /// Starts a mutation and waits for it, with new requests where [`retry::verdict`] allows them. `resumed` is a creation
-    /// that an earlier process began with the same document.
+    /// Runs a mutation, retrying as [`retry::verdict`] allows. `resumed` is a journaled create of the same document.
     pub(super) async fn run(
         &self,
         operation: &Operation<'_>,
         mutation: Mutation<'_>,
         resumed: Option<Entry>,
-    ) -> Result<Finished, Ended> {
+    ) -> Result<Finished, OperationFailure> {
         let started = Instant::now();
-        let deadline = started + operation.deadline.min(LONGEST);
+        let deadline = started + operation.deadline.min(MAX_DEADLINE);
         let mut attempt = 1;
-        // What earlier attempts of a create named, in order: something of that name may have been made.
-        let mut earlier: Vec<Named> = Vec::new();
+        // Resources that earlier attempts reported and may have created.
+        let mut earlier: Vec<ReportedResource> = Vec::new();
         let mut accepted = false;
         let mut submission = Submission::first(resumed);
         let begun = submission.resumed.as_ref().and_then(|entry| entry.request_token.clone());
-        let mut outwaited: Option<String> = None;
+        let mut waited_for: Option<String> = None;
         let mut history = History::default();
         loop {
             let limit = self.request_deadline(operation, mutation.handler(), deadline);
             let request = self.attempt(operation, mutation, &submission, started, limit, &mut earlier);
-            let mut ended = match request.await {
+            let mut failure = match request.await {
                 Ok(event) => {
-                    self.tell_of_strays(operation, &event, &earlier).await;
+                    self.warn_about_orphans(operation, &event, &earlier).await;
                     return Ok(Finished { event, resumed: submission.resumed.is_some() });
                 }
-                Err(ended) => ended,
+                Err(failure) => failure,
             };
-            // What an earlier attempt did remains, even when the last one is refused.
-            accepted |= ended.error.accepted;
-            ended.error.accepted = accepted;
-            ended.resumed = submission.resumed.is_some();
-            let over = self.cancellation.is_cancelled() || Instant::now() >= deadline;
-            let asked = Asked { type_name: operation.type_name, mutation, begun: begun.as_deref() };
-            let tried = (submission.adopted.as_deref(), outwaited.as_deref());
-            let adoption = self.adoption(&asked, &ended, deadline).await;
-            match adoption.filter(|adoption| !over && adoption.is_new(tried.0, tried.1)) {
+            // The effects of an earlier attempt remain even if the last one is rejected.
+            accepted |= failure.error.accepted;
+            failure.error.accepted = accepted;
+            failure.resumed = submission.resumed.is_some();
+            let is_over = self.cancellation.is_cancelled() || Instant::now() >= deadline;
+            let rejected = RejectedRequest { type_name: operation.type_name, mutation, begun: begun.as_deref() };
+            let tried = (submission.adopted.as_deref(), waited_for.as_deref());
+            let adoption = self.adoption(&rejected, &failure, deadline).await;
+            match adoption.filter(|adoption| !is_over && adoption.is_new(tried.0, tried.1)) {
                 Some(Adoption::Follow { request_token }) => {
-                    let text =
-                        format!("following the request that is under way already (request token {request_token})");
-                    self.tell(operation, deadline, &text).await;
+                    let text = format!("following a request already in progress (request token {request_token})");
+                    self.show_status(operation, deadline, &text).await;
                     submission.adopted = Some(request_token);
                     continue;
                 }
                 Some(Adoption::WaitFor { event }) => {
-                    outwaited.clone_from(&event.request_token);
+                    waited_for.clone_from(&event.request_token);
                     let token = event.request_token.as_deref().unwrap_or_default();
                     let text = format!("waiting for another operation on the resource (request token {token})");
-                    self.tell(operation, deadline, &text).await;
+                    self.show_status(operation, deadline, &text).await;
                     let handler = match event.operation.as_deref() {
                         Some("CREATE") => Handler::Create,
                         Some("DELETE") => Handler::Delete,
@@ -83,24 +79,23 @@ impl<A: Api> Client<A> {
                         submission = submission.next();
                         continue;
                     }
-                    return Err(ended.after(earlier));
+                    return Err(failure.after(earlier));
                 }
                 None => {}
             }
-            // A request that was followed and that the service does not know any more is over, whoever made it. A creation
-            // by it may have succeeded, so that another could make a second resource.
-            let expired = submission.adopted.is_some() && ended.error.kind.is_unknown_request();
-            if expired && mutation.identifier().is_some() && !over && attempt < self.max_attempts {
+            // A followed request that has expired is finished. Do not retry a create, which may have succeeded.
+            let expired = submission.adopted.is_some() && failure.error.kind.is_unknown_request();
+            if expired && mutation.identifier().is_some() && !is_over && attempt < self.max_attempts {
                 attempt += 1;
                 submission = submission.next();
                 continue;
             }
-            let delay = match over {
+            let delay = match is_over {
                 true => None,
-                false => self.retry_delay(operation, mutation, attempt, started, &ended, &mut history).await,
+                false => self.retry_delay(operation, mutation, attempt, started, &failure, &mut history).await,
             };
-            let Some(delay) = delay else { return Err(ended.after(earlier)) };
-            let code = ended.code.as_deref().unwrap_or_default();
+            let Some(delay) = delay else { return Err(failure.after(earlier)) };
+            let code = failure.code.as_deref().unwrap_or_default();
             let text = format!(
                 "Retrying after {code:?} error (attempt {attempt}/{}, waiting {})",
                 self.max_attempts,
@@ -111,55 +106,58 @@ impl<A: Api> Client<A> {
                 sleep(delay).await;
             };
             if self.interruptible(deadline, pause).await.is_err() {
-                // The failure that was to be retried says more than the interruption.
-                return Err(ended.after(earlier));
+                // The original failure is more informative than the interruption.
+                return Err(failure.after(earlier));
             }
-            earlier.extend(ended.named.take());
+            earlier.extend(failure.named.take());
             attempt += 1;
             submission = submission.next();
         }
     }
 
-    /// Which other request a refusal means, asking for those under way where the refusal does not say.
-    async fn adoption(&self, asked: &Asked<'_>, ended: &Ended, deadline: Instant) -> Option<Adoption> {
-        let refusal = Refusal {
-            code: ended.code.as_deref().filter(|_| ended.verdict == Verdict::Refused)?,
-            message: &ended.message,
-            request_token: ended.request_token.as_deref(),
+    /// Identifies the conflicting request, listing the requests in progress if necessary.
+    async fn adoption(
+        &self,
+        rejected: &RejectedRequest<'_>,
+        failure: &OperationFailure,
+        deadline: Instant,
+    ) -> Option<Adoption> {
+        let rejection = Rejection {
+            code: failure.code.as_deref().filter(|_| failure.verdict == RequestState::Refused)?,
+            message: &failure.message,
+            request_token: failure.request_token.as_deref(),
         };
-        if !refusal.is_conflict() {
+        if !rejection.is_conflict() {
             return None;
         }
-        if let Some(adoption) = adopt::by_refusal(&refusal) {
+        if let Some(adoption) = adopt::by_rejection(&rejection) {
             return Some(adoption);
         }
-        let under_way = self.interruptible(deadline, self.api.requests()).await.ok()?;
-        under_way.ok().and_then(|events| adopt::by_requests(&refusal, asked, &events))
+        let in_progress = self.interruptible(deadline, self.api.requests()).await.ok()?;
+        in_progress.ok().and_then(|events| adopt::by_requests(&rejection, rejected, &events))
     }
 
-    /// Shows what is going on, as long as there is time for it.
-    pub(super) async fn tell(&self, operation: &Operation<'_>, deadline: Instant, text: &str) {
+    pub(super) async fn show_status(&self, operation: &Operation<'_>, deadline: Instant, text: &str) {
         let _ = self.interruptible(deadline, self.notices.show(NoticeKind::Status, operation.urn, text)).await;
     }
 
-    /// Warns of resources that a create named besides the one that was made in the end.
-    async fn tell_of_strays(&self, operation: &Operation<'_>, event: &Event, earlier: &[Named]) {
-        let made = event.identifier.as_deref();
+    /// Warns about identifiers that a create reported besides its final one.
+    async fn warn_about_orphans(&self, operation: &Operation<'_>, event: &Event, earlier: &[ReportedResource]) {
+        let created = event.identifier.as_deref();
         let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|named| named.code.is_some());
-        let failed = names(failed, made);
+        let failed = names(failed, created);
         if !failed.is_empty() {
             let text = format!(
-                "{failed} may have been left behind by a failed attempt to create this resource; look for it at AWS, and \
-                 delete it if it is there"
+                "a failed create attempt may have left {failed} behind; check in AWS and delete it if it exists"
             );
             self.warn(operation.urn, &text).await;
         }
-        let renamed = names(renamed, made);
+        let renamed = names(renamed, created);
         if !renamed.is_empty() {
-            let made = made.unwrap_or_default();
+            let created = created.unwrap_or_default();
             let text = format!(
-                "the service called this resource {renamed} before it called it {made}, which is what the state has; look \
-                 whether there are two of them at AWS"
+                "AWS reported the identifier {renamed} before {created}, which is now in the state; check for a \
+                 duplicate resource"
             );
             self.warn(operation.urn, &text).await;
         }
@@ -172,17 +170,17 @@ impl<A: Api> Client<A> {
         mutation: Mutation<'_>,
         attempt: u32,
         started: Instant,
-        ended: &Ended,
+        failure: &OperationFailure,
         history: &mut History,
     ) -> Option<Duration> {
         if attempt >= self.max_attempts {
             return None;
         }
-        let code = match (ended.code.as_deref(), ended.verdict) {
-            (code, Verdict::Failed) => handler_code(code.unwrap_or_default()),
+        let code = match (failure.code.as_deref(), failure.verdict) {
+            (code, RequestState::Failed) => handler_code(code.unwrap_or_default()),
             (code, _) => code?,
         };
-        let message = &ended.message;
+        let message = &failure.message;
         let by_role = self.role_verdict(mutation, code, message);
         let retry = match retry::verdict(mutation, code, message, false) {
             Retry::No => by_role,
@@ -191,19 +189,19 @@ impl<A: Api> Client<A> {
         if !history.allows(retry, code, started.elapsed()) {
             return None;
         }
-        if let Some(named) = &ended.named
+        if let Some(named) = &failure.named
             && retry::verdict(mutation, code, message, true) == Retry::No
         {
             // An unusable role fails before anything is created, and an explicit name cannot be duplicated. In other cases a
             // resource that a read does not find may only be not visible yet.
             let is_safe = by_role != Retry::No
-                || contains_any(message, PROPAGATION_WORDS)
+                || contains_any(message, ROLE_NOT_PROPAGATED)
                 || creates_by_name(mutation, &named.identifier);
-            if !is_safe || self.glance(operation, &named.identifier).await != Ok(None) {
+            if !is_safe || self.read_once(operation, &named.identifier).await != Ok(None) {
                 return None;
             }
         }
-        Some(backoff::retry_delay(attempt, (self.jitter)(), ended.retry_after))
+        Some(backoff::retry_delay(attempt, (self.jitter)(), failure.retry_after))
     }
 
     /// Decides whether a role that this process just created or changed can explain the failure.
@@ -229,7 +227,7 @@ impl<A: Api> Client<A> {
 /// Whether the mutation creates a resource whose name the program chose, so that there cannot be two of it.
 fn creates_by_name(mutation: Mutation<'_>, identifier: &str) -> bool {
     match mutation {
-        Mutation::Create { desired } => model::parse(desired).is_ok_and(|desired| is_chosen(identifier, &desired)),
+        Mutation::Create { desired } => model::parse(desired).is_ok_and(|desired| is_explicit(identifier, &desired)),
         Mutation::Update { .. } | Mutation::Delete { .. } => false,
     }
 }

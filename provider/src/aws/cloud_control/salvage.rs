@@ -1,8 +1,7 @@
-//! What can be read of an answer that the SDK refuses to read.
+//! Leniently parses responses that the SDK rejects.
 //!
-//! One member in another form (a time as text, a number for a text) makes the SDK refuse the whole answer, and with it the
-//! request token and the identifier of an operation that runs. Both are looked for here; what is odd is left out. An answer
-//! without a status and without a token says nothing.
+//! One mistyped field makes the SDK discard a whole response, including the request token and identifier of a running
+//! operation.
 
 use std::time::SystemTime;
 
@@ -12,14 +11,14 @@ use serde_json::{Map, Value as Json};
 
 use super::event::{Event, Hook, Status};
 
-/// The event in the body of an answer. `began` is the answer to the call that begins an operation: its token is enough.
-pub(super) fn event(body: &[u8], began: bool) -> Option<Event> {
+/// Extracts the event, skipping mistyped fields. The response to a submission needs only a request token.
+pub(super) fn event(body: &[u8], is_submission: bool) -> Option<Event> {
     let body: Json = serde_json::from_slice(body).ok()?;
     let members = body.get("ProgressEvent")?.as_object()?;
     let request_token = text(members, "RequestToken");
     let status = match text(members, "OperationStatus") {
         Some(status) => Status::parse(&status),
-        None if began && request_token.is_some() => Status::InProgress,
+        None if is_submission && request_token.is_some() => Status::InProgress,
         None => return None,
     };
     let hooks = body.get("HooksProgressEvent").and_then(Json::as_array).into_iter().flatten();
@@ -40,12 +39,12 @@ pub(super) fn event(body: &[u8], began: bool) -> Option<Event> {
     })
 }
 
-/// A member that is a text and not empty.
+/// Returns a non-empty string field.
 fn text(members: &Map<String, Json>, name: &str) -> Option<String> {
     members.get(name)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
 }
 
-/// A time as a number of seconds since 1970, which the API has, or as text.
+/// Parses epoch seconds or an RFC 3339 string.
 fn time(value: &Json) -> Option<DateTime> {
     match value {
         Json::Number(seconds) => seconds.as_f64().map(DateTime::from_secs_f64),
@@ -75,12 +74,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn odd_members_are_left_out() {
+    fn mistyped_fields_are_skipped() {
         let told = |event: Event| {
             let or = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
             format!("{} {} {} {}", event.status.name(), or(event.request_token), or(event.identifier), or(event.code))
         };
-        for (members, began, expected) in [
+        for (members, is_submission, expected) in [
             (r#""RequestToken":"t","OperationStatus":"SUCCESS","Identifier":7"#, false, Some("SUCCESS t - -")),
             (r#""RequestToken":"t","OperationStatus":"FAILED","ErrorCode":7"#, false, Some("FAILED t - -")),
             (
@@ -88,14 +87,14 @@ mod tests {
                 false,
                 Some("FAILED t - X"),
             ),
-            // What began has a token; a poll without a status says nothing.
+            // A submission needs a token; a poll needs a status.
             (r#""RequestToken":"t","Identifier":"q","OperationStatus":7"#, true, Some("IN_PROGRESS t q -")),
             (r#""RequestToken":"t","Identifier":"q""#, false, None),
             (r#""Identifier":"q""#, true, None),
             (r#""RequestToken":"","Identifier":"q""#, true, None),
         ] {
             let body = format!(r#"{{"ProgressEvent":{{{members}}}}}"#);
-            assert_eq!(event(body.as_bytes(), began).map(told).as_deref(), expected, "{members}");
+            assert_eq!(event(body.as_bytes(), is_submission).map(told).as_deref(), expected, "{members}");
         }
         for body in ["", "null", "[]", "<html>", r#"{"ProgressEvent":[]}"#, r#"{"ProgressEvent":{"RequestToken":"t""#] {
             assert!(event(body.as_bytes(), true).is_none(), "{body}");
@@ -103,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn times_may_be_texts() {
+    fn timestamps_may_be_strings() {
         let pause = |time: &str| {
             let body = format!(r#"{{"ProgressEvent":{{"OperationStatus":"PENDING","RetryAfter":{time}}}}}"#);
             event(body.as_bytes(), false).map(|event| event.retry_after.map(|pause| pause > Duration::from_secs(60)))

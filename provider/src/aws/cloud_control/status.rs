@@ -1,36 +1,16 @@
-//! By which gRPC code a failure at the cloud is told.
+//! Maps Cloud Control errors to gRPC status codes.
 //!
-//! The engine sends nothing again by itself. It takes `UNKNOWN`, `INTERNAL` and `DATA_LOSS` for "the resource may have
-//! changed", and says so of the whole update; every other code is "nothing happened" to it. So the first question is whether
-//! the service has taken an operation up, and only then what the caller should do:
+//! The engine never retries. It treats `UNKNOWN`, `INTERNAL` and `DATA_LOSS` as "the resource may have changed" and all
+//! other codes as "nothing happened", so an accepted operation always maps to `UNKNOWN`.
 //!
-//! | what is known | code |
-//! |---|---|
-//! | the service took the operation up, and nothing shows that it left nothing | `UNKNOWN`: look first, as the text says |
-//! | no answer came: mend the connection, then again | `UNAVAILABLE` |
-//! | no credentials, or refused ones: renew them | `UNAUTHENTICATED` |
-//! | the deadline passed, or Cancel came, before an answer: again | `DEADLINE_EXCEEDED`, `CANCELLED` |
-//! | an answer that cannot be understood | `UNKNOWN` |
-//! | InvalidRequest, Validation, NotUpdatable: change the request | `INVALID_ARGUMENT` |
-//! | AccessDenied, UnauthorizedTaggingOperation: get the permission | `PERMISSION_DENIED` |
-//! | AlreadyExists: import it, or choose another name | `ALREADY_EXISTS` |
-//! | NotFound | `NOT_FOUND` |
-//! | ResourceConflict, ConcurrentOperation, ClientTokenConflict: wait for the other, then again | `ABORTED` |
-//! | Throttling, ServiceLimitExceeded: later, or with a higher quota | `RESOURCE_EXHAUSTED` |
-//! | InvalidCredentials: renew them | `UNAUTHENTICATED` |
-//! | RegionDisabled: activate it | `PERMISSION_DENIED` |
-//! | TypeNotFound, UnsupportedAction: not here | `UNIMPLEMENTED` |
-//! | any other answer | `UNKNOWN` |
-//!
-//! A request whose answer was lost may have been taken up all the same. Nothing depends on the code then: a creation is
-//! picked up by its client token, an update is told as one that nobody knows the end of ([`crate::lifecycle::update`]), and a
-//! deletion can be asked for again.
+//! A request whose response was lost may also have been accepted. The code does not matter then: a create is resumed by
+//! its client token, an update is recorded as interrupted, and a delete can be repeated.
 
-use crate::aws::cloud_control::classify::Answer;
+use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::{CloudError, CloudErrorKind};
 use crate::model::requests::Code;
 
-/// The gRPC code for a failure at the cloud.
+/// Returns the gRPC code for an error.
 pub fn code(error: &CloudError) -> Code {
     if error.accepted {
         return Code::Unknown;
@@ -41,31 +21,33 @@ pub fn code(error: &CloudError) -> Code {
         CloudErrorKind::TimedOut => Code::DeadlineExceeded,
         CloudErrorKind::Canceled | CloudErrorKind::NotStarted => Code::Canceled,
         CloudErrorKind::Malformed | CloudErrorKind::MadeBefore => Code::Unknown,
-        CloudErrorKind::Service { code } => by_answer(Answer::of(code)),
+        CloudErrorKind::Service { code } => for_class(ErrorClass::of(code)),
     }
 }
 
-/// The code for an answer that refused a request.
-pub fn by_answer(answer: Answer) -> Code {
-    match answer {
-        Answer::InvalidRequest | Answer::Validation | Answer::NotUpdatable => Code::InvalidArgument,
-        Answer::AccessDenied | Answer::RegionDisabled => Code::PermissionDenied,
-        Answer::AlreadyExists => Code::AlreadyExists,
-        Answer::NotFound => Code::NotFound,
-        Answer::ResourceConflict | Answer::ConcurrentOperation | Answer::ClientTokenConflict => Code::Aborted,
-        Answer::Throttling | Answer::ServiceLimitExceeded => Code::ResourceExhausted,
-        Answer::InvalidCredentials => Code::Unauthenticated,
-        Answer::TypeNotFound | Answer::UnsupportedAction => Code::Unimplemented,
-        // What the service has done by then is not known, or not what the request has asked for.
-        Answer::GeneralService
-        | Answer::HandlerFailure
-        | Answer::Hook
-        | Answer::NotStabilized
-        | Answer::PrivateType
-        | Answer::RequestUnknown
-        | Answer::ServiceFailure
-        | Answer::Unreadable
-        | Answer::Other => Code::Unknown,
+/// Returns the gRPC code for a rejected request.
+pub fn for_class(class: ErrorClass) -> Code {
+    match class {
+        ErrorClass::InvalidRequest | ErrorClass::Validation | ErrorClass::NotUpdatable => Code::InvalidArgument,
+        ErrorClass::AccessDenied | ErrorClass::RegionDisabled => Code::PermissionDenied,
+        ErrorClass::AlreadyExists => Code::AlreadyExists,
+        ErrorClass::NotFound => Code::NotFound,
+        ErrorClass::ResourceConflict | ErrorClass::ConcurrentOperation | ErrorClass::ClientTokenConflict => {
+            Code::Aborted
+        }
+        ErrorClass::Throttling | ErrorClass::ServiceLimitExceeded => Code::ResourceExhausted,
+        ErrorClass::InvalidCredentials => Code::Unauthenticated,
+        ErrorClass::TypeNotFound | ErrorClass::UnsupportedAction => Code::Unimplemented,
+        // These errors may follow partial effects.
+        ErrorClass::GeneralService
+        | ErrorClass::HandlerFailure
+        | ErrorClass::Hook
+        | ErrorClass::NotStabilized
+        | ErrorClass::PrivateType
+        | ErrorClass::RequestUnknown
+        | ErrorClass::ServiceFailure
+        | ErrorClass::Unreadable
+        | ErrorClass::Other => Code::Unknown,
     }
 }
 
@@ -74,8 +56,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn codes_say_what_the_caller_should_do_next() {
-        for (answer, expected) in [
+    fn service_errors_map_to_grpc_codes() {
+        for (class, expected) in [
             ("InvalidRequest", Code::InvalidArgument),
             ("ValidationException", Code::InvalidArgument),
             ("ValidationError", Code::InvalidArgument),
@@ -108,15 +90,15 @@ mod tests {
             ("Exception", Code::Unknown),
             ("", Code::Unknown),
         ] {
-            let refused = CloudError::new(CloudErrorKind::Service { code: answer.to_owned() }, "m");
-            assert_eq!(code(&refused), expected, "{answer}");
-            // What the service has begun is not known to be as it was.
-            assert_eq!(code(&CloudError { accepted: true, ..refused }), Code::Unknown, "{answer}");
+            let refused = CloudError::new(CloudErrorKind::Service { code: class.to_owned() }, "m");
+            assert_eq!(code(&refused), expected, "{class}");
+            // An accepted operation may have had effects.
+            assert_eq!(code(&CloudError { accepted: true, ..refused }), Code::Unknown, "{class}");
         }
     }
 
     #[test]
-    fn what_is_no_answer_of_the_service_has_its_own_code_until_something_was_begun() {
+    fn local_errors_keep_their_code_unless_accepted() {
         for (kind, expected) in [
             (CloudErrorKind::Unreachable, Code::Unavailable),
             (CloudErrorKind::Credentials { next: "n".to_owned() }, Code::Unauthenticated),

@@ -1,4 +1,4 @@
-//! Walking through what caused an error.
+//! Traverses error source chains.
 
 use std::error::Error;
 
@@ -7,7 +7,7 @@ pub(crate) fn causes<'a>(error: &'a (dyn Error + 'static)) -> impl Iterator<Item
     std::iter::successors(Some(error), |error: &&'a (dyn Error + 'static)| (*error).source())
 }
 
-/// What the innermost cause says; the outer ones mostly say where.
+/// Returns the message of the innermost cause.
 pub(crate) fn root(error: &(dyn Error + 'static)) -> String {
     causes(error).last().map_or_else(String::new, ToString::to_string)
 }

@@ -1,19 +1,15 @@
-//! Error codes that AWS services share, by what they mean for whoever called.
+//! Classifies the error codes common to all AWS services.
 
-/// What an error code is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
     /// Credentials that are unknown, expired or missing.
     Credentials,
-    /// A signature that does not fit: another secret key, or a clock that is wrong.
+    /// A signature mismatch, caused by a wrong secret key or clock skew.
     Signature,
-    /// Too many requests.
     Throttled,
-    /// A policy says no.
     Denied,
-    /// The service is switched off for the account in this region.
+    /// The service is disabled for the account in this region.
     RegionDisabled,
-    /// Anything else.
     Other,
 }
 
@@ -51,7 +47,7 @@ mod tests {
     use super::Kind;
 
     #[test]
-    fn kinds() {
+    fn codes_are_classified() {
         for (code, expected) in [
             ("ExpiredToken", Kind::Credentials),
             ("UnrecognizedClientException", Kind::Credentials),

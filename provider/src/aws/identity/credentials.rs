@@ -5,15 +5,17 @@ use std::error::Error as StdError;
 use aws_credential_types::provider::error::CredentialsError;
 
 use super::causes::{causes, root};
-use super::diagnosis::Lack;
+use super::diagnosis::MissingCredentials;
 use crate::diagnostics::hints::RENEW_CREDENTIALS;
 
 /// The explanation of an error that a credential source caused, or `None` for any other error.
-pub fn explain(error: &(dyn StdError + 'static)) -> Option<Lack> {
+pub fn explain(error: &(dyn StdError + 'static)) -> Option<MissingCredentials> {
     let found = causes(error).find_map(|cause| cause.downcast_ref::<CredentialsError>())?;
-    Some(match causes(error).find_map(|cause| cause.downcast_ref::<Lack>()) {
-        Some(lack) => lack.clone(),
-        None if matches!(found, CredentialsError::ProviderTimedOut(_)) => Lack::timed_out(),
-        None => Lack::new(format!("the AWS credentials cannot be used: {}", root(found)), RENEW_CREDENTIALS),
+    Some(match causes(error).find_map(|cause| cause.downcast_ref::<MissingCredentials>()) {
+        Some(diagnosis) => diagnosis.clone(),
+        None if matches!(found, CredentialsError::ProviderTimedOut(_)) => MissingCredentials::timed_out(),
+        None => {
+            MissingCredentials::new(format!("the AWS credentials cannot be used: {}", root(found)), RENEW_CREDENTIALS)
+        }
     })
 }

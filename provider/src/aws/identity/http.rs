@@ -1,4 +1,4 @@
-//! The HTTP client under the AWS SDK: TLS, proxies, and a guard against answers that no AWS service gives.
+//! Wraps the SDK's HTTP client to reject oversized, overly nested and HTML responses.
 
 use std::error::Error as StdError;
 
@@ -18,27 +18,26 @@ use super::{Proxies, Transport, Trust, process_variable};
 use crate::config;
 use crate::diagnostics::json_depth::{MAX_DEPTH, depth};
 
-/// Largest body that is read; models are limited to 256 Ki characters by the service.
-const MAX_BODY: usize = 16 * 1024 * 1024;
+/// Generous: Cloud Control limits models to 256 Ki characters.
+const MAX_BODY_BYTES: usize = 16 * 1024 * 1024;
 
-/// Why an answer was not even looked into.
+/// A response that was rejected before parsing.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum AnswerError {
-    /// The body goes on and on.
-    #[error("the answer is larger than 16 MiB")]
+pub enum RejectedResponse {
+    /// The body exceeds the size limit.
+    #[error("the response is larger than 16 MiB")]
     TooLarge,
     /// The body's JSON is nested too deep.
-    #[error("the answer is nested deeper than 512 levels")]
+    #[error("the response is nested deeper than 512 levels")]
     TooDeep,
-    /// A web page, as proxies and wrong endpoints send it.
-    #[error("the endpoint answered with a web page (HTTP status {status}), which AWS never does")]
+    /// An HTML page, typically from a proxy or a wrong endpoint.
+    #[error("the endpoint returned an HTML page (HTTP status {status}) instead of an AWS response")]
     Html {
         /// HTTP status.
         status: u16,
     },
 }
 
-/// The request never left.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot reach {endpoint}")]
 struct ConnectError {
@@ -47,15 +46,14 @@ struct ConnectError {
     source: ConnectorError,
 }
 
-/// Scheme, host and port of a request's URI; users, passwords, paths and queries may carry more than a text should show.
+/// Returns the scheme, host and port of a URI. The other parts may contain secrets.
 fn endpoint(uri: &str) -> String {
     let after_scheme = uri.find("://").map_or(0, |at| at + 3);
     let end = uri[after_scheme..].find(['/', '?', '#']).map_or(uri.len(), |at| after_scheme + at);
     config::shown_url(&uri[..end])
 }
 
-/// The client: rustls with the system's root certificates, proxies from the environment. Certificates are read with the
-/// first connection, not here.
+/// Returns a client that uses the environment's proxies and lazily loads the system's root certificates.
 pub fn client() -> SharedHttpClient {
     guarded(Transport::new(Trust::System, Proxies::from_environment(&process_variable)).sdk_client())
 }
@@ -65,7 +63,6 @@ pub(super) fn guarded(inner: SharedHttpClient) -> SharedHttpClient {
     SharedHttpClient::new(Guarded(inner))
 }
 
-/// Checks every answer before the SDK sees it.
 #[derive(Debug)]
 struct Guarded(SharedHttpClient);
 
@@ -81,10 +78,10 @@ struct GuardedConnector(SharedHttpConnector);
 impl HttpConnector for GuardedConnector {
     fn call(&self, request: HttpRequest) -> HttpConnectorFuture {
         let endpoint = endpoint(request.uri());
-        let answer = self.0.call(request);
+        let response = self.0.call(request);
         HttpConnectorFuture::new(async move {
-            match answer.await {
-                Ok(answer) => guard(answer).await,
+            match response.await {
+                Ok(response) => guard(response).await,
                 Err(error) if never_connected(&error) => {
                     Err(ConnectorError::io(ConnectError { endpoint, source: error }.into()))
                 }
@@ -94,28 +91,28 @@ impl HttpConnector for GuardedConnector {
     }
 }
 
-/// Reads the body within its limit. The services used here answer with small documents, so nothing is lost by that.
-async fn guard(mut answer: HttpResponse) -> Result<HttpResponse, ConnectorError> {
-    let refuse = |error: AnswerError| ConnectorError::other(error.into(), None);
-    if answer.headers().get("content-type").is_some_and(|kind| kind.starts_with("text/html")) {
-        return Err(refuse(AnswerError::Html { status: answer.status().as_u16() }));
+/// Buffers and checks the body. All responses are small, so streaming is unnecessary.
+async fn guard(mut response: HttpResponse) -> Result<HttpResponse, ConnectorError> {
+    let reject = |error: RejectedResponse| ConnectorError::other(error.into(), None);
+    if response.headers().get("content-type").is_some_and(|kind| kind.starts_with("text/html")) {
+        return Err(reject(RejectedResponse::Html { status: response.status().as_u16() }));
     }
-    let mut stream = ByteStream::new(std::mem::replace(answer.body_mut(), SdkBody::taken()));
+    let mut stream = ByteStream::new(std::mem::replace(response.body_mut(), SdkBody::taken()));
     let mut body = Vec::new();
     while let Some(chunk) = stream.try_next().await.map_err(|error| ConnectorError::io(error.into()))? {
-        if body.len() + chunk.len() > MAX_BODY {
-            return Err(refuse(AnswerError::TooLarge));
+        if body.len() + chunk.len() > MAX_BODY_BYTES {
+            return Err(reject(RejectedResponse::TooLarge));
         }
         body.extend_from_slice(&chunk);
     }
     if matches!(body.first(), Some(b'{' | b'[')) && depth(&body) > MAX_DEPTH {
-        return Err(refuse(AnswerError::TooDeep));
+        return Err(reject(RejectedResponse::TooDeep));
     }
-    *answer.body_mut() = SdkBody::from(body);
-    Ok(answer)
+    *response.body_mut() = SdkBody::from(body);
+    Ok(response)
 }
 
-/// Whether the request never left: refused, unknown host, no route, TLS refused, or a connection that took too long.
+/// Whether the request failed before it was sent: a DNS, connection or TLS error.
 pub fn never_connected(error: &(dyn StdError + 'static)) -> bool {
     causes(error).any(|cause| {
         if let Some(io) = cause.downcast_ref::<std::io::Error>()
@@ -134,17 +131,16 @@ pub fn never_connected(error: &(dyn StdError + 'static)) -> bool {
         let text = cause.to_string();
         ["dns error", "tcp connect error", "invalid peer certificate", "connect timeout"]
             .iter()
-            .any(|words| text.contains(words))
+            .any(|pattern| text.contains(pattern))
     })
 }
 
-/// What happened to a request that got no answer, with the endpoint when it is known.
-pub fn unanswered(error: &(dyn StdError + 'static)) -> String {
-    // The last cause says what happened; the ones before it only say where.
+/// Describes a request that got no response, naming the endpoint if known.
+pub fn describe_transport_error(error: &(dyn StdError + 'static)) -> String {
     let root = root(error);
     match causes(error).find_map(|cause| cause.downcast_ref::<ConnectError>()) {
-        Some(ConnectError { endpoint, .. }) => format!("no connection to the endpoint {endpoint}: {root}"),
-        None if never_connected(error) => format!("no connection to the endpoint: {root}"),
+        Some(ConnectError { endpoint, .. }) => format!("cannot connect to {endpoint}: {root}"),
+        None if never_connected(error) => format!("cannot connect to the endpoint: {root}"),
         None => root,
     }
 }
@@ -178,7 +174,7 @@ mod tests {
     use super::endpoint;
 
     #[test]
-    fn endpoints_are_shown_without_what_is_secret_in_them() {
+    fn endpoints_omit_credentials_and_paths() {
         for (uri, expected) in [
             ("https://host:8/path?query", "https://host:8"),
             ("http://user:canary@host:8/", "http://…@host:8"),

@@ -1,6 +1,6 @@
-//! Who we are at AWS: credentials, region, account, and the clients that use them.
+//! Resolves credentials, region and account, and builds the SDK clients.
 //!
-//! [`connect`] turns a [`Configuration`] into a [`Session`]. Nothing is looked up at start-up; the first Configure pays.
+//! [`connect`] runs during Configure, so that process startup does no I/O.
 
 use std::time::Duration;
 
@@ -22,7 +22,7 @@ use crate::config::{self, Configuration, Connection, Environment};
 
 use account::Caller;
 pub use account::IdentityError;
-pub use diagnosis::Lack;
+pub use diagnosis::MissingCredentials;
 use resolve::Proxies;
 pub(crate) use resolve::Resolver;
 use tls::Trust;
@@ -46,17 +46,15 @@ pub(crate) mod user_agent;
 
 /// How long credentials without an expiry are cached, so that a `credential_process` prompts only once.
 const PERMANENT_CREDENTIALS_TTL: Duration = Duration::from_hours(24 * 365);
-/// How long a connection may take to be made.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// How long one request may take; reads and updates run a handler of up to 30 s inside.
+/// The timeout of one HTTP request, which may include a resource handler running for up to 30 s.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(75);
-/// The longest pause between attempts of one request.
 const MAX_BACKOFF: Duration = Duration::from_secs(20);
 
-/// A connection to AWS as configured.
+/// The AWS clients of a configured provider.
 #[derive(Debug)]
 pub struct Session {
-    /// The region that everything happens in.
+    /// The AWS region.
     pub region: String,
     /// The Cloud Control client.
     pub cloud_control: aws_sdk_cloudcontrol::Client,
@@ -146,8 +144,8 @@ fn service_config(shared: &SdkConfig, configuration: &Configuration, service: &s
     }
 }
 
-/// Standard mode: jittered exponential pauses. Adaptive mode would make all requests of the client wait for the slowest
-/// rate that it ever learned; after a single throttled request that is 20 s (measured), for everyone.
+/// Uses standard mode. Adaptive mode slows the whole client: one throttled request was measured to delay all others by
+/// 20 s.
 fn retry_config(configuration: &Configuration) -> RetryConfig {
     RetryConfig::standard().with_max_attempts(configuration.attempts()).with_max_backoff(MAX_BACKOFF)
 }

@@ -10,8 +10,8 @@ use value::{Map, Value};
 
 use super::account::{TRY_AGAIN, USE_ANOTHER_REGION};
 use super::codes::Kind;
-use super::diagnosis::Lack;
-use super::http::unanswered;
+use super::diagnosis::MissingCredentials;
+use super::http::describe_transport_error;
 use super::transient::{failure, is_transient, is_transient_call};
 use crate::config::{AssumeRole, NOT_SENDABLE, Secret, WebIdentity, WebToken, sendable};
 use crate::diagnostics::hints::{CHECK_NETWORK, CHECK_SIGNATURE, RENEW_CREDENTIALS};
@@ -42,13 +42,13 @@ pub(super) async fn assume(sts: &aws_sdk_sts::Client, role: &AssumeRole) -> prov
         request = request.transitive_tag_keys(key);
     }
     let response =
-        request.send().await.map_err(|error| explain(&role.role_arn, Way::Credentials, external_id, &error))?;
+        request.send().await.map_err(|error| explain(&role.role_arn, Method::Credentials, external_id, &error))?;
     credentials(response.credentials, "assumeRole")
 }
 
 /// Exchanges the token of `identity` for the credentials of its role.
 pub(super) async fn assume_with_web_identity(sts: &aws_sdk_sts::Client, identity: &WebIdentity) -> provider::Result {
-    let token = read_token(&identity.token).map_err(|lack| failure(lack, false))?;
+    let token = read_token(&identity.token).map_err(|diagnosis| failure(diagnosis, false))?;
     let mut request = sts
         .assume_role_with_web_identity()
         .role_arn(&identity.role_arn)
@@ -66,24 +66,24 @@ pub(super) async fn assume_with_web_identity(sts: &aws_sdk_sts::Client, identity
             (Err(error), Some(delay)) if error.code() == Some("InvalidIdentityToken") => {
                 tokio::time::sleep(delay).await
             }
-            (Err(error), _) => return Err(explain(&identity.role_arn, Way::Token, Some(&token), &error)),
+            (Err(error), _) => return Err(explain(&identity.role_arn, Method::Token, Some(&token), &error)),
         }
     }
 }
 
-fn read_token(token: &WebToken) -> Result<String, Lack> {
+fn read_token(token: &WebToken) -> Result<String, MissingCredentials> {
     let token = match token {
         WebToken::Text(token) => token.expose().to_owned(),
         WebToken::File(path) => {
             let bytes = std::fs::read(path).map_err(|error| {
-                let what = format!("webIdentityTokenFile {path} cannot be read: {error}");
-                Lack::new(what, "check that the file is there and may be read")
+                let what = format!("failed to read webIdentityTokenFile {path}: {error}");
+                MissingCredentials::new(what, "check that the file exists and is readable")
             })?;
             super::resolve::decode(&bytes).trim().to_owned()
         }
     };
     if token.is_empty() || !sendable(&token) {
-        return Err(Lack::new(format!("the web identity token is empty, or {NOT_SENDABLE}"), NEW_TOKEN));
+        return Err(MissingCredentials::new(format!("the web identity token is empty, or {NOT_SENDABLE}"), NEW_TOKEN));
     }
     Ok(token)
 }
@@ -93,11 +93,11 @@ fn session_name(configured: Option<&String>) -> String {
 }
 
 fn credentials(
-    answer: Option<aws_sdk_sts::types::Credentials>,
+    response: Option<aws_sdk_sts::types::Credentials>,
     source: &'static str,
 ) -> Result<aws_credential_types::Credentials, CredentialsError> {
     let credentials =
-        answer.ok_or_else(|| CredentialsError::unhandled(format!("STS gave no credentials for {source}")))?;
+        response.ok_or_else(|| CredentialsError::unhandled(format!("STS returned no credentials for {source}")))?;
     let expiry = SystemTime::try_from(credentials.expiration).ok();
     Ok(aws_credential_types::Credentials::new(
         credentials.access_key_id,
@@ -109,12 +109,12 @@ fn credentials(
 }
 
 /// Explains a failed call for `role`. Validation errors of STS quote request values, so `secret` is redacted.
-fn explain<E>(role: &str, way: Way, secret: Option<&str>, error: &SdkError<E>) -> CredentialsError
+fn explain<E>(role: &str, method: Method, secret: Option<&str>, error: &SdkError<E>) -> CredentialsError
 where
     E: ProvideErrorMetadata + std::error::Error + 'static,
 {
-    if let Some(lack) = super::credentials::explain(error) {
-        return failure(lack, is_transient(error));
+    if let Some(diagnosis) = super::credentials::explain(error) {
+        return failure(diagnosis, is_transient(error));
     }
     let transient = is_transient_call(error);
     let (reason, next) = match error.as_service_error() {
@@ -122,34 +122,32 @@ where
             let secrets: Map = secret.map(|secret| (String::new(), Value::secret(secret))).into_iter().collect();
             let message = Secrets::of([&secrets]).hide(service.message().unwrap_or("no reason given").to_owned());
             let code = service.code().unwrap_or("Unknown");
-            (format!("STS answered {code}: {message}"), if transient { TRY_AGAIN } else { next_step(code, way) })
+            (format!("STS returned {code}: {message}"), if transient { TRY_AGAIN } else { next_step(code, method) })
         }
-        None => (unanswered(error), CHECK_NETWORK),
+        None => (describe_transport_error(error), CHECK_NETWORK),
     };
-    failure(Lack::new(format!("the role {role} cannot be assumed: {reason}"), next), transient)
+    failure(MissingCredentials::new(format!("the role {role} cannot be assumed: {reason}"), next), transient)
 }
 
-/// By what a role is had.
+/// The proof of identity with which a role is assumed.
 #[derive(Debug, Clone, Copy)]
-enum Way {
+enum Method {
     Credentials,
     Token,
 }
 
-/// What to do when a token cannot be used.
-const NEW_TOKEN: &str = "get a new web identity token, then run the command again";
+const NEW_TOKEN: &str = "get a new web identity token, then retry";
 
-/// What to do when STS refuses to hand out a role with `code`.
-fn next_step(code: &str, way: Way) -> &'static str {
-    match (Kind::of(code), way) {
+fn next_step(code: &str, method: Method) -> &'static str {
+    match (Kind::of(code), method) {
         (Kind::Throttled, _) => TRY_AGAIN,
         (Kind::RegionDisabled, _) => USE_ANOTHER_REGION,
-        (Kind::Credentials, Way::Credentials) => RENEW_CREDENTIALS,
-        (Kind::Signature, Way::Credentials) => CHECK_SIGNATURE,
-        (Kind::Denied, Way::Credentials) => "check the role's trust policy and external id",
-        (Kind::Other, Way::Credentials) => "check the values of assumeRole",
-        (Kind::Credentials | Kind::Signature, Way::Token) => NEW_TOKEN,
-        (Kind::Denied, Way::Token) => "check the role's trust policy: whom it trusts, and under which conditions",
-        (Kind::Other, Way::Token) => "check the web identity token and the values of assumeRoleWithWebIdentity",
+        (Kind::Credentials, Method::Credentials) => RENEW_CREDENTIALS,
+        (Kind::Signature, Method::Credentials) => CHECK_SIGNATURE,
+        (Kind::Denied, Method::Credentials) => "check the role's trust policy and external id",
+        (Kind::Other, Method::Credentials) => "check the values of assumeRole",
+        (Kind::Credentials | Kind::Signature, Method::Token) => NEW_TOKEN,
+        (Kind::Denied, Method::Token) => "check the principal and conditions in the role's trust policy",
+        (Kind::Other, Method::Token) => "check the web identity token and the values of assumeRoleWithWebIdentity",
     }
 }

@@ -10,7 +10,7 @@ use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
 use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
 
-use super::Lack;
+use super::MissingCredentials;
 use super::resolve::decode;
 
 /// Read during the first handshake. `SSL_CERT_FILE` and `SSL_CERT_DIR` override the location.
@@ -42,10 +42,10 @@ impl Roots {
 
 impl Trust {
     /// Trusts only the certificates in a PEM file. Entries that do not parse are skipped.
-    pub(super) fn bundle(path: &str) -> Result<Self, Lack> {
+    pub(super) fn bundle(path: &str) -> Result<Self, MissingCredentials> {
         let invalid = |reason: &str| {
             let what = format!("failed to load the CA bundle {path}: {reason}");
-            Lack::new(what, "correct AWS_CA_BUNDLE, or ca_bundle in the profile")
+            MissingCredentials::new(what, "correct AWS_CA_BUNDLE, or ca_bundle in the profile")
         };
         let pem = decode(&std::fs::read(path).map_err(|error| invalid(&error.to_string()))?);
         let entries = pem.split_inclusive("-----END CERTIFICATE-----");

@@ -7,15 +7,15 @@ use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::result::{ConnectorError, SdkError};
 use aws_smithy_types::error::metadata::ProvideErrorMetadata;
 
-use super::Lack;
+use super::MissingCredentials;
 use super::causes::causes;
 use super::codes::Kind;
-use super::http::AnswerError;
+use super::http::RejectedResponse;
 
 /// Marks the failure of a credential source as transient.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-struct Transient(#[source] Lack);
+struct Transient(#[source] MissingCredentials);
 
 /// Whether `error` was caused by a credential source that is unreachable, throttled or responding with 5xx.
 pub(crate) fn is_transient(error: &(dyn Error + 'static)) -> bool {
@@ -23,15 +23,19 @@ pub(crate) fn is_transient(error: &(dyn Error + 'static)) -> bool {
 }
 
 /// Wraps the explanation of a failed credential source so that [`is_transient`] returns `transient`.
-pub(super) fn failure(lack: Lack, transient: bool) -> CredentialsError {
-    if transient { CredentialsError::provider_error(Transient(lack)) } else { CredentialsError::provider_error(lack) }
+pub(super) fn failure(diagnosis: MissingCredentials, transient: bool) -> CredentialsError {
+    if transient {
+        CredentialsError::provider_error(Transient(diagnosis))
+    } else {
+        CredentialsError::provider_error(diagnosis)
+    }
 }
 
 /// Whether a request failed in the network or at a gateway.
 pub(super) fn is_outage(error: &(dyn Error + 'static)) -> bool {
     causes(error).any(|cause| {
         cause.downcast_ref::<ConnectorError>().is_some_and(|error| error.is_io() || error.is_timeout())
-            || matches!(cause.downcast_ref(), Some(AnswerError::Html { status }) if is_transient_status(*status))
+            || matches!(cause.downcast_ref(), Some(RejectedResponse::Html { status }) if is_transient_status(*status))
     })
 }
 

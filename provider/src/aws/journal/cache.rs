@@ -1,71 +1,68 @@
-//! What a journal knows: the entries of its files, and what this process has learned since.
+//! The journal's in-memory state: the entries loaded from files, plus this process's changes.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::Entry;
 use super::entry::Line;
-use super::files::{Files, Found};
-use super::unconfirmed::Answered;
+use super::files::{Files, Scan};
+use super::unconfirmed::Unconfirmed;
 
-/// What the files say, and what this process knows besides.
 #[derive(Debug)]
-pub(super) struct Memory {
+pub(super) struct Cache {
     pub(super) files: Files,
-    /// The entries that stand, by URN; those of other provider resources by [`Memory::key`].
-    pub(super) entries: BTreeMap<String, Known>,
-    /// The id of our own provider resource.
+    /// The open entries, by [`Cache::key`].
+    pub(super) entries: BTreeMap<String, Tracked>,
+    /// The ID of this provider's resource in the state.
     pub(super) provider: Option<String>,
-    /// Creations that earlier runs answered.
-    pub(super) answered: Answered,
-    /// The end of the run has been reported.
+    pub(super) answered: Unconfirmed,
+    /// Whether the end-of-run warnings have been reported.
     pub(super) finished: bool,
-    /// The resources that earlier processes made and this one told, by URN.
+    /// The identifiers of resumed creates, by URN.
     pub(super) picked_up: HashMap<String, String>,
-    /// Something is said in the own file about entries in the files of processes that live.
-    pub(super) speaks_of_others: bool,
-    /// The latest time of a line: lines of a clock that was set back come later all the same.
+    /// Whether this process's file overrides entries in the files of running processes.
+    pub(super) overrides_others: bool,
+    /// The latest line timestamp, which keeps timestamps monotonic if the clock is set back.
     pub(super) latest: u64,
-    /// Stack and project of this process, as URNs begin.
+    /// The URN prefix of this process's stack and project.
     pub(super) stack: Option<String>,
 }
 
-/// An entry, and what this process knows of it.
+/// An entry and its status in this process.
 #[derive(Debug)]
-pub(super) struct Known {
+pub(super) struct Tracked {
     pub(super) entry: Entry,
-    /// It stands in the file of a process that lives.
+    /// It is stored in the file of another running process.
     pub(super) elsewhere: bool,
-    /// This process has told the engine of its resource.
+    /// This process has returned its resource to the engine.
     pub(super) answered: bool,
-    /// It stands in a file, so that the next process knows it.
+    /// It has been persisted.
     pub(super) written: bool,
-    /// An earlier process left it, and nobody has asked for it since.
+    /// It was loaded from an earlier process and has not been resumed.
     pub(super) found: bool,
 }
 
-/// The beginning of a URN: stack and project.
+/// Returns the stack and project prefix of a URN.
 pub(super) fn stack(urn: &str) -> Option<&str> {
     let (at, _) = urn.match_indices("::").nth(1)?;
     urn.get(..at)
 }
 
-impl Memory {
-    /// Of files that nothing has been read of.
+impl Cache {
     pub(super) fn new(files: Files, provider: Option<String>) -> Self {
         Self {
             files,
             entries: BTreeMap::new(),
             provider,
-            answered: Answered::default(),
+            answered: Unconfirmed::default(),
             finished: false,
             picked_up: HashMap::new(),
-            speaks_of_others: false,
+            overrides_others: false,
             latest: 0,
             stack: None,
         }
     }
 
-    /// By what an entry is known: one of another provider resource stands beside our own of the same URN.
+    /// Returns the URN, qualified by the provider ID if the entry belongs to another provider resource.
     pub(super) fn key(&self, entry: &Entry) -> String {
         match &entry.provider {
             Some(theirs) if entry.is_of_another(self.provider.as_deref()) => format!("{}\n{theirs}", entry.urn),
@@ -73,21 +70,21 @@ impl Memory {
         }
     }
 
-    /// Knows what was found, and keeps what the dead have left in the own file.
-    pub(super) fn take_over(&mut self, found: Found, now: u64) {
-        let Found { dead, living, left } = found;
-        let has_living = !living.is_empty();
+    /// Loads the scanned lines, and moves those of exited processes into this process's file.
+    pub(super) fn take_over(&mut self, found: Scan, now: u64) {
+        let Scan { exited, running, abandoned } = found;
+        let has_running = !running.is_empty();
         let is_removal = |line: &&Line| line.gone.is_some() && line.answered.is_none();
-        // What the dead said of the living still counts as long as those live.
-        let gone_elsewhere: Vec<Line> = dead.iter().filter(is_removal).filter(|_| has_living).cloned().collect();
-        let mut lines: Vec<(Line, bool)> = dead.into_iter().map(|line| (line, false)).collect();
-        lines.extend(living.into_iter().map(|line| (line, true)));
+        // A removal by an exited process must keep hiding the entry in a running process's file.
+        let removals_elsewhere: Vec<Line> = exited.iter().filter(is_removal).filter(|_| has_running).cloned().collect();
+        let mut lines: Vec<(Line, bool)> = exited.into_iter().map(|line| (line, false)).collect();
+        lines.extend(running.into_iter().map(|line| (line, true)));
         lines.sort_by_key(|(line, _)| line.time);
         self.latest = lines.last().map_or(0, |(line, _)| line.time);
         let gone: HashSet<String> = lines.iter().filter_map(|(line, _)| line.gone.clone()).collect();
         let removals = lines.iter().map(|(line, _)| line).filter(is_removal);
         let removed: HashSet<String> = removals.filter_map(|line| line.gone.clone()).collect();
-        let (mut standing, mut answered) = (BTreeMap::new(), BTreeMap::new());
+        let (mut open, mut answered) = (BTreeMap::new(), BTreeMap::new());
         for (line, elsewhere) in lines {
             if let Some(entry) = line.answered.clone() {
                 if !entry.is_stale(now) && !removed.contains(&entry.client_token) {
@@ -97,47 +94,47 @@ impl Memory {
             }
             let entry = line.entry.clone().filter(|entry| !entry.is_stale(now));
             if let Some(entry) = entry.filter(|entry| !gone.contains(&entry.client_token)) {
-                standing.insert(self.key(&entry), (line, entry, elsewhere));
+                open.insert(self.key(&entry), (line, entry, elsewhere));
             }
         }
-        // With the times of the lines, so that what living processes add later stays later.
-        let own = standing
+        // Preserve timestamps, so that later lines of running processes still win.
+        let own = open
             .values()
             .chain(answered.values())
             .filter(|(_, _, elsewhere)| !elsewhere)
             .map(|(line, _, _)| line.clone());
-        let kept: Vec<Line> = own.chain(gone_elsewhere.iter().cloned()).collect();
+        let retained: Vec<Line> = own.chain(removals_elsewhere.iter().cloned()).collect();
         // An answered line may be all that hides the open entry of a process that is still running.
-        self.speaks_of_others =
-            !gone_elsewhere.is_empty() || (has_living && answered.values().any(|(.., elsewhere)| !elsewhere));
-        if self.write(&kept) {
-            for file in left {
+        self.overrides_others =
+            !removals_elsewhere.is_empty() || (has_running && answered.values().any(|(.., elsewhere)| !elsewhere));
+        if self.write(&retained) {
+            for file in abandoned {
                 let _ = file.remove();
             }
         }
-        let known = |(_, entry, elsewhere)| Known { entry, elsewhere, answered: false, written: true, found: true };
-        self.entries = standing.into_iter().map(|(urn, found)| (urn, known(found))).collect();
-        answered.into_values().for_each(|found| self.answered.insert(known(found)));
+        let tracked = |(_, entry, elsewhere)| Tracked { entry, elsewhere, answered: false, written: true, found: true };
+        self.entries = open.into_iter().map(|(urn, found)| (urn, tracked(found))).collect();
+        answered.into_values().for_each(|found| self.answered.insert(tracked(found)));
     }
 
-    /// Appends to the own file; what fails is told to nobody but the log.
+    /// Appends to this process's file. Failures are only logged.
     pub(super) fn write(&mut self, lines: &[Line]) -> bool {
         let written = self.files.append(lines);
         if let Err(error) = &written {
-            tracing::debug!(%error, "the journal of creations cannot be written");
+            tracing::debug!(%error, "failed to write the create journal");
         }
         written.is_ok()
     }
 
-    /// Removes the own file if nothing in it is of use to anybody; `false` when it stays.
+    /// Removes this process's file unless it is still needed. Returns whether it was unneeded.
     pub(super) fn remove_file(&mut self) -> bool {
-        let needed =
-            self.speaks_of_others || self.entries.values().chain(self.answered.iter()).any(|known| !known.elsewhere);
+        let needed = self.overrides_others
+            || self.entries.values().chain(self.answered.iter()).any(|tracked| !tracked.elsewhere);
         if needed {
             return false;
         }
         if let Err(error) = self.files.remove() {
-            tracing::debug!(%error, "the journal of creations cannot be removed");
+            tracing::debug!(%error, "failed to remove the create journal");
         }
         true
     }

@@ -1,4 +1,4 @@
-//! What an entry of the journal means for a creation that begins, and what is said about it. Pure.
+//! Decides how a journal entry affects a new create, and formats the related messages.
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
@@ -6,20 +6,20 @@ use value::Urn;
 
 use super::Entry;
 
-/// How to begin a creation.
+/// The way to start a create.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Resume {
-    /// As if there were no journal.
+    /// Send a new request.
     Fresh,
-    /// With the client token of the entry: it asked for exactly this.
+    /// Resubmit with the entry's client token, because the desired state is identical.
     SameRequest(Entry),
-    /// With what the entry made, if it made something: it asked for this resource with other inputs.
+    /// Adopt the entry's resource, if it exists. It was created with different inputs.
     OtherInputs(Entry),
-    /// Anew, but what the entry began may be there: the user is to know of it.
+    /// Warn about the entry, which has another type or account, and send a new request.
     Other(Entry),
 }
 
-/// Decides by the entry for the resource. `account` is ours, as far as it is known, `desired` what is to be sent.
+/// Compares the resource's entry with the create that is about to start.
 pub fn resume(entry: Option<Entry>, type_name: &str, account: Option<&str>, desired: &str, now: u64) -> Resume {
     let Some(entry) = entry.filter(|entry| !entry.is_stale(now)) else { return Resume::Fresh };
     let elsewhere = account.zip(entry.account.as_deref()).is_some_and(|(ours, theirs)| ours != theirs);
@@ -30,32 +30,33 @@ pub fn resume(entry: Option<Entry>, type_name: &str, account: Option<&str>, desi
     }
 }
 
-/// The status line of a creation that goes on.
+/// Returns the status line for a resumed create.
 pub fn picked_up(entry: &Entry) -> String {
     let token = entry.request_token.as_ref().map(|token| format!(" (request token {token})")).unwrap_or_default();
-    format!("picking up the creation that was cut off at {}{token}", time(entry.began))
+    format!("resuming a create that was interrupted at {}{token}", time(entry.began))
 }
 
-/// The status line of a creation with other inputs whose end is waited for.
+/// Returns the status line for awaiting a create with different inputs.
 pub fn waited_for(entry: &Entry) -> String {
-    format!("waiting for the creation that was cut off at {} ({})", time(entry.began), request(entry))
+    format!("waiting for a create that was interrupted at {} ({})", time(entry.began), request(entry))
 }
 
-/// The failure of a creation whose resource is there already, with the inputs of an earlier run.
+/// Returns the error for a resource that an interrupted run created with different inputs.
 pub fn made_before(entry: &Entry) -> String {
     format!(
-        "a creation that was cut off at {} has made this resource with other inputs; the state has it now",
+        "a run that was interrupted at {} created this resource with different inputs; it is now in the state",
         time(entry.began)
     )
 }
 
-/// What is said of a creation that nobody has asked for again when the run ends.
+/// Returns the warning for an interrupted create that this run did not resume.
 pub fn forsaken(entry: &Entry) -> String {
     let request = request(entry);
-    let known = entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
+    let identifier_clause =
+        entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
     format!(
-        "the creation of {} was cut off at {}: {request}{known}; a run that creates it again picks it up; if the program \
-         does not have it any more, look for it at AWS and delete it if that request created it",
+        "creating {} was interrupted at {}: {request}{identifier_clause}; the next run that creates it will resume the \
+         request; if the program no longer declares it, check in AWS and delete it if that request created it",
         entry.urn,
         time(entry.began)
     )
@@ -64,8 +65,8 @@ pub fn forsaken(entry: &Entry) -> String {
 /// The warning about a resource that an earlier run created, when this run created its URN again and never referred to it.
 pub(super) fn unrecorded(entry: &Entry) -> String {
     format!(
-        "an earlier run created {} as {} at {} ({}), and this run was asked to create it again; if the state does not list \
-         that resource, for example because it could not be saved, import it or delete it at AWS",
+        "an earlier run created {} as {} at {} ({}), and this run was asked to create it again; if the state \
+         does not list that resource, for example because it could not be saved, import it or delete it in AWS",
         entry.urn,
         entry.identifier.as_deref().unwrap_or_default(),
         time(entry.began),
@@ -73,42 +74,40 @@ pub(super) fn unrecorded(entry: &Entry) -> String {
     )
 }
 
-/// What is said of a creation of this stack's name that was begun under another provider resource.
+/// Returns the warning for an interrupted create of another provider resource.
 pub fn of_another(entry: &Entry) -> String {
     let request = request(entry);
-    let known = entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
+    let identifier_clause =
+        entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
     format!(
-        "the creation of {} was cut off at {} under another provider resource: {request}{known}; it may belong to a stack of \
-         the same name in another backend, so it is not picked up: if that was this stack, look for it at AWS, and import or \
-         delete it",
+        "creating {} was interrupted at {} under another provider resource: {request}{identifier_clause}; it is not resumed \
+         because it may belong to a stack of the same name in another backend; if it belongs to this stack, \
+         check in AWS and import or delete it",
         entry.urn,
         time(entry.began)
     )
 }
 
-/// The warning about a creation that does not go on. `identifier` is what it made or may have made, `exists` whether the
-/// service still has that.
+/// Returns the warning for an interrupted create that cannot be resumed. `exists` is whether a read found it.
 pub fn left_behind(entry: &Entry, identifier: Option<&str>, exists: bool) -> String {
     let request = request(entry);
-    let begun = format!(
-        "an earlier creation of this resource was cut off at {}, with other inputs: {request}",
+    let summary = format!(
+        "an earlier create of this resource with different inputs was interrupted at {}: {request}",
         time(entry.began)
     );
     let Some(identifier) = identifier else {
-        return format!(
-            "{begun}; what became of it is not known: look for it with `aws cloudcontrol list-resource-requests`"
-        );
+        return format!("{summary}; its outcome is unknown; check it with `aws cloudcontrol list-resource-requests`");
     };
     let urn = Urn::parse(&entry.urn).ok();
     let import = urn.map_or_else(
         || "`pulumi import`".to_owned(),
         |urn| format!("`pulumi import {} {} '{identifier}'`", urn.type_token(), urn.name()),
     );
-    let which = if exists { "which exists" } else { "which may exist" };
-    format!("{begun}, identifier {identifier}, {which}; run {import} to keep it, or delete it at AWS")
+    let existence = if exists { "which exists" } else { "which may exist" };
+    format!("{summary}, identifier {identifier}, {existence}; run {import} to keep it, or delete it in AWS")
 }
 
-/// By what the request is known to the service, or was sent.
+/// Names the request by its request token, or else its client token.
 fn request(entry: &Entry) -> String {
     match &entry.request_token {
         Some(token) => format!("request token {token}"),
@@ -116,7 +115,7 @@ fn request(entry: &Entry) -> String {
     }
 }
 
-/// A time in UTC, for people.
+/// Formats a Unix time in UTC.
 fn time(seconds: u64) -> String {
     let time = i64::try_from(seconds).ok().and_then(|time| DateTime::from_secs(time).fmt(Format::DateTime).ok());
     time.unwrap_or_else(|| "an unknown time".to_owned())
@@ -134,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_same_request_is_picked_up() {
+    fn only_an_identical_request_is_resumed() {
         let check = |entry: Option<Entry>, type_name: &str, account: Option<&str>, desired: &str, age: u64| match resume(
             entry,
             type_name,
@@ -163,15 +162,15 @@ mod tests {
     }
 
     #[test]
-    fn texts() {
-        let told = Entry { request_token: Some("r-1".to_owned()), ..entry() };
+    fn messages_name_the_request() {
+        let reported = Entry { request_token: Some("r-1".to_owned()), ..entry() };
         assert_eq!(picked_up(&entry()), "picking up the creation that was cut off at 1970-01-12T13:46:40Z");
         assert_eq!(
-            picked_up(&told),
+            picked_up(&reported),
             "picking up the creation that was cut off at 1970-01-12T13:46:40Z (request token r-1)"
         );
         assert_eq!(
-            left_behind(&told, Some("q-1"), true),
+            left_behind(&reported, Some("q-1"), true),
             "an earlier creation of this resource was cut off at 1970-01-12T13:46:40Z, with other inputs: request token \
              r-1, identifier q-1, which exists; run `pulumi import aws-native:sqs:Queue q 'q-1'` to keep it, or delete it \
              at AWS"
@@ -182,19 +181,19 @@ mod tests {
              what became of it is not known: look for it with `aws cloudcontrol list-resource-requests`"
         );
         assert_eq!(
-            forsaken(&Entry { identifier: Some("q-1".to_owned()), ..told.clone() }),
+            forsaken(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
             "the creation of urn:pulumi:dev::p::aws-native:sqs:Queue::q was cut off at 1970-01-12T13:46:40Z: request token r-1, \
              identifier q-1; a run that creates it again picks it up; if the program does not have it any more, look for it \
              at AWS and delete it if that request created it"
         );
         assert!(forsaken(&entry()).contains("Z: client token t; a run"));
         assert_eq!(
-            of_another(&Entry { identifier: Some("q-1".to_owned()), ..told.clone() }),
+            of_another(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
             "the creation of urn:pulumi:dev::p::aws-native:sqs:Queue::q was cut off at 1970-01-12T13:46:40Z under another \
              provider resource: request token r-1, identifier q-1; it may belong to a stack of the same name in another backend, so it is not \
              picked up: if that was this stack, look for it at AWS, and import or delete it"
         );
-        let odd = Entry { urn: "nonsense".to_owned(), began: u64::MAX, ..told };
+        let odd = Entry { urn: "nonsense".to_owned(), began: u64::MAX, ..reported };
         assert_eq!(
             left_behind(&odd, Some("q"), false),
             "an earlier creation of this resource was cut off at an unknown time, with other inputs: request token r-1, \

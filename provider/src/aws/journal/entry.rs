@@ -1,18 +1,17 @@
-//! One creation as the journal keeps it, and its form in a file. Pure.
+//! Journal entries and their stored format.
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-/// The form of files that this version writes and reads.
+/// The version of the stored format.
 const FORMAT: u32 = 1;
 
-/// How long an entry is worth anything, in seconds: client tokens are known to AWS for 36 hours, and a request that they
-/// are sent with again should not meet the end of that.
+/// The lifetime of an entry in seconds: an hour less than that of a client token in AWS.
 pub const LIFETIME: u64 = 35 * 60 * 60;
 
-/// A creation that was begun and of which nobody has said yet that the state has it.
+/// A create whose resource is not yet known to be in the state.
 ///
-/// The desired state is not in it, since that holds secrets; [`Entry::is_of`] recognizes it.
+/// The desired state may contain secrets, so only a short digest is stored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     pub(super) format: u32,
@@ -22,25 +21,25 @@ pub struct Entry {
     pub type_name: String,
     /// The account, where it was known.
     pub account: Option<String>,
-    /// What the request was sent with; the same token never starts a second creation.
+    /// The idempotency token of the request.
     pub client_token: String,
     /// A digest of token and desired state.
     pub(super) document: u64,
-    /// The service's name of the request, once it answered.
+    /// The request token, once known.
     pub request_token: Option<String>,
-    /// The resource, once the service named it.
+    /// The resource identifier, once known.
     pub identifier: Option<String>,
     /// The generated name: the property and its value.
     pub name: Option<(String, String)>,
-    /// When it was begun, in seconds since 1970.
+    /// The start time, in Unix seconds.
     pub began: u64,
-    /// The id of the provider's own resource in the state of the stack that began it; see [`super::Place::provider`].
+    /// The ID of the provider resource that started it; see [`super::Place::provider`].
     #[serde(default)]
     pub provider: Option<String>,
 }
 
 impl Entry {
-    /// A creation of `desired` that begins now; no answer has come yet.
+    /// Creates an entry for a request that is about to be sent.
     pub fn new(urn: &str, type_name: &str, client_token: &str, desired: &str, began: u64) -> Self {
         Self {
             format: FORMAT,
@@ -57,17 +56,17 @@ impl Entry {
         }
     }
 
-    /// Whether `desired` is, byte for byte, what was sent. Only then may it be sent again with the same token.
+    /// Whether `desired` matches the digest, so that it can be resent with the same token.
     pub fn is_of(&self, desired: &str) -> bool {
         self.document == digest(&self.client_token, desired)
     }
 
-    /// Whether the entry is too old to be used at the time `now`. A clock that was set back makes nothing old.
+    /// Whether the entry has expired at `now`.
     pub fn is_stale(&self, now: u64) -> bool {
         now.saturating_sub(self.began) >= LIFETIME
     }
 
-    /// Whether it was begun under another provider resource than this: in another stack, as far as anybody can tell.
+    /// Whether another provider resource, and so presumably another stack, started it.
     pub fn is_of_another(&self, provider: Option<&str>) -> bool {
         self.provider.as_deref().zip(provider).is_some_and(|(theirs, ours)| theirs != ours)
     }
@@ -77,15 +76,14 @@ impl Entry {
     }
 }
 
-/// One line of a file: what is known of a creation from now on.
+/// One line of a journal file.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Line {
-    /// When it was written, in milliseconds since 1970; later entries replace earlier ones of the same resource.
+    /// Unix milliseconds. A later entry replaces an earlier one for the same resource.
     pub(super) time: u64,
-    /// The entry that stands.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) entry: Option<Entry>,
-    /// The client token of entries that have done their duty, wherever and whenever they are written.
+    /// The client token of entries to remove, regardless of their file and time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) gone: Option<String>,
     /// A creation whose result the engine received. Its token is also in `gone`, so that versions without this field do not
@@ -117,24 +115,22 @@ impl Line {
         (has_content && line.entry.iter().chain(&line.answered).all(Entry::is_usable)).then_some(line)
     }
 
-    /// Appends the line to the text of a file.
     pub(super) fn write(&self, text: &mut Vec<u8>) {
         if serde_json::to_writer(&mut *text, self).is_ok() {
             text.push(b'\n');
         }
     }
 
-    /// The lines of a file in their order. What is no line of this version is left out: one that was cut off, or written by
-    /// another version or by nobody of ours.
+    /// Parses a file, skipping torn lines and lines in other formats.
     pub(super) fn all(text: &[u8]) -> impl Iterator<Item = Self> {
         text.split(|byte| *byte == b'\n').filter_map(Self::parse)
     }
 }
 
-/// The token of the attempt that follows the one with `client_token`.
+/// Derives the client token of the next attempt.
 ///
-/// A provider that outlives its engine and the provider of the next run may both see the same request fail. Since the
-/// next token follows from the last one, they go on with one and the same request again.
+/// An orphaned provider process and its successor may both see a request fail. Deriving the token makes their retries
+/// the same request.
 pub fn next_token(client_token: &str) -> String {
     let mut bytes = [0; 16];
     let hash = Sha256::new().chain_update(b"the attempt after ").chain_update(client_token.as_bytes()).finalize();
@@ -142,8 +138,8 @@ pub fn next_token(client_token: &str) -> String {
     uuid::Builder::from_random_bytes(bytes).into_uuid().to_string()
 }
 
-/// The first 2 bytes of a hash: tell a changed program from the same one nearly always, and cannot confirm a guess at a
-/// secret. Where they are wrong, the service refuses the token for another request, and is told with a new one.
+/// Two hash bytes almost always detect a changed program but cannot confirm a guessed secret. After a collision, AWS
+/// rejects the token and a new request is sent.
 fn digest(client_token: &str, desired: &str) -> u64 {
     let hash = Sha256::new().chain_update(client_token.as_bytes()).chain_update(desired.as_bytes()).finalize();
     u64::from(u16::from_be_bytes([hash[0], hash[1]]))
@@ -166,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_holds_what_is_needed_and_no_desired_state() {
+    fn stored_entry_omits_the_desired_state() {
         let entry = Entry {
             request_token: Some("r".to_owned()),
             identifier: Some("q-1".to_owned()),
@@ -180,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_line_is_left_out() {
+    fn invalid_lines_are_skipped() {
         let good =
             String::from_utf8(text(&[Line { time: 1, entry: Some(entry()), ..Line::default() }])).unwrap_or_default();
         let deep = "[".repeat(100_000);
@@ -205,14 +201,14 @@ mod tests {
     }
 
     #[test]
-    fn the_desired_state_is_recognized_to_the_byte() {
+    fn digest_detects_a_changed_desired_state() {
         assert!(entry().is_of(r#"{"Password":"canary"}"#));
         assert!(!entry().is_of(r#"{"Password":"canary2"}"#));
         assert!(!Entry { client_token: "other".to_owned(), ..entry() }.is_of(r#"{"Password":"canary"}"#));
     }
 
     #[test]
-    fn provider_resources_are_told_apart() {
+    fn provider_resources_are_distinguished() {
         for (theirs, ours, another) in [
             (Some("a"), Some("a"), false),
             (Some("a"), Some("b"), true),
@@ -229,14 +225,14 @@ mod tests {
     }
 
     #[test]
-    fn entries_age() {
+    fn entries_expire() {
         for (now, stale) in [(0, false), (1000, false), (1000 + LIFETIME - 1, false), (1000 + LIFETIME, true)] {
             assert_eq!(entry().is_stale(now), stale, "{now}");
         }
     }
 
     #[test]
-    fn the_next_token_follows_from_the_last() {
+    fn next_token_is_deterministic() {
         let (one, two) = (next_token("a"), next_token(&next_token("a")));
         assert_eq!((one.as_str(), two.as_str()), (next_token("a").as_str(), next_token(&one).as_str()));
         assert!(one != two && one.len() == 36 && one != next_token("b"), "{one} {two}");

@@ -1,9 +1,8 @@
-//! The journal's files: one for each process that has something to keep, of lines that are only ever appended.
+//! Append-only journal files, one per process.
 //!
-//! A line is one write, so that the end of the process at any moment leaves whole lines and at most a part of the last
-//! one. It is not forced to the disk: the end of a process is survived, that of the machine's power is not promised.
-//! A process holds a lock on its file for as long as it lives; the next one takes over the files of the dead.
-//! A file in an unknown format belongs to another version of the provider, and stays until it expires.
+//! Each append is a single write, so a kill can tear only the last line. Files are not synced: they survive a crash of
+//! the process, but not necessarily a power loss. A process locks its file while it runs, and a later process takes
+//! over unlocked files. A file in an unknown format belongs to another provider version and stays until it expires.
 
 use std::fs::{self, File};
 use std::io::{self, Read as _, Write as _};
@@ -16,36 +15,34 @@ use super::entry::{LIFETIME, Line};
 use super::location::KEY_LENGTH;
 use super::lock::{self, Locked, Target};
 
-/// The ending of files with lines.
-const LINES: &str = "jsonl";
-/// The ending of a file that is not locked yet.
-const PART: &str = "part";
-/// An unfinished file that is older than this is nobody's any more.
-const ABANDONED: u64 = 60;
-/// No file is read further; a thousand creations take a hundredth of it.
-const LARGEST: u64 = 64 * 1024 * 1024;
+const JOURNAL_EXTENSION: &str = "jsonl";
+/// The extension of a new file until it is locked.
+const TEMP_EXTENSION: &str = "part";
+const TEMP_FILE_TTL_SECS: u64 = 60;
+/// A thousand creates use about 1% of this.
+const MAX_FILE_BYTES: u64 = 64 * 1024 * 1024;
 
-/// The files that a program has in a folder, one of which is written.
+/// One program's journal files in a directory.
 #[derive(Debug)]
 pub(super) struct Files {
     folder: PathBuf,
-    /// What their names begin with.
+    /// The file name prefix.
     key: String,
     own: Option<(File, Locked)>,
     lock_target: Target,
-    /// The last line was not written whole (a full disk, say).
+    /// Whether the last write failed partway, for example on a full disk.
     torn: bool,
 }
 
-/// What the files say.
+/// The contents of the journal files.
 #[derive(Debug, Default)]
-pub(super) struct Found {
-    /// The lines of processes that are dead, in the order of their times.
-    pub(super) dead: Vec<Line>,
+pub(super) struct Scan {
+    /// The lines of exited processes, sorted by time.
+    pub(super) exited: Vec<Line>,
     /// The lines of running processes, and the readable lines of files in an unknown format.
-    pub(super) living: Vec<Line>,
-    /// The files of the dead, to be removed once their lines are kept elsewhere.
-    pub(super) left: Vec<Locked>,
+    pub(super) running: Vec<Line>,
+    /// The files of exited processes, to remove once their lines are copied.
+    pub(super) abandoned: Vec<Locked>,
 }
 
 impl Files {
@@ -53,8 +50,8 @@ impl Files {
         Self { folder, key, own: None, lock_target: Target::NATIVE, torn: false }
     }
 
-    /// Reads what there is. Files that are too old are removed.
-    pub(super) fn read(&self, now: Duration) -> Found {
+    /// Reads all files and removes expired ones.
+    pub(super) fn read(&self, now: Duration) -> Scan {
         let mut moved = false;
         let found = self.scan(now, &mut moved);
         if !moved {
@@ -65,38 +62,38 @@ impl Files {
     }
 
     /// Lists and reads the files once. Sets `moved` if another process took over a listed file in the meantime.
-    fn scan(&self, now: Duration, moved: &mut bool) -> Found {
-        let mut found = Found::default();
+    fn scan(&self, now: Duration, moved: &mut bool) -> Scan {
+        let mut found = Scan::default();
         let Ok(folder) = fs::read_dir(&self.folder) else { return found };
-        // A pipe or a device would never come to an end.
+        // Reading a pipe or device could block forever.
         let is_file = |file: &fs::DirEntry| file.file_type().is_ok_and(|kind| kind.is_file());
         for file in folder.flatten().filter(is_file) {
             let (path, name, age) = (file.path(), file.file_name(), age(&file, now));
-            // The folder may be one that the user keeps other things in.
-            let Some((key, ending)) = name.to_str().and_then(parts) else { continue };
-            if age >= if ending == PART { ABANDONED } else { LIFETIME } {
+            // The directory may contain unrelated files.
+            let Some((key, extension)) = name.to_str().and_then(parts) else { continue };
+            if age >= if extension == TEMP_EXTENSION { TEMP_FILE_TTL_SECS } else { LIFETIME } {
                 let _ = fs::remove_file(&path);
                 continue;
             }
-            if key != self.key || ending != LINES {
+            if key != self.key || extension != JOURNAL_EXTENSION {
                 continue;
             }
             let locked = Locked::acquire(&path, self.lock_target);
             match (read(&path), locked) {
                 (Ok(text), Some(locked)) if !Line::has_unknown_format(&text) => {
-                    found.dead.extend(Line::all(&text));
-                    found.left.push(locked);
+                    found.exited.extend(Line::all(&text));
+                    found.abandoned.push(locked);
                 }
-                (Ok(text), _) => found.living.extend(Line::all(&text)),
+                (Ok(text), _) => found.running.extend(Line::all(&text)),
                 (Err(error), _) => *moved |= error.kind() == io::ErrorKind::NotFound,
             }
         }
-        found.dead.sort_by_key(|line| line.time);
-        found.living.sort_by_key(|line| line.time);
+        found.exited.sort_by_key(|line| line.time);
+        found.running.sort_by_key(|line| line.time);
         found
     }
 
-    /// Appends lines to the file of this process, which comes into being with the first.
+    /// Appends to this process's file, creating it if necessary.
     pub(super) fn append(&mut self, lines: &[Line]) -> io::Result<()> {
         if lines.is_empty() {
             return Ok(());
@@ -106,7 +103,7 @@ impl Files {
         }
         let mut text = Vec::with_capacity(512);
         if self.torn {
-            // The beginning of a line must not spoil the next one.
+            // Terminate the torn line so that it does not corrupt the next one.
             text.push(b'\n');
         }
         lines.iter().for_each(|line| line.write(&mut text));
@@ -116,7 +113,7 @@ impl Files {
         written
     }
 
-    /// Removes the file of this process; the next line begins another.
+    /// Removes this process's file. The next append creates a new one.
     pub(super) fn remove(&mut self) -> io::Result<()> {
         let Some((file, locked)) = self.own.take() else { return Ok(()) };
         self.torn = false;
@@ -124,10 +121,10 @@ impl Files {
         locked.remove()
     }
 
-    /// A file that is locked before anybody can see it.
+    /// Creates a file, locking it before it becomes visible to other processes.
     fn begin(&self) -> io::Result<(File, Locked)> {
         let name = format!("{}-{}", self.key, Uuid::new_v4().simple());
-        let part = self.folder.join(format!("{name}.{PART}"));
+        let part = self.folder.join(format!("{name}.{TEMP_EXTENSION}"));
         let file = match create(&part) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
                 create_folder(&self.folder)?;
@@ -138,7 +135,7 @@ impl Files {
         let lock = self.lock_target.open(&part)?;
         // On a file system without locks, other processes cannot lock the file either, so they only read it.
         let _ = lock.try_lock();
-        let path = self.folder.join(format!("{name}.{LINES}"));
+        let path = self.folder.join(format!("{name}.{JOURNAL_EXTENSION}"));
         fs::rename(&part, &path).inspect_err(|_| {
             let _ = fs::remove_file(&part);
         })?;
@@ -146,24 +143,26 @@ impl Files {
     }
 }
 
-/// Key and ending of a name that [`Files::begin`] gives; none for other names.
+/// Returns the key and extension of a journal file name.
 fn parts(name: &str) -> Option<(&str, &str)> {
-    let (stem, ending) = name.split_once('.')?;
+    let (stem, extension) = name.split_once('.')?;
     let (key, unique) = stem.split_once('-')?;
     let is_hex = |text: &str, length| text.len() == length && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-    (is_hex(key, KEY_LENGTH) && is_hex(unique, 32) && matches!(ending, LINES | PART | lock::EXTENSION))
-        .then_some((key, ending))
+    (is_hex(key, KEY_LENGTH)
+        && is_hex(unique, 32)
+        && matches!(extension, JOURNAL_EXTENSION | TEMP_EXTENSION | lock::EXTENSION))
+    .then_some((key, extension))
 }
 
 fn read(path: &Path) -> io::Result<Vec<u8>> {
     let mut text = Vec::new();
-    File::open(path)?.take(LARGEST).read_to_end(&mut text)?;
+    File::open(path)?.take(MAX_FILE_BYTES).read_to_end(&mut text)?;
     Ok(text)
 }
 
-/// How old a file is in seconds; 0 when the system does not say.
+/// Returns a file's age in seconds, or 0 if unknown.
 fn age(file: &fs::DirEntry, now: Duration) -> u64 {
-    let written = file.metadata().and_then(|facts| facts.modified()).ok();
+    let written = file.metadata().and_then(|metadata| metadata.modified()).ok();
     let written = written.and_then(|time| time.duration_since(UNIX_EPOCH).ok());
     written.map_or(0, |written| now.saturating_sub(written).as_secs())
 }

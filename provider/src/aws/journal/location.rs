@@ -1,38 +1,37 @@
-//! Where the journal's files are, and which of them belong to a program. Pure.
+//! Locates the journal directory and one program's files in it.
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use sha2::{Digest as _, Sha256};
 
-/// The environment variable that names the folder, or switches the journal off.
+/// The environment variable that sets the directory, or disables the journal with `off`.
 pub const VARIABLE: &str = "PULUMI_AWS_NATIVE_JOURNAL";
 
-/// How long [`Place::key`] is.
 pub(super) const KEY_LENGTH: usize = 24;
 
-/// What tells apart two stacks of the same name, which may hold the same URN.
+/// Distinguishes stacks that have the same name and may therefore share URNs.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Place {
-    /// The folder of the program.
+    /// The program's directory.
     pub program: String,
-    /// The backend of the state, where the environment names it.
+    /// The state backend, if the environment specifies one.
     pub backend: String,
     /// The region.
     pub region: String,
-    /// The endpoint of Cloud Control, where it is not the region's own.
+    /// The custom Cloud Control endpoint, if any.
     pub endpoint: String,
-    /// The id of the provider's own resource in the state, where the engine tells it: no two stacks share one. It is in the
-    /// entries and not in the names of files, since a stack may replace it.
+    /// The ID of the provider resource, which is unique per stack. A stack can replace its provider, so this is stored
+    /// in entries rather than file names.
     pub provider: Option<String>,
 }
 
 impl Place {
-    /// What the names of its files begin with. All but the provider's id is in it.
+    /// Returns the file name prefix: a hash of all fields except `provider`.
     pub fn key(&self) -> String {
         let mut hash = Sha256::new();
         for part in [&self.program, &self.backend, &self.region, &self.endpoint] {
-            // The length keeps neighbors apart.
+            // The length prefix makes the concatenation unambiguous.
             hash.update(part.len().to_be_bytes());
             hash.update(part.as_bytes());
         }
@@ -43,7 +42,7 @@ impl Place {
     }
 }
 
-/// The folder by the environment: the variable, else a folder of Pulumi's home; none when switched off or without a home.
+/// Returns the journal directory, by default under the Pulumi home. `None` if disabled or there is no home.
 pub fn folder(variable: &dyn Fn(&str) -> Option<String>) -> Option<PathBuf> {
     let variable = |name: &str| variable(name).filter(|text| !text.is_empty());
     match variable(VARIABLE) {
@@ -81,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn every_part_of_the_place_counts() {
+    fn every_field_affects_the_key() {
         let place = Place {
             program: "/p".to_owned(),
             backend: "file:///b".to_owned(),
@@ -94,7 +93,7 @@ mod tests {
             Place { backend: String::new(), ..place.clone() },
             Place { region: "eu-west-2".to_owned(), ..place.clone() },
             Place { endpoint: "http://x".to_owned(), ..place.clone() },
-            // The same text, cut at another place.
+            // The same characters, split differently.
             Place { program: "/pf".to_owned(), backend: "ile:///b".to_owned(), ..place.clone() },
         ];
         let key = place.key();

@@ -1,24 +1,20 @@
-//! The creations that are under way, kept in a file until the state is known to have their resources.
+//! Persists in-progress creates until their resources are known to be in the state.
 //!
-//! A process that is killed between the request and the moment when the engine has written its state would leave a
-//! resource that nobody knows of, and the next run would make a second one. With the entry, the next run asks for the same
-//! thing with the same client token, and the service answers with the request that it has.
+//! If the process is killed before the engine saves its state, the next run would create a duplicate. With the journal
+//! it reuses the client token, and AWS returns the original request.
 //!
-//! | state of an entry | entered | a create of its URN |
+//! | entry state | entered | a create of its URN |
 //! |---|---|---|
 //! | open | before the first request | resumes the request |
-//! | answered | at Cancel or shutdown, if the engine has received the resource | sends a new request; see `answered` |
-//! | removed | when a call carries its identifier, the creation fails for good, or it expires | sends a new request |
+//! | answered | at Cancel or shutdown, if the engine received the resource | sends a new request; see `unconfirmed` |
+//! | removed | when a call carries its identifier, the create fails permanently, or it expires | sends a new request |
 //!
-//! A Read that finds nothing and a Delete that fails do not remove an open entry: the creation may still be running.
+//! A Read that finds nothing and a failed Delete do not remove an open entry: the create may still be running.
 //!
-//! A forced replacement (`--replace`, a tainted resource) looks like a plain create. After a killed run it can resume the
-//! creation of the very resource that it is to replace, so a process never deletes a resource whose creation it resumed
-//! ([`Journal::was_picked_up`]).
+//! A forced replacement looks like a plain create, so after a killed run it can resume the create of the resource that
+//! it should replace. A process therefore never deletes a resource that it resumed ([`Journal::was_picked_up`]).
 //!
-//! This file has the effects. See `memory` for the current state, [`entry`] for the stored format, [`decide`] for decisions
-//! and messages, [`place`] for the location and [`names`] for generated names. A journal that cannot be read or written
-//! never fails an operation.
+//! Journal I/O errors never fail an operation.
 
 use std::collections::HashMap;
 use std::path::PathBuf;
@@ -26,7 +22,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use crate::process::clock::Clock;
 
-use cache::{Known, Memory, stack};
+use cache::{Cache, Tracked, stack};
 pub use entry::Entry;
 use entry::Line;
 use files::Files;
@@ -41,84 +37,80 @@ mod lock;
 pub mod names;
 mod unconfirmed;
 
-/// How a creation ended, as far as its entry is concerned.
+/// The result of a create, for its journal entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
-    /// There is nothing of it: the next one begins anew.
+    /// Nothing was created.
     Nothing,
-    /// There is a resource, of which the engine is told now; `picked_up`: by a request that an earlier process made.
+    /// The resource is being returned to the engine.
     Made {
-        /// Another process began it.
+        /// Whether the request was resumed from an earlier process.
         picked_up: bool,
     },
-    /// Not known, or a resource that nobody could name: the next one is to ask.
+    /// The outcome or the identifier is unknown, so the next run must resume the request.
     Open,
 }
 
 /// The journal of one configured provider.
 #[derive(Debug)]
 pub struct Journal {
-    /// `None` is switched off.
-    memory: Option<Mutex<Memory>>,
+    /// `None` if the journal is disabled.
+    cache: Option<Mutex<Cache>>,
     /// The names that this process generated, by URN: property and value. Also tracked when the journal is off.
     names: Mutex<HashMap<String, (String, String)>>,
     clock: Clock,
 }
 
 impl Journal {
-    /// A journal that keeps nothing.
+    /// Returns a disabled journal.
     pub fn off() -> Self {
-        Self { memory: None, names: Mutex::default(), clock: crate::process::clock::now }
+        Self { cache: None, names: Mutex::default(), clock: crate::process::clock::now }
     }
 
-    /// The journal in `folder`, which need not exist; `None` switches it off. Reads what earlier processes left, and takes
-    /// over what the dead ones did.
+    /// Opens the journal in `folder`, which need not exist, and takes over abandoned entries. `None` disables it.
     pub fn open(folder: Option<PathBuf>, place: &Place, clock: Clock) -> Self {
         let Some(folder) = folder else { return Self::off() };
         let files = Files::new(folder, place.key());
         let found = files.read(clock());
-        let mut memory = Memory::new(files, place.provider.clone());
-        memory.take_over(found, clock().as_secs());
-        Self { memory: Some(Mutex::new(memory)), names: Mutex::default(), clock }
+        let mut cache = Cache::new(files, place.provider.clone());
+        cache.take_over(found, clock().as_secs());
+        Self { cache: Some(Mutex::new(cache)), names: Mutex::default(), clock }
     }
 
-    /// The time by which entries are judged, in seconds since 1970.
+    /// Returns the current time in Unix seconds.
     pub fn now(&self) -> u64 {
         (self.clock)().as_secs()
     }
 
-    /// Whether anything is kept at all.
+    /// Whether the journal is enabled.
     pub fn is_on(&self) -> bool {
-        self.memory.is_some()
+        self.cache.is_some()
     }
 
-    /// Whether the next process picks up the creation of `urn` if this one is ended now. Not where nothing is kept, nor
-    /// where the file could not be written.
+    /// Whether the next process could resume the create of `urn`: the journal is enabled and its write did not fail.
     pub fn picks_up(&self, urn: &str) -> bool {
-        self.memory().is_some_and(|memory| memory.entries.get(urn).is_none_or(|known| known.written))
+        self.cache().is_some_and(|cache| cache.entries.get(urn).is_none_or(|tracked| tracked.written))
     }
 
-    /// The creation of `urn` that the state is not known to have.
-    ///
-    /// What this process has answered itself counts as known: the engine that asked is the one that asks now.
+    /// Returns the open entry for `urn`, unless this process has already returned its resource to the engine.
     pub fn unfinished(&self, urn: &str) -> Option<Entry> {
-        let memory = self.memory()?;
-        let known = memory.entries.get(urn).filter(|known| !known.answered)?;
-        Some(known.entry.clone()).filter(|entry| !entry.is_stale(self.now()))
+        let cache = self.cache()?;
+        let tracked = cache.entries.get(urn).filter(|tracked| !tracked.answered)?;
+        Some(tracked.entry.clone()).filter(|entry| !entry.is_stale(self.now()))
     }
 
-    /// A creation of `urn` that was cut off under another provider resource: that of another stack of the same name, whose
-    /// state is elsewhere, or one that this stack had before. Nothing shows which, so it is left alone.
+    /// Returns an interrupted create of `urn` under another provider resource. It may belong to another stack with the
+    /// same name, so it is never resumed.
     pub fn of_another(&self, urn: &str) -> Option<Entry> {
-        let memory = self.memory()?;
-        let ours = memory.provider.as_deref();
-        let mut entries = memory.entries.values().map(|known| &known.entry);
+        let cache = self.cache()?;
+        let ours = cache.provider.as_deref();
+        let mut entries = cache.entries.values().map(|tracked| &tracked.entry);
         entries.find(|entry| entry.urn == urn && entry.is_of_another(ours) && !entry.is_stale(self.now())).cloned()
     }
 
-    /// Whether an entry was begun under another provider resource than that of this process.
+    /// Whether another provider resource started `entry`.
     pub fn is_of_another(&self, entry: &Entry) -> bool {
-        self.memory().is_some_and(|memory| entry.is_of_another(memory.provider.as_deref()))
+        self.cache().is_some_and(|cache| entry.is_of_another(cache.provider.as_deref()))
     }
 
     /// The generated name that an unfinished creation of `urn` has for `property`.
@@ -127,7 +119,7 @@ impl Journal {
         (named == property).then_some(name)
     }
 
-    /// Remembers that the resource's name was generated, or that it has none of ours.
+    /// Records or clears the generated name of a resource.
     pub fn generated(&self, urn: &str, name: Option<(String, String)>) {
         match name {
             Some(name) => self.names().insert(urn.to_owned(), name),
@@ -140,98 +132,100 @@ impl Journal {
         self.names().get(urn).map(|(_, name)| name.clone())
     }
 
-    /// Keeps `entry` before its request is sent; the generated name is added to it.
+    /// Persists `entry`, with its generated name, before the request is sent.
     pub fn begin(&self, mut entry: Entry) {
-        let Some(mut memory) = self.memory() else { return };
-        memory.answered.note_create(&entry.urn);
+        let Some(mut cache) = self.cache() else { return };
+        cache.answered.note_create(&entry.urn);
         entry.name = self.names().get(&entry.urn).cloned().or(entry.name);
-        entry.provider = memory.provider.clone().or(entry.provider);
-        let line = self.line(&mut memory, entry.clone());
-        let written = memory.write(&[line]);
+        entry.provider = cache.provider.clone().or(entry.provider);
+        let line = self.line(&mut cache, entry.clone());
+        let written = cache.write(&[line]);
         let urn = entry.urn.clone();
         let before =
-            memory.entries.insert(urn, Known { entry, elsewhere: false, answered: false, written, found: false });
-        memory.speaks_of_others |= before.is_some_and(|known| known.elsewhere);
+            cache.entries.insert(urn, Tracked { entry, elsewhere: false, answered: false, written, found: false });
+        cache.overrides_others |= before.is_some_and(|tracked| tracked.elsewhere);
     }
 
-    /// Keeps what an answer about the running creation of `urn` told.
+    /// Persists the request token and identifier of a running create.
     pub fn note(&self, urn: &str, request_token: Option<&str>, identifier: Option<&str>) {
-        let Some(mut memory) = self.memory() else { return };
-        let Some(known) = memory.entries.get_mut(urn).filter(|known| !known.answered) else { return };
-        let entry = &mut known.entry;
-        let is_new = |known: &Option<String>, told: Option<&str>| told.is_some() && known.as_deref() != told;
+        let Some(mut cache) = self.cache() else { return };
+        let Some(tracked) = cache.entries.get_mut(urn).filter(|tracked| !tracked.answered) else { return };
+        let entry = &mut tracked.entry;
+        let is_new =
+            |tracked: &Option<String>, reported: Option<&str>| reported.is_some() && tracked.as_deref() != reported;
         if !is_new(&entry.request_token, request_token) && !is_new(&entry.identifier, identifier) {
             return;
         }
         entry.request_token = request_token.map(str::to_owned).or_else(|| entry.request_token.take());
         entry.identifier = identifier.map(str::to_owned).or_else(|| entry.identifier.take());
         let entry = entry.clone();
-        let line = self.line(&mut memory, entry);
-        if memory.write(&[line])
-            && let Some(known) = memory.entries.get_mut(urn)
+        let line = self.line(&mut cache, entry);
+        if cache.write(&[line])
+            && let Some(tracked) = cache.entries.get_mut(urn)
         {
-            known.written = true;
+            tracked.written = true;
         }
     }
 
-    /// The creation of `urn` is over for this process.
+    /// Records the outcome of the create of `urn`.
     pub fn end(&self, urn: &str, outcome: Outcome) {
-        let Some(mut memory) = self.memory() else { return };
+        let Some(mut cache) = self.cache() else { return };
         match outcome {
             Outcome::Open => {}
-            Outcome::Nothing => self.remove(&mut memory, urn),
+            Outcome::Nothing => self.remove(&mut cache, urn),
             Outcome::Made { picked_up } => {
-                let Some(known) = memory.entries.get_mut(urn) else { return };
-                known.answered = true;
-                let Some(identifier) = known.entry.identifier.clone() else { return };
-                self.remove_answered(&mut memory, urn, &identifier);
+                let Some(tracked) = cache.entries.get_mut(urn) else { return };
+                tracked.answered = true;
+                let Some(identifier) = tracked.entry.identifier.clone() else { return };
+                self.remove_answered(&mut cache, urn, &identifier);
                 if picked_up {
-                    memory.picked_up.insert(urn.to_owned(), identifier);
+                    cache.picked_up.insert(urn.to_owned(), identifier);
                 }
             }
         }
     }
 
-    /// A call carried `identifier` as that of `urn`: the state has the resource, and the entry has done its duty.
+    /// Removes the entry of a resource whose identifier the engine has sent, which proves that the state has it.
     pub fn settle(&self, urn: &str, identifier: &str) {
         self.saw(urn);
         self.confirm(urn, identifier);
-        let Some(mut memory) = self.memory() else { return };
-        if memory.entries.get(urn).is_some_and(|known| known.entry.identifier.as_deref() == Some(identifier)) {
-            self.remove(&mut memory, urn);
+        let Some(mut cache) = self.cache() else { return };
+        if cache.entries.get(urn).is_some_and(|tracked| tracked.entry.identifier.as_deref() == Some(identifier)) {
+            self.remove(&mut cache, urn);
         }
     }
 
     /// Removes the answered creations of a resource that the engine is known to have.
     pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
-        if let Some(mut memory) = self.memory() {
-            self.remove_answered(&mut memory, urn, identifier);
+        if let Some(mut cache) = self.cache() {
+            self.remove_answered(&mut cache, urn, identifier);
         }
     }
 
     /// Marks the creations whose results the engine has received, so that no later run resumes them.
     pub fn settle_answered(&self) {
-        let Some(mut memory) = self.memory() else { return };
-        let time = self.time(&mut memory);
-        let (answered, open) = std::mem::take(&mut memory.entries).into_iter().partition(|(_, known)| known.answered);
-        memory.entries = open;
+        let Some(mut cache) = self.cache() else { return };
+        let time = self.time(&mut cache);
+        let (answered, open) =
+            std::mem::take(&mut cache.entries).into_iter().partition(|(_, tracked)| tracked.answered);
+        cache.entries = open;
         let mut lines = Vec::new();
-        for known in answered.into_values() {
-            lines.push(Line::answered(time, &known.entry));
-            memory.speaks_of_others |= known.elsewhere;
-            memory.answered.insert(Known { elsewhere: false, ..known });
+        for tracked in answered.into_values() {
+            lines.push(Line::answered(time, &tracked.entry));
+            cache.overrides_others |= tracked.elsewhere;
+            cache.answered.insert(Tracked { elsewhere: false, ..tracked });
         }
-        if !memory.remove_file() {
-            memory.write(&lines);
+        if !cache.remove_file() {
+            cache.write(&lines);
         }
     }
 
     /// Ends the run, at Cancel and at shutdown. The first call returns warnings about resources that the state may lack.
     pub(crate) fn finish(&self) -> Vec<String> {
-        let Some(mut memory) = self.memory() else { return Vec::new() };
-        let reported = std::mem::replace(&mut memory.finished, true);
-        let unrecorded = memory.answered.take_unrecorded();
-        drop(memory);
+        let Some(mut cache) = self.cache() else { return Vec::new() };
+        let reported = std::mem::replace(&mut cache.finished, true);
+        let unrecorded = cache.answered.take_unrecorded();
+        drop(cache);
         self.settle_answered();
         let forsaken = if reported { Vec::new() } else { self.forsaken() };
         // Another provider of this run may be resuming its own creations, so those are only logged.
@@ -242,77 +236,75 @@ impl Journal {
         unrecorded.iter().map(decide::unrecorded).chain(own.into_iter().map(decide::forsaken)).collect()
     }
 
-    /// Another engine has come to this process; whether the last one has written what it was told is not known. `provider`
-    /// is the id of its provider resource.
+    /// Starts a run for another engine with this provider ID. The previous engine may not have saved its state.
     pub fn reopen(&self, provider: Option<String>) {
-        let Some(mut memory) = self.memory() else { return };
-        memory.provider = provider;
-        memory.finished = false;
-        let entries = std::mem::take(&mut memory.entries).into_values();
+        let Some(mut cache) = self.cache() else { return };
+        cache.provider = provider;
+        cache.finished = false;
+        let entries = std::mem::take(&mut cache.entries).into_values();
         let entries: Vec<_> =
-            entries.map(|known| (memory.key(&known.entry), Known { answered: false, ..known })).collect();
-        memory.entries.extend(entries);
+            entries.map(|tracked| (cache.key(&tracked.entry), Tracked { answered: false, ..tracked })).collect();
+        cache.entries.extend(entries);
     }
 
-    /// A call named `urn`: this process works on its stack.
+    /// Infers this process's stack from a URN.
     pub fn saw(&self, urn: &str) {
-        let Some(mut memory) = self.memory() else { return };
-        if memory.stack.is_none() {
-            memory.stack = stack(urn).map(str::to_owned);
+        let Some(mut cache) = self.cache() else { return };
+        if cache.stack.is_none() {
+            cache.stack = stack(urn).map(str::to_owned);
         }
     }
 
-    /// The creations of this process's stack that were cut off in earlier processes and that nobody has asked for since: the
-    /// program may not have their resources any more, or under other names.
+    /// Returns this stack's interrupted creates that were not resumed. The program may have removed or renamed them.
     pub fn forsaken(&self) -> Vec<Entry> {
-        let Some(memory) = self.memory() else { return Vec::new() };
-        let of_stack = |known: &&Known| memory.stack.is_some() && stack(&known.entry.urn) == memory.stack.as_deref();
-        let open = |known: &&Known| known.found && !known.elsewhere && !known.entry.is_stale(self.now());
-        memory.entries.values().filter(open).filter(of_stack).map(|known| known.entry.clone()).collect()
+        let Some(cache) = self.cache() else { return Vec::new() };
+        let of_stack =
+            |tracked: &&Tracked| cache.stack.is_some() && stack(&tracked.entry.urn) == cache.stack.as_deref();
+        let open = |tracked: &&Tracked| tracked.found && !tracked.elsewhere && !tracked.entry.is_stale(self.now());
+        cache.entries.values().filter(open).filter(of_stack).map(|tracked| tracked.entry.clone()).collect()
     }
 
-    /// Whether `identifier` is what this process told the engine as the result of a creation that it had not begun: who
-    /// asks to delete that means a resource that is no more than this one.
+    /// Whether this process obtained `identifier` by resuming an earlier process's create.
     pub fn was_picked_up(&self, urn: &str, identifier: &str) -> bool {
-        self.memory().is_some_and(|memory| memory.picked_up.get(urn).is_some_and(|known| known == identifier))
+        self.cache().is_some_and(|cache| cache.picked_up.get(urn).is_some_and(|tracked| tracked == identifier))
     }
 
-    fn remove(&self, memory: &mut Memory, urn: &str) {
-        if let Some(known) = memory.entries.remove(urn) {
-            self.write_removal(memory, known);
+    fn remove(&self, cache: &mut Cache, urn: &str) {
+        if let Some(tracked) = cache.entries.remove(urn) {
+            self.write_removal(cache, tracked);
         }
     }
 
-    fn remove_answered(&self, memory: &mut Memory, urn: &str, identifier: &str) {
-        for known in memory.answered.remove(urn, identifier) {
-            self.write_removal(memory, known);
+    fn remove_answered(&self, cache: &mut Cache, urn: &str, identifier: &str) {
+        for tracked in cache.answered.remove(urn, identifier) {
+            self.write_removal(cache, tracked);
         }
     }
 
-    fn write_removal(&self, memory: &mut Memory, known: Known) {
-        memory.speaks_of_others |= known.elsewhere;
-        if !memory.remove_file() {
-            let time = self.time(memory);
-            memory.write(&[Line::gone(time, known.entry.client_token)]);
+    fn write_removal(&self, cache: &mut Cache, tracked: Tracked) {
+        cache.overrides_others |= tracked.elsewhere;
+        if !cache.remove_file() {
+            let time = self.time(cache);
+            cache.write(&[Line::gone(time, tracked.entry.client_token)]);
         }
     }
 
-    fn line(&self, memory: &mut Memory, entry: Entry) -> Line {
-        Line { time: self.time(memory), entry: Some(entry), ..Line::default() }
+    fn line(&self, cache: &mut Cache, entry: Entry) -> Line {
+        Line { time: self.time(cache), entry: Some(entry), ..Line::default() }
     }
 
     /// The time that orders lines, in milliseconds: now, or that of the latest line if the clock was set back.
-    fn time(&self, memory: &mut Memory) -> u64 {
+    fn time(&self, cache: &mut Cache) -> u64 {
         let now = u64::try_from((self.clock)().as_millis()).unwrap_or(u64::MAX);
-        memory.latest = memory.latest.max(now);
-        memory.latest
+        cache.latest = cache.latest.max(now);
+        cache.latest
     }
 
     fn names(&self) -> MutexGuard<'_, HashMap<String, (String, String)>> {
         self.names.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn memory(&self) -> Option<MutexGuard<'_, Memory>> {
-        self.memory.as_ref().map(|memory| memory.lock().unwrap_or_else(PoisonError::into_inner))
+    fn cache(&self) -> Option<MutexGuard<'_, Cache>> {
+        self.cache.as_ref().map(|cache| cache.lock().unwrap_or_else(PoisonError::into_inner))
     }
 }

@@ -54,7 +54,7 @@ impl ServiceError {
         let (code, next) = match &self.request.kind {
             _ if self.is_access_denied() => {
                 let action = format!("{}:{}", self.service.name(), self.request.call);
-                (Code::PermissionDenied, format!("allow the caller the IAM action {action}"))
+                (Code::PermissionDenied, format!("grant the caller the IAM action {action}"))
             }
             CloudErrorKind::Credentials { next } => (code, next.clone()),
             CloudErrorKind::Unreachable | CloudErrorKind::Malformed => (code, CHECK_NETWORK.to_owned()),

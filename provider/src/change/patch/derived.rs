@@ -11,9 +11,9 @@ use metadata::view::{Property, Type};
 use value::{Map, Value};
 
 use super::document::Patch;
-use super::walk::Held;
+use super::walk::LiveObject;
 use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
-use crate::compare::input_context::Written;
+use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Hidden, arn};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -28,12 +28,13 @@ const SELECTOR_SUFFIXES: [&str; 4] = ["Type", "Mode", "Protocol", "Field"];
 pub(super) fn is_derived(object: Object, added: Property, given: &Map, live: &Map) -> bool {
     let Some(value) = live.get(added.name()).filter(|_| is_removable(object.place(added))) else { return false };
     is_redundant_encoding(added.name(), given, live)
-        || sources(object, given).any(|(source, wanted)| {
-            let held = live.get(source.name());
-            is_another_shape(source, held.unwrap_or(wanted), value)
-                || (changes(object.place(source), wanted, held)
+        || sources(object, given).any(|(source, desired)| {
+            let actual = live.get(source.name());
+            is_another_shape(source, actual.unwrap_or(desired), value)
+                || (changes(object.place(source), desired, actual)
                     && (refer_to_one_thing(source, added)
-                        || held.is_some_and(|held| is_selector(source) || repeats((source, held), (added, value)))))
+                        || actual
+                            .is_some_and(|actual| is_selector(source) || repeats((source, actual), (added, value)))))
         })
 }
 
@@ -45,8 +46,8 @@ fn is_removable(place: Place) -> bool {
     ![Mark::CreateOnly, Mark::ReadOnly].into_iter().any(|mark| place.marks.covered(mark) || place.marks.below(mark))
 }
 
-fn changes(place: Place, wanted: &Value, held: Option<&Value>) -> bool {
-    held.is_none_or(|held| !Comparison::live(Hidden::Assumed).matches(wanted, held, place))
+fn changes(place: Place, desired: &Value, actual: Option<&Value>) -> bool {
+    actual.is_none_or(|actual| !Comparison::live(Hidden::Assumed).matches(desired, actual, place))
 }
 
 fn is_selector(property: Property) -> bool {
@@ -70,29 +71,29 @@ fn is_another_shape(source: Property, one: &Value, other: &Value) -> bool {
 }
 
 /// Whether the added value repeats the source's. Numbers coincide easily, so their names must end in the same word.
-fn repeats((source, held): (Property, &Value), (added, value): (Property, &Value)) -> bool {
+fn repeats((source, actual): (Property, &Value), (added, value): (Property, &Value)) -> bool {
     let last_word = |property: Property| property.cfn_name().rsplit(char::is_uppercase).next();
-    match held {
+    match actual {
         Value::String(text) if !text.is_empty() && !matches!(source.ty(), Type::Enum(_)) => {
-            value.any(&|part| part.as_str().is_some_and(|part| part == text || arn::same_thing(part, text)))
+            value.any(&|part| part.as_str().is_some_and(|part| part == text || arn::same_resource(part, text)))
         }
-        Value::Number(_) => held == value && last_word(source) == last_word(added),
+        Value::Number(_) => actual == value && last_word(source) == last_word(added),
         _ => false,
     }
 }
 
 /// Removes the derived properties that the operations so far leave in the model.
-pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, held: Held<'_>) {
+pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
     let is_nested = !patch.is_at_root();
     let written: Vec<Property> = (sources(object, given).map(|(source, _)| source))
         .filter(|source| is_nested && !object.place(*source).hidden())
         .filter(|source| patch.at(source.cfn_name(), |patch| patch.is_set()))
         .collect();
-    for property in held.live.keys().filter_map(|name| object.properties.get(name)) {
+    for property in actual.live.keys().filter_map(|name| object.properties.get(name)) {
         let (name, place) = (property.name(), object.place(property));
-        let Some(found) = held.get(property.cfn_name(), name) else { continue };
+        let Some(found) = actual.get(property.cfn_name(), name) else { continue };
         let is_stale = !given.contains_key(name) && written.iter().any(|source| refer_to_one_thing(*source, property));
-        let is_derived = is_stale || is_redundant_encoding(name, given, held.live);
+        let is_derived = is_stale || is_redundant_encoding(name, given, actual.live);
         patch.at(property.cfn_name(), |patch| {
             if patch.is_set() || patch.is_removed() {
                 return;
@@ -107,13 +108,13 @@ pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, 
 
 fn descend(patch: &mut Patch, place: Place, given: Option<&Value>, (model, live): (&serde_json::Value, &Value)) {
     let given = given.map(Value::unsecret);
-    match (place.shape(live), Held::object(Some((model, live))), model.as_array().zip(live.as_array())) {
-        (Shape::Declared(object), Some(held), _) => {
-            remove_from_model(patch, object, given.and_then(Value::as_object).unwrap_or(&Map::new()), held);
+    match (place.shape(live), LiveObject::object(Some((model, live))), model.as_array().zip(live.as_array())) {
+        (Shape::Declared(object), Some(actual), _) => {
+            remove_from_model(patch, object, given.and_then(Value::as_object).unwrap_or(&Map::new()), actual);
         }
         (Shape::Items(element), _, Some((models, items))) if live.any(&has_encoded_property) => {
             let given = given.and_then(Value::as_array).unwrap_or_default();
-            let pairs = partners(given, items, element, Guess::ByIndex, Written::NOWHERE);
+            let pairs = partners(given, items, element, Guess::ByIndex, InputPath::NOWHERE);
             let owners = crate::state::element_matching::inverse(&pairs, items.len());
             for (index, (found, owner)) in models.iter().zip(items).zip(owners).enumerate() {
                 patch.at(&index.to_string(), |patch| descend(patch, element, owner.map(|at| &given[at]), found));

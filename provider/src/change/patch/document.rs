@@ -7,16 +7,13 @@ use serde_json::{Value as Json, json};
 
 use crate::model::marks::Rule;
 
-/// Operations in the making, with the pointer at which the walk stands.
-///
-/// `Debug` output names operations and paths and never holds a value: a patch is in clear what inputs have as secrets.
+/// A JSON patch under construction. `Debug` omits the values, which may be plaintext secrets.
 #[derive(Default)]
 pub struct Patch {
     operations: Vec<Json>,
     pointer: String,
     set: HashSet<String>,
     removed: HashSet<String>,
-    /// Rules of the schema that could not be read, so that nothing was compared by them.
     pub(super) unreadable: Vec<Rule>,
 }
 
@@ -31,17 +28,17 @@ impl Patch {
         &self.operations
     }
 
-    /// Rules of the schema that could not be read, so that nothing was compared by them.
+    /// Returns the property transforms that failed to parse.
     pub fn unreadable(&self) -> &[Rule] {
         &self.unreadable
     }
 
-    /// The operations, in order, without the walk that made them.
+    /// Consumes the patch and returns its operations.
     pub fn into_operations(self) -> Vec<Json> {
         self.operations
     }
 
-    /// Runs `visit` one step further down.
+    /// Runs `visit` with `step` appended to the current pointer.
     pub(super) fn at<T>(&mut self, step: &str, visit: impl FnOnce(&mut Self) -> T) -> T {
         let length = self.pointer.len();
         self.pointer.push('/');
@@ -57,19 +54,19 @@ impl Patch {
         result
     }
 
-    /// Sets the value here, whether or not the model has one.
+    /// Sets the current path, whether or not it exists.
     pub(super) fn add(&mut self, value: Json) {
         self.operations.push(json!({ "op": "add", "path": self.pointer, "value": value }));
         self.set.insert(self.pointer.clone());
     }
 
-    /// Sets the value here, which the model has.
+    /// Replaces the current path, which must exist.
     pub(super) fn replace(&mut self, value: Json) {
         self.operations.push(json!({ "op": "replace", "path": self.pointer, "value": value }));
         self.set.insert(self.pointer.clone());
     }
 
-    /// Takes the value here, which the model has, away.
+    /// Removes the current path, which must exist.
     pub(super) fn remove(&mut self) {
         self.operations.push(json!({ "op": "remove", "path": self.pointer }));
         self.removed.insert(self.pointer.clone());
@@ -83,7 +80,7 @@ impl Patch {
         self.pointer.is_empty()
     }
 
-    /// Whether the value here has been set whole.
+    /// Whether an operation sets exactly the current path.
     pub(super) fn is_set(&self) -> bool {
         self.set.contains(&self.pointer)
     }
@@ -110,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_set_is_known_by_its_path() {
+    fn set_paths_are_tracked() {
         let mut patch = Patch::default();
         assert!(patch.is_empty());
         patch.at("A", |patch| patch.at("B", |patch| patch.add(json!(1))));

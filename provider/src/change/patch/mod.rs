@@ -1,16 +1,13 @@
-//! The patch of an update: the fewest operations, at the smallest paths, that make the live model what the user wants.
+//! Builds the minimal JSON patch that turns the live model into the desired state.
 //!
-//! Cloud Control applies a patch to the model that a read returns, so every operation is decided on that model:
+//! Cloud Control applies a patch to the model that a read returns, so every operation is based on that model:
 //!
-//! - objects are descended into and a map gets one operation for each key; a list is replaced whole;
-//! - `replace` and `remove` only for what the model has; what it lacks is added with its nearest absent ancestor;
-//! - `remove` only for what was the user's, and for properties that AWS derives from the user's (`derived`);
-//! - create-only leaves are never sent with a value of ours; read-only ones only with a value that the user gives, since
-//!   schemas call some settings read-only that a program may well set;
-//! - whatever the update hides from the service, because it cannot be read, is sent again ([`resend`]).
-//!
-//! Values of lists, which can only be replaced whole, are made in [`whole`]; the document in [`document`]. Whether it fits
-//! the model is tried in [`verify`].
+//! - Objects and maps are patched per key. Lists are replaced as a whole.
+//! - `replace` and `remove` target only existing paths. A missing path is added at its first missing ancestor.
+//! - `remove` targets only former inputs and properties that AWS derives from inputs.
+//! - Create-only values are never changed. Read-only values are sent only if the program sets them, because schemas
+//!   mark some writable properties read-only.
+//! - Write-only values are resent with every change.
 
 mod derived;
 pub mod document;
@@ -24,18 +21,18 @@ use std::fmt;
 use serde_json::Value as Json;
 use value::Map;
 
-use crate::compare::input_context::{At, Written};
-use crate::compare::transforms::{Constants, Rewrites};
+use crate::compare::input_context::{At, InputPath};
+use crate::compare::transforms::{Constants, Transforms};
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 
-/// What an update starts from and wants. `Debug` output leaves the model out, in which nothing is marked secret.
+/// The inputs of a patch. `Debug` omits the model, whose secrets are unmarked.
 #[derive(Clone, Copy)]
 pub struct Update<'a> {
     /// The inputs of the last operation; `None` when the state has none.
     pub old: Option<&'a Map>,
-    /// The inputs that are wanted.
+    /// The desired inputs.
     pub new: &'a Map,
     /// The live model.
     pub model: &'a Json,
@@ -47,13 +44,13 @@ impl fmt::Debug for Update<'_> {
     }
 }
 
-/// The patch; empty when there is nothing to send.
+/// Builds the patch, which is empty if nothing changes.
 ///
 /// # Errors
 ///
-/// The model or an input has no form on the other side; see [`ConvertError`].
-pub fn patch(subject: impl Into<Subject>, update: Update<'_>) -> Result<document::Patch, ConvertError> {
-    patch_with(subject.into(), update, Resend::WithChanges)
+/// The model or an input cannot be converted.
+pub fn patch(resource_type: impl Into<ResourceType>, update: Update<'_>) -> Result<document::Patch, ConvertError> {
+    patch_with(resource_type.into(), update, Resend::WithChanges)
 }
 
 /// When unchanged write-only values are sent.
@@ -64,32 +61,33 @@ pub(crate) enum Resend {
 }
 
 /// Whether the inputs have write-only values that an update can send.
-pub(crate) fn has_write_only_values(subject: Subject, inputs: &Map) -> bool {
-    let object = Object::of(subject);
-    object.marks().updatable() && inputs.iter().any(|(name, value)| resend::is_hidden(value, object.member(name).1))
+pub(crate) fn has_write_only_values(resource_type: ResourceType, inputs: &Map) -> bool {
+    let object = Object::of(resource_type);
+    object.marks().updatable()
+        && inputs.iter().any(|(name, value)| resend::has_resendable_value(value, object.member(name).1))
 }
 
 /// [`patch`] with a choice of when write-only values are sent.
 pub(crate) fn patch_with(
-    subject: Subject,
+    resource_type: ResourceType,
     update: Update<'_>,
     resend: Resend,
 ) -> Result<document::Patch, ConvertError> {
-    let object = Object::of(subject);
-    let live = convert::from_cfn(update.model, subject.properties())?;
+    let object = Object::of(resource_type);
+    let live = convert::from_cfn(update.model, resource_type.properties())?;
     let none = Map::new();
     let old = update.old.unwrap_or(&none);
-    let of_old = Rewrites::of(subject, old, Constants::Refused);
-    let of_new = Rewrites::of(subject, update.new, Constants::Refused).sharing(&of_old);
-    let at = At { first: Written::root(&of_old), second: Written::root(&of_new) };
-    let held = walk::Held { model: update.model, live: &live };
+    let of_old = Transforms::of(resource_type, old, Constants::Refused);
+    let of_new = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&of_old);
+    let at = At { first: InputPath::root(&of_old), second: InputPath::root(&of_new) };
+    let actual = walk::LiveObject { model: update.model, live: &live };
     let mut patch = document::Patch::default();
-    walk::members(&mut patch, object, (old, update.new), held, at)?;
+    walk::members(&mut patch, object, (old, update.new), actual, at)?;
     if !patch.is_empty() || resend == Resend::Always {
-        resend::members(&mut patch, object, update.new, held, at.second)?;
+        resend::members(&mut patch, object, update.new, actual, at.second)?;
     }
     if !patch.is_empty() {
-        derived::remove_from_model(&mut patch, object, update.new, held);
+        derived::remove_from_model(&mut patch, object, update.new, actual);
     }
     patch.unreadable = [of_old.unreadable(), of_new.unreadable()].concat();
     Ok(patch)

@@ -1,36 +1,36 @@
-//! Write-only values that an update must send again.
+//! Resends write-only values.
 //!
-//! The service patches what it can read, so that every write-only value that is not in the patch is lost. They are sent
-//! with `add`, since the model has nothing there; the ones that only creation may set are never sent.
+//! Cloud Control patches the readable model, so a write-only value that is not in the patch is lost. Such values are
+//! sent with `add`, unless they are create-only.
 
 use serde_json::Value as Json;
 use value::{Map, Value};
 
 use super::document::Patch;
-use super::walk::Held;
+use super::walk::LiveObject;
 use super::whole;
-use crate::compare::input_context::Written;
+use crate::compare::input_context::InputPath;
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 
-/// Adds what is missing for the members of a declared object that the service holds.
+/// Adds the write-only values of a declared object that exists in the live model.
 pub(super) fn members(
     patch: &mut Patch,
     object: Object,
     new: &Map,
-    held: Held<'_>,
-    at: Written<'_>,
+    actual: LiveObject<'_>,
+    at: InputPath<'_>,
 ) -> Result<(), ConvertError> {
     if !object.marks().below(Mark::WriteOnly) {
         return Ok(());
     }
-    for (name, wanted) in new {
+    for (name, desired) in new {
         if let (Some(property), place) = object.member(name)
-            && let Some(wanted) = present(Some(wanted))
+            && let Some(desired) = present(Some(desired))
         {
             let cfn_name = property.cfn_name();
-            patch.at(cfn_name, |patch| value(patch, place, wanted, held.get(cfn_name, name), at.key(name)))?;
+            patch.at(cfn_name, |patch| value(patch, place, desired, actual.get(cfn_name, name), at.key(name)))?;
         }
     }
     Ok(())
@@ -40,33 +40,33 @@ fn value(
     patch: &mut Patch,
     place: Place,
     new: &Value,
-    held: Option<(&Json, &Value)>,
-    at: Written<'_>,
+    actual: Option<(&Json, &Value)>,
+    at: InputPath<'_>,
 ) -> Result<(), ConvertError> {
-    if patch.is_set() || !is_hidden(new, place) {
+    if patch.is_set() || !has_resendable_value(new, place) {
         return Ok(());
     }
-    let Some((model, live)) = held else {
-        // The nearest ancestor that the model lacks goes whole.
+    let Some((model, live)) = actual else {
+        // Add the first missing ancestor as a whole.
         if let Some(json) = value_to_cfn(new, place, Select::Updatable)? {
             patch.add(json);
         }
         return Ok(());
     };
     if place.hidden() {
-        // It can be read after all, so that the service does not lose it.
+        // AWS returned the value, so it will not be lost.
         return Ok(());
     }
     let new = new.unsecret();
     if whole::is_of_another_arm(place, live, new) {
-        // Nothing of one arm belongs into another.
+        // Values of one union arm must not be added to another.
         return Ok(());
     }
-    match (new, place.shape(new), Held::object(held)) {
-        (Value::Object(wanted), Shape::Declared(object), Some(below)) => members(patch, object, wanted, below, at),
-        (Value::Object(wanted), Shape::Entries(entries), Some(below)) => {
-            for (key, wanted) in wanted {
-                patch.at(key, |patch| value(patch, entries.entry(key), wanted, below.get(key, key), at.key(key)))?;
+    match (new, place.shape(new), LiveObject::object(actual)) {
+        (Value::Object(desired), Shape::Declared(object), Some(below)) => members(patch, object, desired, below, at),
+        (Value::Object(desired), Shape::Entries(entries), Some(below)) => {
+            for (key, desired) in desired {
+                patch.at(key, |patch| value(patch, entries.entry(key), desired, below.get(key, key), at.key(key)))?;
             }
             Ok(())
         }
@@ -80,13 +80,13 @@ fn value(
     }
 }
 
-/// Whether the value holds something write-only that an update may send.
-pub(super) fn is_hidden(value: &Value, place: Place) -> bool {
+/// Whether the value contains an updatable write-only value.
+pub(super) fn has_resendable_value(value: &Value, place: Place) -> bool {
     if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) || value.is_null() {
         return false;
     }
     if place.hidden() {
         return true;
     }
-    place.marks.below(Mark::WriteOnly) && place.parts(value).any(|(part, place)| is_hidden(part, place))
+    place.marks.below(Mark::WriteOnly) && place.parts(value).any(|(part, place)| has_resendable_value(part, place))
 }

@@ -1,35 +1,34 @@
-//! Whether a patch fits the model that it was made for, by RFC 6902.
+//! Checks that a patch applies to the live model before it is sent.
 //!
-//! A patch is decided on the live model, so that a misfit is either a model that changed in between or a mistake of ours:
-//! it must show before anything is sent. Only the operations that [`super::patch`] makes are known here.
+//! A failure means that the model changed concurrently or that the provider has a bug.
 
 use serde_json::Value as Json;
 
-/// Why a patch cannot be applied to a model. Nothing in it is a value of the model or of the patch.
+/// An operation that does not apply to the model. It contains no property values.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{op} {path}: {why}")]
-pub struct Misfit {
-    /// Which operation, from 0.
+pub struct PatchError {
+    /// The zero-based index of the operation.
     pub index: usize,
     /// The name of the operation.
     pub op: String,
     /// The pointer of the operation.
     pub path: String,
-    /// What is wrong.
+    /// The reason.
     pub why: &'static str,
 }
 
-/// What the patch makes of the model.
+/// Returns the patched model.
 ///
 /// # Errors
 ///
-/// The first operation that does not fit, whatever the ones before it did.
-pub fn applied(model: &Json, patch: &[Json]) -> Result<Json, Misfit> {
+/// An operation fails, or is not `add`, `replace` or `remove`.
+pub fn applied(model: &Json, patch: &[Json]) -> Result<Json, PatchError> {
     let mut document = model.clone();
     for (index, operation) in patch.iter().enumerate() {
         apply(&mut document, operation).map_err(|why| {
             let text = |name: &str| operation[name].as_str().unwrap_or("?").to_owned();
-            Misfit { index, op: text("op"), path: text("path"), why }
+            PatchError { index, op: text("op"), path: text("path"), why }
         })?;
     }
     Ok(document)
@@ -155,12 +154,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn misfits_say_where_and_why() {
+    fn errors_name_the_path_and_reason() {
         let model = json!({ "A": { "B": 1 }, "L": ["x"] });
         let check = |operation: Json, expected: &str| {
             let fits = json!({ "op": "add", "path": "/New", "value": 1 });
-            let misfit = applied(&model, &[fits, operation]).expect_err("an operation that does not fit");
-            assert_eq!((misfit.index, misfit.to_string().as_str()), (1, expected));
+            let patch_error = applied(&model, &[fits, operation]).expect_err("an operation that does not fit");
+            assert_eq!((patch_error.index, patch_error.to_string().as_str()), (1, expected));
         };
         check(json!({ "op": "replace", "path": "/C", "value": 1 }), "replace /C: the model has nothing there");
         check(json!({ "op": "remove", "path": "/A/C" }), "remove /A/C: the model has nothing there");
@@ -181,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn published_examples_come_out_the_same() {
+    fn rfc_6902_examples_pass() {
         let vectors: Vec<Json> = serde_json::from_str(include_str!("../../../../tests/vectors/rfc6902.json"))
             .expect("a document of the tests");
         let known =
@@ -189,14 +188,14 @@ mod tests {
         let mut seen = 0;
         for vector in vectors {
             let patch = vector["patch"].as_array().cloned().unwrap_or_default();
-            // Operations that no update has, and one that the standard leaves open.
+            // Skip operations that updates never use, and one case that the RFC leaves undefined.
             if !patch.iter().all(known)
                 || patch.iter().any(|operation| operation == &json!({ "op": "remove", "path": "" }))
             {
                 continue;
             }
             seen += 1;
-            let found = applied(&vector["doc"], &patch).map_err(|misfit| misfit.index as u64);
+            let found = applied(&vector["doc"], &patch).map_err(|patch_error| patch_error.index as u64);
             let expected = vector
                 .get("refused")
                 .map_or_else(|| Ok(vector["expected"].clone()), |index| Err(index.as_u64().unwrap_or_default()));
@@ -237,7 +236,7 @@ mod tests {
             match json_patch::patch(&mut expected, &parsed) {
                 Ok(()) => prop_assert_eq!(applied(&model, &patch), Ok(expected)),
                 Err(error) => {
-                    prop_assert_eq!(applied(&model, &patch).map_err(|misfit| misfit.index), Err(error.operation));
+                    prop_assert_eq!(applied(&model, &patch).map_err(|patch_error| patch_error.index), Err(error.operation));
                 }
             }
         }

@@ -1,14 +1,13 @@
-//! Values that replace what the service holds as one: lists, and values of another kind.
+//! Builds values that a patch replaces as a whole: lists, and values whose type changes.
 //!
-//! What is not the user's to change goes along: AWS's own tags, members that the service added to elements, and leaves
-//! that only creation may set, with the value that they have.
+//! The replacement preserves ignored tags, properties that AWS added to elements, and live create-only values.
 
 use metadata::view::Type;
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
 use super::derived::is_derived;
-use crate::compare::input_context::Written;
+use crate::compare::input_context::InputPath;
 use crate::model::convert::to_cfn::empty_like;
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
@@ -16,16 +15,15 @@ use crate::model::place::{Entries, Object, Place, Shape, present};
 use crate::model::union;
 use crate::state::element_matching::{Guess, inverse, partners};
 
-/// The new value in CloudFormation's form, with what must be carried along from `model`; `None` when nothing of it may
-/// be sent.
+/// Merges the new value with the parts of `model` to preserve. Returns `None` if nothing can be sent.
 ///
-/// `old` is what the user wrote last time, so that a member that the user took out is not carried along.
+/// `old` is the previous input. Properties that the program removed from it are not preserved.
 pub(super) fn merged(
     place: Place,
     (old, new): (Option<&Value>, &Value),
     model: &Json,
     live: &Value,
-    at: Written<'_>,
+    at: InputPath<'_>,
 ) -> Result<Option<Json>, ConvertError> {
     if place.marks.covered(Mark::CreateOnly) {
         return Ok(Some(model.clone()));
@@ -35,17 +33,17 @@ pub(super) fn merged(
         return value_to_cfn(new, place, Select::Updatable);
     }
     match (new, model, live, place.shape(new)) {
-        (Value::Object(wanted), Json::Object(model), Value::Object(live), Shape::Declared(object)) => {
+        (Value::Object(desired), Json::Object(model), Value::Object(live), Shape::Declared(object)) => {
             let none = Map::new();
             let old = old.and_then(Value::as_object).unwrap_or(&none);
-            members(object, (old, wanted), model, live, at).map(|members| Some(Json::Object(members)))
+            members(object, (old, desired), model, live, at).map(|members| Some(Json::Object(members)))
         }
-        (Value::Object(wanted), Json::Object(model), Value::Object(live), Shape::Entries(entries))
+        (Value::Object(desired), Json::Object(model), Value::Object(live), Shape::Entries(entries))
             if matches!(place.ty, Type::Map(_)) =>
         {
             let none = Map::new();
             let old = old.and_then(Value::as_object).unwrap_or(&none);
-            self::entries(entries, (old, wanted), model, live, at).map(|entries| Some(Json::Object(entries)))
+            self::entries(entries, (old, desired), model, live, at).map(|entries| Some(Json::Object(entries)))
         }
         (Value::Array(items), Json::Array(model), Value::Array(live), Shape::Items(element)) => {
             let old = old.and_then(Value::as_array).unwrap_or_default();
@@ -55,7 +53,7 @@ pub(super) fn merged(
     }
 }
 
-/// Whether old and new value are of the same arm, where the type is a union; if not, nothing of the old one may stay.
+/// Whether the old and new values select the same union arm.
 pub(super) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
     let (Type::Union(arms), Some(old)) = (place.ty, old) else { return true };
     match (union::choose(arms, old), union::choose(arms, new)) {
@@ -64,7 +62,7 @@ pub(super) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
     }
 }
 
-/// Whether the service holds another arm than the one that is wanted: somebody chose it since. Nothing of it may stay.
+/// Whether the live value is of a conflicting union arm.
 pub(super) fn is_of_another_arm(place: Place, live: &Value, new: &Value) -> bool {
     matches!(place.ty, Type::Union(arms) if union::exclude_each_other(arms, live, new))
 }
@@ -74,10 +72,10 @@ fn members(
     (old, new): (&Map, &Map),
     model: &JsonMap<String, Json>,
     live: &Map,
-    at: Written<'_>,
+    at: InputPath<'_>,
 ) -> Result<JsonMap<String, Json>, ConvertError> {
     let mut merged = JsonMap::new();
-    for (cfn_name, held) in model {
+    for (cfn_name, actual) in model {
         let own = object.properties.get_cfn(cfn_name).is_some_and(|property| {
             let marks = object.place(property).marks;
             let given = present(new.get(property.name())).is_some();
@@ -86,7 +84,7 @@ fn members(
                 && (given || (was_given && !marks.covered(Mark::ReadOnly)) || is_derived(object, property, new, live))
         });
         if !own {
-            merged.insert(cfn_name.clone(), held.clone());
+            merged.insert(cfn_name.clone(), actual.clone());
         }
     }
     for (name, value) in new {
@@ -95,41 +93,40 @@ fn members(
         if value.is_null() || merged.contains_key(cfn_name) {
             continue;
         }
-        let held = model.get(cfn_name).zip(live.get(name));
-        if let Some(json) = with_what_is_held(place, (old.get(name), value), held, at.key(name))? {
+        let actual = model.get(cfn_name).zip(live.get(name));
+        if let Some(json) = merge_or_convert(place, (old.get(name), value), actual, at.key(name))? {
             merged.insert(cfn_name.to_owned(), json);
         }
     }
     Ok(merged)
 }
 
-/// A map that the user owns as a whole; what the service added to an entry goes along.
+/// Merges a map. The program owns its keys, but properties that AWS added to an entry are preserved.
 fn entries(
     entries: Entries,
     (old, new): (&Map, &Map),
     model: &JsonMap<String, Json>,
     live: &Map,
-    at: Written<'_>,
+    at: InputPath<'_>,
 ) -> Result<JsonMap<String, Json>, ConvertError> {
     let mut merged = JsonMap::new();
     for (key, value) in new.iter().filter(|(_, value)| !value.is_null()) {
         let place = entries.entry(key);
-        let held = model.get(key).zip(live.get(key));
-        if let Some(json) = with_what_is_held(place, (old.get(key), value), held, at.key(key))? {
+        let actual = model.get(key).zip(live.get(key));
+        if let Some(json) = merge_or_convert(place, (old.get(key), value), actual, at.key(key))? {
             merged.insert(key.clone(), json);
         }
     }
     Ok(merged)
 }
 
-/// [`merged`] where the service holds something, else the new value alone.
-fn with_what_is_held(
+fn merge_or_convert(
     place: Place,
     (old, new): (Option<&Value>, &Value),
-    held: Option<(&Json, &Value)>,
-    at: Written<'_>,
+    actual: Option<(&Json, &Value)>,
+    at: InputPath<'_>,
 ) -> Result<Option<Json>, ConvertError> {
-    match held {
+    match actual {
         Some((model, live)) => merged(place, (old, new), model, live, at),
         None => value_to_cfn(new, place, Select::Updatable),
     }
@@ -140,24 +137,24 @@ fn list(
     (old, new): (&[Value], &[Value]),
     model: &[Json],
     live: &[Value],
-    at: Written<'_>,
+    at: InputPath<'_>,
 ) -> Result<Vec<Json>, ConvertError> {
     let visible: Vec<&Value> = new.iter().filter(|item| place.shows_item(item)).collect();
-    let wanted: Vec<Value> = visible.into_iter().cloned().collect();
+    let desired: Vec<Value> = visible.into_iter().cloned().collect();
     let guess = if place.is_set() { Guess::ByName } else { Guess::ByIndex };
-    // Where elements are left out, the indexes are no longer the user's; nothing is rewritten in tags.
-    let at = if wanted.len() == new.len() { at } else { Written::NOWHERE };
-    let of_live = partners(&wanted, live, element, guess, at);
-    let of_old = partners(&wanted, old, element, guess, Written::NOWHERE);
-    // What the user wrote for the very element that is there now says what of it is the user's.
-    let written = inverse(&partners(old, live, element, guess, Written::NOWHERE), live.len());
-    let was = |index: usize, partner: usize| written[partner].or(of_old[index]);
-    let mut merged = Vec::with_capacity(wanted.len());
-    for (index, item) in wanted.iter().enumerate() {
-        let held = of_live[index].and_then(|partner| Some((partner, model.get(partner)?, live.get(partner)?)));
-        let json = match held {
+    // Removing ignored tags shifts the indexes. Tags have no property transforms, so no position is needed.
+    let at = if desired.len() == new.len() { at } else { InputPath::NOWHERE };
+    let of_live = partners(&desired, live, element, guess, at);
+    let of_old = partners(&desired, old, element, guess, InputPath::NOWHERE);
+    // Prefer the old input that matches the live element to decide which properties the program owned.
+    let written = inverse(&partners(old, live, element, guess, InputPath::NOWHERE), live.len());
+    let old_index = |index: usize, partner: usize| written[partner].or(of_old[index]);
+    let mut merged = Vec::with_capacity(desired.len());
+    for (index, item) in desired.iter().enumerate() {
+        let actual = of_live[index].and_then(|partner| Some((partner, model.get(partner)?, live.get(partner)?)));
+        let json = match actual {
             Some((partner, model, live)) => {
-                let earlier = was(index, partner).and_then(|at| old.get(at));
+                let earlier = old_index(index, partner).and_then(|at| old.get(at));
                 self::merged(element, (earlier, item), model, live, at.index(index))?
             }
             None => value_to_cfn(item, element, Select::Updatable)?,

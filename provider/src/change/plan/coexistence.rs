@@ -1,4 +1,4 @@
-//! The facts of `cf-schemas/semantics/replacement.yaml`: which resources can exist beside their replacement.
+//! Decides whether a resource can coexist with its replacement, using `cf-schemas/semantics/replacement.yaml`.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::LazyLock;

@@ -1,4 +1,4 @@
-//! What a change at a place demands, and how it is put into the plan.
+//! Records changes in the plan and decides whether they force a replacement.
 
 use value::{PropertyPath, Segment, Value};
 
@@ -8,7 +8,6 @@ use crate::model::marks::Mark;
 use crate::model::place::Place;
 use crate::model::requests::ChangeKind;
 
-/// A change at one place, before it is known what it means.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Change {
     Add,

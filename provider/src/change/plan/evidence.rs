@@ -1,7 +1,6 @@
-//! What the service shows of a value, and what its silence proves.
+//! Interprets the stored outputs during a diff.
 //!
-//! A member that is not in the state may be held all the same: by the schema a read never returns it. The walk asks here
-//! before it takes an absence for a change.
+//! A write-only property may be set even though the state lacks it, so absence does not always imply a change.
 
 use metadata::view::Property;
 use value::Value;
@@ -10,14 +9,12 @@ use crate::compare::is_default;
 use crate::model::marks::Mark;
 use crate::model::place::{Place, Shape, present};
 
-/// What the service holds at a path.
+/// The last known live value at a path.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Live<'a> {
-    /// Not known: inside lists, where positions say nothing, and where the service has another form.
+    /// The path is inside a list, or the live value has a different shape.
     Unknown,
-    /// Nothing.
     Absent,
-    /// This.
     Present(&'a Value),
 }
 
@@ -32,38 +29,37 @@ impl<'a> Live<'a> {
             Self::Absent => Self::Absent,
             Self::Present(value) => match value.unsecret() {
                 Value::Object(members) => Self::of(members.get(name)),
-                // Another form of the same, as a document's text is.
+                // For example, a document that AWS returns as a string.
                 _ => Self::Unknown,
             },
         }
     }
 }
 
-/// Whether no read can ever return the value and no update can change it: all of it is write-only, and create-only or of
-/// a type that has no updates.
+/// Whether the entire value is both write-only and immutable.
 pub(super) fn is_unreadable(value: &Value, place: Place) -> bool {
-    let is_fixed = place.is_immutable();
-    if place.hidden() && is_fixed {
+    let immutable = place.is_immutable();
+    if place.hidden() && immutable {
         return true;
     }
     let hides = place.hidden() || place.marks.below(Mark::WriteOnly);
-    if !hides || !(is_fixed || place.marks.below(Mark::CreateOnly)) {
+    if !hides || !(immutable || place.marks.below(Mark::CreateOnly)) {
         return false;
     }
     let mut parts = place.parts(value).peekable();
     parts.peek().is_some() && parts.all(|(part, place)| is_unreadable(part, place))
 }
 
-/// Whether the value holds anything that no update can change and that a read would have shown.
-pub(super) fn shows_what_is_fixed(value: &Value, place: Place) -> bool {
+/// Whether the value contains anything that is immutable and readable.
+pub(super) fn has_readable_immutable(value: &Value, place: Place) -> bool {
     if place.hidden() || value.unsecret().is_null() {
         return false;
     }
-    let is_fixed = place.is_immutable();
+    let immutable = place.is_immutable();
     let mut parts = place.parts(value).peekable();
     match parts.peek() {
-        Some(_) => parts.any(|(part, place)| shows_what_is_fixed(part, place)),
-        None => is_fixed,
+        Some(_) => parts.any(|(part, place)| has_readable_immutable(part, place)),
+        None => immutable,
     }
 }
 
@@ -71,23 +67,22 @@ pub(super) fn is_empty_list(value: &Value) -> bool {
     value.unsecret().as_array().is_some_and(<[_]>::is_empty)
 }
 
-/// Whether the service holds an object of which nothing was the user's, so that it stays as it is when the user no longer
-/// gives one.
-pub(super) fn leaves_all(old: &Value, live: &Value, place: Place) -> bool {
+/// Whether removing the input `old` would leave the live object unchanged.
+pub(super) fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> bool {
     let old = old.unsecret();
-    let (Value::Object(own), Value::Object(held)) = (old, live.unsecret()) else { return false };
-    !held.is_empty()
+    let (Value::Object(own), Value::Object(actual)) = (old, live.unsecret()) else { return false };
+    !actual.is_empty()
         && match place.shape(old) {
             Shape::Declared(object) => own.iter().filter(|(_, member)| !member.is_null()).all(|(name, member)| {
                 let (property, place) = object.member(name);
-                let stays = |held| leaves_all(member, held, place);
+                let stays = |actual| removal_has_no_effect(member, actual, place);
                 let is_set_by_service = place.marks.covered(Mark::ReadOnly);
                 !property.is_some_and(Property::required)
                     && (is_set_by_service
                         || is_default(member, place, property)
-                        || present(held.get(name)).is_none_or(stays))
+                        || present(actual.get(name)).is_none_or(stays))
             }),
-            Shape::Entries(_) => own.keys().all(|key| !held.contains_key(key)),
+            Shape::Entries(_) => own.keys().all(|key| !actual.contains_key(key)),
             Shape::Items(_) | Shape::Leaf => false,
         }
 }

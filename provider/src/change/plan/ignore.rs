@@ -1,12 +1,11 @@
-//! `ignoreChanges`: what the user excluded keeps its recorded value.
+//! Applies `ignoreChanges`.
 //!
-//! The engine resets the program's inputs in the same way before Check; this covers what Check itself filled in.
+//! The engine does the same before Check. This covers the values that Check adds.
 
 use value::{Map, PropertyPath, Segment, Value};
 
-/// The new inputs with every ignored path reset to what is recorded; `None` when nothing is ignored.
-///
-/// Paths that cannot be read and paths that lead nowhere are skipped.
+/// Resets the ignored paths of `new` to their old values, skipping invalid and missing paths. Returns `None` if `paths`
+/// is empty.
 pub fn reset(paths: &[String], old: &Map, new: &Map) -> Option<Map> {
     if paths.is_empty() {
         return None;
@@ -74,7 +73,7 @@ fn reset_member(key: &str, rest: &[Segment], old: Option<&Value>, members: &mut 
 fn reset_item(rest: &[Segment], old: Option<&Value>, item: &mut Value) {
     match (rest.is_empty(), old) {
         (true, Some(old)) => *item = old.clone(),
-        // An element that was not there before cannot be reset without moving others.
+        // Removing a new element would shift the others.
         (true, None) => {}
         (false, old) => reset_at(rest, old, item),
     }
@@ -91,21 +90,21 @@ mod tests {
     }
 
     #[test]
-    fn ignored_paths_keep_what_is_recorded() {
+    fn ignored_paths_keep_their_old_values() {
         let (old, new) =
             (json!({ "a": 1, "o": { "x": 1, "y": 2 } }), json!({ "a": 2, "o": { "x": 3, "z": 4 }, "b": 5 }));
         check("a", &old, &new, json!({ "a": 1, "o": { "x": 3, "z": 4 }, "b": 5 }));
         check("o", &old, &new, json!({ "a": 2, "o": { "x": 1, "y": 2 }, "b": 5 }));
         check("o.x", &old, &new, json!({ "a": 2, "o": { "x": 1, "z": 4 }, "b": 5 }));
         check("o.*", &old, &new, json!({ "a": 2, "o": { "x": 1, "y": 2 }, "b": 5 }));
-        // What was not there goes.
+        // A newly added value is removed.
         check("b", &old, &new, json!({ "a": 2, "o": { "x": 3, "z": 4 } }));
         check("*", &old, &new, old.clone());
-        // Paths that lead nowhere, or into something without parts, or that are none.
+        // Missing paths, paths into scalars, and invalid paths.
         for path in ["n", "n.x", "a.x", "o[0]", "", "[", "a["] {
             check(path, &old, &new, new.clone());
         }
-        // Elements keep their number and their places.
+        // Lists keep their length and order.
         let (old, new) =
             (json!({ "l": [{ "x": 1 }, { "x": 2 }] }), json!({ "l": [{ "x": 3 }, { "x": 4 }, { "x": 5 }] }));
         check("l[1]", &old, &new, json!({ "l": [{ "x": 3 }, { "x": 2 }, { "x": 5 }] }));
@@ -128,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_ignored_costs_nothing() {
+    fn no_ignored_paths_returns_none() {
         assert_eq!(reset(&[], &Map::new(), &Map::new()), None);
     }
 }

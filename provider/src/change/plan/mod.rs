@@ -1,17 +1,6 @@
-//! What would change: the detailed difference between recorded and new inputs, and what it means for the resource.
+//! Computes the detailed diff between stored and new inputs.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | [`walk`] | the walk over recorded inputs, new inputs and recorded outputs that finds the changes |
-//! | [`evidence`] | what the service shows of a value, and what its silence proves |
-//! | [`emit`] | what a change at a place demands, and how it is put into the plan |
-//! | [`sets`] | changes in lists whose order carries no meaning |
-//! | [`replacement`] | which of the two resources must go first |
-//! | `coexistence` | the data behind that decision |
-//! | [`ignore`] | `ignoreChanges` |
-//!
-//! The user's change is what counts: a value that the service answers differently from what the user wrote is no change
-//! until a refresh has recorded it in the inputs.
+//! Only input changes count. A live value that differs from its input is not a change until a refresh stores it.
 
 mod coexistence;
 pub mod emit;
@@ -27,12 +16,12 @@ use value::Map;
 
 use crate::model::marks::Rule;
 use crate::model::requests::ChangeKind;
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 
 /// The recorded state that new inputs are compared with.
 #[derive(Debug, Clone, Copy)]
 pub struct Recorded<'a> {
-    /// The inputs of the last operation; `None` when the state has none in any form.
+    /// The inputs of the last operation, if stored.
     pub inputs: Option<&'a Map>,
     /// The outputs of the last operation.
     pub outputs: &'a Map,
@@ -45,31 +34,31 @@ pub struct Recorded<'a> {
 pub struct Plan {
     /// Changed paths in Pulumi's syntax.
     pub detailed: BTreeMap<String, ChangeKind>,
-    /// Something is to be recorded that no path shows.
+    /// The state needs an update that `detailed` does not show.
     pub record_only: bool,
     /// Top-level names whose change replaces the resource.
     pub replaces: BTreeSet<String>,
     /// Changed paths that may need a replacement, depending on conditions that the schema does not state.
     pub conditional: BTreeSet<String>,
-    /// Changed tags, when there are any.
+    /// The name of the tags property, if it changed.
     pub tags: Option<String>,
-    /// Rules of the schema that could not be read, so that nothing was compared by them.
+    /// Property transforms that failed to parse.
     pub unreadable: BTreeSet<Rule>,
-    /// Not every rule was asked: those before had cost too much.
+    /// Whether the budget for property transforms was exhausted.
     pub rules_ended: bool,
 }
 
 impl Plan {
-    /// Compares `news` with what is recorded.
-    pub fn new(subject: impl Into<Subject>, recorded: Recorded<'_>, news: &Map) -> Self {
-        // Most previews change nothing, and plainly equal inputs need no rules to tell.
+    /// Compares `news` with the stored state.
+    pub fn new(resource_type: impl Into<ResourceType>, recorded: Recorded<'_>, news: &Map) -> Self {
+        // Fast path: most resources are unchanged in a preview.
         if recorded.inputs == Some(news) {
             return Self::default();
         }
-        walk::plan(subject.into(), recorded, news)
+        walk::plan(resource_type.into(), recorded, news)
     }
 
-    /// Whether there is nothing to do, not even to record.
+    /// Whether neither the resource nor its state needs an update.
     pub fn is_empty(&self) -> bool {
         self.detailed.is_empty() && !self.record_only
     }

@@ -1,4 +1,4 @@
-//! Which of the two resources of a replacement must go first.
+//! Chooses between create-before-delete and delete-before-replace.
 
 use metadata::model::ReplacementStrategy;
 use metadata::view::Resource;
@@ -9,15 +9,15 @@ use crate::compare::{Comparison, Secrecy};
 use crate::inputs::autoname;
 use crate::model::place::{Object, lookup};
 
-/// Whether the old resource must be gone before the new one can come.
+/// Whether a replacement must delete the old resource first, which is the Go provider's order.
 ///
-/// Creating first is chosen only where both resources are known to be able to coexist: the new one gets another name or
-/// the type has no unique name, and no exclusive value stays. Otherwise the order is the Go provider's.
+/// Creating first requires that both resources can coexist: the name changes or the type has no unique name, and they
+/// share no exclusive value.
 pub fn deletes_first(resource: Resource, urn: &Urn, olds: &Map, news: &Map) -> bool {
-    let stays = |path| stays(resource, path, urn, olds, news);
+    let is_unchanged = |path| is_unchanged(resource, path, urn, olds, news);
     let identifier = resource.primary_identifier();
     if resource.replacement_strategy() == Some(ReplacementStrategy::DeleteThenCreate)
-        || (!identifier.is_empty() && identifier.iter().all(stays))
+        || (!identifier.is_empty() && identifier.iter().all(is_unchanged))
         || coexistence::conflict(resource, olds, news)
     {
         return true;
@@ -25,18 +25,18 @@ pub fn deletes_first(resource: Resource, urn: &Urn, olds: &Map, news: &Map) -> b
     // In a type without generated names, a single identifier that the program gives is the name.
     let given_identifier = identifier.get(0).filter(|path| identifier.len() == 1 && lookup(news, path).is_some());
     let name = resource.auto_name().map(|spec| spec.property).or(given_identifier);
-    !coexistence::is_unconstrained(resource) && name.is_none_or(stays)
+    !coexistence::is_unconstrained(resource) && name.is_none_or(is_unchanged)
 }
 
 /// Whether the replacement would have the same value at a path. A generated name is generated anew for it.
-fn stays(resource: Resource, part: &str, urn: &Urn, olds: &Map, news: &Map) -> bool {
+fn is_unchanged(resource: Resource, part: &str, urn: &Urn, olds: &Map, news: &Map) -> bool {
     let Some(new) = lookup(news, part).map(Value::unsecret) else { return false };
     let spec = resource.auto_name().filter(|spec| spec.property == part);
     if new.is_unknown() || spec.is_some_and(|spec| autoname::has_generated_name(spec, urn, news)) {
         return false;
     }
     lookup(olds, part).is_some_and(|old| match Object::of(resource).properties.get(part) {
-        // Names that differ only in what the service disregards are one name to it.
+        // The service treats equivalent names as the same name.
         Some(property) => {
             let place = Object::of(resource).place(property);
             Comparison::desired(Secrecy::Ignored).matches(old, new, place)
@@ -52,7 +52,7 @@ mod tests {
 
     use super::*;
 
-    /// A type whose identifier is of these parts, the name among them being made if it is not given.
+    /// Builds an autonamed type with these identifier parts.
     fn resource(identifier: &[&str], strategy: Option<ReplacementStrategy>) -> Resource {
         let name = model::AutoName {
             property: "name".to_owned(),
@@ -73,10 +73,10 @@ mod tests {
     }
 
     #[test]
-    fn the_old_resource_goes_first_where_both_would_be_the_same() {
+    fn same_identifier_deletes_first() {
         use ReplacementStrategy::{CreateThenDelete, DeleteThenCreate};
         let named = |name: &str| json!({ "name": name, "region": "r" });
-        // identifier, strategy, old inputs, new inputs, which goes first
+        // Identifier, strategy, old inputs, new inputs, expected order.
         check(&["name"], None, named("mine"), named("mine"), true);
         check(&["name"], None, named("mine"), named("other"), false);
         check(&["name"], None, named("mine"), json!({}), false);
@@ -89,7 +89,7 @@ mod tests {
         check(&["name", "id"], None, named("mine"), named("mine"), true);
         check(&["spec/name"], None, json!({ "spec": named("mine") }), json!({ "spec": named("mine") }), true);
         check(&[], None, named("mine"), named("mine"), true);
-        // Only one property gets a name.
+        // Only one property is autonamed.
         check(&["region"], None, json!({ "region": "thing-dd5306f" }), json!({ "region": "thing-dd5306f" }), true);
 
         #[track_caller]
@@ -99,14 +99,14 @@ mod tests {
     }
 
     #[test]
-    fn secrets_count_by_their_values_and_unknowns_as_other_ones() {
+    fn secrets_compare_by_value_and_unknowns_differ() {
         let named = |name: Value| Map::from([("name".to_owned(), name)]);
         assert!(first(&["name"], None, &named("mine".into()), &named(Value::secret("mine"))));
         assert!(!first(&["name"], None, &named("mine".into()), &named(value::Unknown::String.into())));
     }
 
     #[test]
-    fn a_name_in_another_letter_case_may_be_the_same_name() {
+    fn names_may_be_case_insensitive() {
         let model = model::Resource {
             properties: vec![model::Property {
                 name: "name".to_owned(),

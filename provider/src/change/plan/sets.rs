@@ -1,8 +1,7 @@
-//! Changes in lists whose order carries no meaning.
+//! Diffs unordered lists.
 //!
-//! What has a partner on the other side is no change, wherever it stands. Of the rest, a deletion is shown at its index
-//! in the old list and an addition at its index in the new one, which is how the engine reads the paths. After an import
-//! an element's partner is what a read shows of it.
+//! Matched elements are unchanged, regardless of position. As the engine expects, deletions use their old index and
+//! additions their new one. After an import, elements are matched by their readable values.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -19,15 +18,15 @@ impl<'a> Walk<'a> {
     pub(super) fn sets(&mut self, old: &'a [Value], new: &'a [Value], place: Place, element: Place) {
         let mut olds = Unpaired::of(old, place);
         let mut news = Unpaired::of(new, place);
-        olds.pair_off(&mut news, element, Secrecy::Counts, self.written());
-        if olds.pair_off(&mut news, element, Secrecy::Ignored, self.written()) {
+        olds.pair_off(&mut news, element, Secrecy::Counts, self.positions());
+        if olds.pair_off(&mut news, element, Secrecy::Ignored, self.positions()) {
             self.record();
         }
         if self.in_policy {
             olds.pair_statements(&mut news);
         }
         if self.imported {
-            for (before, now) in olds.seen_as(&mut news, element, self.written()) {
+            for (before, now) in olds.pair_imported(&mut news, element, self.positions()) {
                 self.at(Step::Index(now), |walk| {
                     walk.value(old.get(before), new.get(now), Live::Unknown, element, None);
                 });
@@ -35,8 +34,8 @@ impl<'a> Walk<'a> {
         }
         let indexes: BTreeSet<usize> = olds.indexes.iter().chain(&news.indexes).copied().collect();
         for index in indexes {
-            let (gone, come) = (olds.has(index), news.has(index));
-            self.at(Step::Index(index), |walk| match (gone, come) {
+            let (removed, added) = (olds.has(index), news.has(index));
+            self.at(Step::Index(index), |walk| match (removed, added) {
                 (true, true) => walk.value(old.get(index), new.get(index), Live::Unknown, element, None),
                 (true, false) => walk.emit(Change::Delete, element, old.get(index), None),
                 (false, true) => walk.emit(Change::Add, element, None, new.get(index)),
@@ -67,8 +66,8 @@ impl<'a> Unpaired<'a> {
         self.indexes.iter().map(|index| (*index, &self.items[*index])).collect()
     }
 
-    /// Takes out the elements that a read returned and those of which it may have returned nothing else; their indexes.
-    fn seen_as(&mut self, other: &mut Self, element: Place, at: At<'_>) -> Vec<(usize, usize)> {
+    /// Removes and returns the pairs whose readable values match.
+    fn pair_imported(&mut self, other: &mut Self, element: Place, at: At<'_>) -> Vec<(usize, usize)> {
         let at = At { first: at.second, second: at.first };
         let partners = Comparison::live(Hidden::Assumed).pair(&other.values(), &self.values(), element, at);
         let pairs = partners.iter().zip(&other.indexes);
@@ -95,7 +94,7 @@ impl<'a> Unpaired<'a> {
         other.indexes.retain(|index| !others.contains(index));
     }
 
-    /// Takes out what pairs up; true if anything did.
+    /// Removes equivalent pairs and returns whether there were any.
     fn pair_off(&mut self, other: &mut Self, element: Place, secrecy: Secrecy, at: At<'_>) -> bool {
         let partners = Comparison::desired(secrecy).pair(&self.values(), &other.values(), element, at);
         let taken: BTreeSet<usize> = partners.iter().flatten().copied().collect();

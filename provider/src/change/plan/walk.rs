@@ -1,52 +1,49 @@
-//! The walk that finds changes.
+//! Traverses old inputs, new inputs and stored outputs to find changes.
 //!
-//! Three values are followed side by side: what the user wrote last time (`old`), what the user writes now (`new`), and
-//! what the service was last seen to hold (`live`). The difference between the first two is the change; the third says
-//! whether the service already has it.
+//! A difference between `old` and `new` is a change unless `live` shows that it is already applied.
 
 use metadata::view::Property;
 use value::{Map, Value};
 
 use super::emit::Change;
-use super::evidence::{Live, is_empty_list, is_unreadable, leaves_all, shows_what_is_fixed};
+use super::evidence::{Live, has_readable_immutable, is_empty_list, is_unreadable, removal_has_no_effect};
 use super::{Plan, Recorded};
-use crate::compare::input_context::{At, Step, Written};
-use crate::compare::transforms::{Constants, Rewrites};
+use crate::compare::input_context::{At, InputPath, Step};
+use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, Secrecy, arn, is_default};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 
-/// The state of one walk.
 pub(super) struct Walk<'a> {
     pub(super) path: Vec<Step<'a>>,
     pub(super) plan: Plan,
-    /// Every declared value counts as the user's: there are no recorded inputs.
+    /// Whether the state has no inputs.
     pub(super) unrecorded: bool,
     pub(super) imported: bool,
     /// The walk is inside a policy document, where every list is a set.
     pub(super) in_policy: bool,
     /// The tags property.
     pub(super) tags: Option<&'static str>,
-    /// What the service makes of the recorded inputs, and of the new ones.
-    rewrites: (&'a Rewrites<'a>, &'a Rewrites<'a>),
+    /// The property transforms over the old and new inputs.
+    transforms: (&'a Transforms<'a>, &'a Transforms<'a>),
 }
 
-pub(super) fn plan(subject: Subject, recorded: Recorded<'_>, news: &Map) -> Plan {
+pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map) -> Plan {
     let empty = Map::new();
     let old = recorded.inputs.unwrap_or(&empty);
-    let of_old = Rewrites::of(subject, old, Constants::Refused);
-    let of_new = Rewrites::of(subject, news, Constants::Refused).sharing(&of_old);
+    let of_old = Transforms::of(resource_type, old, Constants::Refused);
+    let of_new = Transforms::of(resource_type, news, Constants::Refused).sharing(&of_old);
     let mut walk = Walk {
         path: Vec::new(),
         plan: Plan::default(),
         unrecorded: recorded.inputs.is_none(),
         imported: recorded.imported || recorded.inputs.is_none(),
         in_policy: false,
-        tags: subject.tags().map(|tags| tags.property),
-        rewrites: (&of_old, &of_new),
+        tags: resource_type.tags().map(|tags| tags.property),
+        transforms: (&of_old, &of_new),
     };
-    walk.declared(old, news, Object::of(subject), |name| Live::of(recorded.outputs.get(name)));
+    walk.declared(old, news, Object::of(resource_type), |name| Live::of(recorded.outputs.get(name)));
     let mut plan = walk.plan;
     plan.unreadable.extend(of_old.unreadable());
     plan.unreadable.extend(of_new.unreadable());
@@ -55,7 +52,7 @@ pub(super) fn plan(subject: Subject, recorded: Recorded<'_>, news: &Map) -> Plan
 }
 
 impl<'a> Walk<'a> {
-    /// Members of a declared object, in order of name.
+    /// Diffs the properties of a declared object.
     fn declared(&mut self, old: &'a Map, new: &'a Map, object: Object, live: impl Fn(&str) -> Live<'a>) {
         for name in keys(old, new) {
             let (property, place) = object.member(name);
@@ -70,7 +67,7 @@ impl<'a> Walk<'a> {
         self.path.pop();
     }
 
-    /// One value that may be absent on either side.
+    /// Diffs a value that may be absent on either side.
     pub(super) fn value(
         &mut self,
         old: Option<&'a Value>,
@@ -91,19 +88,19 @@ impl<'a> Walk<'a> {
         if old == new {
             return;
         }
-        // A document may be the same in other parts, so that its parts say nothing.
-        if place.is_document() && self.is_quiet(old, new, live, place) {
+        // Equivalent documents can differ in structure, so compare them as a whole first.
+        if place.is_document() && self.is_no_op(old, new, live, place) {
             return;
         }
-        let marked_alike = old.is_secret() == new.is_secret();
+        let same_secretness = old.is_secret() == new.is_secret();
         let (one, other) = (old.unsecret(), new.unsecret());
         match (one, other, place.shape(other)) {
             (Value::Object(one), Value::Object(other), Shape::Declared(object)) => {
-                self.plan.record_only |= !marked_alike;
+                self.plan.record_only |= !same_secretness;
                 self.declared(one, other, object, |name| live.member(name));
             }
             (Value::Object(one), Value::Object(other), Shape::Entries(entries)) => {
-                self.plan.record_only |= !marked_alike;
+                self.plan.record_only |= !same_secretness;
                 let outer = self.in_policy;
                 for key in keys(one, other).filter(|key| place.shows(key)) {
                     self.in_policy = outer || (key == "Statement" && place.may_hold_policy());
@@ -117,77 +114,75 @@ impl<'a> Walk<'a> {
                 if self.is_same(old, new, place) {
                     return;
                 }
-                // Exactly: else a member that the user took out of an element would count as adopted.
+                // An exact comparison is needed to detect a property removed from an element.
                 if let Live::Present(live) = live
                     && Comparison::exactly().unless_arns_changed(arn::is_dropped(old, new, live)).matches_at(
                         new,
                         live,
                         place,
-                        At::live(self.written_now()),
+                        At::live(self.new_position()),
                     )
                 {
                     self.plan.record_only |= new.contains_secret();
                     return;
                 }
                 if place.tags.is_some() && other.is_empty() && matches!(live, Live::Absent) {
-                    // Nothing is there to be removed, and an empty list of tags is never sent.
+                    // There is nothing to remove, and an empty tag list is never sent.
                     self.plan.record_only = true;
                     return;
                 }
-                self.plan.record_only |= !marked_alike;
+                self.plan.record_only |= !same_secretness;
                 match place.is_set() || self.in_policy {
                     true => self.sets(one, other, place, element),
                     false => self.lists(one, other, element),
                 }
             }
-            _ if self.is_quiet(old, new, live, place) => {}
+            _ if self.is_no_op(old, new, live, place) => {}
             _ => self.emit(Change::Update, place, Some(old), Some(new)),
         }
     }
 
-    /// Whether two values that are not equal are no change: they mean the same, or the service holds the new one already.
-    /// What is then to be recorded is noted.
-    fn is_quiet(&mut self, old: &Value, new: &Value, live: Live<'_>, place: Place) -> bool {
+    /// Whether two unequal values are equivalent, or the new one is already applied. May set `record_only`.
+    fn is_no_op(&mut self, old: &Value, new: &Value, live: Live<'_>, place: Place) -> bool {
         if self.is_same(old, new, place) {
             return true;
         }
-        let adopted = self.already_there(Some(old), new, live, place);
+        let adopted = self.is_applied(Some(old), new, live, place);
         self.plan.record_only |= adopted && new.contains_secret();
         adopted
     }
 
-    /// Whether two values mean the same; a mark of secrecy that comes or goes is noted.
+    /// Whether two values are equivalent. A change of secretness sets `record_only`.
     fn is_same(&mut self, old: &Value, new: &Value, place: Place) -> bool {
-        let same = |secrecy| Comparison::desired(secrecy).matches_at(old, new, place, self.written());
+        let same = |secrecy| Comparison::desired(secrecy).matches_at(old, new, place, self.positions());
         let found = same(Secrecy::Ignored);
         self.plan.record_only |= found && !same(Secrecy::Counts);
         found
     }
 
-    /// Where the walk stands in the recorded inputs and in the new ones.
-    pub(super) fn written(&self) -> At<'_> {
-        let (old, new) = self.rewrites;
-        At { first: Written::at(old, &self.path), second: Written::at(new, &self.path) }
+    /// Returns the current position in the old and new inputs.
+    pub(super) fn positions(&self) -> At<'_> {
+        let (old, new) = self.transforms;
+        At { first: InputPath::at(old, &self.path), second: InputPath::at(new, &self.path) }
     }
 
-    /// Where the walk stands in the new inputs.
-    fn written_now(&self) -> Written<'_> {
-        self.written().second
+    fn new_position(&self) -> InputPath<'_> {
+        self.positions().second
     }
 
-    /// Whether the service already holds what the user writes now, so that adopting it costs nothing.
-    fn already_there(&self, old: Option<&Value>, new: &Value, live: Live<'_>, place: Place) -> bool {
+    /// Whether the live value already satisfies the new input.
+    fn is_applied(&self, old: Option<&Value>, new: &Value, live: Live<'_>, place: Place) -> bool {
         match live {
             Live::Unknown | Live::Absent => false,
             Live::Present(live) => {
                 let arns_changed = old.is_some_and(|old| arn::is_dropped(old, new, live));
-                // A document exactly: else a member that the user took out of it would count as adopted.
+                // An exact comparison is needed to detect a property removed from a document.
                 let comparison = match place.is_document() {
                     true => Comparison::exactly(),
                     false => Comparison::live(Hidden::Missing),
                 };
                 let comparison = comparison.unless_arns_changed(arns_changed);
-                comparison.matches_at(new, live, place, At::live(self.written_now()))
+                comparison.matches_at(new, live, place, At::live(self.new_position()))
             }
         }
     }
@@ -204,26 +199,26 @@ impl<'a> Walk<'a> {
         let imported = self.imported || property.is_some_and(Property::required);
         let is_invisible = match live {
             Live::Absent => true,
-            // Whatever an element holds, it does not show such a member; an element itself would be seen.
+            // A property of an element can be unreadable, but an element itself cannot.
             Live::Unknown => property.is_some(),
             Live::Present(_) => false,
         };
         if imported && is_invisible {
             if is_unreadable(new, place) {
-                // Nothing says that it differs. What is required was given at creation, whatever the state says.
+                // There is no evidence of a change. A required property must have been set at creation.
                 self.plan.record_only = true;
                 return;
             }
-            if place.touches(new, Mark::WriteOnly) && !shows_what_is_fixed(new, place) {
-                // Nothing says that what is fixed in it differs, and the rest can be sent.
+            if place.touches(new, Mark::WriteOnly) && !has_readable_immutable(new, place) {
+                // There is no evidence that the immutable parts changed, and the rest can be updated.
                 self.emit_as(Change::Add, place, false, [None, Some(new)]);
                 return;
             }
         }
-        let is_fixed = place.is_immutable();
-        let says_nothing = is_default(new, place, property) || is_empty_list(new);
-        if is_fixed && matches!(live, Live::Absent) && property.is_some() && says_nothing {
-            // Nothing was said at creation, so that it is what is said now.
+        let immutable = place.is_immutable();
+        let is_default_or_empty = is_default(new, place, property) || is_empty_list(new);
+        if immutable && matches!(live, Live::Absent) && property.is_some() && is_default_or_empty {
+            // The property was omitted at creation, so it already has this default.
             self.plan.record_only |= new.contains_secret();
             return;
         }
@@ -232,13 +227,13 @@ impl<'a> Walk<'a> {
             self.plan.record_only = true;
             return;
         }
-        if let Live::Present(held) = live {
-            if self.already_there(None, new, live, place) {
+        if let Live::Present(actual) = live {
+            if self.is_applied(None, new, live, place) {
                 self.plan.record_only |= new.contains_secret();
                 return;
             }
-            let (value, held) = (new.unsecret(), held.unsecret());
-            match (value, held, place.shape(value)) {
+            let (value, actual) = (new.unsecret(), actual.unsecret());
+            match (value, actual, place.shape(value)) {
                 (Value::Object(members), Value::Object(_), Shape::Declared(object)) => {
                     for (name, member) in members {
                         let (property, place) = object.member(name);
@@ -267,28 +262,28 @@ impl<'a> Walk<'a> {
     }
 
     fn removed(&mut self, old: &'a Value, live: Live<'a>, place: Place, property: Option<Property>) {
-        // What nothing is said of takes its default; an element or an entry is gone, whatever it held.
+        // An omitted property takes its default. An omitted element or entry is a deletion.
         if property.is_some() && is_default(old, place, property) {
             return;
         }
-        // What was empty says nothing, so that nothing goes.
+        // Removing an empty list changes nothing.
         if property.is_some() && is_empty_list(old) && matches!(live, Live::Present(live) if is_empty_list(live)) {
             return;
         }
         let is_element = matches!(self.path.last(), Some(Step::Index(_)));
         if place.marks.covered(Mark::ReadOnly) && !place.marks.covered(Mark::CreateOnly) && !is_element {
-            // The service goes on setting it: there is nothing to remove, but to forget.
+            // The service keeps setting a read-only value, so only the state changes.
             self.plan.record_only = true;
             return;
         }
         if matches!(live, Live::Absent) && !place.hidden() && !place.marks.below(Mark::WriteOnly) {
-            // It is gone already, or was never returned: there is nothing to remove, but to forget.
+            // The value is already absent, so only the state changes.
             self.plan.record_only = true;
             return;
         }
         if let Live::Present(live) = live
             && property.is_some()
-            && leaves_all(old, live, place)
+            && removal_has_no_effect(old, live, place)
         {
             self.plan.record_only = true;
             return;
@@ -297,7 +292,7 @@ impl<'a> Walk<'a> {
     }
 }
 
-/// The names of two objects, each once, in order.
+/// Returns the sorted union of both objects' keys.
 fn keys<'a>(one: &'a Map, other: &'a Map) -> impl Iterator<Item = &'a str> {
     let (mut one, mut other) = (one.keys().peekable(), other.keys().peekable());
     std::iter::from_fn(move || match (one.peek(), other.peek()) {

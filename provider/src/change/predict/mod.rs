@@ -1,8 +1,7 @@
-//! Outputs in a preview: what is certain, and unknowns for the rest.
+//! Predicts outputs for a preview.
 //!
-//! Outputs that only the service sets are unknown, except those that an update cannot change ([`stable`]). Optional
-//! values that the service may fill in are not announced, since SDKs take an absent output for unknown; those that it
-//! filled in at creation, and that only creation can set, stay.
+//! Read-only outputs are unknown unless they are [`stable`]. Optional values that AWS may fill in are omitted, because
+//! SDKs treat an absent output as unknown. Create-only values that AWS chose are preserved.
 
 pub mod stable;
 
@@ -10,21 +9,21 @@ use value::{Map, Unknown, Value};
 
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::state::checkpoint;
 
 /// The outputs that creating a resource with these inputs would have.
-pub fn create(subject: impl Into<Subject>, inputs: &Map) -> Map {
-    members(inputs, Object::of(subject), None)
+pub fn create(resource_type: impl Into<ResourceType>, inputs: &Map) -> Map {
+    members(inputs, Object::of(resource_type), None)
 }
 
 /// The outputs that updating to `news` would have; `olds` are the recorded outputs.
-pub fn update(subject: impl Into<Subject>, olds: &Map, news: &Map) -> Map {
-    let subject = subject.into();
+pub fn update(resource_type: impl Into<ResourceType>, olds: &Map, news: &Map) -> Map {
+    let resource_type = resource_type.into();
     let inputs = checkpoint::inputs(olds);
-    let stable = stable::Stable::of(subject.resource, inputs, news);
-    let known = Known { stable: &stable, outputs: olds, inputs, path: String::new() };
-    let mut outputs = members(news, Object::of(subject), Some(known));
+    let stable = stable::Stable::of(resource_type.resource, inputs, news);
+    let previous = Previous { stable: &stable, outputs: olds, inputs, path: String::new() };
+    let mut outputs = members(news, Object::of(resource_type), Some(previous));
     for name in stable.identifiers() {
         if let Some(old) = olds.get(name).filter(|old| !old.is_null() && !old.contains_unknown()) {
             outputs.entry(name.to_owned()).or_insert_with(|| old.clone());
@@ -33,20 +32,17 @@ pub fn update(subject: impl Into<Subject>, olds: &Map, news: &Map) -> Map {
     outputs
 }
 
-/// What an update knows of an object.
-struct Known<'a> {
-    /// Which paths stay.
+/// The stored state of an object that is being updated.
+struct Previous<'a> {
     stable: &'a stable::Stable,
-    /// What it was when it was recorded.
     outputs: &'a Map,
-    /// What the program gave of it then, if that is recorded.
     inputs: Option<&'a Map>,
-    /// The path to it, with a `/` at its end.
+    /// The object's path, with a trailing `/`.
     path: String,
 }
 
-impl<'a> Known<'a> {
-    /// What is known of a member that is an object.
+impl<'a> Previous<'a> {
+    /// Descends to a nested object.
     fn member(&self, name: &str) -> Option<Self> {
         Some(Self {
             stable: self.stable,
@@ -56,7 +52,7 @@ impl<'a> Known<'a> {
         })
     }
 
-    /// The recorded output under a name, if an update from inputs without it to inputs without it cannot change it.
+    /// Returns the stored output of a property that the program omits, if an update cannot change it.
     fn stays(&self, name: &str, place: Place) -> Option<&'a Value> {
         let old = present(self.outputs.get(name)).filter(|old| !old.contains_unknown())?;
         let stays = match place.marks.covered(Mark::ReadOnly) {
@@ -71,14 +67,14 @@ impl<'a> Known<'a> {
     }
 }
 
-fn members(inputs: &Map, object: Object, known: Option<Known<'_>>) -> Map {
+fn members(inputs: &Map, object: Object, previous: Option<Previous<'_>>) -> Map {
     let mut outputs = Map::new();
     for property in object.properties.iter() {
         let name = property.name();
         let place = object.place(property);
         let value = match present(inputs.get(name)) {
-            Some(input) => given(input, place, known.as_ref().and_then(|known| known.member(name))),
-            None => match known.as_ref().and_then(|known| known.stays(name, place)) {
+            Some(input) => from_input(input, place, previous.as_ref().and_then(|previous| previous.member(name))),
+            None => match previous.as_ref().and_then(|previous| previous.stays(name, place)) {
                 Some(old) => old.clone(),
                 None if place.marks.covered(Mark::ReadOnly) => Unknown::default().into(),
                 None => continue,
@@ -89,21 +85,23 @@ fn members(inputs: &Map, object: Object, known: Option<Known<'_>>) -> Map {
     outputs
 }
 
-/// The output for a value that the program gives.
-fn given(input: &Value, place: Place, known: Option<Known<'_>>) -> Value {
+/// Predicts the output for an input.
+fn from_input(input: &Value, place: Place, previous: Option<Previous<'_>>) -> Value {
     if let Value::Secret(inner) = input {
-        return Value::secret(given(inner, place, known));
+        return Value::secret(from_input(inner, place, previous));
     }
-    let fixed = known.is_some() && place.marks.below(Mark::CreateOnly);
+    let fixed = previous.is_some() && place.marks.below(Mark::CreateOnly);
     if !place.marks.below(Mark::ReadOnly) && !fixed {
         return input.clone();
     }
     match (input, place.shape(input)) {
-        (Value::Object(inner), Shape::Declared(object)) => Value::Object(members(inner, object, known)),
+        (Value::Object(inner), Shape::Declared(object)) => Value::Object(members(inner, object, previous)),
         (Value::Object(inner), Shape::Entries(entries)) => {
-            inner.iter().map(|(key, value)| (key.clone(), given(value, entries.entry(key), None))).collect()
+            inner.iter().map(|(key, value)| (key.clone(), from_input(value, entries.entry(key), None))).collect()
         }
-        (Value::Array(items), Shape::Items(element)) => items.iter().map(|item| given(item, element, None)).collect(),
+        (Value::Array(items), Shape::Items(element)) => {
+            items.iter().map(|item| from_input(item, element, None)).collect()
+        }
         _ => input.clone(),
     }
 }

@@ -1,4 +1,4 @@
-//! Outputs that an update cannot change, so that whatever depends on them is not planned to change with it.
+//! Outputs that an update cannot change. Reporting them avoids spurious changes in dependent resources.
 
 use std::cell::OnceCell;
 
@@ -126,10 +126,10 @@ pub const BOUND: [Bound; 11] = [
 #[derive(Debug)]
 pub struct Stable {
     resource: Resource,
-    /// What the type is called, as names of its own begin; made when it is first needed.
-    own: OnceCell<String>,
+    /// The type's name in camel case, computed lazily.
+    name_prefix: OnceCell<String>,
     by_type: &'static [&'static str],
-    /// Those that this update leaves as they are.
+    /// Outputs whose determining inputs are unchanged.
     bound: &'static [&'static str],
 }
 
@@ -138,22 +138,23 @@ impl Stable {
     pub fn of(resource: Resource, old: Option<&Map>, new: &Map) -> Self {
         let cfn_type = resource.cfn_type();
         let by_type = BY_TYPE.iter().find(|(name, _)| *name == cfn_type).map_or(&[][..], |(_, names)| names);
-        let stays = |input: &&str| old.is_some_and(|old| present(old.get(*input)) == present(new.get(*input)));
+        let is_unchanged = |input: &&str| old.is_some_and(|old| present(old.get(*input)) == present(new.get(*input)));
         let bound = BOUND.iter().find(|(name, ..)| *name == cfn_type);
-        let bound = bound.filter(|(_, _, inputs)| inputs.iter().all(stays)).map_or(&[][..], |(_, names, _)| names);
-        Self { resource, own: OnceCell::new(), by_type, bound }
+        let bound =
+            bound.filter(|(_, _, inputs)| inputs.iter().all(is_unchanged)).map_or(&[][..], |(_, names, _)| names);
+        Self { resource, name_prefix: OnceCell::new(), by_type, bound }
     }
 
-    /// Whether a name is the type's own with `Name`, `Id` or `Arn` behind it.
-    fn is_own(&self, name: &str) -> bool {
-        let begin = ["Name", "Id", "Arn"].iter().find_map(|end| name.strip_suffix(end));
-        begin.is_some_and(|begin| {
+    /// Whether `name` is the type's name followed by `Name`, `Id` or `Arn`.
+    fn is_named_after_type(&self, name: &str) -> bool {
+        let prefix = ["Name", "Id", "Arn"].iter().find_map(|end| name.strip_suffix(end));
+        prefix.is_some_and(|prefix| {
             let type_name = || self.resource.cfn_type().rsplit("::").next().unwrap_or_default();
-            self.own.get_or_init(|| cfn::naming::to_sdk(type_name())) == begin
+            self.name_prefix.get_or_init(|| cfn::naming::to_sdk(type_name())) == prefix
         })
     }
 
-    /// Whether the member `name` of the object at `path` (empty, or ending in `/`) is stable.
+    /// Whether the property `name` of the object at `path` (empty, or ending in `/`) is stable.
     pub fn contains(&self, path: &str, name: &str) -> bool {
         let by_path = match path {
             "" => {
@@ -166,19 +167,18 @@ impl Stable {
                 .iter()
                 .any(|part| part.strip_prefix(path).is_some_and(|rest| rest == name)),
         };
-        by_path || self.is_own(name)
+        by_path || self.is_named_after_type(name)
     }
 
-    /// The recorded outputs that an update from `old` to `new` inputs leaves as they are, in order of name: what is
-    /// fixed at creation, unless the program changes it, and what only creation can set.
+    /// Returns the sorted names of the stable and create-only outputs whose inputs are unchanged.
     pub fn names(&self, outputs: &Map, old: &Map, new: &Map) -> impl Iterator<Item = &'static str> {
         let object = Object::of(self.resource);
         let recorded = outputs.iter().filter_map(move |(name, output)| Some((object.properties.get(name)?, output)));
         recorded.filter_map(move |(property, output)| {
             let name = property.name();
-            let stays = !output.is_null() && present(old.get(name)) == present(new.get(name));
+            let is_unchanged = !output.is_null() && present(old.get(name)) == present(new.get(name));
             let fixed = || self.contains("", name) || object.place(property).marks.covered(Mark::CreateOnly);
-            (stays && fixed() && !output.contains_unknown()).then_some(name)
+            (is_unchanged && fixed() && !output.contains_unknown()).then_some(name)
         })
     }
 

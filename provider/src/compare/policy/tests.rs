@@ -1,4 +1,4 @@
-//! Documents that mean the same and documents that do not, by the grammar of IAM policies.
+//! Tests of policy equivalence.
 
 use metadata::model::{self, EqualityHint};
 use serde_json::{Value as Json, json};
@@ -14,7 +14,7 @@ fn check(one: Json, other: Json, expected: Option<bool>) {
     assert_eq!(equivalent(&second, &first), expected, "{other} {one}");
 }
 
-/// A policy of one statement that allows, with these members besides.
+/// A policy with one `Allow` statement and these extra fields.
 fn policy(members: Json) -> Json {
     let mut statement = json!({ "Effect": "Allow", "Action": "s3:*", "Resource": "*" });
     statement.as_object_mut().zip(members.as_object()).into_iter().for_each(|(statement, members)| {
@@ -34,7 +34,7 @@ fn differ(one: Json, other: Json) {
 }
 
 #[test]
-fn one_value_is_a_list_of_it_and_order_means_nothing() {
+fn single_value_equals_a_list_and_order_is_ignored() {
     same(json!({ "Action": "s3:Get*" }), json!({ "Action": ["s3:Get*"] }));
     same(json!({ "Action": ["a:A", "b:B"] }), json!({ "Action": ["b:B", "a:A", "b:B"] }));
     same(json!({ "Action": "S3:getobject" }), json!({ "Action": ["s3:GetObject"] }));
@@ -49,14 +49,14 @@ fn one_value_is_a_list_of_it_and_order_means_nothing() {
     differ(json!({ "Sid": "a" }), json!({ "Sid": "b" }));
     differ(json!({ "Sid": "a" }), json!({}));
     same(json!({ "Sid": null }), json!({}));
-    // What is no text is compared as it is.
+    // Non-strings are compared exactly.
     differ(json!({ "Action": [1, 2] }), json!({ "Action": [2, 1] }));
     same(json!({ "Action": [1, "a"] }), json!({ "Action": [1, "a"] }));
     differ(json!({ "Other": ["a", "b"] }), json!({ "Other": ["b", "a"] }));
 }
 
 #[test]
-fn an_account_is_its_root() {
+fn account_id_equals_its_root_arn() {
     let root = |account: &str| format!("arn:aws:iam::{account}:root");
     let principal = |named: Json| json!({ "Principal": { "AWS": named } });
     same(principal(json!("111122223333")), principal(json!(root("111122223333"))));
@@ -79,7 +79,7 @@ fn an_account_is_its_root() {
 }
 
 #[test]
-fn conditions_compare_texts() {
+fn conditions_compare_as_strings() {
     let condition = |condition: Json| json!({ "Condition": condition });
     same(condition(json!({ "Bool": { "aws:SecureTransport": true } })), {
         condition(json!({ "Bool": { "aws:securetransport": ["true"] } }))
@@ -114,7 +114,7 @@ fn statements_are_a_multiset() {
 }
 
 #[test]
-fn what_is_no_policy_has_no_answer() {
+fn non_policy_returns_none() {
     for other in
         [json!("Retain"), json!("{"), json!({}), json!({ "Statement": "x" }), json!({ "Statement": ["x"] }), json!(5)]
     {
@@ -127,7 +127,7 @@ fn what_is_no_policy_has_no_answer() {
 }
 
 #[test]
-fn policies_are_where_they_are_called_so() {
+fn policies_are_recognized_by_property_name() {
     let property = |name: &str, ty: model::Type| model::Property {
         name: name.to_owned(),
         cfn_name: name.to_uppercase(),

@@ -1,59 +1,56 @@
-//! What all rules of one operation may cost together, so that no inputs make it long.
+//! Bounds the total cost of property transforms in one operation.
 //!
-//! Counted is work, not time: the same inputs come to the same plan on every machine. Time is a last limit, for values on
-//! which the evaluator is slower than any that were seen; the work of a whole budget takes a second or two.
+//! The budget counts work, so that the same inputs give the same plan on every machine. Using all of it takes a second
+//! or two. The time limit is only a backstop.
 
 use std::cell::Cell;
 use std::time::{Duration, Instant};
 
 use serde_json::{Map as JsonMap, Value as Json};
 
-/// The evaluations of an operation.
-const EVALUATIONS: usize = 8192;
+const MAX_EVALUATIONS: usize = 8192;
 
-/// The values that these evaluations may be given: each text, number, list and object counts as one, and texts as one more
-/// for every 64 bytes.
-const WORK: usize = 1 << 20;
+/// The total size of the evaluated inputs: one per JSON value, plus one per 64 bytes of a string.
+const MAX_WORK: usize = 1 << 20;
 
-/// The time that they may take.
-const TIME: Duration = Duration::from_secs(10);
+const MAX_TIME: Duration = Duration::from_secs(10);
 
-/// What is left for the rules of one operation.
+/// The remaining budget of one operation.
 #[derive(Debug)]
 pub struct Budget {
     evaluations: Cell<usize>,
     work: Cell<usize>,
     time: Cell<Duration>,
-    ended: Cell<bool>,
+    exhausted: Cell<bool>,
 }
 
 impl Default for Budget {
     fn default() -> Self {
         Self {
-            evaluations: Cell::new(EVALUATIONS),
-            work: Cell::new(WORK),
-            time: Cell::new(TIME),
-            ended: Cell::new(false),
+            evaluations: Cell::new(MAX_EVALUATIONS),
+            work: Cell::new(MAX_WORK),
+            time: Cell::new(MAX_TIME),
+            exhausted: Cell::new(false),
         }
     }
 }
 
 impl Budget {
-    /// Whether anything was not evaluated because nothing was left.
+    /// Whether an evaluation was skipped because the budget was exhausted.
     pub fn has_ended(&self) -> bool {
-        self.ended.get()
+        self.exhausted.get()
     }
 
-    /// Evaluates on these members, if that can be paid; `evaluate` is told how long it may take, in milliseconds.
+    /// Calls `evaluate` with the remaining milliseconds, unless the budget is exhausted.
     pub(super) fn spend<T>(&self, members: &JsonMap<String, Json>, evaluate: impl FnOnce(usize) -> T) -> Option<T> {
         let work = members.values().map(weight).fold(1, usize::saturating_add);
         let left = (self.evaluations.get().checked_sub(1), self.work.get().checked_sub(work));
         let (Some(evaluations), Some(work), time) = (left.0, left.1, self.time.get()) else {
-            self.ended.set(true);
+            self.exhausted.set(true);
             return None;
         };
         if time.is_zero() {
-            self.ended.set(true);
+            self.exhausted.set(true);
             return None;
         }
         self.evaluations.set(evaluations);
@@ -85,22 +82,22 @@ mod tests {
     }
 
     #[test]
-    fn evaluations_and_work_end_by_count() {
+    fn evaluations_and_work_are_limited() {
         for (value, expected) in [
-            (json!("a"), EVALUATIONS),
-            (json!(vec!["a"; 1024]), WORK / 1026),
-            (json!({ "a": { "b": [1, 2] } }), EVALUATIONS),
-            (json!("x".repeat(64 * 1024)), WORK / 1026),
+            (json!("a"), MAX_EVALUATIONS),
+            (json!(vec!["a"; 1024]), MAX_WORK / 1026),
+            (json!({ "a": { "b": [1, 2] } }), MAX_EVALUATIONS),
+            (json!("x".repeat(64 * 1024)), MAX_WORK / 1026),
         ] {
             let (budget, members) = (Budget::default(), members(value));
-            let evaluated = (0..2 * EVALUATIONS).filter(|_| budget.spend(&members, |_| ()).is_some()).count();
+            let evaluated = (0..2 * MAX_EVALUATIONS).filter(|_| budget.spend(&members, |_| ()).is_some()).count();
             assert_eq!(evaluated, expected);
             assert!(budget.has_ended());
         }
     }
 
     #[test]
-    fn what_is_left_of_the_time_is_told() {
+    fn remaining_time_is_passed_to_the_evaluator() {
         let budget = Budget::default();
         assert_eq!(budget.spend(&members(json!(1)), |left| left), Some(10_000));
         assert!(!budget.has_ended());

@@ -1,8 +1,7 @@
-//! The value of a JSONata expression, within limits.
+//! Evaluates JSONata expressions with resource limits.
 //!
-//! Expressions come from the schemas, values from programs, so that only the values are a danger: their depth and the
-//! lengths of their texts are limited, and time and depth of the evaluation too. The evaluator is not ours, and so a
-//! panic in it is an expression without a value.
+//! Expressions come from schemas and are trusted; values come from programs and are limited in depth and length. A
+//! panic in the third-party evaluator counts as no result.
 
 use bumpalo::Bump;
 use jsonata_rs::{ArrayFlags, FunctionContext, JsonAta, Value};
@@ -10,66 +9,64 @@ use serde_json::{Map as JsonMap, Value as Json};
 
 use crate::process::panics;
 
-/// The longest evaluation, in milliseconds. Those in use take microseconds; a machine that is busy must not change plans.
-pub const TIME: usize = 1000;
+/// The timeout in milliseconds. Real expressions take microseconds, but a busy machine must not change a plan.
+pub const TIMEOUT_MILLIS: usize = 1000;
 
-/// How deep an evaluation may nest; the deepest expression in use needs 45.
-const DEPTH: usize = 64;
+/// The deepest expression in the schemas needs 45.
+const MAX_EVALUATION_DEPTH: usize = 64;
 
-/// Values that nest deeper are not evaluated.
-const VALUE_DEPTH: usize = 32;
+const MAX_VALUE_DEPTH: usize = 32;
 
-/// Texts of more bytes are not evaluated: a regular expression may take the square of their length.
-pub const LONGEST_TEXT: usize = 4096;
+/// Longer strings are not evaluated, because a regular expression may take quadratic time.
+pub const MAX_STRING_BYTES: usize = 4096;
 
-/// The expression cannot be read.
+/// The expression cannot be parsed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Unreadable;
+pub struct ParseError;
 
-/// What an expression comes to on an object of these members; `None` where it comes to nothing, to null, to an error, or
-/// to no end within the limits.
+/// Evaluates an expression on an object. Returns `None` if it is undefined or null, fails, or exceeds a limit.
 ///
 /// # Errors
 ///
-/// The expression cannot be read.
-pub fn evaluate(expression: &str, members: &JsonMap<String, Json>) -> Result<Option<Json>, Unreadable> {
-    evaluate_within(expression, members, TIME)
+/// The expression cannot be parsed.
+pub fn evaluate(expression: &str, members: &JsonMap<String, Json>) -> Result<Option<Json>, ParseError> {
+    evaluate_within(expression, members, TIMEOUT_MILLIS)
 }
 
-/// [`evaluate`] within fewer milliseconds.
+/// Like [`evaluate`], with a shorter timeout in milliseconds.
 ///
 /// # Errors
 ///
-/// As there.
+/// The expression cannot be parsed.
 pub fn evaluate_within(
     expression: &str,
     members: &JsonMap<String, Json>,
     time: usize,
-) -> Result<Option<Json>, Unreadable> {
-    if !members.values().all(|member| fits(member, VALUE_DEPTH)) {
+) -> Result<Option<Json>, ParseError> {
+    if !members.values().all(|member| is_within_limits(member, MAX_VALUE_DEPTH)) {
         return Ok(None);
     }
-    // The name of the binding is none that a schema uses. Bound and not given as input, which would be text to parse.
+    // Binding the object to a variable avoids serializing and parsing it. No schema uses this name.
     let expression = format!("$declared.({})", applied_to_context(expression).replace("$match(", "$groups("));
     let evaluated = panics::caught(|| {
         let arena = Bump::new();
-        let ready = JsonAta::new(&expression, &arena).map_err(|_| Unreadable)?;
-        ready.register_function("formatBase", 2, format_base);
-        ready.register_function("groups", 2, groups);
-        ready.assign_var("declared", object(members, &arena));
-        let value = ready.evaluate_timeboxed(None, Some(DEPTH), Some(time.min(TIME)));
+        let parsed = JsonAta::new(&expression, &arena).map_err(|_| ParseError)?;
+        parsed.register_function("formatBase", 2, format_base);
+        parsed.register_function("groups", 2, groups);
+        parsed.assign_var("declared", object(members, &arena));
+        let value = parsed.evaluate_timeboxed(None, Some(MAX_EVALUATION_DEPTH), Some(time.min(TIMEOUT_MILLIS)));
         Ok(value.ok().map(|value| value.serialize(false)))
     });
     let text = evaluated.unwrap_or(Ok(None))?;
     Ok(text.and_then(|text| serde_json::from_str(&text).ok()).filter(|value: &Json| !value.is_null()))
 }
 
-fn fits(value: &Json, depth: usize) -> bool {
+fn is_within_limits(value: &Json, depth: usize) -> bool {
     let Some(depth) = depth.checked_sub(1) else { return false };
     match value {
-        Json::String(text) => text.len() <= LONGEST_TEXT,
-        Json::Array(items) => items.iter().all(|item| fits(item, depth)),
-        Json::Object(members) => members.values().all(|member| fits(member, depth)),
+        Json::String(text) => text.len() <= MAX_STRING_BYTES,
+        Json::Array(items) => items.iter().all(|item| is_within_limits(item, depth)),
+        Json::Object(members) => members.values().all(|member| is_within_limits(member, depth)),
         Json::Null | Json::Bool(_) | Json::Number(_) => true,
     }
 }
@@ -85,7 +82,7 @@ fn object<'a>(members: &JsonMap<String, Json>, arena: &'a Bump) -> &'a mut Value
 fn value<'a>(json: &Json, arena: &'a Bump) -> &'a mut Value<'a> {
     match json {
         Json::Null => Value::null(arena),
-        Json::Bool(flag) => arena.alloc(Value::Bool(*flag)),
+        Json::Bool(boolean) => arena.alloc(Value::Bool(*boolean)),
         Json::Number(number) => Value::number(arena, number.as_f64().unwrap_or_default()),
         Json::String(text) => Value::string(arena, text),
         Json::Array(items) => {
@@ -97,8 +94,7 @@ fn value<'a>(json: &Json, arena: &'a Bump) -> &'a mut Value<'a> {
     }
 }
 
-/// The expression with the context as the first argument of functions that stand behind a dot: the language gives it to
-/// them where an argument is missing (`.$pad(8)`), the evaluator does not.
+/// Passes the context explicitly to calls such as `.$pad(8)`. JSONata does so implicitly, but the evaluator does not.
 fn applied_to_context(expression: &str) -> String {
     let mut plain = String::with_capacity(expression.len());
     let mut rest = expression;
@@ -120,8 +116,7 @@ fn applied_to_context(expression: &str) -> String {
     plain + rest
 }
 
-/// `$match(text, pattern)`, of which the evaluator leaves out the groups that take no part, so that those behind them move
-/// up. Here such a group is an empty text.
+/// Implements `$match`, with empty strings for unmatched groups. The evaluator omits them, which shifts the indexes.
 fn groups<'a>(context: FunctionContext<'a, '_>, arguments: &[&'a Value<'a>]) -> jsonata_rs::Result<&'a Value<'a>> {
     let (Some(Value::String(text)), Some(Value::Regex(pattern))) = (arguments.first(), arguments.get(1)) else {
         return Ok(Value::undefined());
@@ -144,14 +139,14 @@ fn groups<'a>(context: FunctionContext<'a, '_>, arguments: &[&'a Value<'a>]) -> 
     Ok(all)
 }
 
-/// `$formatBase(number, base)`, which the evaluator lacks: digits of whole numbers in a base from 2 to 36.
+/// Implements `$formatBase(number, base)`, which the evaluator lacks.
 fn format_base<'a>(context: FunctionContext<'a, '_>, arguments: &[&'a Value<'a>]) -> jsonata_rs::Result<&'a Value<'a>> {
     let number = |index: usize| match arguments.get(index) {
         Some(Value::Number(number)) => Some(*number),
         _ => None,
     };
     let (Some(number), base) = (number(0), number(1).unwrap_or(10.0)) else { return Ok(Value::undefined()) };
-    if !(2.0..=36.0).contains(&base) || number.abs() > crate::model::convert::EXACT {
+    if !(2.0..=36.0).contains(&base) || number.abs() > crate::model::convert::MAX_EXACT_INTEGER {
         return Ok(Value::undefined());
     }
     let (mut left, base) = (number.round().abs() as u64, base as u32);
@@ -181,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn expressions_have_values() {
+    fn expressions_are_evaluated() {
         check("$lowercase(Name)", json!({ "Name": "MyDB" }), Some(json!("mydb")));
         check("Name", json!({ "Name": "a \"b\"\n\\ é😀\u{0}" }), Some(json!("a \"b\"\n\\ é😀\u{0}")));
         check("Names", json!({ "Names": ["a"] }), Some(json!(["a"])));
@@ -192,11 +187,11 @@ mod tests {
         check("null", json!({}), None);
         check("$number(A)", json!({ "A": "x" }), None);
         check("$unknownFunction(A)", json!({ "A": "x" }), None);
-        assert_eq!(evaluate("$lowercase(", &JsonMap::new()), Err(Unreadable));
+        assert_eq!(evaluate("$lowercase(", &JsonMap::new()), Err(ParseError));
     }
 
     #[test]
-    fn functions_behind_a_dot_take_the_context() {
+    fn functions_after_a_dot_receive_the_context() {
         check("$split(A, \".\").$number()", json!({ "A": "10.2" }), Some(json!([10, 2])));
         check("A.$pad(-4, \"0\")", json!({ "A": "7" }), Some(json!("0007")));
         check("A.$formatBase($, 2)", json!({ "A": [5, 255] }), Some(json!(["101", "11111111"])));
@@ -208,10 +203,10 @@ mod tests {
     }
 
     #[test]
-    fn evaluations_end_whatever_the_values_are() {
-        let long = "a".repeat(LONGEST_TEXT + 1);
+    fn evaluation_always_terminates() {
+        let long = "a".repeat(MAX_STRING_BYTES + 1);
         check("$uppercase(A)", json!({ "A": long }), None);
-        let deep = (0..VALUE_DEPTH).fold(json!("x"), |value, _| json!([value]));
+        let deep = (0..MAX_VALUE_DEPTH).fold(json!("x"), |value, _| json!([value]));
         check("A", json!({ "A": deep }), None);
         check("($f := function($n) { $f($n + 1) }; $f(A))", json!({ "A": 1 }), None);
         check("$sum($map([0..9999999], function($i) { $i * A }))", json!({ "A": 1 }), None);

@@ -1,7 +1,6 @@
-//! The objects around a value, as the expressions of a schema name them.
+//! Finds the objects on which a transform can be evaluated.
 //!
-//! Expressions are written for the object that holds the value or for one around it, up to the resource, and name
-//! members as CloudFormation does.
+//! An expression may be relative to any ancestor of its value, and uses CloudFormation names.
 
 use std::borrow::Cow;
 
@@ -13,33 +12,33 @@ use super::unknowns::Unknowns;
 use crate::compare::input_context::Step;
 use crate::model::place::{Object, Place, Shape};
 
-/// A value that the user wrote, with what is around it.
+/// An input value's position and ancestors.
 pub struct Leaf {
-    /// The name of the nearest declared member that leads to it, which is what expressions call it.
+    /// The CloudFormation name of the nearest declared property.
     pub name: String,
-    /// The steps to it in the document.
+    /// The path in the desired state.
     steps: Vec<String>,
-    /// The objects around it, the outermost first.
-    around: Vec<Around>,
+    /// The enclosing objects, outermost first.
+    enclosing: Vec<Ancestor>,
 }
 
-struct Around {
-    /// How many steps lead to it.
+struct Ancestor {
+    /// The length of its path.
     depth: usize,
-    /// The members of it that are not known yet, or not entirely.
+    /// Its properties that contain unknowns.
     unknown: Vec<String>,
 }
 
-/// The members of an object that an expression reads, as it spells them.
+/// The input object of an evaluation.
 pub struct Context {
-    /// By name.
+    /// The properties that the expression reads, spelled as in the expression.
     pub members: JsonMap<String, Json>,
     /// The steps from the object to the leaf.
     steps: Vec<String>,
 }
 
 impl Context {
-    /// Puts another value in the leaf's place.
+    /// Replaces the leaf's value.
     pub fn put(&mut self, value: &Json) {
         let Some((first, rest)) = self.steps.split_first() else { return };
         let mut found = self.members.get_mut(first);
@@ -63,7 +62,7 @@ fn member<'j>(json: &'j mut Json, step: &str) -> Option<&'j mut Json> {
 impl Leaf {
     /// The value that `steps` lead to from the root of inputs.
     pub fn find(desired: &Map, object: Object, unknowns: &Unknowns, steps: &[Step<'_>]) -> Option<Self> {
-        let mut leaf = Self { name: String::new(), steps: Vec::new(), around: Vec::new() };
+        let mut leaf = Self { name: String::new(), steps: Vec::new(), enclosing: Vec::new() };
         let mut shape = Shape::Declared(object);
         let mut value: Option<&Value> = None;
         for step in steps {
@@ -83,7 +82,7 @@ impl Leaf {
         value.is_some().then_some(leaf)
     }
 
-    /// Notes one step; the place that it leads to.
+    /// Records one path segment and returns its place.
     fn enter(&mut self, step: &Step<'_>, shape: Shape, members: Option<&Map>, unknowns: &Unknowns) -> Option<Place> {
         let depth = self.steps.len();
         match (step, shape) {
@@ -91,14 +90,14 @@ impl Leaf {
                 let (property, place) = object.member(key);
                 let name = property?.cfn_name();
                 let named = |name: &String| object.properties.get(name).map(|property| property.cfn_name().to_owned());
-                self.around
-                    .push(Around { depth, unknown: unknowns.among(members?).iter().filter_map(named).collect() });
+                self.enclosing
+                    .push(Ancestor { depth, unknown: unknowns.among(members?).iter().filter_map(named).collect() });
                 self.steps.push(name.to_owned());
                 self.name = name.to_owned();
                 Some(place)
             }
             (Step::Key(key), Shape::Entries(entries)) => {
-                self.around.push(Around { depth, unknown: unknowns.among(members?).to_vec() });
+                self.enclosing.push(Ancestor { depth, unknown: unknowns.among(members?).to_vec() });
                 self.steps.push((*key).to_owned());
                 Some(entries.entry(key))
             }
@@ -111,7 +110,7 @@ impl Leaf {
         }
     }
 
-    /// The leaf's path, to tell leaves apart.
+    /// Returns a string that uniquely identifies the leaf.
     pub fn pointer(&self) -> String {
         self.steps.join("\u{1f}")
     }
@@ -121,23 +120,23 @@ impl Leaf {
         walk(document, &self.steps)
     }
 
-    /// The objects on which an expression may be evaluated, the nearest first: those of which it reads the member that
-    /// leads to the leaf, or any if it does not read the leaf at all. None if it reads what is not known yet.
+    /// Returns the candidate contexts, nearest first. If the expression reads the leaf, only ancestors through which it
+    /// can reach the leaf qualify. Returns none if it reads an unknown.
     pub fn contexts(&self, document: &Json, alternative: &Alternative<'_>) -> Vec<Context> {
         let reads_leaf = alternative.reads(&self.name);
         let mut contexts = Vec::new();
-        for around in self.around.iter().rev() {
-            if around.unknown.iter().any(|name| alternative.reads(name)) {
+        for enclosing in self.enclosing.iter().rev() {
+            if enclosing.unknown.iter().any(|name| alternative.reads(name)) {
                 return Vec::new();
             }
-            let Some(Json::Object(members)) = walk(document, &self.steps[..around.depth]) else { continue };
-            if reads_leaf && !alternative.reads(&self.steps[around.depth]) {
+            let Some(Json::Object(members)) = walk(document, &self.steps[..enclosing.depth]) else { continue };
+            if reads_leaf && !alternative.reads(&self.steps[enclosing.depth]) {
                 continue;
             }
             let read =
                 |(name, member): (&String, &Json)| Some((alternative.spelling(name)?.to_owned(), member.clone()));
             let members = members.iter().filter_map(read).collect();
-            let mut steps = self.steps[around.depth..].to_vec();
+            let mut steps = self.steps[enclosing.depth..].to_vec();
             if let Some((first, spelling)) = steps.first_mut().and_then(|first| {
                 let spelling = alternative.spelling(first)?;
                 Some((first, spelling))
@@ -158,7 +157,7 @@ fn walk<'j>(json: &'j Json, steps: &[String]) -> Option<&'j Json> {
     })
 }
 
-/// The value without what is not known yet; lists keep their length.
+/// Removes unknowns from a value. Lists keep their length.
 pub fn known(value: &Value) -> Cow<'_, Value> {
     if !value.contains_unknown() {
         return Cow::Borrowed(value);

@@ -1,17 +1,8 @@
-//! What a service makes of a value by the type's schema (`propertyTransform`).
+//! Applies the schema's `propertyTransform` rules.
 //!
-//! A rule is a JSONata expression over what the user declared, of which the service may hold the result in place of the
-//! value: in lower case, as the ARN of the id, with a version completed by a regular expression. Rules explain what the
-//! service holds; they never hide what the program changed (decision 15).
-//!
-//! | module | what is in it |
-//! |---|---|
-//! | this one | whether a rule explains a value |
-//! | [`split`] | the alternatives of an expression |
-//! | [`evaluate`] | their values, within limits |
-//! | [`budget`] | what they may cost together |
-//! | [`locate`], [`unknowns`] | the objects around a value, as the expressions name them; what of them is not known |
-//! | [`report`] | what is said of rules that cannot be read |
+//! A rule is a JSONata expression over the inputs. The service may store its result instead of the input: lowercased,
+//! expanded to an ARN, or completed to match a regular expression. Rules explain live values but never hide a change in
+//! the program.
 
 pub mod budget;
 pub mod evaluate;
@@ -33,23 +24,23 @@ use super::input_context::Step;
 use crate::model::convert::{Select, value_to_cfn};
 use crate::model::marks::Rule;
 use crate::model::place::{Object, Place};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use budget::Budget;
 use locate::Leaf;
 use split::Alternative;
 use unknowns::Unknowns;
 
-/// What results count that do not depend on the value: constants, and patterns that find a value anywhere.
+/// Whether to accept results that do not depend on the value: constants and unanchored patterns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Constants {
-    /// None of them: the program may have changed the value, and they would hide it.
+    /// Reject them, because they could hide a change in the program.
     Refused,
-    /// They explain what the service holds: the program did not change the value.
+    /// Accept them, because the input is unchanged.
     Allowed,
 }
 
-/// The rules over the inputs of one operation. Costs nothing until a value differs that has a rule.
-pub struct Rewrites<'a> {
+/// The transforms over one operation's inputs, evaluated lazily.
+pub struct Transforms<'a> {
     object: Object,
     desired: &'a Map,
     constants: Constants,
@@ -60,24 +51,24 @@ pub struct Rewrites<'a> {
     unreadable: RefCell<BTreeSet<Rule>>,
 }
 
-/// Prints no value: nothing in the document is marked secret.
-impl fmt::Debug for Rewrites<'_> {
+/// Omits the document, which contains unmarked secrets.
+impl fmt::Debug for Transforms<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Rewrites").field("constants", &self.constants).finish_non_exhaustive()
     }
 }
 
-/// What an alternative comes to on one of the objects around a value.
+/// The result of one alternative in one context.
 struct Outcome {
     value: Json,
     constant: bool,
 }
 
-impl<'a> Rewrites<'a> {
-    /// The rules over inputs of a type.
-    pub fn of(subject: impl Into<Subject>, desired: &'a Map, constants: Constants) -> Self {
+impl<'a> Transforms<'a> {
+    /// Prepares the transforms for `desired`.
+    pub fn of(resource_type: impl Into<ResourceType>, desired: &'a Map, constants: Constants) -> Self {
         Self {
-            object: Object::of(subject),
+            object: Object::of(resource_type),
             desired,
             constants,
             document: OnceCell::new(),
@@ -88,29 +79,27 @@ impl<'a> Rewrites<'a> {
         }
     }
 
-    /// The same on the budget of another: the inputs belong to one operation.
-    pub fn sharing(self, other: &Rewrites<'_>) -> Self {
+    /// Shares the budget of `other`, which belongs to the same operation.
+    pub fn sharing(self, other: &Transforms<'_>) -> Self {
         Self { budget: Rc::clone(&other.budget), ..self }
     }
 
-    /// Whether a rule was not asked because those before it had cost too much; see [`budget`].
+    /// Whether a rule was skipped because the [`budget`] was exhausted.
     pub fn budget_has_ended(&self) -> bool {
         self.budget.has_ended()
     }
 
-    /// Whether only what follows from the value itself counts.
+    /// Whether results must depend on the value.
     pub fn refuses_constants(&self) -> bool {
         self.constants == Constants::Refused
     }
 
-    /// The rules that could not be read.
+    /// Returns the rules that failed to parse.
     pub fn unreadable(&self) -> Vec<Rule> {
         self.unreadable.borrow().iter().copied().collect()
     }
 
-    /// Whether the service holds `live`, which is at `place`, because of what the user wrote at `steps`.
-    ///
-    /// Not if anything that the rule reads is not known yet.
+    /// Whether `rule` maps the input at `steps` to `live`. False if the rule reads an unknown.
     pub(super) fn explains(&self, steps: &[Step<'_>], rule: Rule, live: &Value, place: Place) -> bool {
         let Some(leaf) = self.leaf(steps) else { return false };
         let Some(live) = model(live, place) else { return false };
@@ -121,31 +110,29 @@ impl<'a> Rewrites<'a> {
         self.outcomes(&leaf, rule)
             .iter()
             .filter(|outcome| self.constants == Constants::Allowed || !outcome.constant)
-            .any(|outcome| self.meets(&outcome.value, &live, desired, &leaf))
-            || self.is_same_below_a_rule(&leaf, rule, desired, &live)
+            .any(|outcome| self.matches_live(&outcome.value, &live, desired, &leaf))
+            || self.have_same_result(&leaf, rule, desired, &live)
     }
 
-    /// Whether two desired values, this one's at `steps` and the other's at `others`, are the same by the rule's first
-    /// alternative.
+    /// Whether the rule's first alternative maps two inputs to the same result.
     pub(super) fn alike(&self, steps: &[Step<'_>], rule: Rule, other: &Self, others: &[Step<'_>]) -> bool {
         let Some((leaf, other_leaf)) = self.leaf(steps).zip(other.leaf(others)) else { return false };
         let alternatives = split::alternatives(rule.expression);
         let Some(first) = alternatives.first().filter(|first| first.reads(&leaf.name)) else { return false };
         let values = leaf.value(self.document()).zip(other_leaf.value(other.document()));
-        let Some((one, two)) = values.filter(|(one, two)| may_be_one(one, two)) else { return false };
+        let Some((one, two)) = values.filter(|(one, two)| may_be_equivalent(one, two)) else { return false };
         let (result, other_result) =
             (self.result(&leaf, rule, first, one), other.result(&other_leaf, rule, first, two));
-        result.as_ref().is_some_and(|tail| !is_part_of_two(tail, one, two))
+        result.as_ref().is_some_and(|tail| !is_shared_fragment(tail, one, two))
             && result == other_result
             && self.depends(&leaf, rule, first, one)
     }
 
-    /// The value at `steps`, with what is around it.
     fn leaf(&self, steps: &[Step<'_>]) -> Option<Leaf> {
         Leaf::find(self.desired, self.object, self.unknowns.get_or_init(|| Unknowns::of(self.desired)), steps)
     }
 
-    /// The complete declared inputs in CloudFormation's form, without what is not known yet.
+    /// Returns the declared inputs under CloudFormation names, without unknowns.
     fn document(&self) -> &Json {
         self.document.get_or_init(|| {
             let members = self.desired.iter().filter_map(|(name, member)| {
@@ -157,7 +144,7 @@ impl<'a> Rewrites<'a> {
         })
     }
 
-    /// What all alternatives come to, on all objects around the leaf.
+    /// Evaluates every alternative in every context of the leaf.
     fn outcomes(&self, leaf: &Leaf, rule: Rule) -> Rc<Vec<Outcome>> {
         if let Some(outcomes) = self.results.borrow().get(&leaf.pointer()) {
             return Rc::clone(outcomes);
@@ -175,14 +162,14 @@ impl<'a> Rewrites<'a> {
         outcomes
     }
 
-    /// Whether an outcome means what the service holds.
-    fn meets(&self, outcome: &Json, live: &Json, desired: &Json, leaf: &Leaf) -> bool {
-        // An update of an object, `$ ~> | … |`, comes to all of it.
+    /// Whether a result matches the live value.
+    fn matches_live(&self, outcome: &Json, live: &Json, desired: &Json, leaf: &Leaf) -> bool {
+        // The transform operator, `$ ~> | … |`, returns the whole object.
         if is_same(outcome, live) || outcome.get(&leaf.name).is_some_and(|member| is_same(member, live)) {
             return true;
         }
         match (outcome, live) {
-            // What is as the user wrote it is a value and no pattern.
+            // An unchanged input is a literal, not a pattern.
             (Json::String(pattern), Json::String(text)) if outcome != desired => {
                 let is_loose = pattern.starts_with(".*");
                 (self.constants == Constants::Allowed || !is_loose) && is_found(pattern, text)
@@ -191,32 +178,32 @@ impl<'a> Rewrites<'a> {
         }
     }
 
-    /// Whether an alternative makes the same of what the user wrote and of what the service holds.
-    fn is_same_below_a_rule(&self, leaf: &Leaf, rule: Rule, desired: &Json, live: &Json) -> bool {
-        may_be_one(desired, live)
+    /// Whether an alternative maps the input and the live value to the same result.
+    fn have_same_result(&self, leaf: &Leaf, rule: Rule, desired: &Json, live: &Json) -> bool {
+        may_be_equivalent(desired, live)
             && split::alternatives(rule.expression).iter().filter(|alternative| alternative.reads(&leaf.name)).any(
                 |alternative| {
                     let result = self.result(leaf, rule, alternative, desired);
-                    result.as_ref().is_some_and(|tail| !is_part_of_two(tail, desired, live))
+                    result.as_ref().is_some_and(|tail| !is_shared_fragment(tail, desired, live))
                         && result == self.result(leaf, rule, alternative, live)
                         && self.depends(leaf, rule, alternative, desired)
                 },
             )
     }
 
-    /// Whether the result of an alternative depends on the value, and not only on what is around it.
+    /// Whether an alternative's result depends on the leaf's value.
     fn depends(&self, leaf: &Leaf, rule: Rule, alternative: &Alternative<'_>, value: &Json) -> bool {
         let others = match value {
             Json::String(text) => vec![Json::String(format!("~{text}")), Json::String(format!("{text}~"))],
             Json::Number(number) => vec![Json::from(number.as_f64().unwrap_or_default() + 1.0)],
-            Json::Bool(flag) => vec![Json::Bool(!flag)],
+            Json::Bool(boolean) => vec![Json::Bool(!boolean)],
             Json::Null | Json::Array(_) | Json::Object(_) => Vec::new(),
         };
         let result = self.result(leaf, rule, alternative, value);
         others.iter().any(|other| self.result(leaf, rule, alternative, other) != result)
     }
 
-    /// What an alternative comes to with `value` in the leaf, on the nearest object on which it comes to anything.
+    /// Evaluates an alternative with `value` as the leaf, in the nearest context that gives a result.
     fn result(&self, leaf: &Leaf, rule: Rule, alternative: &Alternative<'_>, value: &Json) -> Option<Json> {
         leaf.contexts(self.document(), alternative).into_iter().find_map(|mut context| {
             context.put(value);
@@ -227,7 +214,7 @@ impl<'a> Rewrites<'a> {
     fn evaluated(&self, rule: Rule, alternative: &Alternative<'_>, members: &JsonMap<String, Json>) -> Option<Json> {
         match self.budget.spend(members, |left| evaluate::evaluate_within(&alternative.text, members, left))? {
             Ok(value) => value.filter(|value| value.as_str() != Some("")),
-            Err(evaluate::Unreadable) => {
+            Err(evaluate::ParseError) => {
                 self.unreadable.borrow_mut().insert(rule);
                 None
             }
@@ -235,8 +222,7 @@ impl<'a> Rewrites<'a> {
     }
 }
 
-/// A value in the service's form. What is of another kind than the schema says is taken as it is: services answer more
-/// loosely than they accept.
+/// Converts a value to CloudFormation JSON. A mistyped value is passed through, because responses violate schemas.
 fn model(value: &Value, place: Place) -> Option<Json> {
     match value_to_cfn(value, place, Select::All) {
         Ok(model) => model,
@@ -244,8 +230,8 @@ fn model(value: &Value, place: Place) -> Option<Json> {
     }
 }
 
-/// Whether two values may be one thing at all: two ARNs are only in another letter case.
-fn may_be_one(one: &Json, other: &Json) -> bool {
+/// Two ARNs can be equivalent only if they differ in case alone.
+fn may_be_equivalent(one: &Json, other: &Json) -> bool {
     match (one, other) {
         (Json::String(one), Json::String(other)) if arn::is_arn(one) && arn::is_arn(other) => {
             one.to_lowercase() == other.to_lowercase()
@@ -254,13 +240,13 @@ fn may_be_one(one: &Json, other: &Json) -> bool {
     }
 }
 
-/// Whether a rule keeps nothing but an end, or a piece, that two texts have in common that differ in the rest.
-fn is_part_of_two(result: &Json, one: &Json, other: &Json) -> bool {
+/// Whether the result is only a suffix or segment shared by two otherwise different strings.
+fn is_shared_fragment(result: &Json, one: &Json, other: &Json) -> bool {
     let (Some(part), Some(one), Some(other)) = (result.as_str(), one.as_str(), other.as_str()) else { return false };
-    arn::have_in_common(part, one, other) || arn::are_cut_to(part, one, other)
+    arn::share_only_suffix(part, one, other) || arn::share_only_segment(part, one, other)
 }
 
-/// Whether two values are equal, a number also to its text.
+/// Compares JSON values, treating a number as equal to its string.
 fn is_same(one: &Json, other: &Json) -> bool {
     match (one, other) {
         (Json::Number(one), Json::Number(other)) => one.as_f64() == other.as_f64(),
@@ -279,10 +265,10 @@ fn is_same(one: &Json, other: &Json) -> bool {
     }
 }
 
-/// Whether the whole text fits a pattern. What has nothing of a pattern but dots is none.
+/// Whether all of `text` matches `pattern`. A string whose only metacharacters are dots is not a pattern.
 fn is_found(pattern: &str, text: &str) -> bool {
     let pattern = pattern.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(pattern);
     pattern.contains(['*', '+', '?', '[', '{', '(', '|', '\\', '^', '$'])
-        && text.len() <= evaluate::LONGEST_TEXT
+        && text.len() <= evaluate::MAX_STRING_BYTES
         && cfn::java_pattern::compile(&format!("^(?:{pattern})$")).and_then(|found| found.is_found(text)) == Some(true)
 }

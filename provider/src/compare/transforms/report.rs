@@ -1,30 +1,27 @@
-//! What is said of rules that cannot be read, and of those that were not asked.
+//! Warnings about property transforms that were skipped.
 
 use metadata::view::Resource;
 
 use crate::model::marks::Rule;
 
-/// The longest part of an expression that is quoted, in characters.
-const QUOTED: usize = 120;
+const MAX_QUOTED_CHARS: usize = 120;
 
-/// A warning for each rule. It is worth saying once in the life of a process, whatever the number of its resources: see
-/// [`crate::aws::cloud_control::notices::Once`].
+/// Returns a warning for each rule that failed to parse, to be shown once per process.
 pub fn unreadable(resource: Resource, rules: impl IntoIterator<Item = Rule>) -> Vec<String> {
-    rules.into_iter().map(|rule| text(resource.cfn_type(), rule)).collect()
+    rules.into_iter().map(|rule| warning(resource.cfn_type(), rule)).collect()
 }
 
-/// The warning of an operation whose rules cost too much for all of them to be asked.
+/// Returns the warning for an exhausted budget.
 pub fn ended(resource: Resource) -> String {
     format!(
-        "{}: these inputs are too many for every rule that the schema has about values which the service rewrites; a \
-         change may be shown that is none",
+        "{}: the inputs are too large to evaluate all property transforms; the diff may show spurious changes",
         resource.cfn_type()
     )
 }
 
-fn text(cfn_type: &str, rule: Rule) -> String {
-    let expression: String = rule.expression.chars().take(QUOTED).collect();
-    format!("{cfn_type}: the rule for {} cannot be read and is left out: {expression}", rule.path)
+fn warning(cfn_type: &str, rule: Rule) -> String {
+    let expression: String = rule.expression.chars().take(MAX_QUOTED_CHARS).collect();
+    format!("{cfn_type}: ignoring the property transform for {}, which cannot be parsed: {expression}", rule.path)
 }
 
 #[cfg(test)]
@@ -32,7 +29,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_rule_is_told_and_shortened() {
+    fn long_expressions_are_truncated() {
         let model = metadata::model::Resource {
             cfn_type: "AWS::Test::Told".to_owned(),
             ..metadata::model::Resource::default()
@@ -42,7 +39,7 @@ mod tests {
         let rules = || [Rule { path: "a/*/b", expression: "$(" }, Rule { path: "c", expression: long }];
         let expected = [
             "AWS::Test::Told: the rule for a/*/b cannot be read and is left out: $(".to_owned(),
-            format!("AWS::Test::Told: the rule for c cannot be read and is left out: {}", "é".repeat(QUOTED)),
+            format!("AWS::Test::Told: the rule for c cannot be read and is left out: {}", "é".repeat(MAX_QUOTED_CHARS)),
         ];
         assert_eq!(unreadable(resource, rules()), expected);
     }

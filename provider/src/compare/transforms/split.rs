@@ -1,35 +1,34 @@
-//! The alternatives of an expression: schemas join them by `$OR`, which no language knows.
+//! Splits a `propertyTransform` at `$OR`, a CloudFormation extension to JSONata.
 
 use std::borrow::Cow;
 
 /// One of the expressions that a `propertyTransform` joins.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Alternative<'e> {
-    /// The expression. A `\/` in its texts, which some schemas have, is a `/`.
+    /// The expression, with `\/` in string literals replaced by `/`.
     pub text: Cow<'e, str>,
-    /// The expression with everything in quotes and in regular expressions left out: what is left are names.
+    /// The expression without the contents of string and regex literals.
     names: String,
 }
 
 impl<'e> Alternative<'e> {
-    /// An alternative that is complete; its names and whether it has an escaped slash start anew.
+    /// Finishes an alternative and resets `names` and `escaped`.
     fn of(range: &'e str, names: &mut String, escaped: &mut bool) -> Self {
         let text = range.trim();
         let text = if std::mem::take(escaped) { Cow::Owned(unescaped(text)) } else { Cow::Borrowed(text) };
         Self { text, names: std::mem::take(names) }
     }
 
-    /// Whether the expression reads a member of this name.
+    /// Whether the expression reads this property.
     pub fn reads(&self, name: &str) -> bool {
         self.spelling(name).is_some()
     }
 
-    /// How the expression spells the name of a member that it reads: some rules write `KmsKeyId` where the schema has
-    /// `KMSKeyId`.
+    /// Returns the expression's spelling of a property name. Some rules write `KmsKeyId` for `KMSKeyId`.
     pub fn spelling(&self, name: &str) -> Option<&str> {
         let is_part = |character: char| character.is_alphanumeric() || character == '_' || character == '$';
         let (all, wanted) = (self.names.to_ascii_lowercase(), name.to_ascii_lowercase());
-        // Folding ASCII moves nothing, so that places in the one text are places in the other.
+        // ASCII lowercasing preserves byte offsets.
         let found = all.match_indices(&wanted).filter_map(|(start, _)| {
             let (before, rest) = self.names.split_at_checked(start)?;
             let (spelled, after) = rest.split_at_checked(name.len())?;
@@ -62,7 +61,7 @@ pub fn alternatives(expression: &str) -> Vec<Alternative<'_>> {
         } else if expression[index..].starts_with(OR) {
             found.push(Alternative::of(&expression[start..index], &mut names, &mut escaped));
             start = index + OR.len();
-            // The first of its characters is taken already, and all of them are ASCII.
+            // Skip the rest of `$OR`.
             rest.nth(OR.len() - 2);
         } else {
             names.push(character);
@@ -74,12 +73,12 @@ pub fn alternatives(expression: &str) -> Vec<Alternative<'_>> {
 
 const OR: &str = "$OR";
 
-/// Whether a `/` here begins a regular expression and is no division.
+/// Whether a `/` here starts a regular expression rather than a division.
 fn expects_operand(before: &str) -> bool {
     before.trim_end().chars().next_back().is_none_or(|last| "(,[{=:?!&|~;<>+-*%".contains(last))
 }
 
-/// The expression with `/` for every `\/` that stands in quotes.
+/// Replaces `\/` with `/` in string literals.
 fn unescaped(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut quote = None;
@@ -109,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn expressions_are_split_where_nothing_quotes_it() {
+    fn expressions_are_split_outside_literals() {
         check("$lowercase(Name)", &["$lowercase(Name)"]);
         check("A $OR B", &["A", "B"]);
         check("A$OR\n B  $OR C", &["A", "B", "C"]);
@@ -119,7 +118,7 @@ mod tests {
         check("$split(A, \"\\\" $OR \")", &["$split(A, \"\\\" $OR \")"]);
         check("A / B $OR C / D", &["A / B", "C / D"]);
         check("$floor(A/16) $OR B/2", &["$floor(A/16)", "B/2"]);
-        // Texts, and not regular expressions, lose the escape of a slash.
+        // Slashes are unescaped in strings but not in regular expressions.
         check("$join([\"a\\/b\\\\\", A])", &["$join([\"a/b\\\\\", A])"]);
         check("$replace(A, /a\\/b/, \"\\/\")", &["$replace(A, /a\\/b/, \"/\")"]);
         check("", &[""]);

@@ -1,29 +1,29 @@
-//! Which members of inputs are not known yet, found in one walk.
+//! Indexes the unknowns in the inputs in one pass.
 
 use std::collections::HashMap;
 
 use value::{Map, Value};
 
-/// The members of objects that are not known yet, or not entirely, by the objects' addresses in the inputs.
+/// The properties that contain unknowns, by the address of their object.
 #[derive(Debug, Default)]
 pub struct Unknowns {
     of: HashMap<*const Map, Vec<String>>,
 }
 
 impl Unknowns {
-    /// Of these inputs.
+    /// Indexes `inputs`.
     pub fn of(inputs: &Map) -> Self {
         let mut unknowns = Self::default();
         unknowns.members(inputs);
         unknowns
     }
 
-    /// The names of such members of an object in the inputs.
+    /// Returns the properties of an input object that contain unknowns.
     pub fn among(&self, members: &Map) -> &[String] {
         self.of.get(&std::ptr::from_ref(members)).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether anything in an object is not known.
+    /// Indexes an object and returns whether it contains an unknown.
     fn members(&mut self, members: &Map) -> bool {
         let mut unknown = Vec::new();
         for (name, member) in members {
@@ -41,7 +41,7 @@ impl Unknowns {
     fn value(&mut self, value: &Value) -> bool {
         match value {
             Value::Object(members) => self.members(members),
-            // All of them: each may have objects that are asked for.
+            // No short-circuit: every element must be indexed.
             Value::Array(items) => {
                 let mut found = false;
                 for item in items {

@@ -1,59 +1,58 @@
-//! How a service may spell a text that it repeats: as it is, or as documents, addresses and headers encode it. Pure.
+//! The encodings in which a service may echo a secret.
 
 use std::fmt::Write as _;
 
 use serde_json::Value as Json;
 
-/// Shorter spellings that are made up here would hit by chance.
-const SHORTEST: usize = 4;
-/// Shorter lines of a text, and shorter pieces of Base64, are too common to be hidden.
-const SHORTEST_PIECE: usize = 8;
-/// Longer texts are looked for as they are, and in JSON alone.
-const LONGEST: usize = 16 * 1024;
+/// Shorter encodings would match by chance.
+const MIN_LENGTH: usize = 4;
+/// Shorter lines and Base64 fragments are too common to redact.
+const MIN_FRAGMENT_LENGTH: usize = 8;
+/// Longer secrets are matched only verbatim and JSON-escaped.
+const MAX_ENCODED_LENGTH: usize = 16 * 1024;
 
-/// The spellings of `text`, itself first, each once:
+/// Returns the distinct encodings of `text`, starting with `text` itself.
 ///
-/// | spelling | where |
+/// | encoding | found in |
 /// |---|---|
-/// | itself, without white space around it, its lines | plain words |
-/// | escaped once and twice, with `\u` for what is not ASCII, and for `<`, `>` and `&` | JSON in texts |
-/// | with `%` and two digits, spaces as `%20` or `+` | addresses and forms |
-/// | in Base64 of both alphabets, at any place of what is encoded | headers, user data |
-pub(crate) fn spellings(text: &str) -> Vec<String> {
+/// | verbatim, trimmed, single lines | plain messages |
+/// | escaped once or twice, with `\u` for non-ASCII characters or `<`, `>` and `&` | embedded JSON |
+/// | percent-encoded, with spaces as `%20` or `+` | URLs and forms |
+/// | standard and URL-safe Base64, at any offset | headers, user data |
+pub(crate) fn encodings(text: &str) -> Vec<String> {
     let mut found = vec![text.to_owned()];
-    let is_short = text.len() <= LONGEST;
+    let is_short = text.len() <= MAX_ENCODED_LENGTH;
     let mut plain = vec![text];
     if is_short {
         plain.push(text.trim());
-        plain.extend(text.lines().map(str::trim).filter(|line| line.len() >= SHORTEST_PIECE && *line != text));
+        plain.extend(text.lines().map(str::trim).filter(|line| line.len() >= MIN_FRAGMENT_LENGTH && *line != text));
     }
     for plain in plain {
         let once = escaped(plain);
-        let mut made = vec![plain.to_owned(), escaped(&once), ascii(&once), without_markup(&once), once];
+        let mut candidates = vec![plain.to_owned(), escaped(&once), escape_non_ascii(&once), escape_html(&once), once];
         if is_short {
-            made.extend([percent(plain, "%20"), percent(plain, "+")]);
+            candidates.extend([percent(plain, "%20"), percent(plain, "+")]);
             for piece in base64(plain.as_bytes()) {
-                made.push(piece.replace('+', "-").replace('/', "_"));
-                made.push(piece);
+                candidates.push(piece.replace('+', "-").replace('/', "_"));
+                candidates.push(piece);
             }
         }
-        for spelling in made {
-            if spelling.len() >= SHORTEST && !found.contains(&spelling) {
-                found.push(spelling);
+        for encoding in candidates {
+            if encoding.len() >= MIN_LENGTH && !found.contains(&encoding) {
+                found.push(encoding);
             }
         }
     }
     found
 }
 
-/// As it stands in JSON, without the quotes around it.
+/// Escapes `text` as a JSON string, without the surrounding quotes.
 fn escaped(text: &str) -> String {
     let quoted = Json::from(text).to_string();
     quoted.get(1..quoted.len() - 1).unwrap_or_default().to_owned()
 }
 
-/// JSON text as writers spell it that keep to ASCII.
-fn ascii(json: &str) -> String {
+fn escape_non_ascii(json: &str) -> String {
     let mut text = String::with_capacity(json.len());
     for c in json.chars() {
         if c.is_ascii() {
@@ -67,8 +66,7 @@ fn ascii(json: &str) -> String {
     text
 }
 
-/// JSON text as writers spell it that think of HTML.
-fn without_markup(json: &str) -> String {
+fn escape_html(json: &str) -> String {
     json.replace('<', "\\u003c").replace('>', "\\u003e").replace('&', "\\u0026")
 }
 
@@ -87,17 +85,17 @@ fn percent(text: &str, space: &str) -> String {
     encoded
 }
 
-/// What Base64 makes of the bytes wherever they begin: the characters that depend on nothing else.
+/// Returns, for each of the three alignments, the Base64 characters that depend only on `bytes`.
 fn base64(bytes: &[u8]) -> Vec<String> {
     let piece = |before: usize| {
         let mut whole = vec![0; before];
         whole.extend(bytes);
         let encoded = aws_smithy_types::base64::encode(&whole);
-        // Six bits a character: those that hold a bit of what is before or behind are left out.
+        // A character encodes six bits. Skip those that share bits with neighboring data.
         let (first, last) = ((before * 8).div_ceil(6), whole.len() * 8 / 6);
         encoded.get(first..last).unwrap_or_default().to_owned()
     };
-    (0..3).map(piece).filter(|piece| piece.len() >= SHORTEST_PIECE).collect()
+    (0..3).map(piece).filter(|piece| piece.len() >= MIN_FRAGMENT_LENGTH).collect()
 }
 
 #[cfg(test)]
@@ -105,9 +103,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_found_in_every_spelling() {
+    fn every_encoding_is_covered() {
         let text = "pä ss/<w>\"ö\n";
-        let found = spellings(text);
+        let found = encodings(text);
         assert_eq!(found[0], text);
         for said in [
             "pä ss/<w>\"ö".to_owned(),
@@ -123,23 +121,23 @@ mod tests {
         for (before, behind) in [("", ""), ("u:", ""), ("us:", "x"), ("user:", "more")] {
             let encoded = aws_smithy_types::base64::encode(format!("{before}{text}{behind}"));
             for said in [encoded.replace('+', "-").replace('/', "_"), encoded] {
-                assert!(found.iter().any(|spelling| said.contains(spelling.as_str())), "{said} in {found:?}");
+                assert!(found.iter().any(|encoding| said.contains(encoding.as_str())), "{said} in {found:?}");
             }
         }
     }
 
     #[test]
-    fn lines_are_spellings_but_for_short_ones() {
-        let found = spellings("-----BEGIN KEY-----\n  canary line one\r\nend\n");
+    fn long_lines_are_matched_separately() {
+        let found = encodings("-----BEGIN KEY-----\n  canary line one\r\nend\n");
         assert!(found.iter().any(|text| text == "canary line one") && found.iter().all(|text| text != "end"));
-        assert_eq!(spellings("hunter22").iter().filter(|text| *text == "hunter22").count(), 1);
+        assert_eq!(encodings("hunter22").iter().filter(|text| *text == "hunter22").count(), 1);
     }
 
     #[test]
-    fn short_texts_have_no_spelling_that_hits_by_chance() {
+    fn short_secrets_have_no_short_encodings() {
         for text in ["", "a", "\"", "é", "on", "abc"] {
-            let found = spellings(text);
-            assert!(found[1..].iter().all(|spelling| spelling.len() >= SHORTEST), "{found:?}");
+            let found = encodings(text);
+            assert!(found[1..].iter().all(|encoding| encoding.len() >= MIN_LENGTH), "{found:?}");
         }
     }
 }

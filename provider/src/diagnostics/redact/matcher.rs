@@ -1,103 +1,101 @@
-//! Secret texts that are looked for inside others, all of them in one pass.
+//! Finds and replaces many secrets in one pass over a string.
 
 use std::collections::HashMap;
 
-use super::encodings::spellings;
+use super::encodings::encodings;
 
-/// No text is shorter: replacing `on` or `42` everywhere would make texts unreadable and say where it stood.
-pub(crate) const SHORTEST: usize = 4;
+/// Replacing every `on` or `42` would make a message unreadable and reveal the secret.
+pub(crate) const MIN_SECRET_LENGTH: usize = 4;
 
 /// A match: its length in bytes and its replacement.
-struct Echo<'a> {
+struct Match<'a> {
     length: usize,
-    becomes: &'a str,
+    replacement: &'a str,
 }
 
-/// What is looked for.
+/// A set of secrets that can grow between searches.
 #[derive(Default)]
-pub(crate) struct Echoes {
+pub(crate) struct SecretMatcher {
     /// The replacement of each string.
     replacements: HashMap<Vec<u8>, String>,
     /// The distinct lengths of the strings with the same first bytes, longest first.
-    by_start: HashMap<[u8; SHORTEST], Vec<usize>>,
-    /// A bit for any two bytes with which one begins: most places in a text are passed by with this alone. Empty at first.
-    begins: Vec<u64>,
+    by_start: HashMap<[u8; MIN_SECRET_LENGTH], Vec<usize>>,
+    /// A bit set of the first two bytes of all strings, which rules out most positions. Allocated on first use.
+    prefixes: Vec<u64>,
 }
 
-impl Echoes {
-    /// Looks for `text` in every spelling from now on, if it is long enough.
-    pub(crate) fn learn(&mut self, text: &str, becomes: &str) {
-        if text.len() >= SHORTEST {
-            for spelling in spellings(text) {
-                self.add(spelling, becomes);
+impl SecretMatcher {
+    /// Adds every encoding of `text`, unless it is too short.
+    pub(crate) fn learn(&mut self, text: &str, replacement: &str) {
+        if text.len() >= MIN_SECRET_LENGTH {
+            for encoding in encodings(text) {
+                self.add(encoding, replacement);
             }
         }
     }
 
-    /// Looks for `text` from now on, if it is long enough. A text that is looked for already stays what it becomes.
-    fn add(&mut self, text: String, becomes: &str) {
-        let Some(start) = text.as_bytes().first_chunk::<SHORTEST>() else { return };
+    /// Adds one string. An existing entry keeps its replacement.
+    fn add(&mut self, text: String, replacement: &str) {
+        let Some(start) = text.as_bytes().first_chunk::<MIN_SECRET_LENGTH>() else { return };
         let lengths = self.by_start.entry(*start).or_default();
         if let Err(at) = lengths.binary_search_by(|other| text.len().cmp(other)) {
             lengths.insert(at, text.len());
         }
         let (word, bit) = pair(start);
-        self.begins.resize(PAIRS / 64, 0);
-        self.begins[word] |= bit;
-        self.replacements.entry(text.into_bytes()).or_insert_with(|| becomes.to_owned());
+        self.prefixes.resize(BYTE_PAIRS / 64, 0);
+        self.prefixes[word] |= bit;
+        self.replacements.entry(text.into_bytes()).or_insert_with(|| replacement.to_owned());
     }
 
-    /// `text` with its echoes of at least `shortest` bytes replaced from the left, at each place the longest; none when
-    /// there is no echo. Echoes that overlap go together, since a part of a secret says much of it.
-    pub(crate) fn replaced(&self, text: &str, shortest: usize) -> Option<String> {
+    /// Replaces leftmost-longest matches of at least `min_length` bytes, or returns `None` if there are none. Overlapping
+    /// matches are replaced together, so that no part of a secret remains.
+    pub(crate) fn replaced(&self, text: &str, min_length: usize) -> Option<String> {
         let mut replaced: Option<String> = None;
-        let (mut at, mut kept) = (0, 0);
+        let (mut at, mut copied) = (0, 0);
         while at < text.len() {
-            let Some(echo) = self.longest(&text.as_bytes()[at..], shortest) else {
+            let Some(found) = self.longest(&text.as_bytes()[at..], min_length) else {
                 at += 1;
                 continue;
             };
             let replaced = replaced.get_or_insert_default();
-            replaced.push_str(&text[kept..at]);
-            replaced.push_str(echo.becomes);
-            let mut end = at + echo.length;
+            replaced.push_str(&text[copied..at]);
+            replaced.push_str(found.replacement);
+            let mut end = at + found.length;
             at += 1;
             while at < end {
-                let other = self.longest(&text.as_bytes()[at..], shortest);
+                let other = self.longest(&text.as_bytes()[at..], min_length);
                 end = end.max(other.map_or(0, |other| at + other.length));
                 at += 1;
             }
-            kept = end;
+            copied = end;
         }
-        replaced.map(|replaced| replaced + &text[kept..])
+        replaced.map(|replaced| replaced + &text[copied..])
     }
 
-    /// The longest echo with which `rest` begins.
-    fn longest(&self, rest: &[u8], shortest: usize) -> Option<Echo<'_>> {
-        let mut lengths = self.candidates(rest).iter().copied().take_while(|length| *length >= shortest);
-        lengths.find_map(|length| Some(Echo { length, becomes: self.replacements.get(rest.get(..length)?)? }))
+    /// Returns the longest match at the start of `rest`.
+    fn longest(&self, rest: &[u8], min_length: usize) -> Option<Match<'_>> {
+        let mut lengths = self.candidates(rest).iter().copied().take_while(|length| *length >= min_length);
+        lengths.find_map(|length| Some(Match { length, replacement: self.replacements.get(rest.get(..length)?)? }))
     }
 
-    fn may_begin(&self, start: &[u8; SHORTEST]) -> bool {
+    fn may_begin(&self, start: &[u8; MIN_SECRET_LENGTH]) -> bool {
         let (word, bit) = pair(start);
-        self.begins.get(word).is_some_and(|word| word & bit != 0)
+        self.prefixes.get(word).is_some_and(|word| word & bit != 0)
     }
 
-    /// The lengths to try here. A text begins and ends between characters, since no character's bytes begin like another's
-    /// middle.
+    /// Returns the lengths to try. UTF-8 is self-synchronizing, so matches lie on character boundaries.
     fn candidates(&self, rest: &[u8]) -> &[usize] {
-        match rest.first_chunk::<SHORTEST>() {
+        match rest.first_chunk::<MIN_SECRET_LENGTH>() {
             Some(start) if self.may_begin(start) => self.by_start.get(start).map_or(&[], Vec::as_slice),
             Some(_) | None => &[],
         }
     }
 }
 
-/// How many pairs of bytes there are.
-const PAIRS: usize = 1 << 16;
+const BYTE_PAIRS: usize = 1 << 16;
 
-/// The word and the bit of the first two bytes.
-fn pair(start: &[u8; SHORTEST]) -> (usize, u64) {
+/// Returns the word index and bit mask for the first two bytes.
+fn pair(start: &[u8; MIN_SECRET_LENGTH]) -> (usize, u64) {
     let pair = usize::from(start[0]) << 8 | usize::from(start[1]);
     (pair / 64, 1 << (pair % 64))
 }
@@ -106,18 +104,18 @@ fn pair(start: &[u8; SHORTEST]) -> (usize, u64) {
 mod tests {
     use super::*;
 
-    fn echoes(texts: &[&str]) -> Echoes {
-        let mut echoes = Echoes::default();
+    fn matcher(texts: &[&str]) -> SecretMatcher {
+        let mut matcher = SecretMatcher::default();
         for (index, text) in texts.iter().enumerate() {
-            echoes.add((*text).to_owned(), &format!("<{index}>"));
+            matcher.add((*text).to_owned(), &format!("<{index}>"));
         }
-        echoes
+        matcher
     }
 
     #[test]
-    fn the_leftmost_and_then_the_longest_is_replaced_with_what_overlaps_it() {
-        let echoes = echoes(&["abcd", "abcdef", "cdefgh", "wörter", "abcd", "abc"]);
-        for (text, shortest, expected) in [
+    fn leftmost_longest_match_is_replaced_with_its_overlaps() {
+        let matcher = matcher(&["abcd", "abcdef", "cdefgh", "wörter", "abcd", "abc"]);
+        for (text, min_length, expected) in [
             ("abcdefgh", 4, Some("<1>")),
             ("xabcdefghx", 4, Some("x<1>x")),
             ("abcdefg", 4, Some("<1>g")),
@@ -129,27 +127,27 @@ mod tests {
             ("abc", 4, None),
             ("", 4, None),
         ] {
-            assert_eq!(echoes.replaced(text, shortest).as_deref(), expected, "{text} {shortest}");
+            assert_eq!(matcher.replaced(text, min_length).as_deref(), expected, "{text} {min_length}");
         }
-        assert_eq!(Echoes::default().replaced("abcdef", 4), None);
+        assert_eq!(SecretMatcher::default().replaced("abcdef", 4), None);
     }
 
     #[test]
     fn u18_secrets_with_a_common_prefix_cost_one_lookup_per_length() {
         let texts: Vec<String> = (0..10_000).map(|n| format!("10.0.{}.{}/32", n / 256, n % 256)).collect();
-        let echoes = echoes(&texts.iter().map(String::as_str).collect::<Vec<_>>());
-        assert_eq!(echoes.candidates(b"10.0.").len(), 4);
-        assert_eq!(echoes.replaced("at 10.0.1.2/32.", 4).as_deref(), Some("at <258>."));
+        let matcher = matcher(&texts.iter().map(String::as_str).collect::<Vec<_>>());
+        assert_eq!(matcher.candidates(b"10.0.").len(), 4);
+        assert_eq!(matcher.replaced("at 10.0.1.2/32.", 4).as_deref(), Some("at <258>."));
     }
 
     #[test]
-    fn a_place_is_compared_with_what_begins_like_it() {
+    fn only_secrets_with_a_matching_prefix_are_compared() {
         let texts: Vec<String> = (0..300).map(|n| format!("{n:04}-canary")).collect();
-        let echoes = echoes(&texts.iter().map(String::as_str).collect::<Vec<_>>());
+        let matcher = matcher(&texts.iter().map(String::as_str).collect::<Vec<_>>());
         let text = texts.join(" ").repeat(40);
-        assert_eq!(echoes.replaced(&text, 4).map(|text| text.matches('<').count()), Some(300 * 40));
-        let compared: usize = (0..text.len()).map(|at| echoes.candidates(&text.as_bytes()[at..]).len()).sum();
-        // One for each echo, instead of 300 searches for each.
+        assert_eq!(matcher.replaced(&text, 4).map(|text| text.matches('<').count()), Some(300 * 40));
+        let compared: usize = (0..text.len()).map(|at| matcher.candidates(&text.as_bytes()[at..]).len()).sum();
+        // One lookup per match instead of 300 searches.
         assert!(compared <= 2 * 300 * 40, "{compared}");
     }
 }

@@ -1,18 +1,14 @@
-//! Texts of the service that repeat what the user wants to keep secret.
+//! Redacts secrets from AWS error messages, which may quote a rejected value and which the engine stores.
 //!
-//! A service may quote a refused value in its message, and the engine stores what we say. Whatever stands in a text and is
-//! a secret of the same request is replaced before the text leaves.
+//! The RPC log shares the matcher but has different rules, because it must be replayable:
 //!
-//! One machine finds secrets in texts: [`echoes`] looks for all of them at once, in all their [`spellings`]. Two sets of
-//! rules say what it looks for, since the one writes for people and the other for replay:
-//!
-//! | | messages ([`Secrets`]) | the log of RPCs (`rpc::record::hide`) |
+//! | | messages ([`Secrets`]) | RPC log |
 //! |---|---|---|
-//! | whose secrets | of one request, as values | of all messages so far, in their JSON form |
-//! | become | `[secret]`: more would only distract | `[secret N]`, so that equal values stay equal |
-//! | too short to be looked for everywhere | hidden between quotes, as services quote values | hidden as whole texts: the log has values, no sentences |
-//! | flags | hidden in documents, which are only read | stay, so that the values keep their kind |
-//! | in secret JSON text | long texts: others are words of its grammar, which messages have too | every leaf |
+//! | secrets of | one request | all messages so far |
+//! | placeholder | `[secret]` | `[secret N]`, so that equal values stay equal |
+//! | very short secrets | redacted between quotes | redacted as whole strings |
+//! | booleans | redacted in documents | preserved, so that values keep their type |
+//! | inside a secret JSON string | long strings | every leaf |
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -22,27 +18,24 @@ use value::{Map, Value};
 
 use crate::diagnostics::json_depth::depth;
 use crate::state_keys;
-use matcher::{Echoes, SHORTEST};
+use matcher::{MIN_SECRET_LENGTH, SecretMatcher};
 
 mod encodings;
 pub(crate) mod matcher;
 
-/// Shorter texts in secret JSON text are words of its grammar.
-const SHORTEST_LEAF: usize = 8;
-/// Secret JSON text is looked into this deep.
-const JSON_DEPTH: usize = 64;
-/// What texts are quoted with.
+/// Shorter strings inside secret JSON are usually keywords, which also occur in messages.
+const MIN_LEAF_LENGTH: usize = 8;
+const MAX_JSON_DEPTH: usize = 64;
 const QUOTES: [&str; 4] = ["\"", "'", "`", "\\\""];
 
-/// What stands where a secret stood.
-const MARK: &str = "[secret]";
+const PLACEHOLDER: &str = "[secret]";
 
-/// What is secret in some values.
+/// The secrets found in a set of values.
 #[derive(Clone, Default)]
 pub struct Secrets {
-    /// Texts and numbers that are hidden wherever they stand; none where nothing is secret.
-    echoes: Option<Arc<Echoes>>,
-    /// Every scalar, as JSON writes it but for quotes, for places that hold nothing else.
+    /// Strings and numbers to redact wherever they occur. `None` if there are no secrets.
+    matcher: Option<Arc<SecretMatcher>>,
+    /// Every secret scalar as unquoted JSON, for exact matches.
     scalars: BTreeSet<String>,
 }
 
@@ -53,12 +46,10 @@ impl std::fmt::Debug for Secrets {
 }
 
 impl Secrets {
-    /// Nothing to hide.
-    pub const NONE: Self = Self { echoes: None, scalars: BTreeSet::new() };
+    /// The empty set.
+    pub const NONE: Self = Self { matcher: None, scalars: BTreeSet::new() };
 
-    /// Collects the texts and numbers below every mark of secrecy.
-    ///
-    /// The checkpoint is secret as a whole but for its wrapper, so only marks inside it count.
+    /// Collects the scalars inside secret values. The checkpoint's own secret wrapper does not count.
     #[must_use]
     pub fn of<'a>(maps: impl IntoIterator<Item = &'a Map>) -> Self {
         let mut found = BTreeSet::new();
@@ -71,17 +62,17 @@ impl Secrets {
         if found.is_empty() {
             return Self::NONE;
         }
-        let mut echoes = Echoes::default();
+        let mut matcher = SecretMatcher::default();
         for text in &found {
             if !matches!(text.as_str(), "true" | "false") {
-                echoes.learn(text, MARK);
+                matcher.learn(text, PLACEHOLDER);
             }
-            leaves(text).iter().for_each(|leaf| echoes.learn(leaf, MARK));
+            leaves(text).iter().for_each(|leaf| matcher.learn(leaf, PLACEHOLDER));
         }
-        Self { echoes: Some(Arc::new(echoes)), scalars: found }
+        Self { matcher: Some(Arc::new(matcher)), scalars: found }
     }
 
-    /// `document` without the secrets: scalars that are secret anywhere, however short, and texts with secrets in them.
+    /// Redacts secret scalars of any length, and secrets embedded in strings.
     #[must_use]
     pub fn hide_json(&self, document: &Json) -> Json {
         let is_secret = |scalar: &Json| match scalar {
@@ -95,27 +86,27 @@ impl Secrets {
                 let member = |(name, member): (&String, &Json)| (self.hide(name.clone()), self.hide_json(member));
                 Json::Object(members.iter().map(member).collect())
             }
-            scalar if is_secret(scalar) => MARK.into(),
+            scalar if is_secret(scalar) => PLACEHOLDER.into(),
             Json::String(text) => self.hide(text.clone()).into(),
             other => other.clone(),
         }
     }
 
-    /// `text` without the secrets, in whatever spelling. Short ones go where they stand between quotes.
+    /// Redacts secrets in any encoding. Very short secrets are redacted only between quotes.
     #[must_use]
     pub fn hide(&self, mut text: String) -> String {
-        if let Some(replaced) = self.echoes.as_ref().and_then(|echoes| echoes.replaced(&text, SHORTEST)) {
+        if let Some(replaced) = self.matcher.as_ref().and_then(|matcher| matcher.replaced(&text, MIN_SECRET_LENGTH)) {
             text = replaced;
         }
         // Candidates come from the text, so that the cost does not depend on the number of secrets.
         let starts = text.match_indices(['"', '\'', '`']).map(|(at, _)| at + 1);
-        let ranges = starts.flat_map(|start| (1..SHORTEST).map(move |length| start..start + length));
+        let ranges = starts.flat_map(|start| (1..MIN_SECRET_LENGTH).map(move |length| start..start + length));
         let short: BTreeSet<&String> = ranges.filter_map(|range| self.scalars.get(text.get(range)?)).collect();
         for secret in short {
             for quote in QUOTES {
                 let quoted = format!("{quote}{secret}{quote}");
                 if text.contains(&quoted) {
-                    text = text.replace(&quoted, &format!("{quote}{MARK}{quote}"));
+                    text = text.replace(&quoted, &format!("{quote}{PLACEHOLDER}{quote}"));
                 }
             }
         }
@@ -123,21 +114,21 @@ impl Secrets {
     }
 }
 
-/// The document in a text that is JSON itself.
+/// Parses a string that contains a JSON object or array.
 pub(crate) fn document(text: &str) -> Option<Json> {
-    let may_be = text.starts_with(['{', '[']) && depth(text.as_bytes()) <= JSON_DEPTH;
-    may_be.then(|| serde_json::from_str(text).ok()).flatten()
+    let looks_like_json = text.starts_with(['{', '[']) && depth(text.as_bytes()) <= MAX_JSON_DEPTH;
+    looks_like_json.then(|| serde_json::from_str(text).ok()).flatten()
 }
 
-/// The texts in a text that is JSON itself.
+/// Returns the long strings inside a JSON-encoded string.
 fn leaves(text: &str) -> Vec<String> {
     let mut found = Vec::new();
-    let mut left = Vec::from_iter(document(text));
-    while let Some(json) = left.pop() {
+    let mut pending = Vec::from_iter(document(text));
+    while let Some(json) = pending.pop() {
         match json {
-            Json::String(text) if text.len() >= SHORTEST_LEAF => found.push(text),
-            Json::Array(items) => left.extend(items),
-            Json::Object(members) => left.extend(members.into_iter().map(|(_, member)| member)),
+            Json::String(text) if text.len() >= MIN_LEAF_LENGTH => found.push(text),
+            Json::Array(items) => pending.extend(items),
+            Json::Object(members) => pending.extend(members.into_iter().map(|(_, member)| member)),
             Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => {}
         }
     }
@@ -156,8 +147,8 @@ pub(crate) fn collect(value: &Value, secret: bool, found: &mut BTreeSet<String>)
         Value::Number(number) if secret => {
             found.insert(number.to_string());
         }
-        Value::Bool(truth) if secret => {
-            found.insert(truth.to_string());
+        Value::Bool(boolean) if secret => {
+            found.insert(boolean.to_string());
         }
         Value::Output(output) => {
             if let Some(inner) = &output.value {
@@ -191,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn secrets_are_replaced_wherever_they_stand() {
+    fn secrets_are_redacted_anywhere() {
         let nested = Value::Object(map(&[("a", Value::Array(vec![secret("inner-canary")]))]));
         let inputs = map(&[("password", secret("hunter22")), ("nested", nested), ("name", Value::from("visible"))]);
         let secrets = Secrets::of([&inputs]);
@@ -206,13 +197,13 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_inside_another_does_not_leave_a_rest() {
+    fn nested_secrets_are_fully_redacted() {
         let inputs = map(&[("a", secret("abcd")), ("b", secret("abcdefgh"))]);
         assert_eq!(Secrets::of([&inputs]).hide("abcdefgh abcd".to_owned()), "[secret] [secret]");
     }
 
     #[test]
-    fn secrets_that_overlap_leave_no_rest() {
+    fn overlapping_secrets_are_fully_redacted() {
         let inputs = map(&[("user", secret("user")), ("password", secret("er-long-password"))]);
         for (text, expected) in [
             ("user-long-password", "[secret]"),
@@ -224,13 +215,13 @@ mod tests {
     }
 
     #[test]
-    fn json_escapes_are_seen_through() {
+    fn json_escaped_secrets_are_redacted() {
         let inputs = map(&[("a", secret("line one\nline two"))]);
         assert_eq!(Secrets::of([&inputs]).hide(r#"{"A":"line one\nline two"}"#.to_owned()), r#"{"A":"[secret]"}"#);
     }
 
     #[test]
-    fn encodings_are_seen_through() {
+    fn encoded_secrets_are_redacted() {
         let document = r#"{"user":"u","password":"inner-canary"}"#;
         let inputs =
             map(&[("a", secret("p w/ü=1\n")), ("b", secret("first line\nsecond line")), ("c", secret(document))]);
@@ -252,14 +243,14 @@ mod tests {
     }
 
     #[test]
-    fn the_wrapper_of_the_checkpoint_is_no_mark() {
+    fn checkpoint_wrapper_does_not_make_values_secret() {
         let inner = Value::Object(map(&[("name", Value::from("visible")), ("key", secret("canary"))]));
         let state = map(&[(crate::state_keys::INPUTS, Value::secret(inner))]);
         assert_eq!(Secrets::of([&state]).hide("visible canary".to_owned()), "visible [secret]");
     }
 
     #[test]
-    fn documents_lose_short_secrets_too() {
+    fn short_secrets_are_redacted_in_documents() {
         let inputs = map(&[
             ("a", secret("on")),
             ("b", Value::secret(Value::from(42.0))),
@@ -275,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn short_secrets_would_make_texts_unreadable() {
+    fn short_secrets_are_not_redacted_in_running_text() {
         let secrets = Secrets::of([&map(&[("a", secret("on")), ("b", Value::secret(Value::from(7.0)))])]);
         for (text, expected) in [
             ("on and on", "on and on"),

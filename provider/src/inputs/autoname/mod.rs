@@ -1,8 +1,7 @@
-//! Generated names: for a resource that gets no name from the program.
+//! Generates names for resources that the program does not name.
 //!
-//! Names are byte for byte those of the Go provider for the same seed, since any other name would replace resources.
-//! All lengths are bytes, as in the Go provider. Schemas count characters, so that a name outside ASCII comes out shorter
-//! than allowed, never longer.
+//! For a given seed, names are identical to the Go provider's, because any other name would replace the resource. As
+//! there, lengths are in bytes. Schemas count characters, so a non-ASCII name may be shorter than allowed.
 
 mod random;
 mod stems;
@@ -11,21 +10,21 @@ use metadata::model::{NameForm, Separator};
 use metadata::view::{AutoName, SuffixRule};
 use value::{Map, Urn, Value};
 
-use crate::inputs::validate::Characters;
+use crate::inputs::validate::NamePattern;
 use crate::model::requests::{AutoNamingSettings, EngineNaming, EngineNamingMode};
 
 pub use stems::stems;
 
-/// The fewest random characters of a generated name, unless its longest length leaves less room.
+/// The default number of random characters.
 const RANDOM_LENGTH: usize = 7;
 
-/// The most random characters that a setting may ask for; a name of which AWS takes that many does not exist.
-const MOST_RANDOM: usize = 256;
+/// Caps `randomSuffixMinLength`.
+const MAX_RANDOM_LENGTH: usize = 256;
 
-/// Why no name could be made.
+/// A failure to generate a name. The messages match the Go provider's.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NamingError {
-    /// Both the engine and the provider's configuration say how to name.
+    /// Both the engine and the provider configure autonaming.
     #[error("pulumi:autonaming conflicts with provider autonaming configuration, please specify only one")]
     Conflict,
     /// The engine's proposal is too long.
@@ -33,7 +32,7 @@ pub enum NamingError {
     ProposalTooLong {
         /// The proposal, suffix included.
         name: String,
-        /// The longest allowed length.
+        /// The maximum length.
         max: usize,
     },
     /// The engine's proposal is too short.
@@ -41,7 +40,7 @@ pub enum NamingError {
     ProposalTooShort {
         /// The proposal, suffix included.
         name: String,
-        /// The shortest allowed length.
+        /// The minimum length.
         min: usize,
     },
     /// The logical name leaves no room for random characters.
@@ -52,19 +51,19 @@ pub enum NamingError {
     NoRoom {
         /// The property to set instead.
         property: &'static str,
-        /// What the name had to begin with.
+        /// The required prefix.
         prefix: String,
-        /// The longest allowed length.
+        /// The maximum length.
         max: usize,
-        /// What else needs room, as a continuation of the sentence.
+        /// A clause that describes the required suffix, if any.
         cause: String,
     },
 }
 
-/// How names are to be made for one resource.
+/// The naming parameters of one resource.
 #[derive(Debug, Clone, Copy)]
 pub struct Naming<'a> {
-    /// What the resource's metadata says.
+    /// The type's naming constraints.
     pub spec: AutoName,
     /// The resource's name in the program.
     pub logical_name: &'a str,
@@ -72,14 +71,14 @@ pub struct Naming<'a> {
     pub engine: Option<&'a EngineNaming>,
     /// The provider's configuration.
     pub settings: Option<AutoNamingSettings>,
-    /// What determines the random characters.
+    /// The seed for the random characters.
     pub seed: &'a [u8],
-    /// What the schema demands of the characters of names.
-    pub characters: Option<Characters<'a>>,
+    /// The schema's pattern for names.
+    pub characters: Option<NamePattern<'a>>,
 }
 
 impl Naming<'_> {
-    /// Gives `news` a name unless it has one: the one of `olds`, else a new one.
+    /// Adds a name to `news` if it has none, reusing the name in `olds` if possible.
     ///
     /// # Errors
     ///
@@ -91,7 +90,7 @@ impl Naming<'_> {
         }
         let old = olds.get(property).filter(|old| matches!(old.unsecret(), Value::String(_)));
         let name = match old {
-            // A name that was secret stays so, under one mark.
+            // Preserve secretness, but collapse nested wrappers.
             Some(old) if old.is_secret() => Value::secret(old.unsecret().clone()),
             Some(old) => old.clone(),
             None => match self.name(news)? {
@@ -106,7 +105,7 @@ impl Naming<'_> {
     fn name(self, news: &Map) -> Result<Option<String>, NamingError> {
         let suffix = self.spec.suffix_rule.filter(|rule| applies(*rule, news)).map_or("", |rule| rule.suffix);
         let Some(engine) = self.engine else {
-            return self.fitting(self.logical_name, |stem| self.generate(stem, suffix)).map(Some);
+            return self.first_valid(self.logical_name, |stem| self.generate(stem, suffix)).map(Some);
         };
         if self.settings.is_some() {
             return Err(NamingError::Conflict);
@@ -115,18 +114,22 @@ impl Naming<'_> {
             EngineNamingMode::Disable => Ok(None),
             EngineNamingMode::Enforce => Ok(Some(engine.proposed.clone())),
             EngineNamingMode::Propose => self
-                .fitting(&engine.proposed, |proposed| {
-                    self.check_proposal(with_suffix(in_form(self.spec.form, proposed.to_owned()), suffix))
+                .first_valid(&engine.proposed, |proposed| {
+                    self.check_proposal(with_suffix(normalize(self.spec.form, proposed.to_owned()), suffix))
                 })
                 .map(Some),
         }
     }
 
-    /// What `make` makes of the name, or of one of its other [`stems`] where the service refuses that, and not the other.
-    fn fitting(self, name: &str, make: impl Fn(&str) -> Result<String, NamingError>) -> Result<String, NamingError> {
-        let first = make(name)?;
+    /// Builds a name from `name`, falling back to its [`stems`] if the result violates the schema's pattern.
+    fn first_valid(
+        self,
+        name: &str,
+        build: impl Fn(&str) -> Result<String, NamingError>,
+    ) -> Result<String, NamingError> {
+        let first = build(name)?;
         let Some(characters) = self.characters.filter(|characters| !characters.take(&first)) else { return Ok(first) };
-        let mut others = stems(self.spec.form, name).into_iter().filter_map(|stem| make(&stem).ok());
+        let mut others = stems(self.spec.form, name).into_iter().filter_map(|stem| build(&stem).ok());
         Ok(others.find(|name| characters.take(name)).unwrap_or(first))
     }
 
@@ -144,33 +147,33 @@ impl Naming<'_> {
     fn generate(self, stem: &str, suffix: &str) -> Result<String, NamingError> {
         let settings = self.settings.unwrap_or_default();
         let (min, max) = (self.spec.min_length as usize, self.spec.max_length as usize);
-        let fewest = settings.random_suffix_min_length.clamp(1, MOST_RANDOM);
-        let mut prefix = in_form(self.spec.form, format!("{stem}-"));
-        let mut random = RANDOM_LENGTH.max(fewest).max(min.saturating_sub(prefix.len() + suffix.len()));
+        let min_random = settings.random_suffix_min_length.clamp(1, MAX_RANDOM_LENGTH);
+        let mut prefix = normalize(self.spec.form, format!("{stem}-"));
+        let mut random = RANDOM_LENGTH.max(min_random).max(min.saturating_sub(prefix.len() + suffix.len()));
         if max > 0 {
-            let mut left = max.saturating_sub(prefix.len() + suffix.len());
-            if left < fewest && settings.auto_trim {
-                match max.saturating_sub(suffix.len() + fewest) {
-                    0 if left == 0 => {
-                        return Err(self.no_room(prefix, format!(" with required suffix length {fewest}")));
+            let mut room = max.saturating_sub(prefix.len() + suffix.len());
+            if room < min_random && settings.auto_trim {
+                match max.saturating_sub(suffix.len() + min_random) {
+                    0 if room == 0 => {
+                        return Err(self.no_room(prefix, format!(" with required suffix length {min_random}")));
                     }
-                    // No name has that many: it gets what there is room for.
+                    // The requested suffix can never fit; use the remaining room.
                     0 => {}
                     budget => {
                         prefix = trim_middle(&prefix, budget);
-                        left = fewest;
-                        random = fewest;
+                        room = min_random;
+                        random = min_random;
                     }
                 }
             }
-            if left == 0 {
+            if room == 0 {
                 let cause = match suffix {
                     "" => String::new(),
                     suffix => format!(" with required suffix {suffix:?}"),
                 };
                 return Err(self.no_room(prefix, cause));
             }
-            random = random.min(left);
+            random = random.min(room);
         }
         let characters = random::hex(self.seed, random);
         Ok(with_suffix(prefix + &characters, suffix))
@@ -181,17 +184,16 @@ impl Naming<'_> {
     }
 }
 
-/// Whether the inputs demand the suffix. An input that is not known yet counts as a match, a secret one as its value.
+/// Whether the inputs require the suffix. An unknown counts as a match.
 fn applies(rule: SuffixRule, news: &Map) -> bool {
     news.get(rule.field).is_some_and(|value| match value.unsecret() {
-        Value::Bool(flag) => *flag == rule.equals,
+        Value::Bool(boolean) => *boolean == rule.equals,
         other => other.is_unknown(),
     })
 }
 
-/// The name in characters that the service takes: without capitals, and with another separator, where it refuses those.
-/// A name that the service takes as it is stays byte for byte.
-fn in_form(form: NameForm, name: String) -> String {
+/// Applies the service's case and separator restrictions.
+fn normalize(form: NameForm, name: String) -> String {
     let name = if form.lower_case { name.to_lowercase() } else { name };
     match form.separator {
         Separator::Dash => name,
@@ -201,38 +203,34 @@ fn in_form(form: NameForm, name: String) -> String {
 }
 
 fn with_suffix(name: String, suffix: &str) -> String {
-    let has_it = name.len() > suffix.len() && name.ends_with(suffix);
-    if has_it { name } else { name + suffix }
+    let has_suffix = name.len() > suffix.len() && name.ends_with(suffix);
+    if has_suffix { name } else { name + suffix }
 }
 
-/// The first half and the last half of what fits `budget` bytes; never inside a character.
+/// Shortens `name` to `budget` bytes by removing whole characters from the middle.
 fn trim_middle(name: &str, budget: usize) -> String {
     let head = name.floor_char_boundary(budget / 2);
     let tail = name.ceil_char_boundary(name.len().saturating_sub(budget - budget / 2));
     format!("{}{}", &name[..head], &name[tail..])
 }
 
-/// Whether a name looks like one that was generated for the resource with this logical name: its beginning and end, and
-/// random characters after it.
+/// Whether `name` looks generated from `logical_name`.
 ///
-/// When in doubt it does not. A name of the user's that is taken for a generated one makes a replacement fail; the other
-/// way round, the old resource only goes first without need. So there must be as many characters as are drawn by
-/// default, or, since a setting can ask for more, more that are neither a date or an account's number nor a word. Names
-/// that the engine makes of other patterns than `${name}-${hex(n)}` count as the user's: `bucket-backup` may be one of
-/// `${name}-${alphanum(6)}`.
+/// The test is conservative: a false positive makes a replacement fail, while a false negative only deletes first
+/// unnecessarily. Engine patterns other than `${name}-${hex(n)}` are not recognized, because `bucket-backup` would
+/// match `${name}-${alphanum(6)}`.
 pub fn looks_generated(logical_name: &str, name: &str) -> bool {
     let name = name.strip_suffix(".fifo").unwrap_or(name);
-    random_parts(NameForm::default(), logical_name, name).into_iter().any(is_drawn_freely)
+    random_parts(NameForm::default(), logical_name, name).into_iter().any(looks_random)
 }
 
-/// [`looks_generated`] for a property of which it is known how its names are made: where a limit leaves no choice, fewer
-/// or more characters are drawn.
+/// Like [`looks_generated`], and accepts other suffix lengths if the name is at one of its length limits.
 pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> bool {
     let is_limit = |length: u32| length as usize == name.len();
     let short = spec.suffix_rule.and_then(|rule| name.strip_suffix(rule.suffix)).unwrap_or(name);
     random_parts(spec.form, logical_name, short).into_iter().any(|random| match random.len() {
         1..RANDOM_LENGTH => is_limit(spec.max_length),
-        _ => is_drawn_freely(random) || is_limit(spec.max_length) || is_limit(spec.min_length),
+        _ => looks_random(random) || is_limit(spec.max_length) || is_limit(spec.min_length),
     })
 }
 
@@ -242,19 +240,18 @@ pub(crate) fn has_generated_name(spec: AutoName, urn: &Urn, inputs: &Map) -> boo
     name.is_some_and(|name| looks_generated_by(spec, urn.name(), name))
 }
 
-/// [`random_part`] for each of the stems that a name may have been made of.
+/// Applies [`random_part`] to every possible stem.
 fn random_parts<'n>(form: NameForm, logical_name: &str, name: &'n str) -> Vec<&'n str> {
     let others = stems(form, logical_name);
     let stems = std::iter::once(logical_name).chain(others.iter().map(String::as_str));
     stems.filter_map(|stem| random_part(form, stem, name)).collect()
 }
 
-/// The random characters of a name whose beginning is that of a generated one; never empty.
+/// Returns the non-empty hexadecimal suffix that follows a generated prefix.
 fn random_part<'n>(form: NameForm, logical_name: &str, name: &'n str) -> Option<&'n str> {
-    let prefix = in_form(form, format!("{logical_name}-"));
+    let prefix = normalize(form, format!("{logical_name}-"));
     let random = name.strip_prefix(&prefix).or_else(|| {
-        // A trimmed stem keeps the first half and the last half of the prefix, the separator at its end included. Where
-        // nothing separates, nothing tells where the random characters begin.
+        // A trimmed prefix still ends in the separator. Without one, the start of the suffix cannot be found.
         let separator = prefix.chars().last().filter(|_| form.separator != Separator::Nothing)?;
         let start = name.rfind(separator)? + separator.len_utf8();
         let (stem, random) = name.split_at_checked(start)?;
@@ -264,9 +261,9 @@ fn random_part<'n>(form: NameForm, logical_name: &str, name: &'n str) -> Option<
     (is_hex && !random.is_empty()).then_some(random)
 }
 
-/// Whether characters are as many as are drawn where no limit interferes: seven, or more that are not all digits, as dates and
-/// numbers of accounts are, and not all letters, as words are.
-pub fn is_drawn_freely(random: &str) -> bool {
+/// Whether a hexadecimal suffix looks random: seven characters, or more that mix digits and letters. This excludes
+/// dates, account IDs and words.
+pub fn looks_random(random: &str) -> bool {
     let digits = random.bytes().filter(u8::is_ascii_digit).count();
     match random.len() {
         RANDOM_LENGTH => true,

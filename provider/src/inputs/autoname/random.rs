@@ -1,9 +1,8 @@
-//! The random characters of generated names.
+//! Generates the random characters of names.
 //!
-//! The Go provider draws them from its language's seeded generator, which is published as C2SP `chacha8rand`: the
-//! keystream of ChaCha with 8 rounds, with the constants and the counter taken off again, four blocks interleaved word
-//! by word. Releases before February 2026 drew from ChaCha with 12 rounds, so that they make other names of the same
-//! seed; a name that a resource has already is never drawn again.
+//! Implements C2SP `chacha8rand`, which the Go provider uses: the ChaCha8 keystream with the constants and counter
+//! subtracted and four blocks interleaved. Go provider releases before February 2026 used ChaCha12, but existing names
+//! are never regenerated.
 
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
@@ -11,12 +10,11 @@ use sha2::{Digest, Sha256};
 
 const ALPHABET: &[u8; 16] = b"0123456789abcdef";
 
-/// `length` hexadecimal characters that the seed determines.
+/// Returns `length` hexadecimal characters, keyed by the SHA-256 of `seed`.
 ///
-/// The key is the SHA-256 of the seed. Each character takes one number; of 2^64 numbers the last 16 are drawn again, as
-/// the Go provider does.
+/// Each character consumes one number. As in the Go provider, the 16 largest values are rejected.
 pub fn hex(seed: &[u8], length: usize) -> String {
-    let mut numbers = Numbers::new(Sha256::digest(seed).into());
+    let mut numbers = ChaCha8Rand::new(Sha256::digest(seed).into());
     let characters = std::iter::from_fn(|| numbers.next()).filter(|number| *number < u64::MAX - u64::MAX % 16);
     characters.take(length).map(|number| ALPHABET[(number % 16) as usize] as char).collect()
 }
@@ -30,54 +28,53 @@ const LANES: usize = 4;
 /// The numbers at the end that become the next key.
 const KEY_NUMBERS: usize = 4;
 
-/// The generator.
-struct Numbers {
-    drawn: Vec<u64>,
+struct ChaCha8Rand {
+    buffer: Vec<u64>,
     next: usize,
 }
 
-impl Numbers {
+impl ChaCha8Rand {
     fn new(key: [u8; 32]) -> Self {
-        Self { drawn: draw(key), next: 0 }
+        Self { buffer: generate(key), next: 0 }
     }
 }
 
-impl Iterator for Numbers {
+impl Iterator for ChaCha8Rand {
     type Item = u64;
 
     fn next(&mut self) -> Option<u64> {
-        let usable = self.drawn.len() - KEY_NUMBERS;
+        let usable = self.buffer.len() - KEY_NUMBERS;
         if self.next == usable {
             let mut key = [0; 32];
-            for (bytes, number) in key.chunks_exact_mut(8).zip(&self.drawn[usable..]) {
+            for (bytes, number) in key.chunks_exact_mut(8).zip(&self.buffer[usable..]) {
                 bytes.copy_from_slice(&number.to_le_bytes());
             }
             *self = Self::new(key);
         }
         self.next += 1;
-        self.drawn.get(self.next - 1).copied()
+        self.buffer.get(self.next - 1).copied()
     }
 }
 
-/// All numbers of one key.
-fn draw(key: [u8; 32]) -> Vec<u64> {
+/// Generates the output for one key.
+fn generate(key: [u8; 32]) -> Vec<u64> {
     /// "expand 32-byte k".
     const CONSTANTS: [u32; 4] = [0x6170_7865, 0x3320_646e, 0x7962_2d32, 0x6b20_6574];
     const COUNTER: usize = 12;
     let mut stream = ChaCha8Rng::from_seed(key);
     let mut words = [0_u32; BLOCKS * WORDS];
     for (index, word) in words.iter_mut().enumerate() {
-        let (block, place) = (index / WORDS, index % WORDS);
-        let added = match place {
+        let (block, offset) = (index / WORDS, index % WORDS);
+        let added = match offset {
             COUNTER => block as u32,
-            place => CONSTANTS.get(place).copied().unwrap_or(0),
+            offset => CONSTANTS.get(offset).copied().unwrap_or(0),
         };
         *word = stream.next_u32().wrapping_sub(added);
     }
     let mut interleaved = Vec::with_capacity(words.len());
     for group in words.chunks_exact(LANES * WORDS) {
-        for place in 0..WORDS {
-            interleaved.extend((0..LANES).map(|lane| u64::from(group[lane * WORDS + place])));
+        for offset in 0..WORDS {
+            interleaved.extend((0..LANES).map(|lane| u64::from(group[lane * WORDS + offset])));
         }
     }
     interleaved.chunks_exact(2).map(|pair| pair[0] | pair[1] << 32).collect()
@@ -110,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn the_generator_goes_on_with_a_new_key() {
+    fn generator_rekeys_after_a_full_buffer() {
         let long = hex(b"x", 400);
         assert_eq!((&long[120..140], &long[380..]), ("8fa76f4278ce8b78081a", "69fa6701fa564885df12"));
     }

@@ -1,14 +1,13 @@
-//! Other spellings of a name, for services that refuse some of its characters.
+//! Fallback name prefixes for services that reject some characters.
 
 use metadata::model::{NameForm, Separator};
 
-/// The signs that names keep beside letters and digits: first those that most services take, then ever fewer.
-const KEPT: [&str; 6] = ["._-", "_-", ".-", "-", "_", ""];
+/// The punctuation to preserve, from most to least permissive.
+const PUNCTUATION: [&str; 6] = ["._-", "_-", ".-", "-", "_", ""];
 
-/// The spellings to try in order where a service refuses a name as it is: with fewer kinds of signs, then in small letters,
-/// with the fewest changes first. Each once, and none that is the name itself.
+/// Returns distinct variants of `name`, least changed first: with less punctuation, then also lowercased.
 ///
-/// What is left out becomes the separator of names, one for any number of characters, and nothing at the beginning.
+/// Each run of removed characters becomes one separator, except at the start.
 pub fn stems(form: NameForm, name: &str) -> Vec<String> {
     let separator = match form.separator {
         Separator::Dash => Some('-'),
@@ -21,27 +20,27 @@ pub fn stems(form: NameForm, name: &str) -> Vec<String> {
             found.push(stem);
         }
     };
-    for kept in KEPT {
-        add(with_signs(name, kept, separator));
+    for allowed in PUNCTUATION {
+        add(sanitize(name, allowed, separator));
     }
-    let small = name.to_lowercase();
-    add(small.clone());
-    for kept in KEPT {
-        add(with_signs(&small, kept, separator));
+    let lowercase = name.to_lowercase();
+    add(lowercase.clone());
+    for allowed in PUNCTUATION {
+        add(sanitize(&lowercase, allowed, separator));
     }
     found
 }
 
-fn with_signs(name: &str, kept: &str, separator: Option<char>) -> String {
+fn sanitize(name: &str, allowed: &str, separator: Option<char>) -> String {
     let mut stem = String::with_capacity(name.len());
-    let mut left_out = false;
+    let mut skipped = false;
     for character in name.chars() {
-        if !(character.is_ascii_alphanumeric() || kept.contains(character) || Some(character) == separator) {
-            left_out = true;
+        if !(character.is_ascii_alphanumeric() || allowed.contains(character) || Some(character) == separator) {
+            skipped = true;
             continue;
         }
         let doubled = |separator: &char| stem.ends_with(*separator) || character == *separator;
-        if std::mem::take(&mut left_out) && !stem.is_empty() {
+        if std::mem::take(&mut skipped) && !stem.is_empty() {
             stem.extend(separator.filter(|separator| !doubled(separator)));
         }
         stem.push(character);
@@ -54,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn spellings_lose_as_little_as_they_can() {
+    fn stems_change_as_little_as_possible() {
         let form = |separator| NameForm { lower_case: false, separator };
         for (separator, name, expected) in [
             (Separator::Dash, "plain", &[][..]),

@@ -32,7 +32,7 @@ fn generated_names_fit_their_limits() {
     check(15, 0, "myName", None, "myName-dd5306f8");
     check(0, 12, "myReallyLongName", trim(0), "myReagName-d");
     check(0, 13, "myReallyLongName", trim(2), "myReagName-dd");
-    // A setting of more characters than the limit leaves is not to be had.
+    // The length limit overrides the configured suffix length.
     check(0, 13, "myName", trim(14), "myName-dd5306");
     check(
         0,
@@ -50,7 +50,7 @@ fn generated_names_fit_their_limits() {
 }
 
 #[test]
-fn no_setting_makes_a_name_endless() {
+fn suffix_length_is_capped() {
     let settings = |auto_trim| Some(AutoNamingSettings { auto_trim, random_suffix_min_length: usize::MAX });
     let made = apply(naming(spec(0, 0), "n", settings(false)), &Map::new(), &[]).unwrap().unwrap();
     assert_eq!(made.as_str().unwrap().len(), "n-".len() + 256);
@@ -59,7 +59,7 @@ fn no_setting_makes_a_name_endless() {
 }
 
 #[test]
-fn names_without_room_are_refused() {
+fn names_without_room_are_rejected() {
     check(
         6,
         "myName",
@@ -93,14 +93,14 @@ fn fifo_queues_get_their_suffix_within_the_limit() {
     check(AutoName { max_length: 12, ..spec }, true.into(), "q-dd530.fifo");
 
     #[track_caller]
-    fn check(spec: AutoName, flag: Value, expected: &str) {
-        let made = apply(naming(spec, "q", None), &Map::new(), &[("fifoQueue", flag)]).unwrap();
+    fn check(spec: AutoName, boolean: Value, expected: &str) {
+        let made = apply(naming(spec, "q", None), &Map::new(), &[("fifoQueue", boolean)]).unwrap();
         assert_eq!(made, Some(expected.into()));
     }
 }
 
 #[test]
-fn own_and_old_names_stay() {
+fn explicit_and_existing_names_are_preserved() {
     let olds = Map::from([("name".to_owned(), Value::from("old"))]);
     let naming = naming(spec(0, 0), "n", None);
     assert_eq!(apply(naming, &olds, &[]).unwrap(), Some("old".into()));
@@ -110,7 +110,7 @@ fn own_and_old_names_stay() {
 }
 
 #[test]
-fn the_engine_may_name() {
+fn engine_naming_options_apply() {
     use EngineNamingMode::{Disable, Enforce, Propose};
     check(Propose, "proposed", None, Ok(Some("proposed".into())));
     check(Enforce, "far-too-long-a-name", None, Ok(Some("far-too-long-a-name".into())));
@@ -149,16 +149,16 @@ fn generated_names_are_recognized() {
     check("bucket", "bucket-", false);
     check("bucket", "bucket-prod", false);
     check("bucket", "other-dd5306f", false);
-    // Fewer characters are never drawn without need.
+    // The suffix is shorter only at a length limit.
     check("web", "web-1", false);
     check("web", "web-2024", false);
     check("web", "web-cafe", false);
-    // A setting may ask for more.
+    // A setting may require a longer suffix.
     check("web", "web-dd5306f8e", true);
     check("web", "web-20240131", false);
     check("web", "web-123456789012", false);
     check("web", "web-deadbeef", false);
-    // Patterns of the engine that a user may just as well write.
+    // Engine patterns that look like explicit names.
     check("bucket", "bucket-backup", false);
     check("bucket", "bucket-x7k2p9", false);
 
@@ -189,21 +189,21 @@ fn names_at_a_limit_are_recognized() {
     }
 }
 
-/// A name of 70 characters where 64 are allowed and the schema does not say so.
+/// A 70-character name; the limit of 64 is missing from the schema.
 #[test]
-fn c38_real_limits_count() {
+fn c38_service_limits_apply() {
     let logical_name = "a".repeat(70);
     let role = real("aws-native:iam:Role");
     let made = apply(naming(role, &logical_name, trim(8)), &Map::new(), &[]).unwrap().unwrap();
     let made = made.as_str().unwrap();
     assert_eq!((made.len(), &made[56..]), (64, "dd5306f8"));
     assert!(looks_generated_by(role, &logical_name, made));
-    // Without leave to trim, the error names the limit, the stem, and what to set.
+    // Without `autoTrim`, the error names the limit, the prefix and the property.
     let error = apply(naming(role, &logical_name, None), &Map::new(), &[]).unwrap_err().to_string();
     for part in ["64", &logical_name, "\"roleName\""] {
         assert!(error.contains(part), "{error}");
     }
-    // A name that a resource has stays, however long.
+    // An existing name is preserved regardless of length.
     let olds = Map::from([("roleName".to_owned(), Value::from(logical_name.as_str()))]);
     assert_eq!(apply(naming(role, &logical_name, None), &olds, &[]).unwrap(), Some(logical_name.as_str().into()));
 }
@@ -218,9 +218,9 @@ fn c38_fifo_counts_towards_the_limit() {
     assert!(made.len() == 80 && made.ends_with("dd5306f8.fifo"), "{made}");
 }
 
-/// Services that refuse capitals or dashes get names without; where they take them, names stay as they were.
+/// Uppercase letters and dashes are removed only for services that reject them.
 #[test]
-fn c38_names_have_the_form_that_the_service_takes() {
+fn c38_names_use_accepted_case_and_separator() {
     let form = |lower_case, separator| AutoName { form: NameForm { lower_case, separator }, ..spec(0, 0) };
     check(form(false, Separator::Dash), "My-Name-dd5306f");
     check(form(true, Separator::Dash), "my-name-dd5306f");
@@ -239,7 +239,7 @@ fn c38_names_have_the_form_that_the_service_takes() {
     }
 }
 
-/// How names of a real type are made.
+/// Returns the naming constraints of a real type.
 fn real(token: &str) -> AutoName {
     generated::resource(token).unwrap().auto_name().unwrap()
 }
@@ -250,13 +250,13 @@ fn a_name_that_was_secret_stays_secret() {
     assert_eq!(old("old".into()).unwrap(), Some("old".into()));
     assert_eq!(old(Value::secret("old")).unwrap(), Some(Value::secret("old")));
     assert_eq!(old(Value::Secret(Box::new(Value::secret("old")))).unwrap(), Some(Value::secret("old")));
-    // What is no name is none.
+    // A non-string is not a name.
     for nothing in [Value::Null, value::Unknown::String.into(), Value::secret(value::Unknown::String), 1.into()] {
         assert_eq!(old(nothing).unwrap(), Some("n-dd5306f".into()));
     }
 }
 
-/// `autoTrim` cuts for the random characters that are asked for, not only where none would fit.
+/// `autoTrim` makes room for the full configured suffix.
 #[test]
 fn c38_a_trimmed_name_has_all_its_random_characters() {
     check(64, 60, 8, "", "dd5306f8");
@@ -264,7 +264,7 @@ fn c38_a_trimmed_name_has_all_its_random_characters() {
     check(64, 64, 8, "", "dd5306f8");
     check(32, 30, 4, "", "dd53");
     check(80, 75, 8, ".fifo", "dd5306f8.fifo");
-    // What fits is not cut.
+    // A name that fits is not trimmed.
     check(64, 55, 8, "", "-dd5306f8");
     check(64, 20, 8, "", "-dd5306f8");
 
@@ -285,9 +285,9 @@ fn c38_a_trimmed_name_has_all_its_random_characters() {
     }
 }
 
-/// A name that the schema's pattern refuses is made of another spelling of the logical name, if one fits.
+/// A name that violates the schema's pattern falls back to a sanitized prefix.
 #[test]
-fn c38_characters_that_a_service_refuses_are_left_out() {
+fn c38_rejected_characters_are_removed() {
     let dns = "^[a-z0-9]+(-[a-z0-9]+)*$";
     for (pattern, logical_name, expected) in [
         ("^[a-z0-9.-]+$", "my_bucket", "my-bucket-dd5306f"),
@@ -298,7 +298,7 @@ fn c38_characters_that_a_service_refuses_are_left_out() {
         ("^[\\w+=,.@-]+$", "a+role@x", "a+role@x-dd5306f"),
         (dns, "my__queue", "my-queue-dd5306f"),
         (dns, "_queue_", "queue-dd5306f"),
-        // What is taken stays, and what no spelling helps, too.
+        // Valid names and names that cannot be fixed are unchanged.
         (".+", "a b_ü", "a b_ü-dd5306f"),
         ("^custom-.*$", "a_b", "a_b-dd5306f"),
         ("(", "a_b", "a_b-dd5306f"),
@@ -309,7 +309,7 @@ fn c38_characters_that_a_service_refuses_are_left_out() {
         let naming = Naming { characters: schema.characters("Name"), ..naming(spec(0, 0), logical_name, None) };
         assert_eq!(apply(naming, &Map::new(), &[]).unwrap(), Some(expected.into()), "{pattern} {logical_name}");
         assert!(looks_generated_by(spec(0, 0), logical_name, expected), "{expected}");
-        // The same of what the engine proposes, but not of what it demands.
+        // Proposed names are sanitized; enforced names are not.
         let proposed = format!("{logical_name}-dd5306f");
         for (mode, expected) in [(EngineNamingMode::Propose, expected), (EngineNamingMode::Enforce, &proposed)] {
             let engine = EngineNaming { proposed: proposed.clone(), mode };

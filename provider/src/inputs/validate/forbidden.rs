@@ -1,49 +1,54 @@
-//! What is said of a value that is what a schema rules out (`not`): which members, or which of its values.
+//! Explains violations of the `not` keyword.
 
 use serde_json::Value as Json;
 
-use super::combinations::{Fit, Judge};
+use super::combinations::{Evaluator, Validity};
 use super::instance::{Instance, Members, Presence, Shape};
-use super::keywords::shown;
-use super::messages::{Shown, Violation};
+use super::keywords::display_value;
+use super::messages::{DisplayValue, Violation};
 use super::schema::{Node, names};
 
-/// Why an object is ruled out.
+/// The properties that make an object match a `not` schema.
 #[derive(Debug, Default)]
-pub(super) struct RuledOut {
-    /// The given members that the rule speaks of, as programs write them.
+pub(super) struct ForbiddenProperties {
+    /// The SDK names of the properties.
     pub names: Vec<String>,
-    /// It is their values that count, not only that they are given.
+    /// Whether their values matter, rather than only their presence.
     pub by_value: bool,
 }
 
-/// The sentence's facts about a value that fits `not`.
-pub(super) fn forbidden<'v>(judge: &Judge, instance: &Instance<'v>, not: Node<'v>, depth: usize) -> Violation<'v> {
+/// Describes a value that matches the `not` schema.
+pub(super) fn forbidden<'v>(
+    evaluator: &Evaluator,
+    instance: &Instance<'v>,
+    not: Node<'v>,
+    depth: usize,
+) -> Violation<'v> {
     let not = not.resolved().unwrap_or(not);
     let value = match &instance.shape {
-        Shape::Bool(flag) => Shown::Bool(*flag),
-        Shape::Number(number) => Shown::Number(*number),
-        Shape::Text(text) => Shown::Text(text),
+        Shape::Bool(boolean) => DisplayValue::Bool(*boolean),
+        Shape::Number(number) => DisplayValue::Number(*number),
+        Shape::String(text) => DisplayValue::String(text),
         Shape::Members(members) => {
-            let mut ruled_out = RuledOut::default();
-            collect(judge, instance, members, not, depth, &mut ruled_out);
-            return Violation::Forbidden(ruled_out);
+            let mut offending = ForbiddenProperties::default();
+            collect(evaluator, instance, members, not, depth, &mut offending);
+            return Violation::Forbidden(offending);
         }
-        Shape::Open | Shape::Items(_) => return Violation::Forbidden(RuledOut::default()),
+        Shape::Unknown | Shape::Items(_) => return Violation::Forbidden(ForbiddenProperties::default()),
     };
-    let value = shown(value, instance);
+    let value = display_value(value, instance);
     let among: Vec<&Json> = not.get("enum").and_then(Json::as_array).into_iter().flatten().collect();
     Violation::ForbiddenValue { value, among, pattern: not.text("pattern") }
 }
 
-/// Adds the given members that a schema speaks of which the object fits.
+/// Collects the present properties that a matching schema mentions.
 fn collect(
-    judge: &Judge,
+    evaluator: &Evaluator,
     instance: &Instance<'_>,
     members: &Members<'_>,
     node: Node<'_>,
     depth: usize,
-    found: &mut RuledOut,
+    found: &mut ForbiddenProperties,
 ) {
     let by_value: Vec<&str> = node.entries("properties").map(|(name, _)| name).collect();
     let given = |name: &&str| members.presence(name, instance.secret) == Presence::Given;
@@ -56,10 +61,10 @@ fn collect(
     found.by_value |= by_value.iter().any(given);
     for keyword in ["allOf", "anyOf", "oneOf"] {
         for arm in node.nodes(keyword) {
-            if judge.fit(instance, arm, depth + 1) == Fit::Yes
+            if evaluator.fit(instance, arm, depth + 1) == Validity::Yes
                 && let Some(arm) = arm.resolved()
             {
-                collect(judge, instance, members, arm, depth + 1, found);
+                collect(evaluator, instance, members, arm, depth + 1, found);
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Inputs as a schema sees them: members under CloudFormation names, with what is secret and what is not known yet.
+//! Inputs as a JSON Schema instance: under CloudFormation names, with secrets and unknowns tracked.
 
 use std::collections::BTreeMap;
 
@@ -8,42 +8,40 @@ use value::{Map, Value};
 use super::path::Step;
 use crate::model::union;
 
-/// Values nested deeper than this are not looked at; schemas nest 13 levels deep.
-const DEEPEST: usize = 100;
+/// Deeper values are not validated. Real schemas nest 13 levels deep.
+const MAX_DEPTH: usize = 100;
 
-/// A value of the inputs. Not for printing: secrets are in the clear in it.
+/// An input value. It contains plaintext secrets and must not be printed.
 pub(super) struct Instance<'a> {
     pub shape: Shape<'a>,
-    /// Inside a secret: nothing of it may be quoted, and what it lacks may be filled in elsewhere.
+    /// Whether it is inside a secret. It must not be quoted, and missing properties may be supplied later.
     pub secret: bool,
-    /// The metadata says nothing about its kind.
-    pub free: bool,
+    /// Whether the metadata declares no type for it.
+    pub is_free_form: bool,
 }
 
-/// What kind of value it is.
 pub(super) enum Shape<'a> {
-    /// Not known yet, or not to be looked into.
-    Open,
+    /// Unknown or opaque.
+    Unknown,
     Bool(bool),
     Number(f64),
-    Text(&'a str),
+    String(&'a str),
     Items(Vec<Instance<'a>>),
     Members(Members<'a>),
 }
 
-/// The members of an object or map that are not null.
+/// The non-null entries of an object or map.
 pub(super) struct Members<'a> {
     /// By CloudFormation name.
     entries: BTreeMap<&'a str, (Step<'a>, Instance<'a>)>,
-    /// What is declared, where anything is.
+    /// The declared properties, if any.
     properties: Option<Properties>,
 }
 
-/// Whether a member is there.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Presence {
     Given,
-    /// Not known yet, may be filled in, or comes from the service.
+    /// Unknown, possibly supplied later, or read-only.
     Maybe,
     Absent,
 }
@@ -51,7 +49,7 @@ pub(super) enum Presence {
 impl<'a> Instance<'a> {
     /// The inputs of a resource.
     pub(super) fn root(inputs: &'a Map, properties: Properties) -> Self {
-        Self { shape: Shape::Members(declared(inputs, properties, false, 0)), secret: false, free: false }
+        Self { shape: Shape::Members(declared(inputs, properties, false, 0)), secret: false, is_free_form: false }
     }
 
     fn of(value: &'a Value, ty: Type, secret: bool, depth: usize) -> Self {
@@ -61,12 +59,12 @@ impl<'a> Instance<'a> {
             Type::Union(arms) => union::choose(arms, value),
             other => other,
         };
-        let free = matches!(ty, Type::Any);
+        let is_free_form = matches!(ty, Type::Any);
         let shape = match (value, ty) {
-            _ if depth > DEEPEST => Shape::Open,
-            (Value::Bool(flag), _) => Shape::Bool(*flag),
+            _ if depth > MAX_DEPTH => Shape::Unknown,
+            (Value::Bool(boolean), _) => Shape::Bool(*boolean),
             (Value::Number(number), _) => Shape::Number(*number),
-            (Value::String(text), _) => Shape::Text(text),
+            (Value::String(text), _) => Shape::String(text),
             (Value::Array(items), ty) => {
                 let element = match ty {
                     Type::Array(element) => element.get(),
@@ -87,9 +85,9 @@ impl<'a> Instance<'a> {
                     .map(|(key, value)| (key.as_str(), (Step::Key(key), Self::of(value, element, secret, depth + 1))));
                 Shape::Members(Members { entries: entries.collect(), properties: None })
             }
-            _ => Shape::Open,
+            _ => Shape::Unknown,
         };
-        Self { shape, secret, free }
+        Self { shape, secret, is_free_form }
     }
 }
 
@@ -106,20 +104,20 @@ fn declared(members: &Map, properties: Properties, secret: bool, depth: usize) -
 }
 
 impl<'a> Members<'a> {
-    /// All members with their CloudFormation names, in order of those.
+    /// Iterates in order of CloudFormation name.
     pub(super) fn iter(&self) -> impl ExactSizeIterator<Item = (&'a str, Step<'a>, &Instance<'a>)> {
         self.entries.iter().map(|(name, (step, instance))| (*name, *step, instance))
     }
 
-    /// The member with this CloudFormation name.
+    /// Looks up a property by CloudFormation name.
     pub(super) fn get(&self, name: &str) -> Option<&Instance<'a>> {
         self.entries.get(name).map(|(_, instance)| instance)
     }
 
-    /// Whether the member with this CloudFormation name is there; `secret`: the object itself is.
+    /// Whether a property is present. `secret` is the secretness of the object.
     pub(super) fn presence(&self, name: &str, secret: bool) -> Presence {
         match self.get(name) {
-            Some(Instance { shape: Shape::Open, .. }) => Presence::Maybe,
+            Some(Instance { shape: Shape::Unknown, .. }) => Presence::Maybe,
             Some(_) => Presence::Given,
             None if secret || self.is_output(name) => Presence::Maybe,
             None => Presence::Absent,
@@ -130,7 +128,6 @@ impl<'a> Members<'a> {
         self.properties.and_then(|properties| properties.get_cfn(name)).is_some_and(|property| !property.input())
     }
 
-    /// The member's name as programs write it.
     pub(super) fn sdk_name<'n>(&self, name: &'n str) -> &'n str {
         self.properties.and_then(|properties| properties.get_cfn(name)).map_or(name, |property| property.name())
     }

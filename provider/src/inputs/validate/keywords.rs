@@ -1,23 +1,22 @@
-//! What a schema says about one value by itself. Tested as a whole: `tests/it/lifecycle/schema_rules.rs`, and on real types
-//! `tests/rules.rs`.
+//! Validates the schema keywords that constrain a single value.
 
 use std::collections::HashMap;
 
 use serde_json::Value as Json;
 
-use super::combinations::Fit;
+use super::combinations::Validity;
 use super::instance::{Instance, Members, Shape};
-use super::messages::{Bound, Range, Shown, Violation};
+use super::messages::{Bound, DisplayValue, Range, Violation};
 use super::schema::{Node, names};
 
-/// Whether the value is of a kind that the schema names.
-pub(super) fn is_of_kind(node: Node<'_>, instance: &Instance<'_>) -> bool {
+/// Whether the value satisfies the `type` keyword.
+pub(super) fn has_type(node: Node<'_>, instance: &Instance<'_>) -> bool {
     let is = |kind: &str| match (&instance.shape, kind) {
-        (Shape::Open, _) => true,
+        (Shape::Unknown, _) => true,
         (Shape::Bool(_), kind) => kind == "boolean",
         (Shape::Number(number), "integer") => number.fract() == 0.0,
         (Shape::Number(_), kind) => kind == "number",
-        (Shape::Text(_), kind) => kind == "string",
+        (Shape::String(_), kind) => kind == "string",
         (Shape::Items(_), kind) => kind == "array",
         (Shape::Members(_), kind) => kind == "object",
     };
@@ -28,13 +27,12 @@ pub(super) fn is_of_kind(node: Node<'_>, instance: &Instance<'_>) -> bool {
     }
 }
 
-/// What is said about a value of a kind that the schema does not name.
-pub(super) fn of_another_kind<'v>(node: Node<'v>, instance: &Instance<'_>) -> Violation<'v> {
+pub(super) fn type_mismatch<'v>(node: Node<'v>, instance: &Instance<'_>) -> Violation<'v> {
     let found = match &instance.shape {
-        Shape::Open => "something",
-        Shape::Bool(_) => "a bool",
+        Shape::Unknown => "an unknown",
+        Shape::Bool(_) => "a boolean",
         Shape::Number(_) => "a number",
-        Shape::Text(_) => "a string",
+        Shape::String(_) => "a string",
         Shape::Items(_) => "an array",
         Shape::Members(_) => "an object",
     };
@@ -42,44 +40,44 @@ pub(super) fn of_another_kind<'v>(node: Node<'v>, instance: &Instance<'_>) -> Vi
     Violation::Kind { found, allowed: kinds.and_then(Json::as_str).into_iter().chain(names(kinds)).collect() }
 }
 
-/// Adds what the value breaks; whether it breaks anything.
-pub(super) fn own<'v>(node: Node<'v>, instance: &Instance<'v>, found: &mut Vec<Violation<'v>>) -> Fit {
+/// Appends the value's violations to `found`, without descending into children.
+pub(super) fn check<'v>(node: Node<'v>, instance: &Instance<'v>, found: &mut Vec<Violation<'v>>) -> Validity {
     let before = found.len();
-    let mut open = false;
+    let mut undecided = false;
     match &instance.shape {
-        Shape::Open => open = true,
-        Shape::Bool(flag) => values(node, Shown::Bool(*flag), instance, found),
+        Shape::Unknown => undecided = true,
+        Shape::Bool(boolean) => check_enum(node, DisplayValue::Bool(*boolean), instance, found),
         Shape::Number(number) => {
-            values(node, Shown::Number(*number), instance, found);
-            bounds(node, *number, instance, found);
+            check_enum(node, DisplayValue::Number(*number), instance, found);
+            check_bounds(node, *number, instance, found);
         }
-        Shape::Text(text) => {
-            values(node, Shown::Text(text), instance, found);
-            open = texts(node, text, instance, found);
+        Shape::String(text) => {
+            check_enum(node, DisplayValue::String(text), instance, found);
+            undecided = check_string(node, text, instance, found);
         }
-        Shape::Items(items) => open = list(node, items, found),
-        Shape::Members(members) => open = object(node, members, instance, found),
+        Shape::Items(items) => undecided = check_array(node, items, found),
+        Shape::Members(members) => undecided = check_object(node, members, instance, found),
     }
     match found.len() > before {
-        true => Fit::No,
-        false if open => Fit::Open,
-        false => Fit::Yes,
+        true => Validity::No,
+        false if undecided => Validity::Unknown,
+        false => Validity::Yes,
     }
 }
 
-pub(super) fn shown<'v>(value: Shown<'v>, instance: &Instance<'_>) -> Shown<'v> {
-    if instance.secret { Shown::Secret } else { value }
+pub(super) fn display_value<'v>(value: DisplayValue<'v>, instance: &Instance<'_>) -> DisplayValue<'v> {
+    if instance.secret { DisplayValue::Secret } else { value }
 }
 
-fn values<'v>(node: Node<'v>, value: Shown<'v>, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) {
+fn check_enum<'v>(node: Node<'v>, value: DisplayValue<'v>, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) {
     let equals = |json: &&Json| match value {
-        Shown::Text(text) => json.as_str() == Some(text),
-        Shown::Number(number) => json.as_f64() == Some(number),
-        Shown::Bool(flag) => json.as_bool() == Some(flag),
-        Shown::Secret => true,
+        DisplayValue::String(text) => json.as_str() == Some(text),
+        DisplayValue::Number(number) => json.as_f64() == Some(number),
+        DisplayValue::Bool(boolean) => json.as_bool() == Some(boolean),
+        DisplayValue::Secret => true,
     };
     let folded = |json: &&Json| match (value, json.as_str()) {
-        (Shown::Text(text), Some(allowed)) => text.eq_ignore_ascii_case(allowed),
+        (DisplayValue::String(text), Some(allowed)) => text.eq_ignore_ascii_case(allowed),
         _ => equals(json),
     };
     let listed = |keyword| -> Vec<&Json> { node.get(keyword).and_then(Json::as_array).into_iter().flatten().collect() };
@@ -87,92 +85,92 @@ fn values<'v>(node: Node<'v>, value: Shown<'v>, instance: &Instance<'_>, found: 
         allowed if allowed.is_empty() => node.get("const").into_iter().collect(),
         allowed => allowed,
     };
-    let loosely = listed("enumCaseInsensitive");
+    let case_insensitive = listed("enumCaseInsensitive");
     for (allowed, met) in [
         (&allowed, allowed.is_empty() || allowed.iter().any(equals)),
-        (&loosely, loosely.is_empty() || loosely.iter().any(folded)),
+        (&case_insensitive, case_insensitive.is_empty() || case_insensitive.iter().any(folded)),
     ] {
         if !met {
-            found.push(Violation::NotAmong { value: shown(value, instance), allowed: allowed.clone() });
+            found.push(Violation::NotInEnum { value: display_value(value, instance), allowed: allowed.clone() });
             return;
         }
     }
 }
 
-fn bounds<'v>(node: Node<'v>, number: f64, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) {
-    // Exclusive bounds are numbers of their own, or flags beside the others.
+fn check_bounds<'v>(node: Node<'v>, number: f64, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) {
+    // Depending on the schema draft, an exclusive bound is a number or a boolean.
     let bound = |keyword: &str, exclusively: &str| match node.number(exclusively) {
         Some(value) => Some(Bound { value, exclusive: true }),
-        None => node.number(keyword).map(|value| Bound { value, exclusive: node.flag(exclusively) }),
+        None => node.number(keyword).map(|value| Bound { value, exclusive: node.boolean(exclusively) }),
     };
     let range = Range::new(bound("minimum", "exclusiveMinimum"), bound("maximum", "exclusiveMaximum"));
-    if !range.holds(number) {
-        found.push(Violation::Bounds { value: shown(Shown::Number(number), instance), range });
+    if !range.contains(number) {
+        found.push(Violation::Bounds { value: display_value(DisplayValue::Number(number), instance), range });
     }
     if let Some(of) = node.number("multipleOf").filter(|of| *of > 0.0) {
-        // Quotients of decimal fractions are whole only nearly.
+        // Allow for floating-point error.
         let quotient = number / of;
         if (quotient - quotient.round()).abs() > 1e-9 * quotient.abs().max(1.0) {
-            found.push(Violation::Multiple { value: shown(Shown::Number(number), instance), of });
+            found.push(Violation::Multiple { value: display_value(DisplayValue::Number(number), instance), of });
         }
     }
 }
 
-/// Adds what the text breaks; true when a pattern has no answer.
-fn texts<'v>(node: Node<'v>, text: &'v str, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) -> bool {
+/// Validates a string. Returns true if its pattern cannot be evaluated.
+fn check_string<'v>(node: Node<'v>, text: &'v str, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) -> bool {
     let range = Range::counts(node.count("minLength"), node.count("maxLength"));
     let count = text.chars().count();
-    if !range.holds_count(count) {
+    if !range.contains_count(count) {
         found.push(Violation::Length { count: (!instance.secret).then_some(count), range });
     }
     let Some(pattern) = node.text("pattern") else { return false };
     match node.finds(pattern, text) {
         Some(true) => false,
         Some(false) => {
-            found.push(Violation::Pattern { value: shown(Shown::Text(text), instance), pattern });
+            found.push(Violation::Pattern { value: display_value(DisplayValue::String(text), instance), pattern });
             false
         }
         None => true,
     }
 }
 
-/// Adds what the list breaks; true when elements that are not known yet may break it.
-fn list<'v>(node: Node<'v>, items: &[Instance<'_>], found: &mut Vec<Violation<'v>>) -> bool {
+/// Validates an array. Returns true if unknown elements leave the result undecided.
+fn check_array<'v>(node: Node<'v>, items: &[Instance<'_>], found: &mut Vec<Violation<'v>>) -> bool {
     let range = Range::counts(node.count("minItems"), node.count("maxItems"));
-    if !range.holds_count(items.len()) {
+    if !range.contains_count(items.len()) {
         found.push(Violation::Items { count: items.len(), range });
     }
-    if !node.flag("uniqueItems") {
+    if !node.boolean("uniqueItems") {
         return false;
     }
-    let mut open = false;
+    let mut undecided = false;
     let mut seen = HashMap::new();
     for (index, item) in items.iter().enumerate() {
         let mut key = String::new();
-        if !spell(item, &mut key) {
-            open = true;
+        if !serialize(item, &mut key) {
+            undecided = true;
         } else if let Some(first) = seen.get(&key) {
-            found.push(Violation::Twice { first: *first, second: index });
-            return open;
+            found.push(Violation::Duplicate { first: *first, second: index });
+            return undecided;
         } else {
             seen.insert(key, index);
         }
     }
-    open
+    undecided
 }
 
-/// Spells a value out, so that equal values are equal texts; false when something in it is not known.
-fn spell(instance: &Instance<'_>, text: &mut String) -> bool {
+/// Serializes a value canonically. Returns false if it contains an unknown.
+fn serialize(instance: &Instance<'_>, text: &mut String) -> bool {
     match &instance.shape {
-        Shape::Open => return false,
-        Shape::Bool(flag) => text.push_str(if *flag { "true" } else { "false" }),
-        // Zero has no sign here.
+        Shape::Unknown => return false,
+        Shape::Bool(boolean) => text.push_str(if *boolean { "true" } else { "false" }),
+        // Adding zero normalizes negative zero.
         Shape::Number(number) => text.push_str(&(number + 0.0).to_string()),
-        Shape::Text(string) => text.push_str(&format!("{string:?}")),
+        Shape::String(string) => text.push_str(&format!("{string:?}")),
         Shape::Items(items) => {
             text.push('[');
             for item in items {
-                if !spell(item, text) {
+                if !serialize(item, text) {
                     return false;
                 }
                 text.push(',');
@@ -183,7 +181,7 @@ fn spell(instance: &Instance<'_>, text: &mut String) -> bool {
             text.push('{');
             for (name, _, member) in members.iter() {
                 text.push_str(&format!("{name:?}:"));
-                if !spell(member, text) {
+                if !serialize(member, text) {
                     return false;
                 }
                 text.push(',');
@@ -194,16 +192,21 @@ fn spell(instance: &Instance<'_>, text: &mut String) -> bool {
     true
 }
 
-/// Adds what the object breaks; true when the pattern of a key has no answer, or members are not known yet.
-fn object<'v>(node: Node<'v>, members: &Members<'v>, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) -> bool {
+/// Validates an object. Returns true if unknowns or a key pattern leave the result undecided.
+fn check_object<'v>(
+    node: Node<'v>,
+    members: &Members<'v>,
+    instance: &Instance<'_>,
+    found: &mut Vec<Violation<'v>>,
+) -> bool {
     let range = Range::counts(node.count("minProperties"), node.count("maxProperties"));
     let count = members.iter().len();
-    let mut open = instance.secret || members.iter().any(|(_, _, member)| matches!(member.shape, Shape::Open));
-    // What is not known yet may turn out to be nothing.
-    if !open && !range.holds_count(count) {
+    let mut undecided = instance.secret || members.iter().any(|(_, _, member)| matches!(member.shape, Shape::Unknown));
+    // An unknown may resolve to null.
+    if !undecided && !range.contains_count(count) {
         found.push(Violation::Keys { count, range });
     }
-    // Names of objects are checked with their kinds; here are those of maps.
+    // Only map keys are checked here; `kinds` checks property names.
     if node.get("properties").is_none() && node.get("patternProperties").is_some() {
         for (key, ..) in members.iter() {
             match node.allows_member(key) {
@@ -212,9 +215,9 @@ fn object<'v>(node: Node<'v>, members: &Members<'v>, instance: &Instance<'_>, fo
                     let patterns = node.entries("patternProperties").map(|(pattern, _)| pattern).collect();
                     found.push(Violation::Key { key: (!instance.secret).then_some(key), patterns });
                 }
-                None => open = true,
+                None => undecided = true,
             }
         }
     }
-    open
+    undecided
 }

@@ -1,28 +1,28 @@
-//! What the metadata says: required members, kinds and unknown names fail, at every depth.
+//! Validates required properties, types and property names against the metadata, at every depth.
 //!
-//! Lists of allowed values only warn, since services accept newer values than schemas know.
+//! Enum mismatches are only warnings, because services accept values that are newer than their schemas.
 
 use metadata::view::{Properties, Property, Resource, StrList, Type};
 use value::{Map, Value};
 
 use super::Validation;
-use super::messages::{self, Shown};
+use super::messages::{self, DisplayValue};
 use super::path::{Path, Step};
 use crate::diagnostics::suggest::closest;
-use crate::model::convert::{EXACT, kind_name};
+use crate::model::convert::{MAX_EXACT_INTEGER, kind_name};
 use crate::model::requests::CheckFailure;
 use crate::model::union;
 
-/// Whether a path through a union is walked: then required members are left to the service.
+/// Inside a union, required properties are left for the service to check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Strictness {
     Full,
     InUnion,
 }
 
-/// Validates by the metadata. `values`: whether lists of allowed values are looked at, too.
-pub(super) fn validate(resource: Resource, inputs: &Map, values: bool) -> Validation {
-    let mut validator = Validator { found: Validation::default(), path: Path::default(), secret: false, values };
+/// Validates `inputs`. Enum values are checked only if `check_enums` is set.
+pub(super) fn validate(resource: Resource, inputs: &Map, check_enums: bool) -> Validation {
+    let mut validator = Validator { found: Validation::default(), path: Path::default(), secret: false, check_enums };
     validator.members(inputs, resource.properties(), Strictness::Full);
     validator.found
 }
@@ -30,9 +30,9 @@ pub(super) fn validate(resource: Resource, inputs: &Map, values: bool) -> Valida
 struct Validator<'a> {
     found: Validation,
     path: Path<'a>,
-    /// Whether the walk is inside a secret, of which nothing may be said.
+    /// Whether the current value is inside a secret and must not be quoted.
     secret: bool,
-    values: bool,
+    check_enums: bool,
 }
 
 impl<'a> Validator<'a> {
@@ -57,7 +57,7 @@ impl<'a> Validator<'a> {
 
     fn unknown_property(&mut self, name: &str, properties: Properties) {
         if properties.get(name).is_some() {
-            self.fail(|path| format!("unknown property {path}: the service sets it, it is an output"));
+            self.fail(|path| format!("unknown property {path}: it is a read-only output"));
             return;
         }
         let names = properties.iter().filter(|property| property.input()).map(Property::name);
@@ -83,11 +83,9 @@ impl<'a> Validator<'a> {
             | (Type::Boolean, Value::Bool(_))
             | (Type::Number, Value::Number(_))
             | (Type::String, Value::String(_)) => {}
-            (Type::Integer, Value::Number(number)) if number.fract() == 0.0 && number.abs() <= EXACT => {}
+            (Type::Integer, Value::Number(number)) if number.fract() == 0.0 && number.abs() <= MAX_EXACT_INTEGER => {}
             (Type::Integer, Value::Number(number)) if number.fract() == 0.0 => {
-                self.fail(|path| {
-                    format!("{path} must be an integer of at most 2^53, beyond which it would not arrive exactly")
-                });
+                self.fail(|path| format!("{path} must be an integer of at most 2^53; larger values lose precision"));
             }
             (Type::Enum(allowed), Value::String(text)) => self.enumeration(text, allowed),
             (Type::Array(element), Value::Array(items)) => {
@@ -104,7 +102,7 @@ impl<'a> Validator<'a> {
             }
             (Type::Object(object), Value::Object(members)) => {
                 if !object.properties().is_empty() {
-                    // A secret object may be filled in elsewhere: what it lacks is not told.
+                    // Missing properties of a secret object may be supplied later.
                     self.members(
                         members,
                         object.properties(),
@@ -125,12 +123,12 @@ impl<'a> Validator<'a> {
     }
 
     fn enumeration(&mut self, text: &str, allowed: StrList) {
-        if !self.values || allowed.is_empty() || allowed.contains(text) {
+        if !self.check_enums || allowed.is_empty() || allowed.contains(text) {
             return;
         }
-        let value = if self.secret { Shown::Secret } else { Shown::Text(text) };
+        let value = if self.secret { DisplayValue::Secret } else { DisplayValue::String(text) };
         let allowed = allowed.iter().map(|value| format!("{value:?}"));
-        let reason = messages::not_among(&self.path.reason(), value, allowed);
+        let reason = messages::not_in_enum(&self.path.reason(), value, allowed);
         self.found.doubts.push(CheckFailure { property: self.path.property(), reason });
     }
 

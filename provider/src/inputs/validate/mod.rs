@@ -1,21 +1,8 @@
-//! Validation of inputs: what fails, and what is only worth a warning.
+//! Validates inputs against the metadata and the CloudFormation schema.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | `kinds` | required members, kinds and unknown names, which fail at every depth; from the metadata |
-//! | `schema` | one CloudFormation schema, ready to be asked; [`Schemas`] keeps the recent ones |
-//! | `instance` | inputs under the names of the schema, with what is secret or not known yet |
-//! | `rules` | what a schema says about one value: pattern, allowed values, lengths, bounds, numbers of parts |
-//! | `combinations` | what it says about several: alternatives, groups, conditions; and whether a value fits a schema |
-//! | `forbidden` | what is said of a value that a schema rules out |
-//! | `walk` | the walk over values and schemas that reports |
-//! | `size` | the limit on the size of all inputs |
-//! | `texts` | the sentences |
-//! | `path` | where a value is |
-//!
-//! Schemas lag behind services: what they forbid is a warning, unless `strictValidation` asks for more. Secrets are
-//! looked through and never quoted; what is not known yet passes. `format` is not looked at, since services take more
-//! than it says. Decision 13 has the reasons.
+//! Wrong types, missing required properties and unknown names are failures. Other schema violations are warnings unless
+//! `strictValidation` is set, because schemas lag behind services. Secrets are validated but never quoted, and unknowns
+//! pass. The `format` keyword is ignored, because services accept more than it allows.
 
 use std::collections::HashSet;
 
@@ -24,7 +11,7 @@ use value::Map;
 
 use crate::model::requests::CheckFailure;
 
-pub use schema::{Characters, Schema, Schemas};
+pub use schema::{NamePattern, Schema, Schemas};
 
 mod combinations;
 mod forbidden;
@@ -40,21 +27,21 @@ mod walk;
 #[cfg(test)]
 mod tests;
 
-/// What validation found; failures in no particular order.
+/// The result of validation.
 #[derive(Debug, Default)]
 pub struct Validation {
-    /// What is wrong.
+    /// Failures, in no particular order.
     pub failures: Vec<CheckFailure>,
-    /// What the schema forbids, in order of the inputs.
+    /// Schema violations, in input order.
     pub doubts: Vec<CheckFailure>,
 }
 
-/// What is validated, beside the inputs.
+/// The context of a validation.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Given<'a> {
-    /// The schema of the type; without one, only the metadata speaks.
+    /// The type's schema. Without it, only the metadata is used.
     pub schema: Option<&'a Schema>,
-    /// The property that Check itself has put in, of which the program cannot be blamed.
+    /// The autonamed property, which is not validated against the schema.
     pub generated: Option<&'a str>,
 }
 

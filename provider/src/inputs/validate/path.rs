@@ -1,4 +1,4 @@
-//! Where in the inputs something is, in the two spellings that messages have.
+//! Property paths for validation messages.
 
 use value::{PropertyPath, Segment};
 
@@ -6,14 +6,12 @@ use value::{PropertyPath, Segment};
 #[derive(Debug, Clone, Default)]
 pub(super) struct Path<'a>(Vec<Step<'a>>);
 
-/// One step.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Step<'a> {
-    /// A declared member.
+    /// A declared property.
     Member(&'a str),
-    /// A key of a map, or a name that the schema does not know.
+    /// A map key or an undeclared property.
     Key(&'a str),
-    /// An element of a list.
     Index(usize),
 }
 
@@ -26,7 +24,7 @@ impl<'a> Path<'a> {
         self.0.pop();
     }
 
-    /// The path as reasons spell it: `/` before a declared member, `.` before a key.
+    /// Formats the path for a message: `/` before a declared property, `.` before a key.
     pub(super) fn reason(&self) -> String {
         let mut path = String::new();
         for step in &self.0 {

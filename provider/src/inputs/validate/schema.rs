@@ -1,4 +1,4 @@
-//! One CloudFormation schema, ready to be asked, and a memory of the recent ones.
+//! Parsed CloudFormation schemas and their cache.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -6,52 +6,56 @@ use std::sync::{Arc, Mutex, PoisonError};
 use cfn::java_pattern::{self, Pattern};
 use serde_json::{Map, Value as Json};
 
-/// A schema. Patterns are compiled when they are first asked for.
+/// A parsed schema. Patterns are compiled on first use.
 #[derive(Debug)]
 pub struct Schema {
     root: Json,
     patterns: Mutex<HashMap<String, Option<Arc<Pattern>>>>,
 }
 
-/// A schema inside a schema.
+/// A subschema.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Node<'s> {
     schema: &'s Schema,
     keywords: &'s Map<String, Json>,
 }
 
-/// The pattern of a text property.
+/// The pattern of a string property.
 #[derive(Debug, Clone, Copy)]
-pub struct Characters<'s> {
+pub struct NamePattern<'s> {
     node: Node<'s>,
 }
 
-impl Characters<'_> {
-    /// Whether a text has the form that is demanded, as far as that can be told.
+impl NamePattern<'_> {
+    /// Whether `text` matches. A pattern that cannot be evaluated accepts everything.
     pub fn take(self, text: &str) -> bool {
         self.node.text("pattern").and_then(|pattern| self.node.finds(pattern, text)) != Some(false)
     }
 }
 
 impl Schema {
-    /// Reads a schema; `None` when the text is none.
+    /// Parses a schema. Returns `None` unless it is a JSON object.
     pub fn parse(text: &str) -> Option<Self> {
         let root: Json = serde_json::from_str(text).ok()?;
         root.is_object().then(|| Self { root, patterns: Mutex::default() })
     }
 
-    /// What the schema demands of the characters of a text property, by its CloudFormation name; `None` when it says nothing.
-    pub fn characters(&self, cfn_name: &str) -> Option<Characters<'_>> {
+    /// Returns the pattern of a top-level string property, if it has one.
+    pub fn characters(&self, cfn_name: &str) -> Option<NamePattern<'_>> {
         let node = self.root()?.below("properties", cfn_name)?;
-        let stated = |node: Node<'_>| node.text("pattern").is_some();
-        [Some(node), node.resolved()].into_iter().flatten().find(|node| stated(*node)).map(|node| Characters { node })
+        let has_pattern = |node: Node<'_>| node.text("pattern").is_some();
+        [Some(node), node.resolved()]
+            .into_iter()
+            .flatten()
+            .find(|node| has_pattern(*node))
+            .map(|node| NamePattern { node })
     }
 
     pub(super) fn root(&self) -> Option<Node<'_>> {
         Node::of(self, &self.root)
     }
 
-    /// The pattern, unless it is none that can be told.
+    /// Returns the compiled pattern, or `None` if it is unsupported.
     fn pattern(&self, text: &str) -> Option<Arc<Pattern>> {
         let mut patterns = self.patterns.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(known) = patterns.get(text) {
@@ -64,17 +68,16 @@ impl Schema {
 }
 
 impl<'s> Node<'s> {
-    /// References lead at most this far.
-    const LONGEST_CHAIN: usize = 48;
+    const MAX_REF_CHAIN: usize = 48;
 
     fn of(schema: &'s Schema, json: &'s Json) -> Option<Self> {
         Some(Self { schema, keywords: json.as_object()? })
     }
 
-    /// The node that the references lead to; `None` when they lead nowhere or in a circle.
+    /// Follows `$ref`. Returns `None` for a dangling or circular reference.
     pub(super) fn resolved(self) -> Option<Self> {
         let mut node = self;
-        for _ in 0..Self::LONGEST_CHAIN {
+        for _ in 0..Self::MAX_REF_CHAIN {
             let Some(reference) = node.text("$ref") else { return Some(node) };
             let name = reference.strip_prefix("#/definitions/")?;
             node = Self::of(self.schema, self.schema.root.get("definitions")?.get(name)?)?;
@@ -82,12 +85,10 @@ impl<'s> Node<'s> {
         None
     }
 
-    /// The value of a keyword.
     pub(super) fn get(self, keyword: &str) -> Option<&'s Json> {
         self.keywords.get(keyword)
     }
 
-    /// The keywords that it has.
     pub(super) fn keywords(self) -> impl Iterator<Item = &'s str> {
         self.keywords.keys().map(String::as_str)
     }
@@ -104,11 +105,11 @@ impl<'s> Node<'s> {
         usize::try_from(self.get(keyword)?.as_u64()?).ok()
     }
 
-    pub(super) fn flag(self, keyword: &str) -> bool {
+    pub(super) fn boolean(self, keyword: &str) -> bool {
         self.get(keyword).and_then(Json::as_bool).unwrap_or(false)
     }
 
-    /// The schema under a keyword; true and false are none that says anything.
+    /// Returns the subschema under a keyword. Boolean schemas are ignored.
     pub(super) fn node(self, keyword: &str) -> Option<Self> {
         Self::of(self.schema, self.get(keyword)?)
     }
@@ -135,13 +136,12 @@ impl<'s> Node<'s> {
         names(self.get(keyword))
     }
 
-    /// Whether the pattern is found in the text; `None` when that cannot be told.
+    /// Whether the pattern matches anywhere in `text`, or `None` if it cannot be evaluated.
     pub(super) fn finds(self, pattern: &str, text: &str) -> Option<bool> {
         self.schema.pattern(pattern)?.is_found(text)
     }
 
-    /// The schemas that hold for a member: the declared one and those of the patterns that its name matches, else the one
-    /// for all others.
+    /// Returns the `properties` and `patternProperties` schemas for a name, or else `additionalProperties`.
     pub(super) fn member(self, name: &str) -> Vec<Self> {
         let mut found: Vec<Self> = self.below("properties", name).into_iter().collect();
         for (pattern, json) in self.entries("patternProperties") {
@@ -155,20 +155,20 @@ impl<'s> Node<'s> {
         found
     }
 
-    /// Whether a member may have this name; `None` when that cannot be told.
+    /// Whether a property may have this name, or `None` if a pattern cannot be evaluated.
     pub(super) fn allows_member(self, name: &str) -> Option<bool> {
         if self.get("additionalProperties") != Some(&Json::Bool(false)) || self.below("properties", name).is_some() {
             return Some(true);
         }
-        let mut open = false;
+        let mut undecided = false;
         for (pattern, _) in self.entries("patternProperties") {
             match self.finds(pattern, name) {
                 Some(true) => return Some(true),
                 Some(false) => {}
-                None => open = true,
+                None => undecided = true,
             }
         }
-        (!open).then_some(false)
+        (!undecided).then_some(false)
     }
 
     /// The schema for the element at an index.
@@ -180,54 +180,54 @@ impl<'s> Node<'s> {
     }
 }
 
-/// The texts of a list.
+/// Returns the strings in a JSON array.
 pub(super) fn names(json: Option<&Json>) -> impl Iterator<Item = &str> {
     json.and_then(Json::as_array).into_iter().flatten().filter_map(Json::as_str)
 }
 
-/// The schemas that were asked for last, by type name: programs have many resources of few types.
+/// A bounded cache of schemas by type name.
 #[derive(Debug)]
 pub struct Schemas {
     read: fn(&str) -> Option<String>,
-    kept: Mutex<Kept>,
+    cache: Mutex<Cache>,
 }
 
 #[derive(Debug, Default)]
-struct Kept {
+struct Cache {
     by_type: HashMap<&'static str, Option<Arc<Schema>>>,
-    /// In order of arrival.
+    /// Insertion order, for eviction.
     order: VecDeque<&'static str>,
 }
 
 impl Schemas {
-    /// So many are kept; a schema takes about 50 KiB.
-    const MOST: usize = 128;
+    /// A schema takes about 50 KiB.
+    const CAPACITY: usize = 128;
 
-    /// Schemas that `read` finds by type name.
+    /// Creates a cache that loads schemas with `read`.
     pub fn new(read: fn(&str) -> Option<String>) -> Self {
-        Self { read, kept: Mutex::default() }
+        Self { read, cache: Mutex::default() }
     }
 
-    /// The schema of a type, if there is one that can be read.
+    /// Returns the schema of a type, if it exists and parses.
     pub fn get(&self, type_name: &'static str) -> Option<Arc<Schema>> {
-        if let Some(known) = self.kept().by_type.get(type_name) {
+        if let Some(known) = self.cache().by_type.get(type_name) {
             return known.clone();
         }
-        // Read without the lock: others must not wait for it, and to read one twice does no harm.
+        // Parse outside the lock. Parsing a schema twice is harmless.
         let schema = (self.read)(type_name).and_then(|text| Schema::parse(&text)).map(Arc::new);
-        let mut kept = self.kept();
-        if kept.by_type.insert(type_name, schema.clone()).is_none() {
-            kept.order.push_back(type_name);
+        let mut cache = self.cache();
+        if cache.by_type.insert(type_name, schema.clone()).is_none() {
+            cache.order.push_back(type_name);
         }
-        if kept.order.len() > Self::MOST
-            && let Some(oldest) = kept.order.pop_front()
+        if cache.order.len() > Self::CAPACITY
+            && let Some(oldest) = cache.order.pop_front()
         {
-            kept.by_type.remove(oldest);
+            cache.by_type.remove(oldest);
         }
         schema
     }
 
-    fn kept(&self) -> std::sync::MutexGuard<'_, Kept> {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner)
+    fn cache(&self) -> std::sync::MutexGuard<'_, Cache> {
+        self.cache.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -4,7 +4,7 @@ use value::Value;
 
 use super::*;
 
-/// A type with one property of each kind; `object` is required, and its member `inner` too.
+/// A type with one property of each kind. `object` and `object.inner` are required.
 fn resource() -> Resource {
     let property = |name: &str, ty: Type, required: bool| model::Property {
         name: name.to_owned(),
@@ -41,7 +41,7 @@ fn resource() -> Resource {
     metadata::encode(&model).expect("a model of a test is well-formed").leak().into()
 }
 
-/// What is said about these values beside a proper `object`: failures as `path: reason`, then warnings.
+/// Validates these values plus a valid `object`. Returns failures as `path: reason`, then warnings.
 fn said(values: &[(&str, Value)]) -> Vec<String> {
     let mut inputs = Map::from([("object".to_owned(), Value::object([("inner", "x".into())]))]);
     inputs.extend(values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
@@ -51,7 +51,7 @@ fn said(values: &[(&str, Value)]) -> Vec<String> {
 }
 
 #[test]
-fn each_kind_takes_its_own() {
+fn each_type_accepts_only_its_values() {
     check("any", &[json!(1), json!("x"), json!({ "a": [null] })], &[], "");
     check("boolean", &[json!(true)], &[json!("true"), json!(1)], "boolean must be a bool");
     check("integer", &[json!(1), json!(1.0), json!(-0.0)], &[json!(1.5), json!("1")], "integer must be an integer");
@@ -80,7 +80,7 @@ fn each_kind_takes_its_own() {
 }
 
 #[test]
-fn what_is_required_must_be_there() {
+fn missing_required_properties_fail() {
     check(json!(null), &["object: missing required property object"]);
     check(json!({}), &["object.inner: missing required property object/inner"]);
     check(json!({ "inner": null }), &["object.inner: missing required property object/inner"]);
@@ -92,14 +92,14 @@ fn what_is_required_must_be_there() {
 }
 
 #[test]
-fn secrets_are_looked_through_and_not_told() {
+fn secrets_are_validated_but_not_quoted() {
     check("string", Value::secret(1), &["string: string must be a string"]);
     check(
         "choice",
         Value::secret("canary"),
         &["choice: its value is not among the values in the schema: \"a\", \"b\""],
     );
-    // It may be filled in elsewhere.
+    // Missing properties may be supplied later.
     check("object", Value::secret(Map::new()), &[]);
     check("object", value::Unknown::Object.into(), &[]);
     check("integer", value::Unknown::String.into(), &[]);

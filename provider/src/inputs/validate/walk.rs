@@ -1,11 +1,11 @@
-//! The walk over inputs and schema that reports what the schema forbids.
+//! Traverses inputs alongside their schema and reports violations.
 
 use std::collections::HashSet;
 
 use metadata::view::Resource;
 use value::Map;
 
-use super::combinations::{Branch, Fit, Judge, groups, required, together};
+use super::combinations::{Branch, Evaluator, Validity, combine, groups, required};
 use super::forbidden::forbidden;
 use super::instance::{Instance, Presence, Shape};
 use super::keywords;
@@ -14,27 +14,32 @@ use super::path::{Path, Step};
 use super::schema::{Node, Schema};
 use crate::model::requests::CheckFailure;
 
-/// What the schema forbids of the inputs, in their order, but of the property that Check itself has put in.
+/// Returns the violations in input order, skipping the `generated` property.
 pub(super) fn walk(resource: Resource, inputs: &Map, schema: &Schema, generated: Option<&str>) -> Vec<CheckFailure> {
     let Some(root) = schema.root() else { return Vec::new() };
     let instance = Instance::root(inputs, resource.properties());
-    let mut walker =
-        Walker { judge: Judge::new(), path: Path::default(), found: Vec::new(), said: HashSet::new(), generated };
+    let mut walker = Walker {
+        evaluator: Evaluator::new(),
+        path: Path::default(),
+        found: Vec::new(),
+        seen: HashSet::new(),
+        generated,
+    };
     walker.node(&instance, root, Required::Elsewhere, 0);
     walker.found
 }
 
 struct Walker<'a> {
-    judge: Judge,
+    evaluator: Evaluator,
     path: Path<'a>,
     found: Vec<CheckFailure>,
-    /// Several arms may say the same.
-    said: HashSet<String>,
-    /// A top-level property that is not looked into.
+    /// Deduplicates messages from different arms.
+    seen: HashSet<String>,
+    /// A top-level property to skip.
     generated: Option<&'a str>,
 }
 
-/// Whether members that a schema requires are reported here, or with the kinds.
+/// Whether missing required properties are reported here or by `kinds`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Required {
     Here,
@@ -43,42 +48,43 @@ enum Required {
 
 impl<'a> Walker<'a> {
     fn node(&mut self, instance: &Instance<'a>, node: Node<'_>, reported: Required, depth: usize) {
-        if matches!(instance.shape, Shape::Open) || !self.judge.goes_on(depth) {
+        if matches!(instance.shape, Shape::Unknown) || !self.evaluator.try_step(depth) {
             return;
         }
         let Some(node) = node.resolved() else { return };
-        if !keywords::is_of_kind(node, instance) {
-            // Where the metadata knows the kind, this has failed already.
-            if instance.free {
-                self.report(&[keywords::of_another_kind(node, instance)]);
+        if !keywords::has_type(node, instance) {
+            // `kinds` has already reported mismatches of declared types.
+            if instance.is_free_form {
+                self.report(&[keywords::type_mismatch(node, instance)]);
             }
             return;
         }
-        let mut broken = Vec::new();
-        keywords::own(node, instance, &mut broken);
+        let mut violations = Vec::new();
+        keywords::check(node, instance, &mut violations);
         if let Shape::Members(members) = &instance.shape {
             if reported == Required::Here {
-                required(node, members, instance.secret, &mut broken);
+                required(node, members, instance.secret, &mut violations);
             }
-            groups(node, members, instance.secret, &mut broken);
+            groups(node, members, instance.secret, &mut violations);
         }
         if let Some(not) = node.node("not")
-            && self.judge.fit(instance, not, depth + 1) == Fit::Yes
+            && self.evaluator.fit(instance, not, depth + 1) == Validity::Yes
         {
-            broken.push(forbidden(&self.judge, instance, not, depth));
+            violations.push(forbidden(&self.evaluator, instance, not, depth));
         }
-        // What is wrong with a text by itself says more than that it fits no form.
-        let told = !broken.is_empty() && !matches!(instance.shape, Shape::Members(_) | Shape::Items(_));
-        self.report(&broken);
+        // A specific violation of a scalar is more useful than "matches no alternative".
+        let has_specific_error =
+            !violations.is_empty() && !matches!(instance.shape, Shape::Members(_) | Shape::Items(_));
+        self.report(&violations);
         for keyword in ["anyOf", "oneOf"] {
-            if !told {
-                self.forms(instance, node, keyword, depth);
+            if !has_specific_error {
+                self.alternatives(instance, node, keyword, depth);
             }
         }
         for arm in node.nodes("allOf") {
             self.node(instance, arm, Required::Here, depth + 1);
         }
-        if let Branch::Taken(branch) = self.judge.branch(instance, node, depth) {
+        if let Branch::Taken(branch) = self.evaluator.branch(instance, node, depth) {
             self.node(instance, branch, Required::Here, depth + 1);
         }
         self.parts(instance, node, depth);
@@ -105,27 +111,27 @@ impl<'a> Walker<'a> {
                     }
                 }
             }
-            Shape::Open | Shape::Bool(_) | Shape::Number(_) | Shape::Text(_) => {}
+            Shape::Unknown | Shape::Bool(_) | Shape::Number(_) | Shape::String(_) => {}
         }
     }
 
-    /// Alternatives of which the value fits none, or more than the one that it may.
-    fn forms(&mut self, instance: &Instance<'a>, node: Node<'_>, keyword: &str, depth: usize) {
-        let fits = self.judge.arms(instance, node, keyword, depth);
+    /// Reports a violation of `anyOf` or `oneOf`.
+    fn alternatives(&mut self, instance: &Instance<'a>, node: Node<'_>, keyword: &str, depth: usize) {
+        let fits = self.evaluator.arms(instance, node, keyword, depth);
         let exactly_one = keyword == "oneOf";
-        if fits.is_empty() || together(&fits, exactly_one) != Fit::No {
+        if fits.is_empty() || combine(&fits, exactly_one) != Validity::No {
             return;
         }
         if let Some(names) = groups_of_names(node, keyword, instance) {
-            let broken = if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) };
-            return self.report(&[broken]);
+            let violations = if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) };
+            return self.report(&[violations]);
         }
-        if fits.contains(&Fit::Yes) {
-            return self.report(&[Violation::ManyForms(fits.len())]);
+        if fits.contains(&Validity::Yes) {
+            return self.report(&[Violation::ManyAlternatives(fits.len())]);
         }
-        // Where only one of them can be meant, it says more than that none fits.
-        let mut meant = node.nodes(keyword).filter_map(Node::resolved).filter(|arm| may_be_meant(*arm, instance));
-        match (meant.next(), meant.next()) {
+        // If only one arm is plausible, report its violations instead.
+        let mut plausible = node.nodes(keyword).filter_map(Node::resolved).filter(|arm| is_plausible(*arm, instance));
+        match (plausible.next(), plausible.next()) {
             (Some(arm), None) => {
                 let before = self.found.len();
                 self.node(instance, arm, Required::Here, depth + 1);
@@ -134,13 +140,13 @@ impl<'a> Walker<'a> {
                 }
             }
             (Some(arm), Some(_)) if arm.get("enum").is_some() => {
-                let mut broken = Vec::new();
-                keywords::own(arm, instance, &mut broken);
-                return self.report(&broken);
+                let mut violations = Vec::new();
+                keywords::check(arm, instance, &mut violations);
+                return self.report(&violations);
             }
             _ => {}
         }
-        self.report(&[Violation::NoForm(fits.len())]);
+        self.report(&[Violation::NoAlternative(fits.len())]);
     }
 
     fn at(&mut self, step: Step<'a>, visit: impl FnOnce(&mut Self)) {
@@ -149,17 +155,17 @@ impl<'a> Walker<'a> {
         self.path.pop();
     }
 
-    fn report(&mut self, broken: &[Violation<'_>]) {
-        for violation in broken {
+    fn report(&mut self, violations: &[Violation<'_>]) {
+        for violation in violations {
             let reason = violation.text(&self.path.reason());
-            if self.said.insert(reason.clone()) {
+            if self.seen.insert(reason.clone()) {
                 self.found.push(CheckFailure { property: self.path.property(), reason });
             }
         }
     }
 }
 
-/// The names that alternatives require, when that is all that they say.
+/// Returns the required names of each arm, if the arms contain only `required`.
 fn groups_of_names(node: Node<'_>, keyword: &str, instance: &Instance<'_>) -> Option<Vec<String>> {
     let Shape::Members(members) = &instance.shape else { return None };
     let arms = node.nodes(keyword).map(|arm| {
@@ -171,9 +177,9 @@ fn groups_of_names(node: Node<'_>, keyword: &str, instance: &Instance<'_>) -> Op
     arms.collect()
 }
 
-/// Whether a form can be what the value is meant to be: of its kind, with all required members and no others.
-fn may_be_meant(arm: Node<'_>, instance: &Instance<'_>) -> bool {
-    keywords::is_of_kind(arm, instance)
+/// Whether the value has the arm's type, all its required properties and no forbidden ones.
+fn is_plausible(arm: Node<'_>, instance: &Instance<'_>) -> bool {
+    keywords::has_type(arm, instance)
         && match &instance.shape {
             Shape::Members(members) => {
                 let has = |name| members.presence(name, instance.secret) != Presence::Absent;

@@ -1,49 +1,48 @@
-//! What to do when a policy says no.
+//! Next steps for permission errors.
 //!
-//! Not every service says so by its code: the handlers of many types pass on what they were told as a failure without a
-//! better name, so that the words count too.
+//! Many handlers report a denial under a generic code, so the message is inspected too.
 
 use metadata::view::{Operation, Resource};
 
-use crate::aws::cloud_control::classify::Answer;
+use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::message_patterns::{DENIALS, EXPLICIT_DENIALS, contains_any};
 
-/// The way out for a caller that is denied.
-pub(super) fn next_step(resource: Resource, operation: Operation, words: &str) -> String {
+/// Returns the next step when the caller is denied.
+pub(super) fn next_step(resource: Resource, operation: Operation, message: &str) -> String {
     let actions = listed(resource, operation);
-    match contains_any(words, EXPLICIT_DENIALS) {
+    match contains_any(message, EXPLICIT_DENIALS) {
         true => format!(
-            "a policy denies it explicitly, which no other can allow: change the policy that the service's words name; needed \
-             are these IAM actions: {actions}"
+            "an explicit deny overrides any allow; change the policy named in the AWS error above to permit \
+             these IAM actions: {actions}"
         ),
-        false => format!("allow the caller these IAM actions: {actions}"),
+        false => format!("grant the caller these IAM actions: {actions}"),
     }
 }
 
-/// The way out where it may be the caller, or a role that the resource is given, that is denied.
-pub(super) fn perhaps(resource: Resource, operation: Operation) -> String {
+/// Returns the next step when either the caller or the resource's role may be denied.
+pub(super) fn caller_or_role(resource: Resource, operation: Operation) -> String {
     format!(
-        "if it is the caller that is denied, allow it these IAM actions: {}; if it is a role, allow the role what is named",
+        "if the caller was denied, grant it these IAM actions: {}; if a role was denied, grant it the action in \
+         the AWS error above",
         listed(resource, operation)
     )
 }
 
-/// Whether a failure whose code says something else, or nothing, is in its words one of permissions.
-pub(super) fn in_words(answer: Answer, words: &str) -> bool {
-    let vague = matches!(
-        answer,
-        Answer::GeneralService
-            | Answer::HandlerFailure
-            | Answer::InvalidRequest
-            | Answer::NotStabilized
-            | Answer::ServiceFailure
-            | Answer::Other
+/// Whether a failure with a generic code has a message about permissions.
+pub(super) fn in_message(class: ErrorClass, message: &str) -> bool {
+    let is_generic = matches!(
+        class,
+        ErrorClass::GeneralService
+            | ErrorClass::HandlerFailure
+            | ErrorClass::InvalidRequest
+            | ErrorClass::NotStabilized
+            | ErrorClass::ServiceFailure
+            | ErrorClass::Other
     );
-    vague && contains_any(words, DENIALS)
+    is_generic && contains_any(message, DENIALS)
 }
 
-/// The actions of Cloud Control that a resource takes in its life.
-const LIFE: [&str; 5] = [
+const CLOUD_CONTROL_ACTIONS: [&str; 5] = [
     "cloudformation:CreateResource",
     "cloudformation:GetResource",
     "cloudformation:UpdateResource",
@@ -51,15 +50,14 @@ const LIFE: [&str; 5] = [
     "cloudformation:ListResources",
 ];
 
-/// What the operation needs, and what the other operations will need of Cloud Control.
+/// Lists the operation's IAM actions, then the Cloud Control actions of the other operations.
 fn listed(resource: Resource, operation: Operation) -> String {
     let actions = actions(resource, operation);
-    let later: Vec<&str> = LIFE.into_iter().filter(|action| !actions.contains(action)).collect();
-    format!("{} (other operations need {} too)", actions.join(", "), later.join(", "))
+    let later: Vec<&str> = CLOUD_CONTROL_ACTIONS.into_iter().filter(|action| !actions.contains(action)).collect();
+    format!("{} (other operations also need {})", actions.join(", "), later.join(", "))
 }
 
-/// The IAM actions that an operation needs: those of Cloud Control, then those of the type's handlers. What was created
-/// or updated is read back.
+/// Returns the IAM actions for an operation and the read after it: Cloud Control's, then the handlers'.
 pub(crate) fn actions(resource: Resource, operation: Operation) -> Vec<&'static str> {
     const READ: &str = "cloudformation:GetResource";
     const WAIT: &str = "cloudformation:GetResourceRequestStatus";
@@ -83,12 +81,12 @@ pub(crate) fn actions(resource: Resource, operation: Operation) -> Vec<&'static 
 
 #[cfg(test)]
 mod tests {
-    use super::in_words;
-    use crate::aws::cloud_control::classify::Answer;
+    use super::in_message;
+    use crate::aws::cloud_control::classify::ErrorClass;
 
     #[test]
-    fn c50_denials_are_known_by_their_words_where_the_code_says_nothing() {
-        for (code, words, expected) in [
+    fn c50_denials_under_generic_codes_are_recognized() {
+        for (code, message, expected) in [
             ("GeneralServiceException", "User: arn:x is not authorized to perform: sqs:CreateQueue", true),
             ("GeneralService", "You are not authorized to perform this operation. UnauthorizedOperation", true),
             ("InvalidRequest", "Access Denied (Service: S3, Status Code: 403, Request ID: x)", true),
@@ -102,7 +100,7 @@ mod tests {
             ("Throttling", "not authorized to perform", false),
             ("Validation", "access denied", false),
         ] {
-            assert_eq!(in_words(Answer::of(code), words), expected, "{code} {words}");
+            assert_eq!(in_message(ErrorClass::of(code), message), expected, "{code} {message}");
         }
     }
 }

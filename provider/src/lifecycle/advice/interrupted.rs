@@ -1,30 +1,36 @@
-//! How to go on after an operation that was interrupted: what its error says and what a provider says last that is stopped are
-//! the same, since nobody knows which of them arrives.
+//! Next steps after an interrupted operation.
+//!
+//! The operation's error and the provider's shutdown warning share them, because only one may reach the user.
 
 use value::Urn;
 
-/// What to do when nothing has been changed.
-pub const AGAIN: &str = "run the command again";
-/// What becomes of a create that the journal has.
-pub const PICKED_UP: &str = "run the command again: the provider picks the request up";
-/// What to do about a resource of the state that may have been changed. The engine may not have got the answer that would
-/// make it read the resource first.
+/// For an operation that changed nothing.
+pub const RETRY: &str = "run the command again";
+/// For a journaled create.
+pub const RESUME: &str = "run the command again; the provider will resume the request";
+/// For a resource that may have changed. The engine may not have received the response that requests a refresh.
 pub const REFRESH_FIRST: &str =
-    "run `pulumi refresh`, then the command again: the provider waits for the request if it still runs";
-/// Where to find out about a create that nobody has.
-pub const LOOK: &str = "look what became of it, with `aws cloudcontrol list-resource-requests`";
+    "run `pulumi refresh`, then retry; the provider will wait for the request if it is still running";
+/// For a create that neither the state nor the journal has.
+pub const CHECK_REQUESTS: &str = "check the outcome with `aws cloudcontrol list-resource-requests`";
 
-/// How to go on after the RPC `method` on `urn` was interrupted; `resumes`: the next run picks a creation up.
-pub fn way_on(method: &str, urn: &str, resumes: bool, request_token: Option<&str>, identifier: Option<&str>) -> String {
+/// Returns the next step for an interrupted RPC. `resumes` is whether the next run will resume a create.
+pub fn next_step(
+    method: &str,
+    urn: &str,
+    resumes: bool,
+    request_token: Option<&str>,
+    identifier: Option<&str>,
+) -> String {
     match method {
-        "Read" => AGAIN.to_owned(),
-        "Create" if resumes => PICKED_UP.to_owned(),
+        "Read" => RETRY.to_owned(),
+        "Create" if resumes => RESUME.to_owned(),
         "Create" => {
-            let look = match request_token {
+            let check_outcome = match request_token {
                 Some(token) => format!(
-                    "look what became of it, with `aws cloudcontrol get-resource-request-status --request-token {token}`"
+                    "check the outcome with `aws cloudcontrol get-resource-request-status --request-token {token}`"
                 ),
-                None => LOOK.to_owned(),
+                None => CHECK_REQUESTS.to_owned(),
             };
             let import = match Urn::parse(urn) {
                 Ok(urn) => format!(
@@ -35,7 +41,7 @@ pub fn way_on(method: &str, urn: &str, resumes: bool, request_token: Option<&str
                 ),
                 Err(_) => "`pulumi import`".to_owned(),
             };
-            format!("{look}; if it is there and the state does not have it, run {import}")
+            format!("{check_outcome}; if the resource exists but is not in the state, run {import}")
         }
         _ => REFRESH_FIRST.to_owned(),
     }
@@ -46,11 +52,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_creation_that_nobody_has_is_looked_for_and_imported() {
+    fn unjournaled_create_suggests_an_import() {
         const QUEUE: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::q";
         const IF_THERE: &str = "if it is there and the state does not have it, run";
         for (urn, resumes, token, identifier, expected) in [
-            (QUEUE, true, Some("r-1"), Some("a"), PICKED_UP.to_owned()),
+            (QUEUE, true, Some("r-1"), Some("a"), RESUME.to_owned()),
             (
                 QUEUE,
                 false,
@@ -66,11 +72,15 @@ mod tests {
                 false,
                 None,
                 None,
-                format!("{LOOK}; {IF_THERE} `pulumi import aws-native:sqs:Queue q 'IDENTIFIER'`"),
+                format!("{CHECK_REQUESTS}; {IF_THERE} `pulumi import aws-native:sqs:Queue q 'IDENTIFIER'`"),
             ),
-            ("no urn", false, None, None, format!("{LOOK}; {IF_THERE} `pulumi import`")),
+            ("no urn", false, None, None, format!("{CHECK_REQUESTS}; {IF_THERE} `pulumi import`")),
         ] {
-            assert_eq!(way_on("Create", urn, resumes, token, identifier), expected, "{urn} {token:?} {identifier:?}");
+            assert_eq!(
+                next_step("Create", urn, resumes, token, identifier),
+                expected,
+                "{urn} {token:?} {identifier:?}"
+            );
         }
     }
 }

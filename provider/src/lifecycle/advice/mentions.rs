@@ -1,48 +1,45 @@
-//! What the words of a service name: properties, as the program spells them, and members of the request.
+//! Extracts property paths and request fields from AWS error messages.
 //!
-//! Cloud Control names a property by its place in the model, as `#/Rules/0/Status` or `/properties/Rules/*/Status`, in the
-//! names of CloudFormation; a program has `rules[0].status`.
+//! Cloud Control writes `#/Rules/0/Status` or `/properties/Rules/*/Status` where a program has `rules[0].status`.
 
 use metadata::view::{Properties, Resource, Type};
 
-/// More places than that help nobody in a sentence.
-const SHOWN: usize = 5;
-/// Words of a service have at most 2,048 characters; other texts are not searched further.
-const SEARCHED: usize = 16 * 1024;
+const MAX_LISTED: usize = 5;
+/// Generous: AWS messages have at most 2,048 characters.
+const MAX_SEARCHED_BYTES: usize = 16 * 1024;
 
-/// How the places of properties begin.
-const ROOTS: [&str; 2] = ["#/", "/properties/"];
+const POINTER_PREFIXES: [&str; 2] = ["#/", "/properties/"];
 
-/// The properties that the words name, each once, in their order, in the program's spelling.
-pub(super) fn properties(resource: Resource, words: &str) -> Vec<String> {
-    let words = &words[..words.floor_char_boundary(SEARCHED)];
+/// Returns the distinct properties that a message mentions, as Pulumi paths.
+pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
+    let message = &message[..message.floor_char_boundary(MAX_SEARCHED_BYTES)];
     let mut found: Vec<String> = Vec::new();
-    let mut rest = words;
-    while let Some((at, root)) = ROOTS.iter().filter_map(|root| Some((rest.find(root)?, root.len()))).min() {
-        let place = &rest[at + root..];
-        let end = place.find(|character: char| !is_of_place(character)).unwrap_or(place.len());
-        let (place, after) = place.split_at(end);
+    let mut rest = message;
+    while let Some((at, root)) = POINTER_PREFIXES.iter().filter_map(|root| Some((rest.find(root)?, root.len()))).min() {
+        let pointer = &rest[at + root..];
+        let end = pointer.find(|character: char| !is_pointer_char(character)).unwrap_or(pointer.len());
+        let (pointer, after) = pointer.split_at(end);
         rest = after;
-        let place = place.trim_end_matches('.');
-        if let Some(path) = path(resource.properties(), place.strip_prefix("properties/").unwrap_or(place)) {
+        let pointer = pointer.trim_end_matches('.');
+        if let Some(path) = path(resource.properties(), pointer.strip_prefix("properties/").unwrap_or(pointer)) {
             add(&mut found, path);
         }
     }
-    // Of an object without a member the member is named apart.
-    for (before, after) in words.match_indices("required key [").map(|(at, key)| words.split_at(at + key.len())) {
+    // A missing property is named separately from its parent.
+    for (before, after) in message.match_indices("required key [").map(|(at, key)| message.split_at(at + key.len())) {
         let Some((key, _)) = after.split_once(']') else { continue };
         let before = before.trim_end_matches("required key [").trim_end().trim_end_matches(':');
-        let place = before.rsplit(|character: char| !(is_of_place(character) || character == '#')).next();
-        let place = place.and_then(|place| place.strip_prefix('#')).unwrap_or_default().trim_start_matches('/');
-        let whole = if place.is_empty() { key.to_owned() } else { format!("{place}/{key}") };
+        let pointer = before.rsplit(|character: char| !(is_pointer_char(character) || character == '#')).next();
+        let pointer = pointer.and_then(|pointer| pointer.strip_prefix('#')).unwrap_or_default().trim_start_matches('/');
+        let whole = if pointer.is_empty() { key.to_owned() } else { format!("{pointer}/{key}") };
         if let Some(path) = path(resource.properties(), &whole) {
-            // Its object is not what is wrong.
-            let object = self::path(resource.properties(), place);
+            // Report the missing property instead of its parent.
+            let object = self::path(resource.properties(), pointer);
             found.retain(|other| Some(other) != object.as_ref());
             add(&mut found, path);
         }
     }
-    found.truncate(SHOWN);
+    found.truncate(MAX_LISTED);
     found
 }
 
@@ -52,13 +49,13 @@ fn add(found: &mut Vec<String>, path: String) {
     }
 }
 
-fn is_of_place(character: char) -> bool {
+fn is_pointer_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || matches!(character, '/' | '_' | '-' | '.' | '*' | '~')
 }
 
-/// The Pulumi path of a place below declared members; `None` when its first name is none of them.
-fn path(properties: Properties, place: &str) -> Option<String> {
-    let mut segments = place.split('/').filter(|segment| !segment.is_empty());
+/// Converts a JSON pointer to a Pulumi path. Returns `None` if its first segment is undeclared.
+fn path(properties: Properties, pointer: &str) -> Option<String> {
+    let mut segments = pointer.split('/').filter(|segment| !segment.is_empty());
     let first = properties.get_cfn(segments.next()?)?;
     let mut path = first.name().to_owned();
     let mut ty = first.ty();
@@ -70,7 +67,7 @@ fn path(properties: Properties, place: &str) -> Option<String> {
     Some(path)
 }
 
-/// One step down, as it is written, and the type there. What the schema does not know ends the path.
+/// Returns the Pulumi syntax and the type of one segment, if the schema declares it.
 fn step(ty: Type, segment: &str) -> Option<(String, Type)> {
     let is_index = segment.bytes().all(|byte| byte.is_ascii_digit());
     match ty {
@@ -87,9 +84,9 @@ fn step(ty: Type, segment: &str) -> Option<(String, Type)> {
     }
 }
 
-/// The member of the request itself that the words say does not satisfy Cloud Control: `roleArn`, `desiredState`.
-pub(super) fn request_member(words: &str) -> Option<&str> {
-    let (before, _) = words.split_once("' failed to satisfy constraint")?;
+/// Returns the request field that failed Cloud Control's validation, such as `roleArn`.
+pub(super) fn request_field(message: &str) -> Option<&str> {
+    let (before, _) = message.split_once("' failed to satisfy constraint")?;
     before.rsplit_once("at '").map(|(_, member)| member)
 }
 
@@ -131,8 +128,8 @@ mod tests {
     }
 
     #[test]
-    fn properties_are_named_as_the_program_has_them() {
-        for (words, expected) in [
+    fn pointers_become_pulumi_paths() {
+        for (message, expected) in [
             ("Model validation failed (#/Name: failed validation constraint for keyword [pattern])", &["name"][..]),
             ("#/Rules/0/Status: #: only 1 subschema matches out of 2\n#/Rules/0/Status: x", &["rules[0].status"]),
             (
@@ -150,13 +147,13 @@ mod tests {
             ("nothing is named", &[]),
             ("", &[]),
         ] {
-            assert_eq!(properties(thing(), words), expected, "{words}");
+            assert_eq!(properties(thing(), message), expected, "{message}");
         }
     }
 
     #[test]
-    fn members_of_the_request_are_recognized() {
-        for (words, expected) in [
+    fn request_fields_are_recognized() {
+        for (message, expected) in [
             (
                 "1 validation error detected: Value 'x' at 'roleArn' failed to satisfy constraint: Member must satisfy \
                  regular expression pattern: arn:.+",
@@ -166,7 +163,7 @@ mod tests {
             ("Model validation failed (#/Name: x)", None),
             ("' failed to satisfy constraint", None),
         ] {
-            assert_eq!(request_member(words), expected, "{words}");
+            assert_eq!(request_field(message), expected, "{message}");
         }
     }
 }

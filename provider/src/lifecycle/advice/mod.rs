@@ -1,14 +1,11 @@
-//! What to do next about a failure at the cloud.
+//! Adds a "next step" line to Cloud Control errors.
 //!
-//! The text of a [`CloudError`] holds what happened: the service's words, operation, type, identifier, request token. Here,
-//! and nowhere else, the next step is added, since it takes the resource, its inputs and the plan to know it. Every failure has
-//! one, on a line of its own: by the service's answer in [`answers`], after an interruption as [`interrupted`] says, which is
-//! also what a provider says last that is stopped. By which gRPC code it all is told is in [`code`].
+//! This is done here rather than in the client, because the advice depends on the resource, its inputs and the plan.
 
 use metadata::view::{Operation, Resource};
 use value::{Map, Urn, Value};
 
-use crate::aws::cloud_control::classify::Answer;
+use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::error::CloudErrorKind;
 use crate::aws::cloud_control::status::code;
 use crate::aws::cloud_control::{CloudError, failure};
@@ -26,22 +23,20 @@ mod service_errors;
 use service_errors::may_need_replacement;
 
 pub(crate) use access_denied::actions as iam_actions;
-use interrupted::{AGAIN, LOOK, PICKED_UP, REFRESH_FIRST};
+use interrupted::{CHECK_REQUESTS, REFRESH_FIRST, RESUME, RETRY};
 
-/// A refusal with this text.
+/// Returns a failure with this message and the error's gRPC code.
 pub fn refused(error: &CloudError, message: String) -> Failure {
     Failure::Refused { code: code(error), message }
 }
 
-/// The failure, and what to do about it.
-fn told(error: &CloudError, next: &str) -> String {
+fn with_next_step(error: &CloudError, next: &str) -> String {
     format!("{}\n  next step: {next}", error.message)
 }
 
-/// The service's answer, if it is the service that failed it.
-fn answer(error: &CloudError) -> Option<Answer> {
+fn class(error: &CloudError) -> Option<ErrorClass> {
     match &error.kind {
-        CloudErrorKind::Service { code } => Some(Answer::of(code)),
+        CloudErrorKind::Service { code } => Some(ErrorClass::of(code)),
         CloudErrorKind::Unreachable
         | CloudErrorKind::Credentials { .. }
         | CloudErrorKind::TimedOut
@@ -52,37 +47,35 @@ fn answer(error: &CloudError) -> Option<Answer> {
     }
 }
 
-/// What to do about answers that make no sense.
-const CHECK_ENDPOINT: &str = "check that the endpoint is AWS Cloud Control and no proxy changes its answers";
-/// What helps against a deadline, before anything else.
-const LONGER: &str = "set a longer `customTimeouts` for the resource if this type needs it, then ";
-/// What to do about a resource that the state has, but that is not known to be what the program wants.
-const READ_FIRST: &str = "run the command again: the state has the resource, and it is read before it is changed";
-/// What helps with this failure in every operation.
+const CHECK_ENDPOINT: &str = "check that the endpoint is AWS Cloud Control and that no proxy alters its responses";
+const EXTEND_TIMEOUT: &str = "increase the resource's `customTimeouts` if it needs more time, then ";
+/// For a resource that is in the state but may not match the program.
+const READ_FIRST: &str = "run the command again; the resource is in the state and will be refreshed first";
+/// Returns the next step that does not depend on the inputs.
 fn general(resource: Resource, operation: Operation, error: &CloudError) -> String {
     match &error.kind {
         CloudErrorKind::Service { code } => {
-            service_errors::next(resource, operation, Answer::of(code), failure::words(&error.message))
+            service_errors::next(resource, operation, ErrorClass::of(code), failure::summary(&error.message))
         }
         CloudErrorKind::Credentials { next } => next.clone(),
         CloudErrorKind::Unreachable => CHECK_NETWORK.to_owned(),
         CloudErrorKind::TimedOut => match operation {
-            Operation::Read | Operation::List => format!("{LONGER}run the command again"),
-            Operation::Create | Operation::Update | Operation::Delete => format!("{LONGER}{REFRESH_FIRST}"),
+            Operation::Read | Operation::List => format!("{EXTEND_TIMEOUT}run the command again"),
+            Operation::Create | Operation::Update | Operation::Delete => format!("{EXTEND_TIMEOUT}{REFRESH_FIRST}"),
         },
         CloudErrorKind::Canceled => match operation {
-            Operation::Read | Operation::List => AGAIN.to_owned(),
+            Operation::Read | Operation::List => RETRY.to_owned(),
             Operation::Create | Operation::Update | Operation::Delete => REFRESH_FIRST.to_owned(),
         },
-        CloudErrorKind::NotStarted => AGAIN.to_owned(),
+        CloudErrorKind::NotStarted => RETRY.to_owned(),
         CloudErrorKind::Malformed => CHECK_ENDPOINT.to_owned(),
         CloudErrorKind::MadeBefore => READ_FIRST.to_owned(),
     }
 }
 
-/// The text for a create.
+/// Formats the error message of a failed Create.
 pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -> String {
-    // What the inputs spell has the form of an id for certain; the service's word may be anything.
+    // Prefer the inputs, because the reported identifier may not be importable.
     let id = identifier(resource, inputs)
         .or_else(|| error.existing.as_deref().map(str::to_owned))
         .unwrap_or_else(|| id_format(resource));
@@ -93,67 +86,72 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
         (false, _) => id,
     };
     let import = format!("`pulumi import {} {} '{id}'`", resource.token(), urn.name());
-    let next = match (answer(error), &error.kind, error.kept) {
-        (Some(Answer::AlreadyExists), _, _) => {
+    let next = match (class(error), &error.kind, error.kept) {
+        (Some(ErrorClass::AlreadyExists), _, _) => {
             format!(
-                "the existing resource is not part of this stack: run {import} to manage it, or choose another name"
+                "the existing resource is not part of this stack; run {import} to manage it, or choose another \
+                 name"
             )
         }
-        (Some(Answer::ClientTokenConflict), _, _) => format!(
-            "AWS had this request before in another form, and may have carried it out: look for the resource; if it is \
-             there, run {import}, else run the command again"
+        (Some(ErrorClass::ClientTokenConflict), _, _) => format!(
+            "AWS may have executed a different request with the same client token; if the resource exists, run \
+             {import}, otherwise retry"
         ),
-        (Some(Answer::RequestUnknown), _, false) => format!("{LOOK}; if it is there, run {import}"),
-        (Some(answer), _, _) if error.existing.is_some() && is_about_the_resource(answer) => {
-            format!("if the existing resource is yours, run {import} to manage it, else choose another name")
+        (Some(ErrorClass::RequestUnknown), _, false) => {
+            format!("{CHECK_REQUESTS}; if the resource exists, run {import}")
         }
-        (_, CloudErrorKind::TimedOut, true) => format!("{LONGER}{PICKED_UP}"),
-        (_, CloudErrorKind::Canceled, true) => PICKED_UP.to_owned(),
-        (_, CloudErrorKind::Unreachable, true) => format!("{CHECK_NETWORK}, then {PICKED_UP}"),
-        (_, CloudErrorKind::Malformed, true) => format!("{PICKED_UP}; if that does not help, {CHECK_ENDPOINT}"),
-        // Neither the state nor the next run knows of it.
-        (_, CloudErrorKind::TimedOut, false) => format!("{LONGER}{LOOK}; if it is there, run {import}"),
-        (_, CloudErrorKind::Canceled, false) => format!("{LOOK}; if it is there, run {import}"),
+        (Some(class), _, _) if error.existing.is_some() && is_about_the_resource(class) => {
+            format!("if the existing resource is yours, run {import} to manage it, otherwise choose another name")
+        }
+        (_, CloudErrorKind::TimedOut, true) => format!("{EXTEND_TIMEOUT}{RESUME}"),
+        (_, CloudErrorKind::Canceled, true) => RESUME.to_owned(),
+        (_, CloudErrorKind::Unreachable, true) => format!("{CHECK_NETWORK}, then {RESUME}"),
+        (_, CloudErrorKind::Malformed, true) => format!("{RESUME}; if that does not help, {CHECK_ENDPOINT}"),
+        // Neither the state nor the journal has the resource.
+        (_, CloudErrorKind::TimedOut, false) => {
+            format!("{EXTEND_TIMEOUT}{CHECK_REQUESTS}; if the resource exists, run {import}")
+        }
+        (_, CloudErrorKind::Canceled, false) => format!("{CHECK_REQUESTS}; if the resource exists, run {import}"),
         _ => general(resource, Operation::Create, error),
     };
-    told(error, &next)
+    with_next_step(error, &next)
 }
 
-/// Whether the answer is one about what was to be created, rather than about who asks, or where, or how often.
-fn is_about_the_resource(answer: Answer) -> bool {
-    match answer {
-        Answer::AlreadyExists
-        | Answer::GeneralService
-        | Answer::HandlerFailure
-        | Answer::InvalidRequest
-        | Answer::NotFound
-        | Answer::NotStabilized
-        | Answer::NotUpdatable
-        | Answer::PrivateType
-        | Answer::ResourceConflict
-        | Answer::ServiceFailure
-        | Answer::Validation
-        | Answer::Other => true,
-        Answer::AccessDenied
-        | Answer::ClientTokenConflict
-        | Answer::ConcurrentOperation
-        | Answer::Hook
-        | Answer::InvalidCredentials
-        | Answer::RegionDisabled
-        | Answer::RequestUnknown
-        | Answer::ServiceLimitExceeded
-        | Answer::Throttling
-        | Answer::TypeNotFound
-        | Answer::Unreadable
-        | Answer::UnsupportedAction => false,
+/// Whether the error concerns the resource, rather than the caller, the region or a limit.
+fn is_about_the_resource(class: ErrorClass) -> bool {
+    match class {
+        ErrorClass::AlreadyExists
+        | ErrorClass::GeneralService
+        | ErrorClass::HandlerFailure
+        | ErrorClass::InvalidRequest
+        | ErrorClass::NotFound
+        | ErrorClass::NotStabilized
+        | ErrorClass::NotUpdatable
+        | ErrorClass::PrivateType
+        | ErrorClass::ResourceConflict
+        | ErrorClass::ServiceFailure
+        | ErrorClass::Validation
+        | ErrorClass::Other => true,
+        ErrorClass::AccessDenied
+        | ErrorClass::ClientTokenConflict
+        | ErrorClass::ConcurrentOperation
+        | ErrorClass::Hook
+        | ErrorClass::InvalidCredentials
+        | ErrorClass::RegionDisabled
+        | ErrorClass::RequestUnknown
+        | ErrorClass::ServiceLimitExceeded
+        | ErrorClass::Throttling
+        | ErrorClass::TypeNotFound
+        | ErrorClass::Unreadable
+        | ErrorClass::UnsupportedAction => false,
     }
 }
 
-/// The text for a create that the state has something of.
+/// Formats the error message of a Create whose resource is recorded in the state.
 pub fn partly_created(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -> String {
     match &error.kind {
-        CloudErrorKind::TimedOut => told(error, &format!("{LONGER}{READ_FIRST}")),
-        CloudErrorKind::Canceled | CloudErrorKind::MadeBefore => told(error, READ_FIRST),
+        CloudErrorKind::TimedOut => with_next_step(error, &format!("{EXTEND_TIMEOUT}{READ_FIRST}")),
+        CloudErrorKind::Canceled | CloudErrorKind::MadeBefore => with_next_step(error, READ_FIRST),
         CloudErrorKind::Service { .. }
         | CloudErrorKind::Unreachable
         | CloudErrorKind::Credentials { .. }
@@ -162,61 +160,61 @@ pub fn partly_created(resource: Resource, urn: &Urn, inputs: &Map, error: &Cloud
     }
 }
 
-/// The text for a read.
+/// Formats the error message of a failed Read.
 pub fn read(resource: Resource, id: &str, error: &CloudError) -> String {
     let next = wrong_id(resource, id, error).unwrap_or_else(|| general(resource, Operation::Read, error));
-    told(error, &next)
+    with_next_step(error, &next)
 }
 
 /// Formats the error message of a failed List.
 pub(crate) fn list(resource: Resource, error: &CloudError) -> String {
-    told(error, &general(resource, Operation::List, error))
+    with_next_step(error, &general(resource, Operation::List, error))
 }
 
-/// The form of the id, when the service refused one with another number of parts.
+/// Suggests the ID format if AWS rejected an ID with the wrong number of parts.
 fn wrong_id(resource: Resource, id: &str, error: &CloudError) -> Option<String> {
-    let refused = matches!(answer(error), Some(Answer::Validation | Answer::InvalidRequest));
+    let refused = matches!(class(error), Some(ErrorClass::Validation | ErrorClass::InvalidRequest));
     let other = ![0, id.split('|').count()].contains(&resource.primary_identifier().len());
-    (refused && other).then(|| format!("give the id in the form `{}`", id_format(resource)))
+    (refused && other).then(|| format!("use an ID in the format `{}`", id_format(resource)))
 }
 
-/// The text for an update.
+/// Formats the error message of a failed Update.
 pub fn update(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> String {
-    let demanded = demanded_and_hidden(resource);
-    let next = match answer(error) {
-        Some(answer)
-            if !demanded.is_empty() && (answer == Answer::NotUpdatable || error.message.contains("required key")) =>
+    let unpatchable = unpatchable_properties(resource);
+    let next = match class(error) {
+        Some(class)
+            if !unpatchable.is_empty()
+                && (class == ErrorClass::NotUpdatable || error.message.contains("required key")) =>
         {
             format!(
-                "{}: run {}, or set the resource option `replaceOnChanges`",
-                cannot_be_patched(&demanded),
+                "{}; run {}, or set the resource option `replaceOnChanges`",
+                cannot_be_patched(&unpatchable),
                 replace(urn)
             )
         }
-        Some(Answer::NotUpdatable) if plan.conditional.is_empty() => {
+        Some(ErrorClass::NotUpdatable) if plan.conditional.is_empty() => {
             format!("run {} to replace the resource", replace(urn))
         }
-        Some(Answer::NotUpdatable) => format!(
-            "{} can be changed in place only under conditions that the service decides, and this change needs a \
-             replacement: run {}",
+        Some(ErrorClass::NotUpdatable) => format!(
+            "{} can only sometimes be updated in place, and this change requires a replacement; run {}",
             plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
             replace(urn)
         ),
-        Some(answer) if may_need_replacement(answer, failure::words(&error.message)) => format!(
+        Some(class) if may_need_replacement(class, failure::summary(&error.message)) => format!(
             "{}; if the change cannot be made in place, run {}, or set the resource option `replaceOnChanges`",
             general(resource, Operation::Update, error),
             replace(urn)
         ),
         _ => general(resource, Operation::Update, error),
     };
-    told(error, &next)
+    with_next_step(error, &next)
 }
 
-/// The text for an update of which nobody knows how it ended.
+/// Formats the error message of an Update whose outcome is unknown.
 pub fn unsettled_update(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> String {
     match &error.kind {
-        CloudErrorKind::TimedOut => told(error, &format!("{LONGER}{READ_FIRST}")),
-        CloudErrorKind::MadeBefore => told(error, READ_FIRST),
+        CloudErrorKind::TimedOut => with_next_step(error, &format!("{EXTEND_TIMEOUT}{READ_FIRST}")),
+        CloudErrorKind::MadeBefore => with_next_step(error, READ_FIRST),
         CloudErrorKind::Canceled
         | CloudErrorKind::Service { .. }
         | CloudErrorKind::Unreachable
@@ -226,9 +224,9 @@ pub fn unsettled_update(resource: Resource, plan: &Plan, urn: &Urn, error: &Clou
     }
 }
 
-/// The inputs for which Cloud Control may refuse every update of a type: they are required, never returned, and taken at
-/// creation only. So neither the model that it patches nor the patch has them.
-pub fn demanded_and_hidden(resource: Resource) -> Vec<&'static str> {
+/// Returns the required, write-only, create-only properties. Neither the live model nor a patch contains them, so Cloud
+/// Control may reject every update.
+pub fn unpatchable_properties(resource: Resource) -> Vec<&'static str> {
     let object = Object::of(resource);
     let properties = resource.properties().iter().filter(|property| {
         let place = object.place(*property);
@@ -237,37 +235,37 @@ pub fn demanded_and_hidden(resource: Resource) -> Vec<&'static str> {
     properties.map(metadata::view::Property::name).collect()
 }
 
-/// The sentence about [`demanded_and_hidden`].
-pub fn cannot_be_patched(demanded: &[&str]) -> String {
+/// Explains why [`unpatchable_properties`] can prevent updates.
+pub fn cannot_be_patched(unpatchable: &[&str]) -> String {
     format!(
-        "the type demands {} in every update, but never returns them and takes them at creation only, so that it may \
-         have to be replaced",
-        demanded.join(", ")
+        "the type requires {} in every update, but these properties are write-only and create-only, so the \
+         resource may need to be replaced",
+        unpatchable.join(", ")
     )
 }
 
-/// The text for a delete.
+/// Formats the error message of a failed Delete.
 pub fn delete(resource: Resource, id: &str, error: &CloudError) -> String {
     let next = wrong_id(resource, id, error).unwrap_or_else(|| general(resource, Operation::Delete, error));
-    told(error, &next)
+    with_next_step(error, &next)
 }
 
-/// The command that replaces a resource, whatever its diff says.
+/// Returns the command that forces a replacement.
 fn replace(urn: &Urn) -> String {
     format!("`pulumi up --replace '{}'`", urn.as_str())
 }
 
-/// Why a change that needs an update cannot be made on a type without an update handler.
+/// Returns the failure for updating a type that has no update handler.
 pub fn no_update(resource: Resource, urn: &Urn) -> Failure {
     let message = format!(
-        "{} cannot be updated in place: the service has no update handler for it; run {} to replace it",
+        "{} cannot be updated in place: it has no update handler; run {} to replace it",
         resource.cfn_type(),
         replace(urn)
     );
     Failure::Refused { code: Code::Unimplemented, message }
 }
 
-/// The form of the identifiers of a type: CloudFormation names joined by `|`.
+/// Returns a type's ID format: CloudFormation names joined by `|`.
 pub fn id_format(resource: Resource) -> String {
     let parts = resource.primary_identifier().iter().map(|path| {
         let mut names = path.split('/');
@@ -277,13 +275,11 @@ pub fn id_format(resource: Resource) -> String {
     parts.collect::<Vec<_>>().join("|")
 }
 
-/// Refuses an id that cannot be one of this type, because it has too few parts.
-///
-/// An id with more parts may hold `|` in one of them, and one that begins with `{` is JSON; the service decides.
+/// Checks the number of parts of an ID. JSON IDs pass, as do IDs with extra parts, because a part may contain `|`.
 ///
 /// # Errors
 ///
-/// [`Failure::Refused`] that names the form of the id.
+/// The ID has too few parts.
 pub fn check_id(resource: Resource, id: &str) -> Result<(), Failure> {
     let expected = resource.primary_identifier().len();
     let parts = id.split('|').count();
@@ -291,9 +287,9 @@ pub fn check_id(resource: Resource, id: &str) -> Result<(), Failure> {
         return Ok(());
     }
     let message = format!(
-        "the id `{id}` has {} where {} has {expected}: give it as `{}`",
+        "the ID `{id}` has {}, but {} requires {expected}; use the format `{}`",
         match id {
-            "" => "no part".to_owned(),
+            "" => "no parts".to_owned(),
             _ if parts == 1 => "1 part".to_owned(),
             _ => format!("{parts} parts"),
         },
@@ -303,12 +299,11 @@ pub fn check_id(resource: Resource, id: &str) -> Result<(), Failure> {
     Err(Failure::Refused { code: Code::InvalidArgument, message })
 }
 
-/// [`check_id`] for an id that stands in the state: it came from the service, and if the type's identifier has grown a part
-/// since, the service decides. Only an empty one is refused.
+/// Checks an ID from the state, which may predate a change of the type's identifier.
 ///
 /// # Errors
 ///
-/// As [`check_id`].
+/// The ID is empty.
 pub fn check_recorded_id(resource: Resource, id: &str) -> Result<(), Failure> {
     if id.is_empty() { check_id(resource, id) } else { Ok(()) }
 }

@@ -1,4 +1,4 @@
-//! Cloud Control's models to SDK values.
+//! Converts Cloud Control models to SDK values.
 
 use metadata::view::{Properties, Type};
 use serde_json::{Map as JsonMap, Value as Json};
@@ -10,15 +10,14 @@ use crate::model::union;
 /// The name of a marker property. In an object type that has it, undeclared keys are not renamed.
 pub(crate) const VERBATIM_KEYS: &str = "\0verbatim";
 
-/// The outputs for a model: declared members under their SDK names.
+/// Converts a resource model to outputs.
 ///
-/// Members that the schema does not know still surface, under mechanically made names; nothing is checked against the
-/// schema's kinds, since services answer more loosely than they accept. Nulls are left out of objects. A whole number that
-/// would not stay exact is kept as its text.
+/// Undeclared properties are renamed mechanically. Types are not checked, because responses often violate the schema.
+/// Null properties are omitted, and an integer that a double cannot represent becomes a string.
 ///
 /// # Errors
 ///
-/// The model is no object, or nested too deep.
+/// The model is not an object or is nested too deeply.
 pub fn from_cfn(model: &Json, properties: Properties) -> Result<Map, ConvertError> {
     match model {
         Json::Object(members) => declared(members, properties, MAX_DEPTH),
@@ -32,7 +31,7 @@ fn declared(members: &JsonMap<String, Json>, properties: Properties, depth: usiz
         if member.is_null() {
             continue;
         }
-        // Some services answer with a member's SDK name.
+        // Some services respond with the SDK name.
         let property = properties.get_cfn(name).or_else(|| properties.get(name));
         let (key, value) = match property {
             Some(property) => (property.name().to_owned(), typed(member, property.ty(), depth)),
@@ -44,7 +43,7 @@ fn declared(members: &JsonMap<String, Json>, properties: Properties, depth: usiz
             Some(_) => {
                 converted.insert(key, value);
             }
-            // A declared member is never overwritten by a surprise that happens to get its name.
+            // An undeclared property must not overwrite a declared one with the same SDK name.
             None => {
                 if properties.get(&key).is_none_or(|property| !members.contains_key(property.cfn_name())) {
                     converted.entry(key).or_insert(value);
@@ -73,7 +72,7 @@ fn typed(model: &Json, ty: Type, depth: usize) -> Result<Value, ConvertError> {
             let element = element.get();
             items.iter().map(|item| typed(item, element, below)).collect::<Result<Vec<_>, _>>().map(Value::Array)
         }
-        // For a text, too, whose digits are no matter of arithmetic: numbers of accounts, identifiers.
+        // Services also return numbers for string properties such as account IDs.
         (Type::Integer | Type::String | Type::Enum(_), Json::Number(number)) => {
             Ok(exact_text(number).map_or_else(|| value::json::from_json(model), Value::from))
         }
@@ -81,10 +80,10 @@ fn typed(model: &Json, ty: Type, depth: usize) -> Result<Value, ConvertError> {
     }
 }
 
-/// The text of a whole number that no double holds exactly.
+/// Returns the digits of an integer that a double cannot represent.
 fn exact_text(number: &serde_json::Number) -> Option<String> {
     let magnitude = number.as_u64().or_else(|| number.as_i64().map(i64::unsigned_abs))?;
-    (magnitude > super::EXACT as u64).then(|| number.to_string())
+    (magnitude > super::MAX_EXACT_INTEGER as u64).then(|| number.to_string())
 }
 
 /// Free-form JSON: keys keep their case at every depth.
@@ -99,7 +98,7 @@ fn as_is(model: &Json, depth: usize) -> Result<Value, ConvertError> {
     }
 }
 
-/// Something that the schema does not know: every key is renamed, at every depth.
+/// Converts an undeclared value, renaming keys at every depth.
 fn untyped(model: &Json, depth: usize) -> Result<Value, ConvertError> {
     let below = depth.checked_sub(1).ok_or_else(|| ConvertError::TooDeep { path: String::new() })?;
     match model {
@@ -131,10 +130,10 @@ fn entries(
 fn kind(json: &Json) -> &'static str {
     match json {
         Json::Null => "null",
-        Json::Bool(_) => "a bool",
+        Json::Bool(_) => "a boolean",
         Json::Number(_) => "a number",
-        Json::String(_) => "text",
-        Json::Array(_) => "a list",
+        Json::String(_) => "a string",
+        Json::Array(_) => "an array",
         Json::Object(_) => "an object",
     }
 }

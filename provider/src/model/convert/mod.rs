@@ -1,73 +1,65 @@
-//! Between the SDK's shape of a resource and CloudFormation's: names, nothing else.
+//! Converts property names between the SDK and CloudFormation.
 //!
-//! | module | what is in it |
-//! |---|---|
-//! | [`to_cfn`](mod@to_cfn) | SDK values to the JSON that Cloud Control takes |
-//! | [`from_cfn`](mod@from_cfn) | Cloud Control's models to SDK values |
-//!
-//! Keys of maps and of free-form JSON are the user's data and are never renamed. What secrets and unknowns mean is
-//! decided elsewhere; here a secret is looked through and an unknown is an error.
+//! Keys of maps and free-form JSON are user data and are never renamed. Secrets are unwrapped; unknowns are errors.
 
 pub mod from_cfn;
 pub mod to_cfn;
 
 pub use from_cfn::from_cfn;
-pub use to_cfn::{EXACT, Select, kind_name, to_cfn, value_to_cfn};
+pub use to_cfn::{MAX_EXACT_INTEGER, Select, kind_name, to_cfn, value_to_cfn};
 
-/// The deepest model that is converted; deeper ones are refused, so that nothing overflows.
+/// The maximum nesting depth, which prevents stack overflows.
 pub const MAX_DEPTH: usize = value::MAX_DEPTH;
 
-/// Why a value has no form on the other side.
+/// A value that cannot be converted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ConvertError {
-    /// The value is not of the kind that the schema says.
+    /// The value's type differs from the schema's.
     #[error("{path}: expected {expected}, found {found}")]
     Kind {
-        /// Where the value is, `/` between steps.
+        /// The `/`-separated property path.
         path: String,
-        /// What the schema says.
+        /// The schema's type.
         expected: &'static str,
-        /// What is there instead.
+        /// The value's type.
         found: String,
     },
-    /// The value has no form in JSON.
+    /// The value has no JSON representation.
     #[error("{path}: {kind} cannot be sent to AWS")]
     NoForm {
-        /// Where the value is.
+        /// The property path.
         path: String,
         /// The kind of value.
         kind: String,
     },
-    /// A whole number that a double does not hold exactly.
-    #[error(
-        "{path}: whole numbers beyond 2^53 do not arrive exactly; give the value as text if the service takes text"
-    )]
+    /// A double cannot represent the integer exactly.
+    #[error("{path}: integers beyond 2^53 lose precision; pass the value as a string if the service accepts one")]
     Inexact {
-        /// Where the value is.
+        /// The property path.
         path: String,
     },
-    /// Something is nested too deep.
+    /// The value is nested too deeply.
     #[error("{path}: nested deeper than {MAX_DEPTH} levels")]
     TooDeep {
-        /// The beginning of the path.
+        /// The top-level property.
         path: String,
     },
-    /// The model is no JSON object.
-    #[error("the model is no JSON object but {found}")]
+    /// The model is not a JSON object.
+    #[error("expected the resource model to be a JSON object, found {found}")]
     NoObject {
-        /// What it is.
+        /// The model's JSON type.
         found: &'static str,
     },
 }
 
 impl ConvertError {
-    /// The same error one level up.
+    /// Prepends `step` to the error's path.
     pub(crate) fn under(mut self, step: &str) -> Self {
         match &mut self {
             Self::Kind { path, .. } | Self::NoForm { path, .. } | Self::Inexact { path } => {
                 *path = if path.is_empty() { step.to_owned() } else { format!("{step}/{path}") };
             }
-            // The full path of something that is too deep helps nobody; its beginning does.
+            // The full path would be too long to be useful.
             Self::TooDeep { path } => *path = step.to_owned(),
             Self::NoObject { .. } => {}
         }

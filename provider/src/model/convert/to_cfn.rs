@@ -1,4 +1,4 @@
-//! SDK values to the JSON that Cloud Control takes.
+//! Converts SDK values to Cloud Control JSON.
 
 use metadata::view::{Property, Type};
 use serde_json::{Map as JsonMap, Value as Json};
@@ -8,34 +8,32 @@ use super::{ConvertError, MAX_DEPTH};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 
-/// The largest magnitude up to which every whole number is a double of its own.
-pub const EXACT: f64 = 9_007_199_254_740_992.0;
+/// The magnitude up to which a double represents every integer: 2^53.
+pub const MAX_EXACT_INTEGER: f64 = 9_007_199_254_740_992.0;
 
-/// Which parts of a value are converted.
+/// The parts of a value to convert.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Select {
-    /// All of it: a desired state for a create.
+    /// Everything, for a create.
     All,
-    /// What an update may send: nothing that is create-only.
+    /// Everything except create-only properties, for an update.
     Updatable,
 }
 
-/// The desired state for the properties of a resource.
-///
-/// Declared members go under their CloudFormation names; nulls and undeclared members are left out.
+/// Converts inputs to a desired state, omitting nulls and undeclared properties.
 ///
 /// # Errors
 ///
-/// A value of another kind than the schema says, without a form in JSON, or inexact.
+/// A value has the wrong type, has no JSON representation, or would lose precision.
 pub fn to_cfn(members: &Map, object: Object) -> Result<Json, ConvertError> {
     Ok(Json::Object(declared(members, object, Select::All, MAX_DEPTH)?))
 }
 
-/// The CloudFormation form of one value; `None` when `select` leaves nothing of it.
+/// Converts one value. Returns `None` if `select` excludes all of it.
 ///
 /// # Errors
 ///
-/// As [`to_cfn`].
+/// See [`to_cfn`].
 pub fn value_to_cfn(value: &Value, place: Place, select: Select) -> Result<Option<Json>, ConvertError> {
     convert(value, place, select, MAX_DEPTH)
 }
@@ -58,11 +56,11 @@ fn declared(
 
 fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<Option<Json>, ConvertError> {
     let value = value.unsecret();
-    let kept = match select {
+    let is_selected = match select {
         Select::All => true,
         Select::Updatable => !place.marks.covered(Mark::CreateOnly),
     };
-    if value.is_null() || !kept {
+    if value.is_null() || !is_selected {
         return Ok(None);
     }
     let Some(depth) = depth.checked_sub(1) else { return Err(ConvertError::TooDeep { path: String::new() }) };
@@ -99,7 +97,7 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
     Ok(Some(json))
 }
 
-/// An array keeps its length: an element of which nothing is left stays as an empty one of its kind.
+/// Returns the placeholder for an excluded element, so that its array keeps its length.
 pub(crate) fn empty_like(item: &Value) -> Json {
     match item.unsecret() {
         Value::Object(_) => Json::Object(JsonMap::new()),
@@ -111,7 +109,7 @@ fn scalar(value: &Value, ty: Type) -> Result<Json, ConvertError> {
     check_kind(value, ty)?;
     match value {
         Value::Number(number) => number_to_json(*number, ty),
-        Value::Bool(flag) => Ok(Json::Bool(*flag)),
+        Value::Bool(boolean) => Ok(Json::Bool(*boolean)),
         Value::String(text) => Ok(Json::String(text.clone())),
         other => value::json::to_json(other)
             .ok()
@@ -121,15 +119,15 @@ fn scalar(value: &Value, ty: Type) -> Result<Json, ConvertError> {
 }
 
 fn number_to_json(number: f64, ty: Type) -> Result<Json, ConvertError> {
-    if matches!(ty, Type::Integer) && number.abs() > EXACT {
+    if matches!(ty, Type::Integer) && number.abs() > MAX_EXACT_INTEGER {
         return Err(ConvertError::Inexact { path: String::new() });
     }
     value::json::number(number)
         .map(Json::Number)
-        .ok_or_else(|| ConvertError::NoForm { path: String::new(), kind: "a number that is not finite".to_owned() })
+        .ok_or_else(|| ConvertError::NoForm { path: String::new(), kind: "a non-finite number".to_owned() })
 }
 
-/// What messages call the values of a type, with its article.
+/// Returns the name of a type for messages, with its article.
 pub fn kind_name(ty: Type) -> &'static str {
     match ty {
         Type::Any => "any value",
@@ -139,11 +137,11 @@ pub fn kind_name(ty: Type) -> &'static str {
         Type::String | Type::Enum(_) => "a string",
         Type::Array(_) => "an array",
         Type::Map(_) | Type::Object(_) => "an object",
-        Type::Union(_) => "one of several kinds",
+        Type::Union(_) => "one of several types",
     }
 }
 
-/// Unions accept what one of their arms accepts; Check has said so already, so they are not tested again here.
+/// Skips unions, which Check has already validated.
 fn check_kind(value: &Value, ty: Type) -> Result<(), ConvertError> {
     let fits = match (ty, value) {
         (Type::Any | Type::Union(_), _) => return Ok(()),

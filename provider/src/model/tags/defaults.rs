@@ -1,10 +1,7 @@
-//! Default tags: merged into the inputs by Check, so that they are inputs like those of the program from then on.
+//! Merges default tags into the inputs during Check, after which they are ordinary inputs.
 //!
-//! Own tags win and keep their order; defaults follow in byte order of their keys. What is secret stays so, also where the
-//! configuration says it, and tags that are not known yet stay as they are: they may hold anything. Types whose tags have
-//! another shape are left alone.
-//!
-//! Tested through Check: `tests/it/lifecycle/default_tags.rs`, and at random in `tests/it/invariants/random_tags.rs`.
+//! The program's tags take precedence and keep their order; defaults follow, sorted by key. Secrets stay secret.
+//! Unknown tags and unsupported tag formats are left unchanged.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +12,7 @@ use value::{Map, Value};
 use super::DefaultTags;
 use super::names::{KEY, TAG_KEY};
 
-/// Why default tags cannot be merged into what the program gives as tags. Texts are those of the Go provider.
+/// The program's tags have the wrong type. The messages match the Go provider's.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("expected tags to be {expected} but found {found}")]
 pub struct TagsError {
@@ -23,11 +20,11 @@ pub struct TagsError {
     found: String,
 }
 
-/// Adds the default tags that `inputs` have no tag for.
+/// Adds the default tags whose keys are not in `inputs`.
 ///
 /// # Errors
 ///
-/// What the program gives is nothing that holds tags.
+/// The tags property has the wrong type.
 pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Result<(), TagsError> {
     let Some(tags) = resource.tags().filter(|_| !defaults.is_empty()) else { return Ok(()) };
     let Some(property) = resource.properties().get(tags.property).filter(|property| property.input()) else {
@@ -40,25 +37,24 @@ pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Re
         | TagsStyle::KeyValueArrayCreateOnly
         | TagsStyle::KeyValueArrayWithAlternateType
         | TagsStyle::KeyValueArrayWithExtraProperties => {
-            into_list(inputs.entry(name()).or_insert(Value::Null), defaults, Form::of(property))
+            into_list(inputs.entry(name()).or_insert(Value::Null), defaults, TagFormat::of(property))
         }
-        // The shape of those is not known, so that nothing can be put in.
         TagsStyle::Unknown | TagsStyle::Untyped | TagsStyle::NestedKeyValueArrayWithResourceType => Ok(()),
     }
 }
 
-/// How an element of a list of tags is written.
+/// The element format of a tag list.
 #[derive(Debug, Clone, Copy)]
-struct Form {
+struct TagFormat {
     /// Names that the key may have in the program's elements.
     keys: &'static [&'static str],
     /// The names of the key and the value in the elements that are added.
     names: (&'static str, &'static str),
-    /// Elements say whether instances get the tag. The service demands an answer; decision 14 has ours.
+    /// Whether elements require `propagateAtLaunch`. Default tags always propagate.
     propagates: bool,
 }
 
-impl Form {
+impl TagFormat {
     fn of(property: Property) -> Self {
         const PROPAGATES: &str = "propagateAtLaunch";
         let usual = Self { keys: &[KEY], names: (KEY, "value"), propagates: false };
@@ -85,7 +81,7 @@ impl Form {
 
 fn into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> {
     let found = given.type_name().into_owned();
-    match below_secrets(given) {
+    match unsecret_mut(given) {
         value if value.is_unknown() => Ok(()),
         Value::Object(tags) => {
             for (key, value) in defaults {
@@ -93,15 +89,15 @@ fn into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> 
             }
             Ok(())
         }
-        nothing @ Value::Null => {
-            *nothing = Value::Object(defaults.clone().into_iter().collect());
+        null @ Value::Null => {
+            *null = Value::Object(defaults.clone().into_iter().collect());
             Ok(())
         }
         _ => Err(TagsError { expected: "an object", found }),
     }
 }
 
-fn into_list(given: &mut Value, defaults: &DefaultTags, form: Form) -> Result<(), TagsError> {
+fn into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -> Result<(), TagsError> {
     let mut known = BTreeSet::new();
     match given.unsecret() {
         Value::Null => {}
@@ -111,30 +107,30 @@ fn into_list(given: &mut Value, defaults: &DefaultTags, form: Form) -> Result<()
                 return Ok(());
             }
             for tag in tags {
-                // A key that is not known yet excludes nothing.
-                known.extend(key(tag, form)?.unsecret().as_str().map(str::to_owned));
+                // An unknown key does not override a default.
+                known.extend(key(tag, tag_format)?.unsecret().as_str().map(str::to_owned));
             }
         }
         _ => return Err(TagsError { expected: "an array", found: given.type_name().into_owned() }),
     }
     let missing = defaults.iter().filter(|(key, _)| !known.contains(*key));
-    let missing = missing.map(|(key, value)| form.tag(key, value));
-    match below_secrets(given) {
+    let missing = missing.map(|(key, value)| tag_format.tag(key, value));
+    match unsecret_mut(given) {
         Value::Array(tags) => tags.extend(missing),
-        nothing => *nothing = Value::Array(missing.collect()),
+        null => *null = Value::Array(missing.collect()),
     }
     Ok(())
 }
 
 /// The key of an element, secret or not.
-fn key(tag: &Value, form: Form) -> Result<&Value, TagsError> {
+fn key(tag: &Value, tag_format: TagFormat) -> Result<&Value, TagsError> {
     let wrong = |expected| TagsError { expected, found: tag.type_name().into_owned() };
     let members = tag.unsecret().as_object().ok_or_else(|| wrong("an array of objects"))?;
-    let key = form.keys.iter().find_map(|name| members.get(*name).filter(|key| !key.unsecret().is_null()));
+    let key = tag_format.keys.iter().find_map(|name| members.get(*name).filter(|key| !key.unsecret().is_null()));
     key.ok_or_else(|| wrong("an array of objects with 'key' and 'value' properties"))
 }
 
-fn below_secrets(value: &mut Value) -> &mut Value {
+fn unsecret_mut(value: &mut Value) -> &mut Value {
     let mut value = value;
     loop {
         match value {
@@ -144,10 +140,10 @@ fn below_secrets(value: &mut Value) -> &mut Value {
     }
 }
 
-/// What a replacement is worth saying that only tags demand. With default tags, a change of the configuration replaces
-/// resources of which the program says nothing new.
+/// Warns when tags alone force a replacement, which a change of `defaultTags` can cause without a program change.
 pub fn replacement_warning(resource: Resource, replaces: &[String]) -> Option<String> {
     let tags = resource.tags()?.property;
-    (replaces == [tags])
-        .then(|| format!("changing {tags} replaces the resource: {} takes tags only at creation", resource.cfn_type()))
+    (replaces == [tags]).then(|| {
+        format!("changing {tags} replaces the resource: {} accepts tags only at creation", resource.cfn_type())
+    })
 }

@@ -1,4 +1,4 @@
-//! Tags of a program that the configuration says to ignore. Tested through Check: `tests/it/lifecycle/ignored_tags.rs`.
+//! Warns about tags that the program sets and `ignoreTags` matches.
 
 use metadata::model::TagsStyle;
 use metadata::view::Resource;
@@ -6,13 +6,13 @@ use value::{Map, PropertyPath, Segment, Value};
 
 use super::{TagRules, key};
 
-/// A warning for each tag of the program that `ignoreTags` hides: it is sent at creation, and forgotten afterwards.
+/// Returns a warning for each such tag. It is sent at creation and ignored afterwards.
 pub fn warnings(resource: Resource, rules: &TagRules, inputs: &Map) -> Vec<String> {
     let Some(tags) = resource.tags() else { return Vec::new() };
     let root = PropertyPath::from(vec![Segment::Key(tags.property.to_owned())]);
     let warning = |step: Segment, tag: &str| {
         let path = root.join(step);
-        format!("{path}: {tag} is ignored by ignoreTags: it is neither compared nor changed after creation")
+        format!("{path}: {tag} matches ignoreTags, so it is not compared or updated after creation")
     };
     match (tags.style, inputs.get(tags.property).map(Value::unsecret)) {
         (TagsStyle::StringMap | TagsStyle::Untyped, Some(Value::Object(members))) => members

@@ -1,4 +1,4 @@
-//! Tags: which are visible, which every resource gets, and how two of them are the same tag.
+//! Default tags and ignored tags.
 
 use std::collections::BTreeMap;
 
@@ -11,10 +11,10 @@ pub mod ignored;
 mod names;
 mod rules;
 
-/// The tags that every resource gets unless it has one with the same key: texts, secret or not.
+/// Tags to add to every resource. Values are strings and may be secret.
 pub type DefaultTags = BTreeMap<String, Value>;
 
-/// The key of a tag in a list of tags, whichever of the shapes in use it has; `None` when it is no known text.
+/// Returns the key of a tag list element in any format, if it is a known string.
 pub fn key(tag: &Value) -> Option<&str> {
     let members = tag.unsecret().as_object()?;
     names::ALL.iter().find_map(|name| members.get(*name)?.unsecret().as_str())

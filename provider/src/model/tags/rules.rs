@@ -1,10 +1,10 @@
-//! Which tags are invisible: never in inputs, never in a difference, never removed.
+//! Ignored tags, which are never imported, compared or removed.
 
 use value::Value;
 
 use super::{key, names};
 
-/// Which tags are invisible: AWS's own, and those that the configuration says to ignore.
+/// The tags to ignore: `aws:` tags and those matched by `ignoreTags`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct TagRules {
     keys: Vec<String>,
@@ -12,15 +12,15 @@ pub struct TagRules {
 }
 
 impl TagRules {
-    /// Only the tags that belong to AWS are invisible.
+    /// Ignores only `aws:` tags.
     pub const AWS: &'static Self = &Self { keys: Vec::new(), prefixes: Vec::new() };
 
-    /// Rules that also hide the tags with one of `keys`, or with a key that begins with one of `prefixes`.
+    /// Also ignores the given keys and key prefixes.
     pub fn new(keys: Vec<String>, prefixes: Vec<String>) -> Self {
         Self { keys, prefixes }
     }
 
-    /// The rules for as long as the process runs. Those that say nothing more than AWS's cost nothing.
+    /// Returns a `'static` copy. The default rules are not allocated.
     pub fn leaked(&self) -> &'static Self {
         match self == Self::AWS {
             true => Self::AWS,
@@ -28,18 +28,18 @@ impl TagRules {
         }
     }
 
-    /// Whether a tag with this key is invisible.
+    /// Whether a tag with this key is ignored.
     pub fn hides(&self, key: &str) -> bool {
         is_managed(key) || self.ignores(key)
     }
 
-    /// Whether the configuration, and not AWS, makes a tag with this key invisible.
+    /// Whether `ignoreTags` matches this key.
     pub fn ignores(&self, key: &str) -> bool {
         self.keys.iter().any(|ignored| ignored == key) || self.prefixes.iter().any(|prefix| key.starts_with(prefix))
     }
 
-    /// Whether an element of a list of tags is invisible: by its key, or because it is an empty object, which the Go
-    /// provider's refresh left where AWS's own had been.
+    /// Whether a tag list element is ignored. This includes the empty objects that the Go provider's refresh left in
+    /// place of `aws:` tags.
     pub fn hides_tag(&self, tag: &Value) -> bool {
         match key(tag) {
             Some(key) => self.hides(key),
@@ -47,14 +47,14 @@ impl TagRules {
         }
     }
 
-    /// Whether a tag as the service returns it is invisible by its key.
+    /// Whether a tag in a Cloud Control model is ignored.
     pub fn hides_json(&self, tag: &serde_json::Value) -> bool {
         let key = names::ALL.iter().find_map(|name| tag.get(*name)?.as_str());
         key.is_some_and(|key| self.hides(key))
     }
 }
 
-/// Whether a tag belongs to AWS: it reserves the prefix, and refuses requests that set or remove such a tag.
+/// Whether a key has the reserved `aws:` prefix. AWS rejects requests that set or remove such tags.
 pub fn is_managed(key: &str) -> bool {
     key.starts_with("aws:")
 }

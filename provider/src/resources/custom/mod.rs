@@ -12,8 +12,8 @@ use crate::aws::cloud_control::AwsCloud;
 use crate::aws::services::Services;
 use crate::diagnostics::redact::Secrets;
 use crate::model::requests::{
-    CheckAnswer, CheckRequest, Code, CreateAnswer, CreateRequest, DeleteRequest, DiffAnswer, DiffRequest, Failure,
-    ReadAnswer, ReadFound, ReadRequest, UpdateRequest,
+    CheckRequest, CheckResult, Code, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure,
+    ReadFound, ReadRequest, ReadResult, UpdateRequest,
 };
 
 use invocation::{Call, InvocationError};
@@ -29,30 +29,30 @@ const INPUTS: [&str; 6] =
 /// The default wait for a function that has already failed to respond to Create.
 const ROLLBACK_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 
-pub(crate) fn check(request: CheckRequest) -> CheckAnswer {
+pub(crate) fn check(request: CheckRequest) -> CheckResult {
     let mut inputs = request.news;
     if field(&inputs, "stackId").is_none() {
         inputs.insert("stackId".to_owned(), request.urn.stack().into());
     }
-    CheckAnswer { failures: Inputs::parse(&inputs).err().into_iter().collect(), inputs, warnings: Vec::new() }
+    CheckResult { failures: Inputs::parse(&inputs).err().into_iter().collect(), inputs, warnings: Vec::new() }
 }
 
-pub(crate) fn diff(request: &DiffRequest) -> Result<DiffAnswer, Failure> {
+pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
     let olds = recorded(&request.olds, request.old_inputs.as_ref())?;
     let is_unconfirmed = request.olds.contains_key(state::UNCONFIRMED);
-    Ok(DiffAnswer {
+    Ok(DiffResult {
         detailed: changes(&INPUTS, olds, &request.news),
         record_only: !state::replaced(&request.olds).is_empty(),
         // As after a rollback in CloudFormation, the function gets a Delete event and then a new Create event.
         replaces: is_unconfirmed.then(|| state::PHYSICAL_ID.to_owned()).into_iter().collect(),
         // A function may give the replacement the same physical id.
         delete_before_replace: true,
-        ..DiffAnswer::default()
+        ..DiffResult::default()
     })
 }
 
 /// Returns the state unchanged, because the protocol has no read event.
-pub(crate) fn read(request: ReadRequest) -> Result<ReadAnswer, Failure> {
+pub(crate) fn read(request: ReadRequest) -> Result<ReadResult, Failure> {
     let Some(properties) = request.properties.filter(|state| !state.is_empty()) else {
         let message = "a custom resource cannot be imported, because its protocol has no read event; create it instead";
         return Err(Failure::Refused { code: Code::Unimplemented, message: message.to_owned() });
@@ -74,11 +74,11 @@ pub(crate) struct CustomResource<'a> {
 }
 
 impl CustomResource<'_> {
-    pub(crate) async fn create(self, request: CreateRequest) -> Result<CreateAnswer, Failure> {
+    pub(crate) async fn create(self, request: CreateRequest) -> Result<CreateResult, Failure> {
         const CONTEXT: &str = "failed to create custom resource";
         let inputs = request.properties;
         if request.preview {
-            return Ok(CreateAnswer { id: String::new(), properties: state::preview(&inputs) });
+            return Ok(CreateResult { id: String::new(), properties: state::preview(&inputs) });
         }
         let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&inputs]));
         let request_id = new_request_id();
@@ -102,7 +102,7 @@ impl CustomResource<'_> {
         self.cloud.replacements.created(request.urn.as_str(), request.urn.as_str(), &id);
         let has_physical_id = response.physical_id.is_some();
         match require_success(Ok(response), CONTEXT) {
-            Ok(_) => Ok(CreateAnswer { id, properties }),
+            Ok(_) => Ok(CreateResult { id, properties }),
             Err(failure) if has_physical_id => {
                 Err(Failure::InitFailed { id, properties, inputs, message: failure.to_string() })
             }
@@ -156,7 +156,7 @@ impl CustomResource<'_> {
         delete_replaced(&call, &mut state::replaced(state), inputs).await?;
         if self.cloud.replacements.retains(request.urn.as_str(), physical_id) {
             call.warn(format!(
-                "{physical_id} is not deleted: the resource that this run created has the same identifier"
+                "{physical_id} was not deleted: the resource that this run created has the same identifier"
             ))
             .await;
             return Ok(());
@@ -180,7 +180,7 @@ async fn roll_back_create(call: &Call<'_>, inputs: Inputs<'_>, request_id: &str)
         // Nothing is known to exist, so a broken function must not block the stack.
         Err(failure) if physical_id.is_none() && !call.clients.cancellation.is_cancelled() => {
             call.warn(format!(
-                "{failure}\n  note: delete by hand anything that the function created for request {request_id}"
+                "{failure}\n  note: manually delete anything that the function created for request {request_id}"
             ))
             .await;
         }

@@ -7,7 +7,7 @@ use super::definition::Definition;
 use super::{Extension, TYPE};
 use crate::aws::cloud_control::{AwsCloud, CloudControl};
 use crate::aws::services::Services;
-use crate::lifecycle::{Failure, ReadAnswer, ReadRequest};
+use crate::lifecycle::{Failure, ReadRequest, ReadResult};
 
 impl Extension {
     pub(super) async fn import(
@@ -15,7 +15,7 @@ impl Extension {
         request: ReadRequest,
         cloud: &AwsCloud,
         services: &Services,
-    ) -> Result<ReadAnswer, Failure> {
+    ) -> Result<ReadResult, Failure> {
         let (type_name, identifier) = parse_id(&request.id)?;
         let mut inputs = Map::from([(TYPE.to_owned(), type_name.into())]);
         let request = ReadRequest { id: identifier.to_owned(), properties: None, inputs: None, ..request.clone() };

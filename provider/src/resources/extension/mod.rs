@@ -9,10 +9,10 @@ use super::inputs::{self, changes, field, is_unknown};
 use crate::aws::cloud_control::AwsCloud;
 use crate::aws::services::Services;
 use crate::lifecycle::{
-    self, ChangeKind, CheckAnswer, CheckRequest, CreateAnswer, CreateRequest, DeleteRequest, DiffAnswer, DiffRequest,
-    Failure, ReadAnswer, ReadFound, ReadRequest, UpdateRequest,
+    self, ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
+    Failure, ReadFound, ReadRequest, ReadResult, UpdateRequest,
 };
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 
 use definition::Definition;
@@ -41,30 +41,30 @@ impl Extension {
     pub(crate) fn check(
         self,
         request: CheckRequest,
-        check_standard: impl FnOnce(Subject, CheckRequest) -> Result<CheckAnswer, Failure>,
-    ) -> Result<CheckAnswer, Failure> {
+        check_standard: impl FnOnce(ResourceType, CheckRequest) -> Result<CheckResult, Failure>,
+    ) -> Result<CheckResult, Failure> {
         let inputs = request.news;
         let is_incomplete = is_unknown(&inputs, PROPERTIES)
             || SETTINGS.iter().any(|name| field(&inputs, name).is_some_and(Value::contains_unknown));
         let mut definition = match Definition::parse(&inputs) {
             Ok(definition) if !is_incomplete => definition,
             result => {
-                return Ok(CheckAnswer { inputs, failures: result.err().into_iter().collect(), warnings: Vec::new() });
+                return Ok(CheckResult { inputs, failures: result.err().into_iter().collect(), warnings: Vec::new() });
             }
         };
         let (olds, news) = (flatten_inputs(&request.olds), flatten_inputs(&inputs));
         // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
         definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
-        let subject = self.subject(definition.untyped_metadata(&news)?);
-        let checked = check_standard(subject, CheckRequest { olds, news, ..request })?;
-        Ok(CheckAnswer { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
+        let resource_type = self.resource_type(definition.untyped_metadata(&news)?);
+        let checked = check_standard(resource_type, CheckRequest { olds, news, ..request })?;
+        Ok(CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
     }
 
-    pub(crate) fn diff(self, request: &DiffRequest) -> Result<DiffAnswer, Failure> {
+    pub(crate) fn diff(self, request: &DiffRequest) -> Result<DiffResult, Failure> {
         let (olds, news) = (inputs::recorded(&request.olds, request.old_inputs.as_ref())?, &request.news);
         let type_changed = !changes(&[TYPE], olds, news).is_empty();
         let mut diff = match type_changed || is_unknown(news, PROPERTIES) {
-            true => DiffAnswer { detailed: changes(&[PROPERTIES], olds, news), ..DiffAnswer::default() },
+            true => DiffResult { detailed: changes(&[PROPERTIES], olds, news), ..DiffResult::default() },
             false => self.diff_properties(request, olds)?,
         };
         if type_changed {
@@ -77,9 +77,9 @@ impl Extension {
         Ok(diff)
     }
 
-    fn diff_properties(self, request: &DiffRequest, old_inputs: &Map) -> Result<DiffAnswer, Failure> {
+    fn diff_properties(self, request: &DiffRequest, old_inputs: &Map) -> Result<DiffResult, Failure> {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
-        let subject = self.subject(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
+        let resource_type = self.resource_type(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
         let flat = DiffRequest {
             id: request.id.clone(),
             urn: request.urn.clone(),
@@ -88,7 +88,7 @@ impl Extension {
             old_inputs: Some(old_properties),
             ignore_changes: flatten_paths(&request.ignore_changes),
         };
-        let diff = lifecycle::diff(subject, &flat);
+        let diff = lifecycle::diff(resource_type, &flat);
         let replaces = !diff.replaces.is_empty();
         let is_secret =
             [old_inputs, &request.news].iter().any(|inputs| field(inputs, PROPERTIES).is_some_and(Value::is_secret));
@@ -98,7 +98,7 @@ impl Extension {
             (false, _) if path.starts_with('[') => (format!("{PROPERTIES}{path}"), kind),
             (false, _) => (format!("{PROPERTIES}.{path}"), kind),
         };
-        Ok(DiffAnswer {
+        Ok(DiffResult {
             detailed: diff.detailed.into_iter().map(nest).collect(),
             replaces: replaces.then(|| PROPERTIES.to_owned()).into_iter().collect(),
             stables: Vec::new(),
@@ -106,15 +106,15 @@ impl Extension {
         })
     }
 
-    pub(crate) async fn create(self, request: CreateRequest, cloud: &AwsCloud) -> Result<CreateAnswer, Failure> {
+    pub(crate) async fn create(self, request: CreateRequest, cloud: &AwsCloud) -> Result<CreateResult, Failure> {
         if request.preview {
-            return Ok(CreateAnswer { id: String::new(), properties: unknown_outputs() });
+            return Ok(CreateResult { id: String::new(), properties: unknown_outputs() });
         }
         let inputs = request.properties;
         let properties = flatten_inputs(&inputs);
-        let subject = self.subject(Definition::parse(&inputs)?.metadata(&[&properties])?);
-        match lifecycle::create(subject, CreateRequest { properties, ..request }, cloud).await {
-            Ok(created) => Ok(CreateAnswer { id: created.id, properties: nest_state(&inputs, created.properties) }),
+        let resource_type = self.resource_type(Definition::parse(&inputs)?.metadata(&[&properties])?);
+        match lifecycle::create(resource_type, CreateRequest { properties, ..request }, cloud).await {
+            Ok(created) => Ok(CreateResult { id: created.id, properties: nest_state(&inputs, created.properties) }),
             Err(failure) => Err(nest_failure(&inputs, failure)),
         }
     }
@@ -124,7 +124,7 @@ impl Extension {
         request: ReadRequest,
         cloud: &AwsCloud,
         services: &Services,
-    ) -> Result<ReadAnswer, Failure> {
+    ) -> Result<ReadResult, Failure> {
         let state = request.properties.clone().unwrap_or_default();
         let Ok(inputs) = inputs::recorded(&state, request.inputs.as_ref()) else {
             return self.import(request, cloud, services).await;
@@ -143,8 +143,8 @@ impl Extension {
         inputs: &Map,
         request: ReadRequest,
         cloud: &AwsCloud,
-    ) -> Result<ReadAnswer, Failure> {
-        Ok(lifecycle::read(self.subject(resource), request, cloud).await?.map(|found| ReadFound {
+    ) -> Result<ReadResult, Failure> {
+        Ok(lifecycle::read(self.resource_type(resource), request, cloud).await?.map(|found| ReadFound {
             id: found.id,
             properties: nest_state(inputs, found.properties),
             inputs: nest_inputs(inputs, found.inputs),
@@ -162,7 +162,7 @@ impl Extension {
             ));
         }
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
-        let subject = self.subject(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
+        let resource_type = self.resource_type(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
         let flat = UpdateRequest {
             olds: flatten_state(&request.olds),
             news,
@@ -170,7 +170,7 @@ impl Extension {
             ignore_changes: flatten_paths(&request.ignore_changes),
             ..request
         };
-        match lifecycle::update(subject, flat, cloud).await {
+        match lifecycle::update(resource_type, flat, cloud).await {
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),
         }
@@ -184,11 +184,11 @@ impl Extension {
         cloud: &AwsCloud,
     ) -> Result<(), Failure> {
         let definition = Definition::parse(inputs::recorded(state, Some(old_inputs))?)?;
-        lifecycle::delete(self.subject(definition.untyped_metadata(&Map::new())?), request, cloud).await
+        lifecycle::delete(self.resource_type(definition.untyped_metadata(&Map::new())?), request, cloud).await
     }
 
-    fn subject(self, resource: Resource) -> Subject {
-        Subject { resource, tags: self.tags }
+    fn resource_type(self, resource: Resource) -> ResourceType {
+        ResourceType { resource, tags: self.tags }
     }
 }
 

@@ -1,18 +1,17 @@
-//! The log of RPCs: one JSON line for each, written when it ends.
+//! The RPC log: one JSON line per finished RPC, in the format of `docs/dev/transcripts.md`.
 //!
-//! `PULUMI_AWS_NATIVE_RPC_LOG` names the file (`-` is stderr). A line has what goes in, what comes out and what happens
-//! in between, in the form that transcripts have (`docs/dev/transcripts.md`):
+//! `PULUMI_AWS_NATIVE_RPC_LOG` names the file, or `-` for stderr.
 //!
-//! | member | what it is |
+//! | field | content |
 //! |---|---|
-//! | `id` | `log/N/METHOD`, N counts from 1 in each process |
-//! | `conf` | null: the configuration came with a `Configure` of this log |
-//! | `rpc`, `req` | the method and the request ([`form`]) |
-//! | `res` | `{"ok": response}`, `{"error": {code, text, detail?}}`, or `{"dropped": true}` when the caller went away |
-//! | `aws` | requests to Cloud Control in order, each with its `answer` or `error` |
+//! | `id` | `log/N/METHOD`, where N starts at 1 in each process |
+//! | `conf` | null, because the log includes its own `Configure` |
+//! | `rpc`, `req` | the method and the request |
+//! | `res` | `{"ok": response}`, `{"error": {code, text, detail?}}`, or `{"dropped": true}` if the caller disconnected |
+//! | `aws` | Cloud Control calls in order, each with its `answer` or `error` |
 //! | `log` | messages to the engine: severity and text |
 //!
-//! Secrets are replaced ([`hide`]). The file is only for its owner to read; lines of several processes do not mix.
+//! Secrets are redacted. The file is readable only by its owner, and lines of different processes do not interleave.
 
 use std::fs::File;
 use std::io::Write as _;
@@ -24,10 +23,11 @@ use protocol::status::Detail;
 use serde_json::{Value as Json, json};
 use tonic::{Code, Status};
 
+use self::hide::Redactor;
 use crate::aws::cloud_control::tap::{self, Observed};
 use redact::Known;
 
-pub(super) use json::Form;
+pub(super) use json::ToJson;
 
 mod json;
 mod redact;
@@ -41,14 +41,14 @@ const CREDENTIALS: [&str; 3] = ["accessKey", "secretKey", "token"];
 /// The fields of requests that hold a configuration: those of Configure, CheckConfig and DiffConfig.
 const CONFIGURATIONS: [&str; 5] = ["args", "variables", "news", "olds", "old_inputs"];
 
-/// Where lines go; nothing is done without one.
+/// Writes the RPC log, if enabled.
 #[derive(Clone, Default)]
 pub(super) struct Recorder(Option<Arc<Log>>);
 
 struct Log {
     sink: Sink,
     next: AtomicU64,
-    known: Mutex<Known>,
+    redactor: Mutex<Redactor>,
 }
 
 enum Sink {
@@ -57,7 +57,7 @@ enum Sink {
 }
 
 impl Recorder {
-    /// The log that `path` names. A file that cannot be opened is said once, and nothing is logged.
+    /// Opens the log at `path`. On failure, warns and disables logging.
     pub(super) fn open(path: Option<String>) -> Self {
         let sink = match path.as_deref() {
             None | Some("") => return Self::default(),
@@ -65,32 +65,32 @@ impl Recorder {
             Some(path) => match append(path) {
                 Ok(file) => Sink::File(file),
                 Err(error) => {
-                    tracing::warn!(path, %error, "{VARIABLE} names a file that cannot be written; no RPC is logged");
+                    tracing::warn!(path, %error, "cannot open the file in {VARIABLE}; RPCs will not be logged");
                     return Self::default();
                 }
             },
         };
-        Self(Some(Arc::new(Log { sink, next: AtomicU64::new(1), known: Mutex::default() })))
+        Self(Some(Arc::new(Log { sink, next: AtomicU64::new(1), redactor: Mutex::default() })))
     }
 
-    /// The line about a request; none without a log.
-    pub(super) fn line(&self, method: &'static str, request: &impl Form) -> Option<Line> {
+    /// Starts the line for a request, if logging is enabled.
+    pub(super) fn line(&self, method: &'static str, request: &impl ToJson) -> Option<Line> {
         let log = self.0.clone()?;
-        let request = shown(|| request.form());
+        let request = format_safely(|| request.to_json());
         Some(Line { log, method, request, observed: Observed::default(), result: None })
     }
 }
 
-/// Runs the handler of a request, and ends the line about it. `form` is for responses without one of their own.
+/// Runs a handler and records its result, formatted by `to_json`.
 pub(super) async fn around<R>(
     line: Option<Line>,
     handler: impl Future<Output = Result<R, Status>>,
-    form: impl FnOnce(&R) -> Json,
+    to_json: impl FnOnce(&R) -> Json,
 ) -> Result<R, Status> {
     let Some(mut line) = line else { return handler.await };
-    let answer = tap::observing(line.observed.clone(), handler).await;
-    line.end(&answer, form);
-    answer
+    let result = tap::observing(line.observed.clone(), handler).await;
+    line.end(&result, to_json);
+    result
 }
 
 fn append(path: &str) -> std::io::Result<File> {
@@ -101,7 +101,7 @@ fn append(path: &str) -> std::io::Result<File> {
     options.open(path)
 }
 
-/// A line that is written when it is dropped, whether its RPC ended or its caller went away.
+/// A log line. It is written on drop, so that abandoned RPCs are logged too.
 pub(super) struct Line {
     log: Arc<Log>,
     method: &'static str,
@@ -111,25 +111,24 @@ pub(super) struct Line {
 }
 
 impl Line {
-    /// Notes the answer; the line is written when it is dropped.
-    pub(super) fn end<R>(&mut self, answer: &Result<R, Status>, form: impl FnOnce(&R) -> Json) {
-        self.result = Some(shown(|| match answer {
-            Ok(response) => json!({ "ok": form(response) }),
+    pub(super) fn end<R>(&mut self, result: &Result<R, Status>, to_json: impl FnOnce(&R) -> Json) {
+        self.result = Some(format_safely(|| match result {
+            Ok(response) => json!({ "ok": to_json(response) }),
             Err(status) => json!({ "error": failure(status) }),
         }));
     }
 }
 
 impl Drop for Line {
-    /// A bug in the log costs its line, and neither the call nor, where a bug is unwinding already, the process.
+    /// Catches panics: one during unwinding would abort the process.
     fn drop(&mut self) {
         let _ = catch_unwind(AssertUnwindSafe(|| self.write()));
     }
 }
 
-/// The form of a message; a bug in it must not cost the call.
-fn shown(form: impl FnOnce() -> Json) -> Json {
-    catch_unwind(AssertUnwindSafe(form)).unwrap_or_else(|_| json!("(cannot be shown: a bug in the log)"))
+/// Formats a message without letting a panic fail the RPC.
+fn format_safely(to_json: impl FnOnce() -> Json) -> Json {
+    catch_unwind(AssertUnwindSafe(to_json)).unwrap_or_else(|_| json!("(formatting failed)"))
 }
 
 impl Line {
@@ -157,20 +156,20 @@ impl Line {
 impl Log {
     fn write(&self, mut line: Json, configuration: bool) {
         {
-            let mut known = self.known.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut redactor = self.redactor.lock().unwrap_or_else(PoisonError::into_inner);
             if configuration {
-                credentials(&line["req"], &mut known);
+                credentials(&line["req"], &mut redactor);
             }
-            known.learn(&line);
+            redactor.learn(&line);
             for part in ["req", "res", "aws", "log"] {
                 if let Some(part) = line.get_mut(part) {
-                    known.hide(part);
+                    redactor.hide(part);
                 }
             }
         }
         let mut text = line.to_string();
         text.push('\n');
-        // A log that cannot be written must not fail what it tells of.
+        // A logging failure must not fail the RPC.
         let _ = match &self.sink {
             Sink::Stderr => std::io::stderr().lock().write_all(text.as_bytes()),
             Sink::File(file) => (&*file).write_all(text.as_bytes()),
@@ -178,19 +177,19 @@ impl Log {
     }
 }
 
-/// Remembers the credentials of a configuration, wherever it holds them.
-fn credentials(request: &Json, known: &mut Known) {
+/// Registers the credentials in a configuration as secrets.
+fn credentials(request: &Json, redactor: &mut Redactor) {
     for key in CREDENTIALS {
         let variable = format!("aws-native:config:{key}");
         for field in CONFIGURATIONS {
             for name in [key, variable.as_str()] {
                 if let Some(text) = request[field][name].as_str() {
-                    known.learn_text(text);
+                    redactor.learn_text(text);
                 }
             }
         }
     }
-    // Some keep what a trust policy asks for like a password.
+    // External IDs are often treated as passwords.
     for (key, member) in
         [("assumeRole", "externalId"), ("assumeRoles", "externalId"), ("assumeRoleWithWebIdentity", "webIdentityToken")]
     {
@@ -204,9 +203,9 @@ fn credentials(request: &Json, known: &mut Known) {
                 for text in
                     fields.filter_map(|(name, value)| value.as_str().filter(|_| name.eq_ignore_ascii_case(member)))
                 {
-                    known.learn_text(text);
-                    // It is used without the line break at the end of a file.
-                    known.learn_text(text.trim());
+                    redactor.learn_text(text);
+                    // The provider trims tokens before using them.
+                    redactor.learn_text(text.trim());
                 }
             }
         }
@@ -218,10 +217,10 @@ fn failure(status: &Status) -> Json {
     let mut error = json!({"code": name(status.code()), "text": status.message()});
     match protocol::status::detail(status) {
         Some(Detail::InitFailed(detail)) => {
-            error["detail"] = json!([{"pulumirpc.ErrorResourceInitFailed": detail.form()}]);
+            error["detail"] = json!([{"pulumirpc.ErrorResourceInitFailed": detail.to_json()}]);
         }
         Some(Detail::MissingKeys(detail)) => {
-            error["detail"] = json!([{"pulumirpc.ConfigureErrorMissingKeys": detail.form()}]);
+            error["detail"] = json!([{"pulumirpc.ConfigureErrorMissingKeys": detail.to_json()}]);
         }
         None => {}
     }
@@ -257,21 +256,21 @@ mod tests {
 
     struct Odd;
 
-    impl Form for Odd {
-        fn form(&self) -> Json {
+    impl ToJson for Odd {
+        fn to_json(&self) -> Json {
             let empty: &[u8] = &[];
             json!(empty[std::hint::black_box(0)])
         }
     }
 
     #[tokio::test]
-    async fn a_bug_in_the_log_costs_neither_the_call_nor_the_process() {
+    async fn logging_panic_does_not_fail_the_call() {
         let folder = tempfile::tempdir().unwrap_or_else(|error| unreachable!("{error}"));
         let path = folder.path().join("log");
         let recorder = Recorder::open(path.to_str().map(str::to_owned));
         let line = recorder.line("Check", &Odd);
-        let answer = around(line, async { Ok(Odd) }, Odd::form).await;
-        assert!(answer.is_ok());
+        let result = around(line, async { Ok(Odd) }, Odd::to_json).await;
+        assert!(result.is_ok());
         let text = std::fs::read_to_string(path).unwrap_or_default();
         assert_eq!(text.matches("(cannot be shown: a bug in the log)").count(), 2, "{text}");
     }

@@ -1,10 +1,8 @@
-//! Secrets do not reach the log of RPCs: what stands below a mark of secrecy, and every echo of it, becomes
-//! `[secret N]`.
+//! Replaces secrets in the RPC log with `[secret N]`.
 //!
-//! The number belongs to the value for the life of the process, so that equal values stay equal and the log can be
-//! replayed. What counts: texts and numbers below marks, the leaves of JSON text below marks, and the credentials of a
-//! configuration. Names of members, bools and nulls do not; a checkpoint's own wrapper is no mark. How secrets are found in
-//! texts, and why these rules are not those of messages, is in [`crate::diagnostics::redact`].
+//! A value keeps its number for the life of the process, so the log can be replayed. Secret strings and numbers, the
+//! leaves of secret JSON strings, and configured credentials are redacted. Keys, booleans and nulls are not secrets,
+//! and the checkpoint's wrapper does not count. See also [`crate::diagnostics::redact`].
 
 use std::collections::HashMap;
 
@@ -14,36 +12,32 @@ use value::Unknown;
 use value::json::SIGNATURE_KEY;
 
 use crate::diagnostics::redact::document;
-use crate::diagnostics::redact::matcher::{Echoes, SHORTEST};
+use crate::diagnostics::redact::matcher::{MIN_SECRET_LENGTH, SecretMatcher};
 use crate::state_keys;
 
-/// Shorter secrets are only replaced where they are a whole text: inside others they would make them unreadable.
-const SHORTEST_ECHO: usize = SHORTEST;
-/// Names of members are only touched for echoes that can hardly be names.
-const SHORTEST_IN_NAMES: usize = 8;
+/// Shorter secrets could match ordinary property names.
+const MIN_LENGTH_IN_KEYS: usize = 8;
 
-/// The secrets that this process has met.
+/// The secrets that this process has seen.
 #[derive(Default)]
-pub(super) struct Known {
+pub(super) struct Redactor {
     numbers: HashMap<String, usize>,
-    /// What is looked for inside texts.
-    echoes: Echoes,
+    matcher: SecretMatcher,
 }
 
-impl Known {
-    /// Remembers every secret in the JSON form of a message.
+impl Redactor {
+    /// Registers every secret in a formatted message.
     pub(super) fn learn(&mut self, json: &Json) {
         self.walk(json, false);
     }
 
-    /// Remembers `text` as a secret.
     pub(super) fn learn_text(&mut self, text: &str) {
         if text.is_empty() || Unknown::from_sentinel(text).is_some() || self.numbers.contains_key(text) {
             return;
         }
         let number = self.numbers.len() + 1;
         self.numbers.insert(text.to_owned(), number);
-        self.echoes.learn(text, &mark(number));
+        self.matcher.learn(text, &placeholder(number));
         if let Some(document) = document(text) {
             self.walk(&document, true);
         }
@@ -67,20 +61,20 @@ impl Known {
         }
     }
 
-    /// Replaces every secret in a JSON form.
+    /// Redacts a formatted message.
     pub(super) fn hide(&self, json: &mut Json) {
         if !self.numbers.is_empty() {
             self.hide_below(json, false);
         }
     }
 
-    /// As [`Known::hide`]; a short number is only known to be the secret one where it stands below a mark.
+    /// A short number is redacted only inside a secret envelope.
     fn hide_below(&self, json: &mut Json, secret: bool) {
         match json {
             Json::String(text) => self.hide_text(text),
             Json::Number(number) => {
                 let text = number.to_string();
-                if let Some(number) = self.numbers.get(&text).filter(|_| secret || text.len() >= SHORTEST_ECHO) {
+                if let Some(number) = self.numbers.get(&text).filter(|_| secret || text.len() >= MIN_SECRET_LENGTH) {
                     *json = json!(number);
                 }
             }
@@ -91,28 +85,28 @@ impl Known {
                     if name != SIGNATURE_KEY {
                         self.hide_below(&mut member, secret || (marked && name == "value"));
                     }
-                    members.insert(self.echoes.replaced(&name, SHORTEST_IN_NAMES).unwrap_or(name), member);
+                    members.insert(self.matcher.replaced(&name, MIN_LENGTH_IN_KEYS).unwrap_or(name), member);
                 }
             }
             Json::Null | Json::Bool(_) => {}
         }
     }
 
-    /// Replaces every secret in a text.
+    /// Redacts a string. A very short secret must match the whole string.
     pub(super) fn hide_text(&self, text: &mut String) {
         if let Some(number) = self.numbers.get(text.as_str()) {
-            *text = mark(*number);
-        } else if let Some(replaced) = self.echoes.replaced(text, SHORTEST_ECHO) {
+            *text = placeholder(*number);
+        } else if let Some(replaced) = self.matcher.replaced(text, MIN_SECRET_LENGTH) {
             *text = replaced;
         }
     }
 }
 
-fn mark(number: usize) -> String {
+fn placeholder(number: usize) -> String {
     format!("[secret {number}]")
 }
 
-/// What a mark of secrecy stands around.
+/// Returns the content of a secret envelope.
 fn secret_content(json: &Json) -> Option<&Json> {
     let signature = json.get(SIGNATURE_KEY)?.as_str()?;
     (signature == SECRET_SIGNATURE).then(|| json.get("value")).flatten()
@@ -135,9 +129,9 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_is_hidden_wherever_it_stands() {
-        let mut known = Known::default();
-        known.learn(&json!({
+    fn secret_is_redacted_everywhere() {
+        let mut redactor = Redactor::default();
+        redactor.learn(&json!({
             "password": secret(json!("hunter22")),
             "short": secret(json!("on")),
             "pin": secret(json!(47_110_815)),
@@ -148,8 +142,8 @@ mod tests {
             "__inputs": secret(secret(json!({"name": "visible", "key": secret(json!("deep-canary"))}))),
         }));
         let hidden = |mut json: Json| {
-            known.hide(&mut json);
-            // Which number a value has is not the point here.
+            redactor.hide(&mut json);
+            // The assigned numbers do not matter here.
             let text = json.to_string();
             let parts = text.split("[secret ").map(|part| part.trim_start_matches(|c: char| c.is_ascii_digit()));
             parts.collect::<Vec<_>>().join("[secret ")
@@ -168,42 +162,42 @@ mod tests {
             assert_eq!(hidden(before), after);
         }
         let mut pins = json!({"Pin": 47_110_815, "Other": 5});
-        known.hide(&mut pins);
+        redactor.hide(&mut pins);
         assert!(pins["Pin"].as_u64().is_some_and(|pin| pin < 20) && pins["Other"] == json!(5), "{pins}");
     }
 
     #[test]
     fn equal_secrets_have_one_number() {
-        let mut known = Known::default();
-        known.learn(
+        let mut redactor = Redactor::default();
+        redactor.learn(
             &json!({"a": secret(json!("canary-1")), "b": secret(json!("canary-2")), "c": secret(json!("canary-1"))}),
         );
-        let mut texts = json!(["canary-1", "canary-2", "canary-1"]);
-        known.hide(&mut texts);
-        assert_eq!(texts, json!(["[secret 1]", "[secret 2]", "[secret 1]"]));
-        // Learning from what is hidden already changes nothing that stands there.
+        let mut strings = json!(["canary-1", "canary-2", "canary-1"]);
+        redactor.hide(&mut strings);
+        assert_eq!(strings, json!(["[secret 1]", "[secret 2]", "[secret 1]"]));
+        // Learning from redacted output leaves it unchanged.
         let mut again = json!({"a": secret(json!("canary-1"))});
-        known.learn(&again);
-        known.hide(&mut again);
+        redactor.learn(&again);
+        redactor.hide(&mut again);
         assert_eq!(again, json!({"a": secret(json!("[secret 1]"))}));
     }
 
     #[test]
-    fn a_secret_inside_another_leaves_no_rest() {
-        let mut known = Known::default();
-        known.learn(&json!([secret(json!("abcd")), secret(json!("abcdefgh"))]));
-        known.learn(&secret(json!("secret")));
+    fn nested_secret_is_fully_redacted() {
+        let mut redactor = Redactor::default();
+        redactor.learn(&json!([secret(json!("abcd")), secret(json!("abcdefgh"))]));
+        redactor.learn(&secret(json!("secret")));
         let mut text = "abcdefgh abcd of the secret".to_owned();
-        known.hide_text(&mut text);
+        redactor.hide_text(&mut text);
         assert_eq!(text, "[secret 2] [secret 1] of the [secret 3]");
     }
 
     #[test]
-    fn short_numbers_are_hidden_at_their_own_place() {
-        let mut known = Known::default();
+    fn short_numbers_are_redacted_only_inside_secrets() {
+        let mut redactor = Redactor::default();
         let mut json = json!({"secret": secret(json!([42, true])), "port": 42});
-        known.learn(&json);
-        known.hide(&mut json);
+        redactor.learn(&json);
+        redactor.hide(&mut json);
         assert_eq!(json, json!({"secret": secret(json!([1, true])), "port": 42}));
     }
 }

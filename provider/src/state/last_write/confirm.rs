@@ -7,7 +7,7 @@ use value::{Map, Value};
 
 use super::{Forms, LastWrite, is_reordered, is_same};
 use crate::model::place::{Object, Place, Shape};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::state::element_matching::{align, inverse, unmatched};
 use crate::state::secrets::secret_if;
 
@@ -31,14 +31,19 @@ impl<'a> Before<'a> {
 
 impl LastWrite {
     /// The record after a successful update from `olds` to `news`, given the reads before and after it.
-    pub(crate) fn updated(&self, subject: Subject, (olds, news): (&Map, &Map), (before, after): (&Map, &Map)) -> Self {
-        let object = Object::of(subject);
+    pub(crate) fn updated(
+        &self,
+        resource_type: ResourceType,
+        (olds, news): (&Map, &Map),
+        (before, after): (&Map, &Map),
+    ) -> Self {
+        let object = Object::of(resource_type);
         let confirmed = news.iter().filter_map(|(name, input)| {
             let before =
                 Before { input: olds.get(name), live: before.get(name), recorded: self.forms(name), resent: false };
             Some((name.clone(), value(Forms { input, output: after.get(name)? }, before, object.member(name).1)))
         });
-        Self::capture(subject, news, &confirmed.collect())
+        Self::capture(resource_type, news, &confirmed.collect())
     }
 }
 

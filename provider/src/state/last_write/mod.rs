@@ -18,7 +18,7 @@ use super::element_matching::{align, unmatched};
 use super::refresh::refresh;
 use crate::compare::{Comparison, Hidden, Secrecy};
 use crate::model::place::{Object, Place, Shape};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::model::tags;
 use crate::state::checkpoint;
 use crate::state_keys;
@@ -48,20 +48,25 @@ impl Forms<'_> {
 
 impl LastWrite {
     /// Records `outputs` as AWS's form of `inputs`, for the properties that a refresh would otherwise report.
-    pub(crate) fn capture(subject: Subject, inputs: &Map, outputs: &Map) -> Self {
-        Self::capture_where(subject, inputs, outputs, |_, _| true)
+    pub(crate) fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
+        Self::capture_where(resource_type, inputs, outputs, |_, _| true)
     }
 
-    fn capture_where(subject: Subject, inputs: &Map, outputs: &Map, wanted: impl Fn(Forms<'_>, Place) -> bool) -> Self {
-        let object = Object::of(subject);
+    fn capture_where(
+        resource_type: ResourceType,
+        inputs: &Map,
+        outputs: &Map,
+        selected: impl Fn(Forms<'_>, Place) -> bool,
+    ) -> Self {
+        let object = Object::of(resource_type);
         let mut refreshed = None;
         let mut record = Self::default();
         for (name, input) in inputs {
             let place = object.member(name).1;
             if let Some(output) = outputs.get(name)
-                && wanted(Forms { input, output }, place)
+                && selected(Forms { input, output }, place)
                 && !satisfies(input, output, place)
-                && refreshed.get_or_insert_with(|| refresh(subject, inputs, outputs, outputs).inputs).get(name)
+                && refreshed.get_or_insert_with(|| refresh(resource_type, inputs, outputs, outputs).inputs).get(name)
                     != Some(input)
             {
                 record.inputs.insert(name.clone(), input.clone());
@@ -72,26 +77,26 @@ impl LastWrite {
     }
 
     /// Reads the record of a state. A malformed record counts as empty, which hides nothing.
-    pub(crate) fn load(subject: Subject, state: &Map) -> Self {
-        let Some(stored) = state.get(state_keys::LAST_WRITE) else { return Self::implied(subject, state) };
+    pub(crate) fn load(resource_type: ResourceType, state: &Map) -> Self {
+        let Some(stored) = state.get(state_keys::LAST_WRITE) else { return Self::implied(resource_type, state) };
         let part = |name| stored.unsecret().get(name).and_then(Value::as_object).cloned().unwrap_or_default();
         Self { inputs: part(INPUTS), outputs: part(OUTPUTS) }
     }
 
     /// The record of a state that has none, such as one that the Go provider wrote. Its outputs may contain drift or a
     /// stale read, so they are trusted only for properties that cannot change after creation.
-    fn implied(subject: Subject, state: &Map) -> Self {
+    fn implied(resource_type: ResourceType, state: &Map) -> Self {
         // An input of another type than its output is damaged state, which a refresh must repair.
         let is_trusted = |forms: Forms<'_>, place: Place| {
             place.is_immutable() && forms.input.unsecret().type_name() == forms.output.unsecret().type_name()
         };
-        let capture = |inputs| Self::capture_where(subject, inputs, state, is_trusted);
+        let capture = |inputs| Self::capture_where(resource_type, inputs, state, is_trusted);
         checkpoint::inputs(state).map(capture).unwrap_or_default()
     }
 
     /// Writes the record into a state that has its checkpoint. An empty record is written only to override an implied one.
-    pub(crate) fn store(self, subject: Subject, state: &mut Map) {
-        if !self.inputs.is_empty() || !Self::implied(subject, state).inputs.is_empty() {
+    pub(crate) fn store(self, resource_type: ResourceType, state: &mut Map) {
+        if !self.inputs.is_empty() || !Self::implied(resource_type, state).inputs.is_empty() {
             let record = Value::object([(INPUTS, self.inputs.into()), (OUTPUTS, self.outputs.into())]);
             state.insert(state_keys::LAST_WRITE.to_owned(), Value::secret(record));
         }
@@ -109,20 +114,25 @@ impl LastWrite {
 
     /// Returns `news` with the live tags that no program wrote, so that sending a changed tag list preserves them.
     /// Returns `None` if there is nothing to add.
-    pub(crate) fn with_unowned_tags(&self, subject: Subject, (olds, news): (&Map, &Map), live: &Map) -> Option<Map> {
-        let name = subject.tags()?.property;
-        let place = Object::of(subject).member(name).1;
+    pub(crate) fn with_unowned_tags(
+        &self,
+        resource_type: ResourceType,
+        (olds, news): (&Map, &Map),
+        live: &Map,
+    ) -> Option<Map> {
+        let name = resource_type.tags()?.property;
+        let place = Object::of(resource_type).member(name).1;
         let forms = self.forms(name)?;
         let none = Value::Array(Vec::new());
-        let wanted = news.get(name).unwrap_or(&none);
-        if olds.get(name).is_some_and(|old| is_same(old, wanted, place)) {
+        let selected = news.get(name).unwrap_or(&none);
+        if olds.get(name).is_some_and(|old| is_same(old, selected, place)) {
             return None;
         }
         let has = |list: &Value, key| {
             list.unsecret().as_array().is_some_and(|list| list.iter().any(|tag| tags::key(tag) == Some(key)))
         };
-        let is_unowned = |key| has(forms.output, key) && !has(forms.input, key) && !has(wanted, key);
-        let mut all = wanted.unsecret().as_array()?.to_vec();
+        let is_unowned = |key| has(forms.output, key) && !has(forms.input, key) && !has(selected, key);
+        let mut all = selected.unsecret().as_array()?.to_vec();
         all.extend(live.get(name)?.as_array()?.iter().filter(|tag| tags::key(tag).is_some_and(is_unowned)).cloned());
         let mut news = news.clone();
         news.insert(name.to_owned(), all.into());
@@ -131,8 +141,8 @@ impl LastWrite {
 
     /// Forgets differences that `live` no longer shows. They came from a read that lagged behind the write, and a later
     /// return to that value is drift. The knowledge that AWS reorders a list is preserved.
-    pub(crate) fn without_resolved(mut self, subject: Subject, live: &Map) -> Self {
-        let object = Object::of(subject);
+    pub(crate) fn without_resolved(mut self, resource_type: ResourceType, live: &Map) -> Self {
+        let object = Object::of(resource_type);
         resolve(&self.inputs, &mut self.outputs, live, Shape::Declared(object));
         self.inputs.retain(|name, input| self.outputs.get(name).is_some_and(|output| output != input));
         self.outputs.retain(|name, _| self.inputs.contains_key(name));

@@ -5,16 +5,16 @@ use std::borrow::Cow;
 use value::{Map, Value};
 
 use super::{Forms, LastWrite, is_reordered, is_same, satisfies};
-use crate::compare::input_context::Written;
+use crate::compare::input_context::InputPath;
 use crate::model::place::{Object, Place, Shape};
-use crate::model::resource_type::Subject;
+use crate::model::resource_type::ResourceType;
 use crate::state::element_matching::{Guess, align, inverse, owned, partners, unmatched};
 use crate::state::secrets::secret_if;
 
 impl LastWrite {
     /// Returns `live` with the program's value at every path that still reads as it did after the last write.
-    pub(crate) fn translate<'a>(&self, subject: Subject, live: &'a Map) -> Cow<'a, Map> {
-        let object = Object::of(subject);
+    pub(crate) fn translate<'a>(&self, resource_type: ResourceType, live: &'a Map) -> Cow<'a, Map> {
+        let object = Object::of(resource_type);
         let mut translated = Cow::Borrowed(live);
         for (name, current) in live {
             if let Some(forms) = self.forms(name) {
@@ -67,7 +67,7 @@ fn list(inputs: &[Value], outputs: &[Value], live: &[Value], element: Place) -> 
     let is_unchanged = |at: usize| live_of_output[at].is_some_and(|now| satisfies(&outputs[at], &live[now], element));
 
     // Inputs that AWS dropped or rewrote beyond recognition stand for the unmatched outputs as a group.
-    let visible = partners(inputs, live, element, Guess::ByName, Written::NOWHERE);
+    let visible = partners(inputs, live, element, Guess::ByName, InputPath::NOWHERE);
     let lost: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].or(visible[*at]).is_none()).collect();
     let group_holds = lost.is_empty() || unmatched(&output_of_input, outputs.len()).into_iter().all(is_unchanged);
 

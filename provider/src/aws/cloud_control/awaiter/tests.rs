@@ -1,9 +1,9 @@
-//! Scripts of polls: when the awaiter asks, and how it ends.
+//! Tests of the polling state machine.
 
 use super::*;
 
-/// One line of a script: what the service does when asked.
-enum Answer {
+/// A scripted response.
+enum Reply {
     Event(Box<Event>),
     Transient,
     Unreadable,
@@ -14,11 +14,11 @@ fn event(status: &str) -> Event {
     Event { request_token: Some("t".to_owned()), ..Event::new(Status::parse(status)) }
 }
 
-fn answer(text: &str) -> Answer {
+fn response(text: &str) -> Reply {
     let told = match text {
-        "transient" => return Answer::Transient,
-        "unreadable" => return Answer::Unreadable,
-        "fatal" => return Answer::Fatal,
+        "transient" => return Reply::Transient,
+        "unreadable" => return Reply::Unreadable,
+        "fatal" => return Reply::Fatal,
         status => match (status.split_once('@'), status.split_once('+')) {
             (Some((status, identifier)), _) => Event { identifier: Some(identifier.to_owned()), ..event(status) },
             (None, Some((status, seconds))) => {
@@ -27,10 +27,10 @@ fn answer(text: &str) -> Answer {
             (None, None) => event(status),
         },
     };
-    Answer::Event(Box::new(told))
+    Reply::Event(Box::new(told))
 }
 
-/// Plays `script` (the first answer is the mutating call's) and returns pauses in ms, the end and the identifier.
+/// Plays `script`, starting with the mutating call. Returns the delays in milliseconds, the result and the identifier.
 fn play(script: &str) -> (Vec<u128>, String, Option<String>) {
     let error = |kind, transient| RequestError {
         kind,
@@ -40,8 +40,8 @@ fn play(script: &str) -> (Vec<u128>, String, Option<String>) {
         transient,
         request_token: None,
     };
-    let mut answers = script.split_whitespace().map(answer);
-    let Some(Answer::Event(first)) = answers.next() else { return Default::default() };
+    let mut answers = script.split_whitespace().map(response);
+    let Some(Reply::Event(first)) = answers.next() else { return Default::default() };
     let mut awaiter = Awaiter::new(*first);
     let mut pauses = Vec::new();
     let end = loop {
@@ -50,14 +50,14 @@ fn play(script: &str) -> (Vec<u128>, String, Option<String>) {
             Step::Poll { after } => {
                 pauses.push(after.as_millis());
                 match answers.next() {
-                    Some(Answer::Event(event)) => awaiter.observe(*event),
-                    Some(Answer::Transient) | None => {
+                    Some(Reply::Event(event)) => awaiter.observe(*event),
+                    Some(Reply::Transient) | None => {
                         awaiter.poll_failed(error(CloudErrorKind::Unreachable, true), Duration::ZERO);
                     }
-                    Some(Answer::Unreadable) => {
+                    Some(Reply::Unreadable) => {
                         awaiter.poll_failed(error(CloudErrorKind::Malformed, false), Duration::ZERO);
                     }
-                    Some(Answer::Fatal) => {
+                    Some(Reply::Fatal) => {
                         awaiter.poll_failed(error(CloudErrorKind::Unreachable, false), Duration::ZERO);
                     }
                 }
@@ -76,11 +76,11 @@ fn scripts() {
     for (script, pauses, end, identifier) in [
         ("SUCCESS@a", &[][..], "Succeeded", Some("a")),
         ("PENDING IN_PROGRESS SUCCESS@a", &[500, 750], "Succeeded", Some("a")),
-        // An identifier once seen stays.
+        // An identifier is retained.
         ("IN_PROGRESS@a IN_PROGRESS FAILED", &[500, 750], "Failed", Some("a")),
-        // RetryAfter counts.
+        // RetryAfter is honored.
         ("IN_PROGRESS+3 SUCCESS", &[3000], "Succeeded", None),
-        // A failure at once is asked for its hooks, exactly once.
+        // An immediate failure is polled once for its hooks.
         ("FAILED FAILED", &[0], "Failed", None),
         ("FAILED fatal", &[0], "Failed", None),
         // A failure seen by a poll came with its hooks.
@@ -90,7 +90,7 @@ fn scripts() {
         // Transient failures of polls are repeated on the same token.
         ("IN_PROGRESS@a transient transient SUCCESS", &[500, 1000, 2000], "Succeeded", Some("a")),
         ("IN_PROGRESS@a fatal", &[500], "lost", Some("a")),
-        // A page of a proxy for a moment does not lose the operation, one that stays does.
+        // A brief proxy error is tolerated; a persistent one is not.
         ("IN_PROGRESS@a unreadable unreadable SUCCESS", &[500, 1000, 2000], "Succeeded", Some("a")),
         ("IN_PROGRESS@a unreadable unreadable unreadable", &[500, 1000, 2000], "lost", Some("a")),
     ] {
@@ -99,13 +99,13 @@ fn scripts() {
 }
 
 #[test]
-fn no_name_is_forgotten() {
+fn superseded_identifiers_are_retained() {
     for (first, later, renamed) in [
         ("a", &["a", "a"][..], &[][..]),
         ("a", &["b", "b"], &["a"]),
         ("a", &["", "b", "c"], &["a", "b"]),
         ("", &["b", "", ""], &[]),
-        // The first name again: the other one is not lost.
+        // The identifier changes back.
         ("a", &["b", "a"], &["b"]),
     ] {
         let event =
@@ -117,7 +117,7 @@ fn no_name_is_forgotten() {
 }
 
 #[test]
-fn a_failure_keeps_its_reason_when_it_is_asked_for_its_hooks() {
+fn polling_for_hooks_preserves_the_error() {
     let failed = Event { code: Some("Throttling".to_owned()), message: Some("m".to_owned()), ..event("FAILED") };
     let mut awaiter = Awaiter::new(failed.clone());
     awaiter.observe(event("FAILED"));
@@ -157,7 +157,7 @@ fn throttled_polls_never_end_a_wait() {
 }
 
 #[test]
-fn nothing_to_poll_by() {
+fn missing_request_token_ends_the_wait() {
     let mut awaiter = Awaiter::new(Event { request_token: None, ..event("IN_PROGRESS") });
     assert_eq!(awaiter.next(0.0), Step::Done(End::NoToken));
     let mut awaiter = Awaiter::new(Event { request_token: None, ..event("FAILED") });

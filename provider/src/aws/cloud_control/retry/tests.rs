@@ -5,7 +5,7 @@ use super::*;
 const UPDATE: Mutation<'static> = Mutation::Update { identifier: "a", patch: "[]" };
 
 #[test]
-fn c42_services_have_many_words_for_a_role_that_is_new() {
+fn c42_role_propagation_messages_are_recognized() {
     for message in [
         "The role defined for the function cannot be assumed by Lambda.",
         "Role with arn: x, could not be assumed because it does not exist or the trusted entity is not correct",
@@ -67,7 +67,7 @@ fn c42_permissions_of_a_new_role_may_not_be_known_yet() {
             Retry::Within(PROPAGATION),
         ),
         (create, "InvalidRequest", "Invalid value for the parameter Policy.", Retry::Within(PROPAGATION)),
-        // It is the role itself that is gone.
+        // The role being updated does not exist.
         (UPDATE, "NotFound", "The role with name r cannot be found.", Retry::No),
         (create, "NotFound", "Queue q was not found.", Retry::No),
         (create, "InvalidRequest", "Invalid role description", Retry::No),
@@ -87,7 +87,7 @@ fn c42_permissions_of_a_new_role_may_not_be_known_yet() {
 }
 
 #[test]
-fn failures_worth_a_new_request() {
+fn retryable_failures() {
     let create = Mutation::Create { desired: "{}" };
     let delete = Mutation::Delete { identifier: "a" };
     for (mutation, code, message, named, expected) in [

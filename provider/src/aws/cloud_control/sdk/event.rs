@@ -1,4 +1,4 @@
-//! The SDK's events as ours.
+//! Converts the SDK's progress events.
 
 use std::time::{Duration, SystemTime};
 
@@ -10,19 +10,18 @@ use super::malformed;
 use crate::aws::cloud_control::api::RequestError;
 use crate::aws::cloud_control::event::{Event, Hook, Status};
 
-/// AWS's id of the request that got this answer.
-pub(super) fn id_of(answer: &impl RequestId) -> Option<String> {
-    answer.request_id().map(str::to_owned)
+pub(super) fn id_of(response: &impl RequestId) -> Option<String> {
+    response.request_id().map(str::to_owned)
 }
 
-/// The event of an operation that began: with a token it runs, whatever else is missing.
-pub(super) fn begun(mut event: ProgressEvent) -> ProgressEvent {
+/// Treats a submission that has a token but no status as in progress.
+pub(super) fn with_default_status(mut event: ProgressEvent) -> ProgressEvent {
     let token = event.request_token.as_deref().filter(|token| !token.is_empty());
     event.operation_status = event.operation_status.or_else(|| token.map(|_| OperationStatus::InProgress));
     event
 }
 
-/// The event of an answer; one without a status is none.
+/// Converts an event, which must have a status.
 pub(super) fn event_of(
     call: &'static str,
     event: Option<ProgressEvent>,

@@ -1,6 +1,6 @@
-//! [`Api`] over the AWS SDK: requests out, our own types and errors in.
+//! Implements [`Api`] with the AWS SDK.
 //!
-//! The futures of the SDK are boxed: embedded in those of their callers, they exceed the nesting limit of the compiler.
+//! The SDK's futures are boxed, because inlining them exceeds the compiler's recursion limit.
 
 use std::error::Error as StdError;
 
@@ -15,19 +15,19 @@ use super::error::CloudErrorKind;
 use super::event::Event;
 use super::failure::NO_REASON;
 use super::salvage;
-use crate::aws::identity::Lack;
+use crate::aws::identity::MissingCredentials;
 use crate::aws::identity::causes::causes;
 use crate::aws::identity::codes::Kind;
-use crate::aws::identity::http::{self, AnswerError};
+use crate::aws::identity::http::{self, RejectedResponse};
 use crate::aws::identity::is_transient_status;
 use crate::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
-use event::{begun, event_of, id_of};
+use event::{event_of, id_of, with_default_status};
 
 pub(super) mod event;
 mod list;
 
-/// Pages of a hundred requests under way that are looked at; beyond them nothing is adopted.
-const PAGES_OF_REQUESTS: usize = 3;
+/// The number of ListResourceRequests pages, of 100 each, to search for a conflicting request.
+const MAX_REQUEST_PAGES: usize = 3;
 
 /// Requests through the AWS SDK.
 #[derive(Debug, Clone)]
@@ -48,41 +48,41 @@ impl Api for SdkApi {
         let call = mutation.call();
         let client = &self.client;
         let role = || self.role_arn.clone();
-        let answer = match mutation {
+        let response = match mutation {
             Mutation::Create { desired } => {
                 let request = client.create_resource().type_name(type_name).desired_state(desired);
                 let request = request.client_token(token).set_role_arn(role());
-                let answer = Box::pin(request.send()).await.map_err(|error| Unread::new(call, error));
-                answer.map(|answer| (id_of(&answer), answer.progress_event))
+                let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
+                response.map(|response| (id_of(&response), response.progress_event))
             }
             Mutation::Update { identifier, patch } => {
                 let request = client.update_resource().type_name(type_name).identifier(identifier);
                 let request = request.patch_document(patch).client_token(token).set_role_arn(role());
-                let answer = Box::pin(request.send()).await.map_err(|error| Unread::new(call, error));
-                answer.map(|answer| (id_of(&answer), answer.progress_event))
+                let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
+                response.map(|response| (id_of(&response), response.progress_event))
             }
             Mutation::Delete { identifier } => {
                 let request = client.delete_resource().type_name(type_name).identifier(identifier);
                 let request = request.client_token(token).set_role_arn(role());
-                let answer = Box::pin(request.send()).await.map_err(|error| Unread::new(call, error));
-                answer.map(|answer| (id_of(&answer), answer.progress_event))
+                let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
+                response.map(|response| (id_of(&response), response.progress_event))
             }
         };
-        match answer {
-            Ok((request_id, event)) => event_of(call, event.map(begun), None, request_id),
-            Err(unread) => unread.event(true),
+        match response {
+            Ok((request_id, event)) => event_of(call, event.map(with_default_status), None, request_id),
+            Err(failed) => failed.event(true),
         }
     }
 
     async fn status(&self, request_token: &str) -> Result<Event, RequestError> {
         const CALL: &str = "GetResourceRequestStatus";
         let request = self.client.get_resource_request_status().request_token(request_token);
-        match Box::pin(request.send()).await.map_err(|error| Unread::new(CALL, error)) {
-            Ok(answer) => {
-                let request_id = id_of(&answer);
-                event_of(CALL, answer.progress_event, answer.hooks_progress_event, request_id)
+        match Box::pin(request.send()).await.map_err(|error| FailedCall::new(CALL, error)) {
+            Ok(response) => {
+                let request_id = id_of(&response);
+                event_of(CALL, response.progress_event, response.hooks_progress_event, request_id)
             }
-            Err(unread) => unread.event(false),
+            Err(failed) => failed.event(false),
         }
     }
 
@@ -94,9 +94,9 @@ impl Api for SdkApi {
         const CALL: &str = "GetResource";
         let request = self.client.get_resource().type_name(type_name).identifier(identifier);
         let request = request.set_role_arn(self.role_arn.clone());
-        let answer = Box::pin(request.send()).await.map_err(|error| request_error(CALL, error))?;
+        let response = Box::pin(request.send()).await.map_err(|error| request_error(CALL, error))?;
         let description =
-            answer.resource_description.ok_or_else(|| malformed(CALL, "received no ResourceDescription"))?;
+            response.resource_description.ok_or_else(|| malformed(CALL, "received no ResourceDescription"))?;
         let properties = description.properties.ok_or_else(|| malformed(CALL, "received nil properties"))?;
         Ok((description.identifier.filter(|primary| !primary.is_empty()), properties))
     }
@@ -108,12 +108,11 @@ impl Api for SdkApi {
         let once = aws_sdk_cloudcontrol::config::Builder::new().retry_config(RetryConfig::disabled());
         let mut found = Vec::new();
         let mut next = None;
-        for _ in 0..PAGES_OF_REQUESTS {
+        for _ in 0..MAX_REQUEST_PAGES {
             let request = self.client.list_resource_requests().resource_request_status_filter(filter.clone());
             let request = request.max_results(100).set_next_token(next).customize().config_override(once.clone());
             let page = Box::pin(request.send()).await.map_err(|error| request_error(CALL, error))?;
             let events = page.resource_request_status_summaries.unwrap_or_default();
-            // An event without a status says nothing.
             found.extend(events.into_iter().filter_map(|event| event_of(CALL, Some(event), None, None).ok()));
             next = page.next_token.filter(|token| !token.is_empty());
             if next.is_none() {
@@ -129,14 +128,14 @@ impl Api for SdkApi {
     }
 }
 
-/// An answer that is none to the SDK.
-struct Unread {
+/// A failed SDK call whose response may be salvageable.
+struct FailedCall {
     error: RequestError,
-    /// The body of an answer that the service gave as a success.
+    /// The body, if the HTTP status indicated success.
     body: Option<Vec<u8>>,
 }
 
-impl Unread {
+impl FailedCall {
     fn new<E>(call: &'static str, error: SdkError<E, HttpResponse>) -> Self
     where
         E: ProvideErrorMetadata + StdError + Send + Sync + 'static,
@@ -146,10 +145,10 @@ impl Unread {
         Self { error: request_error(call, error), body }
     }
 
-    /// The event in it as far as it can be read, else the error; `began` as in [`salvage::event`].
-    fn event(self, began: bool) -> Result<Event, RequestError> {
+    /// Returns the salvaged event, or else the error.
+    fn event(self, is_submission: bool) -> Result<Event, RequestError> {
         let Self { error, body } = self;
-        match body.and_then(|body| salvage::event(&body, began)) {
+        match body.and_then(|body| salvage::event(&body, is_submission)) {
             Some(event) => Ok(Event { request_id: error.request_id, ..event }),
             None => Err(error),
         }
@@ -167,13 +166,13 @@ fn malformed(call: &'static str, message: &str) -> RequestError {
     }
 }
 
-/// Our view of an SDK error.
+/// Converts an SDK error.
 pub(crate) fn request_error<E>(call: &'static str, error: SdkError<E, HttpResponse>) -> RequestError
 where
     E: ProvideErrorMetadata + StdError + Send + Sync + 'static,
 {
     let request_id = error.request_id().map(str::to_owned);
-    let request_token = error.raw_response().and_then(|answer| named_request(answer.body().bytes()?));
+    let request_token = error.raw_response().and_then(|response| conflicting_token(response.body().bytes()?));
     let (kind, message, transient) = match &error {
         SdkError::ServiceError(context) => {
             let status = context.raw().status().as_u16();
@@ -201,14 +200,14 @@ where
         SdkError::ResponseError(context) => {
             (CloudErrorKind::Malformed, unreadable(context.raw().status().as_u16()), false)
         }
-        SdkError::TimeoutError(_) => (CloudErrorKind::Unreachable, "no answer in time".to_owned(), true),
-        other => undelivered(other),
+        SdkError::TimeoutError(_) => (CloudErrorKind::Unreachable, "the request timed out".to_owned(), true),
+        other => transport_error(other),
     };
     RequestError { kind, call, message, request_id, transient, request_token }
 }
 
-/// The request that the body of a refusal names. Its shape is not in the API's model, so that the SDK leaves it out.
-fn named_request(body: &[u8]) -> Option<String> {
+/// Extracts `RequestToken` from an error body. The API model lacks the field, so the SDK drops it.
+fn conflicting_token(body: &[u8]) -> Option<String> {
     #[derive(serde::Deserialize)]
     struct Body {
         #[serde(rename = "RequestToken")]
@@ -218,19 +217,19 @@ fn named_request(body: &[u8]) -> Option<String> {
 }
 
 fn unreadable(status: u16) -> String {
-    format!("the answer (HTTP status {status}) could not be read")
+    format!("failed to parse the response (HTTP status {status})")
 }
 
-/// Errors from before there was an answer of AWS: credentials, connections, proxies.
-fn undelivered(error: &(dyn StdError + 'static)) -> (CloudErrorKind, String, bool) {
-    if let Some(Lack { what, next }) = crate::aws::identity::credentials::explain(error) {
+/// Classifies a credential, connection or proxy failure.
+fn transport_error(error: &(dyn StdError + 'static)) -> (CloudErrorKind, String, bool) {
+    if let Some(MissingCredentials { what, next }) = crate::aws::identity::credentials::explain(error) {
         return (CloudErrorKind::Credentials { next }, what, crate::aws::identity::is_transient(error));
     }
-    if let Some(answer) = causes(error).find_map(|cause| cause.downcast_ref::<AnswerError>()) {
-        let passing = matches!(answer, AnswerError::Html { status } if is_transient_status(*status));
-        return (CloudErrorKind::Malformed, answer.to_string(), passing);
+    if let Some(response) = causes(error).find_map(|cause| cause.downcast_ref::<RejectedResponse>()) {
+        let transient = matches!(response, RejectedResponse::Html { status } if is_transient_status(*status));
+        return (CloudErrorKind::Malformed, response.to_string(), transient);
     }
-    (CloudErrorKind::Unreachable, http::unanswered(error), true)
+    (CloudErrorKind::Unreachable, http::describe_transport_error(error), true)
 }
 
 /// An error code without namespace and without what some services append after a colon.
@@ -256,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn a_refusal_may_name_a_request() {
+    fn error_body_may_name_the_conflicting_request() {
         for (body, expected) in [
             (r#"{"__type":"ClientTokenConflictException","RequestToken":"r-1"}"#, Some("r-1")),
             (r#"{"RequestToken":""}"#, None),
@@ -264,7 +263,7 @@ mod tests {
             (r#"{"Message":"no"}"#, None),
             ("<html>", None),
         ] {
-            assert_eq!(named_request(body.as_bytes()).as_deref(), expected, "{body}");
+            assert_eq!(conflicting_token(body.as_bytes()).as_deref(), expected, "{body}");
         }
     }
 }

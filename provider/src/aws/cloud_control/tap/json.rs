@@ -1,4 +1,4 @@
-//! Answers and errors of Cloud Control as JSON, in the service's names.
+//! Formats Cloud Control responses and errors for the RPC log.
 
 use serde_json::{Map as JsonMap, Value as Json, json};
 
@@ -7,7 +7,7 @@ use crate::aws::cloud_control::error::CloudErrorKind;
 use crate::aws::cloud_control::event::{Event, Hook};
 use crate::diagnostics::json_depth::{MAX_DEPTH, depth};
 
-/// A document, parsed; what is none, or is nested too deeply, stays text.
+/// Parses a document. Invalid or overly nested JSON stays a string.
 pub(super) fn document(text: &str) -> Json {
     if depth(text.as_bytes()) > MAX_DEPTH {
         return json!(text);
@@ -17,8 +17,8 @@ pub(super) fn document(text: &str) -> Json {
     serde::Deserialize::deserialize(&mut reader).unwrap_or_else(|_| json!(text))
 }
 
-/// The answer of a mutation or a status call as the service spells it. Its `RetryAfter` is the time that was left.
-pub(super) fn event_form(event: &Event) -> Json {
+/// Formats an event with the API's field names. `RetryAfter` is relative.
+pub(super) fn event_json(event: &Event) -> Json {
     let retry_after = event.retry_after.map(|after| format!("{{now+{}s}}", after.as_secs_f64()));
     let progress = members([
         ("TypeName", event.type_name.clone()),
@@ -30,14 +30,14 @@ pub(super) fn event_form(event: &Event) -> Json {
         ("StatusMessage", event.message.clone()),
         ("RetryAfter", retry_after),
     ]);
-    let mut answer = json!({ "ProgressEvent": progress });
+    let mut response = json!({ "ProgressEvent": progress });
     if !event.hooks.is_empty() {
-        answer["HooksProgressEvent"] = event.hooks.iter().map(hook_form).collect();
+        response["HooksProgressEvent"] = event.hooks.iter().map(hook_json).collect();
     }
-    answer
+    response
 }
 
-fn hook_form(hook: &Hook) -> Json {
+fn hook_json(hook: &Hook) -> Json {
     let given = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
     members([
         ("HookTypeName", given(&hook.name)),
@@ -51,8 +51,7 @@ fn hook_form(hook: &Hook) -> Json {
     ])
 }
 
-/// An error: the service's code, or what kept it from answering.
-pub(super) fn error_form(error: &RequestError) -> Json {
+pub(super) fn error_json(error: &RequestError) -> Json {
     let code = match &error.kind {
         CloudErrorKind::Service { code } => code.as_str(),
         CloudErrorKind::Unreachable => "(unreachable)",
@@ -79,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn documents_that_are_none_stay_text() {
+    fn invalid_documents_stay_strings() {
         let deep = "[".repeat(100_000);
         for text in ["{", "", deep.as_str()] {
             assert_eq!(document(text), json!(text));

@@ -1,9 +1,7 @@
-//! What one RPC asks of the cloud and says to the engine, for the log of RPCs.
+//! Captures the Cloud Control calls and engine messages of one RPC for the RPC log.
 //!
-//! [`observing`] opens a list for the task of one RPC; [`Tapped`] writes the requests to Cloud Control into it, [`said`]
-//! the messages to the engine. Without a list, which is the rule, each costs one look at a task-local variable.
-//!
-//! Documents are as they were sent and received, with every secret in them: hiding is the log's task (`rpc::record`).
+//! Capturing is active only inside [`observing`]; otherwise it costs one task-local lookup. Documents are captured with
+//! their secrets, which the log redacts.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -11,7 +9,7 @@ use serde_json::{Value as Json, json};
 
 use super::api::{Api, Mutation, RequestError};
 use super::event::Event;
-use json::{document, error_form, event_form};
+use json::{document, error_json, event_json};
 
 mod json;
 
@@ -19,21 +17,21 @@ tokio::task_local! {
     static OBSERVED: Observed;
 }
 
-/// What is seen during one RPC; clones share the list.
+/// A shared handle to the capture of one RPC.
 #[derive(Clone, Default)]
 pub struct Observed(Arc<Mutex<Seen>>);
 
 /// Requests to Cloud Control and messages to the engine, each in order.
 #[derive(Clone, Default)]
 pub struct Seen {
-    /// Each an object: `op`, the fields of the request, and `answer` or `error` when there was one. Documents are parsed.
+    /// One object per call: `op`, the request fields, and `answer` or `error` once it has finished.
     pub calls: Vec<Json>,
-    /// Severity (`status` appended for those of the status line) and text.
+    /// The severity (with `status` appended for status lines) and text of each message.
     pub said: Vec<(String, String)>,
 }
 
 impl Observed {
-    /// What has been seen so far.
+    /// Returns a copy of everything captured so far.
     pub fn seen(&self) -> Seen {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -43,50 +41,50 @@ impl Observed {
     }
 }
 
-/// Runs `future` with a list that everything below it writes into.
+/// Runs `future`, capturing into `observed`.
 pub async fn observing<T>(observed: Observed, future: impl Future<Output = T>) -> T {
     OBSERVED.scope(observed, future).await
 }
 
-/// Notes a message to the engine.
+/// Captures a message to the engine.
 pub fn said(severity: &str, text: &str) {
     let _ = OBSERVED.try_with(|observed| observed.with(|seen| seen.said.push((severity.to_owned(), text.to_owned()))));
 }
 
-/// One call on the list that waits for its answer.
+/// A captured call that awaits its response.
 struct Call {
     observed: Observed,
-    place: usize,
+    index: usize,
 }
 
-/// Notes a call; none without a list.
+/// Captures a call, if capturing is active.
 fn call(fields: impl FnOnce() -> Json) -> Option<Call> {
     OBSERVED
         .try_with(|observed| {
-            let place = observed.with(|seen| {
+            let index = observed.with(|seen| {
                 seen.calls.push(fields());
                 seen.calls.len() - 1
             });
-            Call { observed: observed.clone(), place }
+            Call { observed: observed.clone(), index }
         })
         .ok()
 }
 
 impl Call {
-    fn ends<T>(self, answer: &Result<T, RequestError>, form: impl FnOnce(&T) -> Json) {
-        let (name, json) = match answer {
-            Ok(answer) => ("answer", form(answer)),
-            Err(error) => ("error", error_form(error)),
+    fn finish<T>(self, response: &Result<T, RequestError>, to_json: impl FnOnce(&T) -> Json) {
+        let (name, json) = match response {
+            Ok(response) => ("answer", to_json(response)),
+            Err(error) => ("error", error_json(error)),
         };
         self.observed.with(|seen| {
-            if let Some(Json::Object(members)) = seen.calls.get_mut(self.place) {
+            if let Some(Json::Object(members)) = seen.calls.get_mut(self.index) {
                 members.insert(name.to_owned(), json);
             }
         });
     }
 }
 
-/// Requests that are noted on their way.
+/// An [`Api`] whose calls are captured.
 #[derive(Debug, Clone)]
 pub struct Tapped<A>(pub A);
 
@@ -104,16 +102,16 @@ impl<A: Api> Api for Tapped<A> {
             }
             call
         });
-        let answer = self.0.submit(type_name, mutation, token).await;
-        call.into_iter().for_each(|call| call.ends(&answer, event_form));
-        answer
+        let response = self.0.submit(type_name, mutation, token).await;
+        call.into_iter().for_each(|call| call.finish(&response, event_json));
+        response
     }
 
     async fn status(&self, request_token: &str) -> Result<Event, RequestError> {
         let call = call(|| json!({"op": "GetResourceRequestStatus", "RequestToken": request_token}));
-        let answer = self.0.status(request_token).await;
-        call.into_iter().for_each(|call| call.ends(&answer, event_form));
-        answer
+        let response = self.0.status(request_token).await;
+        call.into_iter().for_each(|call| call.finish(&response, event_json));
+        response
     }
 
     async fn get(&self, type_name: &str, identifier: &str) -> Result<String, RequestError> {
@@ -122,34 +120,34 @@ impl<A: Api> Api for Tapped<A> {
 
     async fn describe(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
         let call = call(|| json!({"op": "GetResource", "TypeName": type_name, "Identifier": identifier}));
-        let answer = self.0.describe(type_name, identifier).await;
-        let form = |(primary, text): &(Option<String>, String)| {
+        let response = self.0.describe(type_name, identifier).await;
+        let to_json = |(primary, text): &(Option<String>, String)| {
             let mut description = json!({"Properties": document(text)});
             if let Some(primary) = primary.as_deref().filter(|primary| *primary != identifier) {
                 description["Identifier"] = json!(primary);
             }
             json!({"ResourceDescription": description})
         };
-        call.into_iter().for_each(|call| call.ends(&answer, form));
-        answer
+        call.into_iter().for_each(|call| call.finish(&response, to_json));
+        response
     }
 
     async fn requests(&self) -> Result<Vec<Event>, RequestError> {
         let call = call(|| json!({"op": "ListResourceRequests"}));
-        let answer = self.0.requests().await;
-        let form = |events: &Vec<Event>| {
-            let summaries = events.iter().map(|event| event_form(event)["ProgressEvent"].take());
+        let response = self.0.requests().await;
+        let to_json = |events: &Vec<Event>| {
+            let summaries = events.iter().map(|event| event_json(event)["ProgressEvent"].take());
             json!({ "ResourceRequestStatusSummaries": summaries.collect::<Vec<_>>() })
         };
-        call.into_iter().for_each(|call| call.ends(&answer, form));
-        answer
+        call.into_iter().for_each(|call| call.finish(&response, to_json));
+        response
     }
 
     async fn cancel(&self, request_token: &str) -> Result<(), RequestError> {
         let call = call(|| json!({"op": "CancelResourceRequest", "RequestToken": request_token}));
-        let answer = self.0.cancel(request_token).await;
-        call.into_iter().for_each(|call| call.ends(&answer, |()| json!({})));
-        answer
+        let response = self.0.cancel(request_token).await;
+        call.into_iter().for_each(|call| call.finish(&response, |()| json!({})));
+        response
     }
 }
 
@@ -161,7 +159,7 @@ mod tests {
     use crate::aws::cloud_control::error::CloudErrorKind;
     use crate::aws::cloud_control::event::{Hook, Status};
 
-    /// Answers every request in the same way.
+    /// Returns fixed responses.
     struct Always;
 
     impl Api for Always {
@@ -201,7 +199,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn calls_are_noted_with_their_answers() {
+    async fn calls_are_captured_with_their_responses() {
         let observed = Observed::default();
         let cloud = Tapped(Always);
         observing(observed.clone(), async {
@@ -242,7 +240,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn without_a_list_nothing_is_noted() {
+    async fn nothing_is_captured_outside_a_scope() {
         said("info", "nobody hears");
         assert!(Tapped(Always).get("A::B::C", "i").await.is_ok());
     }

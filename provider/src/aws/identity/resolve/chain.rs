@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::profiles::Profile;
 use super::{DEFAULT_PROFILE_VARIABLE, PROFILE_SETTING, PROFILE_VARIABLE, Resolver, first_set};
-use crate::aws::identity::Lack;
+use crate::aws::identity::MissingCredentials;
 use crate::aws::identity::sources::{Chain, Container, Instance, Login, Process, Source, Sso};
 use crate::config::{AssumeRole, Credentials, MAX_ROLES, Secret, WebIdentity, WebToken};
 
@@ -21,7 +21,11 @@ impl Resolver<'_> {
     /// # Errors
     ///
     /// The selected profile does not exist. Other mistakes become [`Source::Invalid`] and fail on first use.
-    pub(crate) fn chain(&self, configured: &Credentials, warnings: &mut Vec<String>) -> Result<Chain, Lack> {
+    pub(crate) fn chain(
+        &self,
+        configured: &Credentials,
+        warnings: &mut Vec<String>,
+    ) -> Result<Chain, MissingCredentials> {
         warnings.extend_from_slice(&self.profiles.problems);
         let source = match configured {
             Credentials::Static { access_key, secret_key, token } => {
@@ -38,7 +42,9 @@ impl Resolver<'_> {
                 }
                 match self.environment_source(warnings) {
                     Some(source) => source,
-                    None => return Ok(self.profile_chain().unwrap_or_else(|lack| Source::Invalid(lack).into())),
+                    None => {
+                        return Ok(self.profile_chain().unwrap_or_else(|diagnosis| Source::Invalid(diagnosis).into()));
+                    }
                 }
             }
         };
@@ -52,9 +58,9 @@ impl Resolver<'_> {
             Some((PROFILE_VARIABLE, name)) => {
                 self.environment_keys().filter(|keys| !self.profile_uses(keys)).inspect(|_| {
                     warnings.push(format!(
-                    "AWS_PROFILE={name} is overruled by the access keys in the environment; to sign with the profile, \
-                     unset them or set `aws-native:profile`"
-                ));
+                        "the access keys in the environment override AWS_PROFILE={name}; to use the profile, unset \
+                     them or set `aws-native:profile`"
+                    ));
                 })
             }
             _ => self.environment_keys().or_else(|| {
@@ -80,7 +86,7 @@ impl Resolver<'_> {
     }
 
     /// Follows `source_profile` from the selected profile to one that has credentials.
-    fn profile_chain(&self) -> Result<Chain, Lack> {
+    fn profile_chain(&self) -> Result<Chain, MissingCredentials> {
         let Some(mut profile) = self.profile() else { return Ok(self.machine_source().into()) };
         let mut roles = Vec::new();
         let mut visited = BTreeSet::new();
@@ -109,8 +115,11 @@ impl Resolver<'_> {
             }
             roles.extend(role);
             profile = self.profiles.get(link).ok_or_else(|| {
-                let Lack { what, next } = self.profiles.not_found(link, "source_profile");
-                Lack::new(format!("the role of {} cannot be assumed: {what}", self.describe(profile)), next)
+                let MissingCredentials { what, next } = self.profiles.not_found(link, "source_profile");
+                MissingCredentials::new(
+                    format!("the role of {} cannot be assumed: {what}", self.describe(profile)),
+                    next,
+                )
             })?;
         };
         roles.reverse();
@@ -118,7 +127,7 @@ impl Resolver<'_> {
     }
 
     /// The credentials that a profile defines itself, in order of precedence.
-    fn own_source(&self, profile: Profile<'_>) -> Result<Option<Source>, Lack> {
+    fn own_source(&self, profile: Profile<'_>) -> Result<Option<Source>, MissingCredentials> {
         let has_any = |keys: &[&str]| keys.iter().any(|key| profile.get(key).is_some());
         let (name, origin, role_arn) = (profile.name.to_owned(), self.describe(profile), profile.get("role_arn"));
         Ok(Some(if let Some(keys) = keys(profile) {
@@ -142,7 +151,7 @@ impl Resolver<'_> {
         }))
     }
 
-    fn named_source(&self, profile: Profile<'_>, kind: &str) -> Result<Source, Lack> {
+    fn named_source(&self, profile: Profile<'_>, kind: &str) -> Result<Source, MissingCredentials> {
         let source = match kind.to_lowercase().as_str() {
             "environment" => self.environment_keys(),
             "ecscontainer" => self.container(),
@@ -155,7 +164,7 @@ impl Resolver<'_> {
         source.ok_or_else(|| self.invalid(profile, &format!("the variables for credential_source {kind} are not set")))
     }
 
-    fn sso(&self, profile: Profile<'_>) -> Result<Sso, Lack> {
+    fn sso(&self, profile: Profile<'_>) -> Result<Sso, MissingCredentials> {
         let session_name = profile.owned("sso_session");
         let session = match &session_name {
             Some(name) => self
@@ -202,10 +211,10 @@ impl Resolver<'_> {
     }
 
     /// The error for when the last source, instance metadata, has no credentials either.
-    fn no_credentials(&self) -> Lack {
+    fn no_credentials(&self) -> MissingCredentials {
         let files = self.profiles.describe();
         if let Some(profile) = self.profile().filter(|_| self.selection.is_some()) {
-            return Lack::new(
+            return MissingCredentials::new(
                 format!("{} has no credentials in {files}, and this machine has no role", self.describe(profile)),
                 format!("run `aws configure --profile {}`, or select no profile to use the environment", profile.name),
             );
@@ -213,7 +222,7 @@ impl Resolver<'_> {
         match [ACCESS_KEY_VARIABLES, SECRET_KEY_VARIABLES].map(|names| first_set(self.environment, &names)) {
             [Some((set, _)), None] => incomplete_pair(set, SECRET_KEY_VARIABLES[0]),
             [None, Some((set, _))] => incomplete_pair(set, ACCESS_KEY_VARIABLES[0]),
-            _ => Lack::new(
+            _ => MissingCredentials::new(
                 format!(
                     "no AWS credentials found; tried, in this order: the configuration, AWS_ACCESS_KEY_ID and \
                      AWS_SECRET_ACCESS_KEY, AWS_WEB_IDENTITY_TOKEN_FILE, {files}, the container endpoint and EC2 \
@@ -224,13 +233,13 @@ impl Resolver<'_> {
         }
     }
 
-    fn missing_key(&self, profile: Profile<'_>, key: &str) -> Lack {
+    fn missing_key(&self, profile: Profile<'_>, key: &str) -> MissingCredentials {
         self.invalid(profile, &format!("{key} is missing"))
     }
 
-    fn invalid(&self, profile: Profile<'_>, reason: &str) -> Lack {
+    fn invalid(&self, profile: Profile<'_>, reason: &str) -> MissingCredentials {
         let next = format!("correct the profile in {}", self.profiles.describe());
-        Lack::new(format!("{} is invalid: {reason}", self.describe(profile)), next)
+        MissingCredentials::new(format!("{} is invalid: {reason}", self.describe(profile)), next)
     }
 }
 
@@ -265,9 +274,9 @@ fn web_identity(role_arn: String, session_name: Option<String>, token_file: Stri
     })
 }
 
-fn incomplete_pair(set: &str, missing: &str) -> Lack {
-    Lack::new(
-        format!("{set} is set in the environment, {missing} is not"),
+fn incomplete_pair(set: &str, missing: &str) -> MissingCredentials {
+    MissingCredentials::new(
+        format!("{set} is set in the environment, but {missing} is not"),
         format!("set {missing} too, or remove {set}"),
     )
 }

@@ -3,7 +3,7 @@
 //! The Rust SDK orders the sources differently and ignores several settings, so its loader could select another account
 //! than the Go provider. This module reads the shared files and sends no request; [`super::sources`] fetches credentials.
 
-use super::{IdentityError, Lack};
+use super::{IdentityError, MissingCredentials};
 use crate::config::{self, ConfigError, Connection, Environment};
 use profiles::{Profile, Profiles};
 
@@ -58,7 +58,7 @@ impl<'a> Resolver<'a> {
         match configured.map(str::to_owned).or_else(|| Some(self.fallback_region()?.1)) {
             Some(region) => Ok(region),
             None if self.profiles.problems.is_empty() => Err(ConfigError::MissingRegion.into()),
-            None => Err(IdentityError::Profile(Lack::new(
+            None => Err(IdentityError::Profile(MissingCredentials::new(
                 format!("found no region in {}", self.profiles.describe()),
                 "correct the file, or set `aws-native:region`",
             ))),

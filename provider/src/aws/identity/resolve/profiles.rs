@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::ErrorKind;
 
 use super::ini::{self, Section};
-use crate::aws::identity::Lack;
+use crate::aws::identity::MissingCredentials;
 use crate::diagnostics::suggest;
 
 /// The number of profile names that an error lists.
@@ -97,21 +97,21 @@ impl Profiles {
     }
 
     /// The error for a profile that `setting` names and neither file defines.
-    pub(super) fn not_found(&self, name: &str, setting: &str) -> Lack {
+    pub(super) fn not_found(&self, name: &str, setting: &str) -> MissingCredentials {
         let names = || self.profiles.keys().map(String::as_str);
         let listed = names().take(MAX_LISTED_PROFILES).collect::<Vec<_>>().join(", ");
         let available = match self.profiles.len() {
-            0 => "no profiles at all".to_owned(),
+            0 => "no profiles".to_owned(),
             1..=MAX_LISTED_PROFILES => format!("the profiles {listed}"),
             count => format!("the profiles {listed} and {} more", count - MAX_LISTED_PROFILES),
         };
-        Lack::new(
-            format!("there is no AWS profile `{name}` (`{setting}`): {} have {available}", self.describe()),
+        MissingCredentials::new(
+            format!("AWS profile `{name}` (`{setting}`) not found: {} define {available}", self.describe()),
             match suggest::closest(name, names()) {
                 Some(closest) => {
-                    format!("did you mean `{closest}`? Correct `{setting}`, or make the profile with `aws configure`")
+                    format!("did you mean `{closest}`? Correct `{setting}`, or create the profile with `aws configure`")
                 }
-                None => format!("correct `{setting}`, or make the profile with `aws configure`"),
+                None => format!("correct `{setting}`, or create the profile with `aws configure`"),
             },
         )
     }

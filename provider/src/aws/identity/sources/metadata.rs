@@ -13,7 +13,7 @@ use hyper::{Method, Request, Uri};
 use tokio::sync::Mutex;
 
 use super::document::{Document, MAX_BYTES};
-use crate::aws::identity::Lack;
+use crate::aws::identity::MissingCredentials;
 use crate::aws::identity::causes::root;
 use crate::aws::identity::transient::{failure, is_transient_status};
 use crate::aws::identity::transport::Transport;
@@ -44,7 +44,7 @@ pub(crate) struct Instance {
     url: String,
     requires_token: bool,
     /// The explanation to report if the service has no credentials.
-    not_found: Lack,
+    not_found: MissingCredentials,
     last: Mutex<Option<Credentials>>,
 }
 
@@ -67,7 +67,10 @@ impl Container {
     pub(super) async fn fetch(&self, transport: &Transport) -> provider::Result {
         with_retries(|| self.attempt(transport)).await.map_err(|FetchError { reason, transient }| {
             let what = format!("the container credential endpoint failed: {reason}");
-            failure(Lack::new(what, "check the role of the task or pod, and the AWS_CONTAINER_* variables"), transient)
+            failure(
+                MissingCredentials::new(what, "check the role of the task or pod, and the AWS_CONTAINER_* variables"),
+                transient,
+            )
         })
     }
 
@@ -99,7 +102,7 @@ async fn check_host(url: &str) -> Result<(), String> {
 }
 
 impl Instance {
-    pub(crate) fn new(url: String, requires_token: bool, not_found: Lack) -> Self {
+    pub(crate) fn new(url: String, requires_token: bool, not_found: MissingCredentials) -> Self {
         Self { url, requires_token, not_found, last: Mutex::default() }
     }
 
@@ -109,7 +112,7 @@ impl Instance {
         let result = with_retries(|| self.attempt(transport)).await.or_else(|error| last.clone().ok_or(error));
         // Not transient: a service that has never responded most likely does not exist on this machine.
         let mut credentials = result.map_err(|FetchError { reason, .. }| {
-            failure(Lack::new(format!("{} ({reason})", self.not_found.what), &self.not_found.next), false)
+            failure(MissingCredentials::new(format!("{} ({reason})", self.not_found.what), &self.not_found.next), false)
         })?;
         let now = UNIX_EPOCH + crate::process::clock::now();
         if credentials.expiry().is_none_or(|expiry| expiry <= now) {

@@ -9,7 +9,7 @@ use aws_types::SdkConfig;
 
 use super::transient::failure;
 use super::transport::Transport;
-use super::{Lack, roles, sts_client};
+use super::{MissingCredentials, roles, sts_client};
 use crate::config::{AssumeRole, Configuration, NOT_SENDABLE, WebIdentity, sendable};
 
 pub(super) use metadata::{Container, Instance};
@@ -44,7 +44,7 @@ pub(super) enum Source {
     /// A role that is assumed with the credentials of the previous source.
     Role(AssumeRole),
     /// No usable source. Every fetch fails with this explanation.
-    Invalid(Lack),
+    Invalid(MissingCredentials),
 }
 
 impl Source {
@@ -99,19 +99,20 @@ impl Fetcher {
             Source::Container(container) => container.fetch(&self.transport).await,
             Source::Instance(instance) => instance.fetch(&self.transport).await,
             Source::Role(role) => Box::pin(roles::assume(sts(), role)).await,
-            Source::Invalid(lack) => Err(failure(lack.clone(), false)),
+            Source::Invalid(diagnosis) => Err(failure(diagnosis.clone(), false)),
         }
     }
 
     async fn fetch_and_validate(&self) -> provider::Result {
-        let found =
-            tokio::time::timeout(TIMEOUT, self.fetch()).await.map_err(|_| failure(Lack::timed_out(), true))??;
+        let found = tokio::time::timeout(TIMEOUT, self.fetch())
+            .await
+            .map_err(|_| failure(MissingCredentials::timed_out(), true))??;
         let keys = [Some(found.access_key_id()), Some(found.secret_access_key()), found.session_token()];
         if keys.into_iter().flatten().all(sendable) {
             return Ok(found);
         }
         let what = format!("the AWS credentials cannot be used: a key {NOT_SENDABLE}");
-        Err(failure(Lack::new(what, "give the key alone"), false))
+        Err(failure(MissingCredentials::new(what, "remove the extra characters from the key"), false))
     }
 }
 

@@ -8,7 +8,7 @@ use tokio::io::AsyncReadExt as _;
 use tokio::process::Command;
 
 use super::document::{Document, MAX_BYTES};
-use crate::aws::identity::Lack;
+use crate::aws::identity::MissingCredentials;
 use crate::aws::identity::transient::failure;
 use crate::config::Secret;
 
@@ -30,7 +30,7 @@ impl Process {
             let what = format!("the credential_process of {} failed: {reason}", self.origin);
             let next =
                 format!("test the command from `aws configure get credential_process --profile {}`", self.profile);
-            failure(Lack::new(what, next), false)
+            failure(MissingCredentials::new(what, next), false)
         })
     }
 

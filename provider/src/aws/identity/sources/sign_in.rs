@@ -15,9 +15,9 @@ use aws_types::SdkConfig;
 use aws_types::region::Region;
 
 use crate::aws::identity::causes::causes;
-use crate::aws::identity::http::unanswered;
+use crate::aws::identity::http::describe_transport_error;
 use crate::aws::identity::transient::{failure, is_outage, is_transient_call};
-use crate::aws::identity::{Lack, service_config};
+use crate::aws::identity::{MissingCredentials, service_config};
 use crate::config::Configuration;
 use crate::diagnostics::hints::CHECK_NETWORK;
 
@@ -50,13 +50,16 @@ impl Sso {
         let shared = shared.to_builder().region(region.clone()).retry_config(RetryConfig::standard()).build();
         let expired = || {
             let what = format!("the SSO session of {} is missing or has expired", self.origin);
-            failure(Lack::new(what, format!("run `aws sso login --profile {}`, then retry", self.profile)), false)
+            failure(
+                MissingCredentials::new(what, format!("run `aws sso login --profile {}`, then retry", self.profile)),
+                false,
+            )
         };
         let failed = |reason: &str, transient| {
             let next = "check sso_account_id, sso_role_name and sso_region of the profile, and that the role is assigned \
                         to you";
             let what = format!("the SSO role of {} cannot be used: {reason}", self.origin);
-            failure(Lack::new(what, if transient { CHECK_NETWORK } else { next }), transient)
+            failure(MissingCredentials::new(what, if transient { CHECK_NETWORK } else { next }), transient)
         };
         let tokens = SsoTokenProvider::builder()
             .configure(&service_config(&shared, configuration, "sso oidc"))
@@ -75,7 +78,7 @@ impl Sso {
             .await
             .map_err(|error| match error.as_service_error() {
                 Some(service) if service.is_unauthorized_exception() => expired(),
-                _ => failed(&unanswered(&error), is_transient_call(&error)),
+                _ => failed(&describe_transport_error(&error), is_transient_call(&error)),
             })?;
         let credentials = response.role_credentials.and_then(|role| {
             let expiry = SystemTime::try_from(DateTime::from_millis(role.expiration)).ok();
@@ -100,9 +103,10 @@ impl Login {
             let transient = is_outage(&error)
                 || service
                     .is_some_and(|error| error.is_internal_server_exception() || error.is_too_many_requests_error());
-            let what = format!("the login session of {} cannot be used: {}", self.origin, unanswered(&error));
+            let what =
+                format!("the login session of {} cannot be used: {}", self.origin, describe_transport_error(&error));
             let next = format!("run `aws login --profile {}`, then retry", self.profile);
-            failure(Lack::new(what, if transient { CHECK_NETWORK } else { &next }), transient)
+            failure(MissingCredentials::new(what, if transient { CHECK_NETWORK } else { &next }), transient)
         })
     }
 }

@@ -12,9 +12,9 @@ fn files(folder: &Path) -> Files {
     Files::new(folder.to_owned(), KEY.to_owned())
 }
 
-/// A name like those of our files.
-fn name(unique: u8, ending: &str) -> String {
-    format!("{KEY}-{unique:032x}.{ending}")
+/// Returns a valid journal file name.
+fn name(unique: u8, extension: &str) -> String {
+    format!("{KEY}-{unique:032x}.{extension}")
 }
 
 fn times(lines: &[Line]) -> Vec<u64> {
@@ -22,11 +22,11 @@ fn times(lines: &[Line]) -> Vec<u64> {
 }
 
 #[test]
-fn lines_outlive_their_process_and_belong_to_the_user_alone() {
+fn lines_persist_with_owner_only_permissions() {
     let home = tempfile::tempdir().unwrap();
     let folder = home.path().join("a").join("b");
     let mut first = files(&folder);
-    assert!(first.read(Duration::ZERO).dead.is_empty());
+    assert!(first.read(Duration::ZERO).exited.is_empty());
     first.append(&[line(3, "a"), line(1, "b")]).unwrap();
     first.append(&[line(2, "c")]).unwrap();
     #[cfg(unix)]
@@ -35,14 +35,14 @@ fn lines_outlive_their_process_and_belong_to_the_user_alone() {
         let mode = |path: &Path| fs::metadata(path).unwrap().permissions().mode() & 0o777;
         assert_eq!((mode(&folder), mode(&first.own.as_ref().unwrap().1.path)), (0o700, 0o600));
     }
-    // As long as the process lives, its lines are seen and left alone.
+    // A running process's lines are read but not taken over.
     let found = files(&folder).read(Duration::ZERO);
-    assert_eq!((times(&found.living), times(&found.dead), found.left.len()), (vec![1, 2, 3], vec![], 0));
+    assert_eq!((times(&found.running), times(&found.exited), found.abandoned.len()), (vec![1, 2, 3], vec![], 0));
     drop(first);
     let found = files(&folder).read(Duration::ZERO);
-    assert_eq!((times(&found.living), times(&found.dead), found.left.len()), (vec![], vec![1, 2, 3], 1));
-    // Another program's are not looked at.
-    assert!(Files::new(folder, "other".to_owned()).read(Duration::ZERO).dead.is_empty());
+    assert_eq!((times(&found.running), times(&found.exited), found.abandoned.len()), (vec![], vec![1, 2, 3], 1));
+    // Another program's files are ignored.
+    assert!(Files::new(folder, "other".to_owned()).read(Duration::ZERO).exited.is_empty());
 }
 
 #[test]
@@ -53,17 +53,17 @@ fn k20_a_separate_lock_file_protects_a_running_process() {
     running.append(&[line(1, "a")]).unwrap();
     File::open(&running.own.as_ref().unwrap().1.path).unwrap().try_lock().unwrap();
     let found = process().read(Duration::ZERO);
-    assert_eq!((times(&found.living), found.left.len()), (vec![1], 0));
+    assert_eq!((times(&found.running), found.abandoned.len()), (vec![1], 0));
     drop(running);
     let mut found = process().read(Duration::ZERO);
-    assert_eq!(times(&found.dead), [1]);
-    assert!(process().read(Duration::ZERO).left.is_empty(), "only one process takes a file over");
-    found.left.pop().unwrap().remove().unwrap();
+    assert_eq!(times(&found.exited), [1]);
+    assert!(process().read(Duration::ZERO).abandoned.is_empty(), "only one process takes a file over");
+    found.abandoned.pop().unwrap().remove().unwrap();
     assert_eq!(fs::read_dir(home.path()).unwrap().count(), 0);
 }
 
 #[test]
-fn a_file_that_is_not_needed_goes() {
+fn unneeded_file_is_removed() {
     let home = tempfile::tempdir().unwrap();
     let mut own = files(home.path());
     let count = || fs::read_dir(home.path()).unwrap().count();
@@ -82,38 +82,38 @@ fn a_file_that_is_not_needed_goes() {
 #[test]
 fn only_files_are_opened() {
     let home = tempfile::tempdir().unwrap();
-    // A link that leads to what never ends, a socket, and a folder.
-    std::os::unix::fs::symlink("/dev/zero", home.path().join(name(1, LINES))).unwrap();
-    let _socket = std::os::unix::net::UnixListener::bind(home.path().join(name(2, LINES))).unwrap();
-    fs::create_dir(home.path().join(name(3, LINES))).unwrap();
+    // A symlink to an endless device, a socket and a directory.
+    std::os::unix::fs::symlink("/dev/zero", home.path().join(name(1, JOURNAL_EXTENSION))).unwrap();
+    let _socket = std::os::unix::net::UnixListener::bind(home.path().join(name(2, JOURNAL_EXTENSION))).unwrap();
+    fs::create_dir(home.path().join(name(3, JOURNAL_EXTENSION))).unwrap();
     let found = files(home.path()).read(Duration::ZERO);
-    assert_eq!((found.dead.len(), found.living.len(), found.left.len()), (0, 0, 0));
+    assert_eq!((found.exited.len(), found.running.len(), found.abandoned.len()), (0, 0, 0));
 }
 
 #[test]
-fn what_is_old_goes() {
+fn expired_files_are_removed() {
     let home = tempfile::tempdir().unwrap();
     files(home.path()).append(&[line(1, "a")]).unwrap();
     let others = ["x.part", "data.jsonl", "y.txt", "z", &format!("{KEY}.jsonl"), &format!("{KEY}-1.part")];
-    for name in others.into_iter().chain([name(1, PART).as_str()]) {
+    for name in others.into_iter().chain([name(1, TEMP_EXTENSION).as_str()]) {
         fs::write(home.path().join(name), "").unwrap();
     }
     let now = crate::process::clock::now();
-    let left = |later: u64| {
-        let found = files(home.path()).read(now + Duration::from_secs(later)).dead.len();
+    let abandoned = |later: u64| {
+        let found = files(home.path()).read(now + Duration::from_secs(later)).exited.len();
         (found, fs::read_dir(home.path()).unwrap().count())
     };
-    // What is not ours stays, however old.
-    assert_eq!(left(0), (1, others.len() + 2));
-    assert_eq!(left(ABANDONED + 5), (1, others.len() + 1));
-    assert_eq!(left(LIFETIME + 5), (0, others.len()));
-    // A clock that was set back makes nothing old.
+    // Unrelated files are preserved regardless of age.
+    assert_eq!(abandoned(0), (1, others.len() + 2));
+    assert_eq!(abandoned(TEMP_FILE_TTL_SECS + 5), (1, others.len() + 1));
+    assert_eq!(abandoned(LIFETIME + 5), (0, others.len()));
+    // Setting the clock back expires nothing.
     files(home.path()).append(&[line(1, "a")]).unwrap();
-    assert_eq!(files(home.path()).read(Duration::ZERO).dead.len(), 1);
+    assert_eq!(files(home.path()).read(Duration::ZERO).exited.len(), 1);
 }
 
 #[test]
-fn a_line_that_was_not_written_whole_does_not_spoil_the_next() {
+fn torn_line_does_not_corrupt_the_next() {
     let home = tempfile::tempdir().unwrap();
     let mut own = files(home.path());
     own.append(&[line(1, "a")]).unwrap();
@@ -122,7 +122,7 @@ fn a_line_that_was_not_written_whole_does_not_spoil_the_next() {
     own.append(&[line(3, "c")]).unwrap();
     own.append(&[line(4, "d")]).unwrap();
     drop(own);
-    assert_eq!(times(&files(home.path()).read(Duration::ZERO).dead), [1, 3, 4]);
+    assert_eq!(times(&files(home.path()).read(Duration::ZERO).exited), [1, 3, 4]);
 }
 
 #[cfg(target_os = "linux")]

@@ -1,5 +1,6 @@
-//! The JSON forms of messages: the field names of `provider.proto`, only fields that are set, structs as JSON with the
-//! envelopes of secrets, bytes as hexadecimal digits. `resource` has the messages of a resource's life, `provider` the others.
+//! Formats protobuf messages as JSON for the RPC log.
+//!
+//! Fields have their names from `provider.proto`. Secrets keep their envelopes, and bytes are hexadecimal.
 
 mod provider;
 mod resource;
@@ -12,13 +13,12 @@ use value::json::SIGNATURE_KEY;
 use super::super::Field;
 use super::super::pb;
 
-/// A message that has a JSON form.
-pub(in super::super) trait Form {
-    /// The message as JSON.
-    fn form(&self) -> Json;
+/// A message that can be logged.
+pub(in super::super) trait ToJson {
+    fn to_json(&self) -> Json;
 }
 
-/// Builds a form; fields with their default value are left out.
+/// Builds a JSON object, omitting fields that have their default value.
 #[derive(Default)]
 pub(super) struct Fields(JsonMap<String, Json>);
 
@@ -27,8 +27,8 @@ impl Fields {
         self.put(name, (!text.is_empty()).then(|| json!(text)))
     }
 
-    fn flag(self, name: &str, flag: bool) -> Self {
-        self.put(name, flag.then_some(Json::Bool(true)))
+    fn boolean(self, name: &str, boolean: bool) -> Self {
+        self.put(name, boolean.then_some(Json::Bool(true)))
     }
 
     fn number(self, name: &str, number: impl Into<f64>) -> Self {
@@ -36,8 +36,8 @@ impl Fields {
         self.put(name, number.map(Json::Number))
     }
 
-    fn texts(self, name: &str, texts: &[String]) -> Self {
-        self.put(name, (!texts.is_empty()).then(|| json!(texts)))
+    fn strings(self, name: &str, strings: &[String]) -> Self {
+        self.put(name, (!strings.is_empty()).then(|| json!(strings)))
     }
 
     fn bytes(self, name: &str, bytes: &[u8]) -> Self {
@@ -59,22 +59,22 @@ impl Fields {
     }
 }
 
-/// A struct as JSON. What cannot be read is not shown: nobody knows what in it is secret.
+/// Formats a `Struct`. Undecodable bytes are omitted, because they may contain secrets.
 fn structure(bytes: &[u8]) -> Json {
     match decode(bytes, DecodeOptions::KEEP) {
         Ok(members) => members.iter().map(|(name, value)| (name.clone(), enveloped(value))).collect(),
-        Err(_) => json!(format!("({} bytes that are no struct)", bytes.len())),
+        Err(_) => json!(format!("({} undecodable bytes)", bytes.len())),
     }
 }
 
-/// A value as it travels.
+/// Formats a value with its wire envelopes.
 fn enveloped(value: &Value) -> Json {
     match value {
         Value::Secret(inner) => json!({ SIGNATURE_KEY: SECRET_SIGNATURE, "value": enveloped(inner) }),
         Value::Unknown(unknown) => json!(unknown.sentinel()),
         Value::Array(items) => items.iter().map(enveloped).collect(),
         Value::Object(members) => members.iter().map(|(name, value)| (name.clone(), enveloped(value))).collect(),
-        // Outputs and references are values by now; files are left to their own form.
+        // Outputs and references have been resolved to plain values by now.
         plain => value::json::to_json(plain).unwrap_or_else(|_| json!(format!("({})", plain.type_name()))),
     }
 }
@@ -85,8 +85,8 @@ fn failures(failures: &[pb::CheckFailure]) -> Option<Json> {
     (!pairs.is_empty()).then(|| json!(pairs))
 }
 
-impl Form for () {
-    fn form(&self) -> Json {
+impl ToJson for () {
+    fn to_json(&self) -> Json {
         json!({})
     }
 }

@@ -1,4 +1,4 @@
-//! The forms of the messages of a resource's life.
+//! Formats the resource lifecycle messages.
 
 use protocol::pulumirpc::check_request::autonaming_options::Mode;
 use protocol::pulumirpc::diff_response::DiffChanges;
@@ -6,10 +6,10 @@ use protocol::pulumirpc::property_diff::Kind;
 use serde_json::{Map as JsonMap, Value as Json, json};
 
 use super::super::super::pb;
-use super::{Fields, Form, failures};
+use super::{Fields, ToJson, failures};
 
-impl Form for pb::CheckRequest {
-    fn form(&self) -> Json {
+impl ToJson for pb::CheckRequest {
+    fn to_json(&self) -> Json {
         let autonaming = self.autonaming.as_ref().map(|options| {
             let mode = Mode::try_from(options.mode).unwrap_or_default();
             let mode = (mode != Mode::Propose).then(|| json!(mode.as_str_name()));
@@ -28,20 +28,20 @@ impl Form for pb::CheckRequest {
     }
 }
 
-impl Form for pb::CheckResponse {
-    fn form(&self) -> Json {
+impl ToJson for pb::CheckResponse {
+    fn to_json(&self) -> Json {
         Fields::default().structure("inputs", &self.inputs).put("failures", failures(&self.failures)).done()
     }
 }
 
-impl Form for pb::DiffRequest {
-    fn form(&self) -> Json {
+impl ToJson for pb::DiffRequest {
+    fn to_json(&self) -> Json {
         Fields::default()
             .text("id", &self.id)
             .text("urn", &self.urn)
             .structure("olds", &self.olds)
             .structure("news", &self.news)
-            .texts("ignoreChanges", &self.ignore_changes)
+            .strings("ignoreChanges", &self.ignore_changes)
             .structure("old_inputs", &self.old_inputs)
             .text("name", &self.name)
             .text("type", &self.r#type)
@@ -49,47 +49,47 @@ impl Form for pb::DiffRequest {
     }
 }
 
-impl Form for pb::DiffResponse {
-    fn form(&self) -> Json {
+impl ToJson for pb::DiffResponse {
+    fn to_json(&self) -> Json {
         let detailed = self.detailed_diff.iter().map(|(path, diff)| {
             let kind = Kind::try_from(diff.kind).unwrap_or_default();
             let kind = (kind != Kind::Add).then(|| json!(kind.as_str_name()));
-            (path.clone(), Fields::default().put("kind", kind).flag("inputDiff", diff.input_diff).done())
+            (path.clone(), Fields::default().put("kind", kind).boolean("inputDiff", diff.input_diff).done())
         });
         let detailed: JsonMap<String, Json> = detailed.collect();
         Fields::default()
-            .texts("replaces", &self.replaces)
-            .texts("stables", &self.stables)
-            .flag("deleteBeforeReplace", self.delete_before_replace)
+            .strings("replaces", &self.replaces)
+            .strings("stables", &self.stables)
+            .boolean("deleteBeforeReplace", self.delete_before_replace)
             .put("changes", Some(json!(DiffChanges::try_from(self.changes).unwrap_or_default().as_str_name())))
-            .texts("diffs", &self.diffs)
+            .strings("diffs", &self.diffs)
             .put("detailedDiff", (!detailed.is_empty()).then_some(Json::Object(detailed)))
-            .flag("hasDetailedDiff", self.has_detailed_diff)
+            .boolean("hasDetailedDiff", self.has_detailed_diff)
             .done()
     }
 }
 
-impl Form for pb::CreateRequest {
-    fn form(&self) -> Json {
+impl ToJson for pb::CreateRequest {
+    fn to_json(&self) -> Json {
         Fields::default()
             .text("urn", &self.urn)
             .structure("properties", &self.properties)
             .number("timeout", self.timeout)
-            .flag("preview", self.preview)
+            .boolean("preview", self.preview)
             .text("name", &self.name)
             .text("type", &self.r#type)
             .done()
     }
 }
 
-impl Form for pb::CreateResponse {
-    fn form(&self) -> Json {
+impl ToJson for pb::CreateResponse {
+    fn to_json(&self) -> Json {
         Fields::default().text("id", &self.id).structure("properties", &self.properties).done()
     }
 }
 
-impl Form for pb::ReadRequest {
-    fn form(&self) -> Json {
+impl ToJson for pb::ReadRequest {
+    fn to_json(&self) -> Json {
         Fields::default()
             .text("id", &self.id)
             .text("urn", &self.urn)
@@ -102,8 +102,8 @@ impl Form for pb::ReadRequest {
     }
 }
 
-impl Form for pb::ReadResponse {
-    fn form(&self) -> Json {
+impl ToJson for pb::ReadResponse {
+    fn to_json(&self) -> Json {
         Fields::default()
             .text("id", &self.id)
             .structure("properties", &self.properties)
@@ -112,16 +112,16 @@ impl Form for pb::ReadResponse {
     }
 }
 
-impl Form for pb::UpdateRequest {
-    fn form(&self) -> Json {
+impl ToJson for pb::UpdateRequest {
+    fn to_json(&self) -> Json {
         Fields::default()
             .text("id", &self.id)
             .text("urn", &self.urn)
             .structure("olds", &self.olds)
             .structure("news", &self.news)
             .number("timeout", self.timeout)
-            .texts("ignoreChanges", &self.ignore_changes)
-            .flag("preview", self.preview)
+            .strings("ignoreChanges", &self.ignore_changes)
+            .boolean("preview", self.preview)
             .structure("old_inputs", &self.old_inputs)
             .text("name", &self.name)
             .text("type", &self.r#type)
@@ -129,14 +129,14 @@ impl Form for pb::UpdateRequest {
     }
 }
 
-impl Form for pb::UpdateResponse {
-    fn form(&self) -> Json {
+impl ToJson for pb::UpdateResponse {
+    fn to_json(&self) -> Json {
         Fields::default().structure("properties", &self.properties).done()
     }
 }
 
-impl Form for pb::DeleteRequest {
-    fn form(&self) -> Json {
+impl ToJson for pb::DeleteRequest {
+    fn to_json(&self) -> Json {
         Fields::default()
             .text("id", &self.id)
             .text("urn", &self.urn)
@@ -149,12 +149,12 @@ impl Form for pb::DeleteRequest {
     }
 }
 
-impl Form for pb::ErrorResourceInitFailed {
-    fn form(&self) -> Json {
+impl ToJson for pb::ErrorResourceInitFailed {
+    fn to_json(&self) -> Json {
         Fields::default()
             .text("id", &self.id)
             .structure("properties", &self.properties)
-            .texts("reasons", &self.reasons)
+            .strings("reasons", &self.reasons)
             .structure("inputs", &self.inputs)
             .done()
     }
