@@ -1,6 +1,7 @@
 //! Restricts the AWS accounts that the provider may use.
 
 use super::ConfigError;
+use super::formats::ACCOUNT_ID_DIGITS;
 use super::parse::Reader;
 
 /// Lists of allowed and forbidden accounts; an empty list restricts nothing.
@@ -11,8 +12,6 @@ pub struct AccountGuard {
     /// `forbiddenAccountIds`.
     pub forbidden: Vec<String>,
 }
-
-const ACCOUNT_ID_DIGITS: usize = 12;
 
 impl AccountGuard {
     /// Reads both lists. An entry that cannot be an account ID is an error, because it would protect nothing.

@@ -4,7 +4,7 @@ const EXAMPLE: &str = "expected arn:aws:iam::123456789012:role/NAME";
 /// Cloud Control's and STS's own limits.
 const MAX_ARN_LENGTH: usize = 2048;
 
-const ACCOUNT_ID_DIGITS: usize = 12;
+pub(super) const ACCOUNT_ID_DIGITS: usize = 12;
 
 /// Validates a role ARN. The error is a clause that follows the ARN in a message. Any partition and numeric account are
 /// accepted, because STS emulators use their own.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use value::{Map, Value};
 
 use super::ConfigError;
+use crate::model::convert::MAX_EXACT_INTEGER;
 
 /// Reads keys of one object; `prefix` names it in errors.
 pub(super) struct Reader<'a> {
@@ -125,7 +126,7 @@ impl<'a> Reader<'a> {
         match self.value(key)? {
             None => Ok(None),
             Some(Value::Number(number)) => {
-                if number.fract() == 0.0 && number.abs() <= 9_007_199_254_740_992.0 {
+                if number.fract() == 0.0 && number.abs() <= MAX_EXACT_INTEGER {
                     #[allow(clippy::cast_possible_truncation)] // whole and within 2^53
                     Ok(Some(*number as i64))
                 } else {

@@ -12,3 +12,11 @@ pub(crate) const RENEW_CREDENTIALS: &str =
 
 pub(crate) const CHECK_SIGNATURE: &str =
     "check that the secret key matches the access key and that the system clock is correct";
+
+/// Formats the command that imports `identifier` as the resource `urn`.
+pub(crate) fn import_command(urn: &str, identifier: &str) -> String {
+    match value::Urn::parse(urn) {
+        Ok(urn) => format!("`pulumi import {} {} '{identifier}'`", urn.type_token(), urn.name()),
+        Err(_) => "`pulumi import`".to_owned(),
+    }
+}

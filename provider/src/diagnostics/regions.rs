@@ -6,12 +6,8 @@ const MAX_LISTED: usize = 6;
 
 /// Returns the warning that `region` does not offer a type.
 pub fn not_offered(cfn_type: &str, region: &str, offered_in: &[&str]) -> String {
-    match offering(offered_in) {
-        Some(regions) => {
-            format!("{cfn_type} is not known to be available in {region}; it is available in {regions}")
-        }
-        None => format!("{cfn_type} is not known to be available in {region}"),
-    }
+    let others = offering(offered_in).map(|regions| format!("; it is available in {regions}")).unwrap_or_default();
+    format!("{cfn_type} is not known to be available in {region}{others}")
 }
 
 /// Lists the first few regions and counts the rest. Returns `None` for an empty list.

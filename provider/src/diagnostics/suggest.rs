@@ -9,27 +9,12 @@ pub fn closest<'n>(wrong: &str, names: impl Iterator<Item = &'n str>) -> Option<
         return None;
     }
     let allowed = (folded.len() / 3).clamp(1, 3);
-    let ranked = names.map(|name| (distance(&folded, &fold(name)), name));
+    let ranked = names.map(|name| (strsim::generic_levenshtein(&folded, &fold(name)), name));
     ranked.filter(|(distance, _)| *distance <= allowed).min().map(|(_, name)| name)
 }
 
 fn fold(name: &str) -> Vec<u8> {
     name.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| byte.to_ascii_lowercase()).collect()
-}
-
-/// The number of letters to insert, delete or exchange.
-fn distance(one: &[u8], other: &[u8]) -> usize {
-    let mut row: Vec<usize> = (0..=other.len()).collect();
-    for (index, letter) in one.iter().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = index + 1;
-        for (column, candidate) in other.iter().enumerate() {
-            let exchanged = diagonal + usize::from(letter != candidate);
-            diagonal = row[column + 1];
-            row[column + 1] = exchanged.min(diagonal + 1).min(row[column] + 1);
-        }
-    }
-    row[other.len()]
 }
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! CloudFormation types that Cloud Control does not support, and their alternatives.
 
-use std::fmt::Write as _;
-
 /// A test compares this table with the types that the generator skips.
 const TABLE: &str = include_str!("../../../cf-schemas/semantics/unsupported-types.tsv");
 
@@ -35,13 +33,11 @@ pub fn find(token: &str) -> Option<UnsupportedType> {
 impl UnsupportedType {
     /// Explains why the type is unsupported and what to use instead.
     pub fn advice(&self) -> String {
-        let mut text = format!("Cloud Control does not support {} ({}); use ", self.cfn_type, self.reason);
-        // Writing to a string does not fail.
-        let _ = match self.classic {
-            Some(classic) => write!(text, "{classic} from the aws provider"),
-            None => write!(text, "a provider that calls the service's own API"),
+        let alternative = match self.classic {
+            Some(classic) => format!("{classic} from the aws provider"),
+            None => "a provider that calls the service's own API".to_owned(),
         };
-        text
+        format!("Cloud Control does not support {} ({}); use {alternative}", self.cfn_type, self.reason)
     }
 }
 

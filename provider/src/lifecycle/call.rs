@@ -33,5 +33,5 @@ pub(super) fn operation<'a>(
 /// Returns the failure for inputs or a model that cannot be converted.
 pub(crate) fn unconvertible(resource: Resource, error: &ConvertError) -> Failure {
     let message = format!("failed to convert value for {}: {error}", resource.token());
-    Failure::Refused { code: Code::InvalidArgument, message }
+    Failure::invalid_argument(message)
 }

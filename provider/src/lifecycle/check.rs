@@ -70,15 +70,14 @@ pub fn check_with(
                 .zip(resource_type.properties().get(spec.property))
                 .and_then(|(schema, property)| schema.characters(property.cfn_name())),
         };
-        naming.apply(&olds, &mut news).map_err(|error| Failure::Refused {
-            code: Code::InvalidArgument,
-            message: format!("failed to apply auto-naming: {error}"),
-        })?;
+        naming
+            .apply(&olds, &mut news)
+            .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?;
     }
     // Check the program's tags before the defaults are merged in.
     let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);
     tags::defaults::merge(resource_type.resource, &settings.default_tags, &mut news)
-        .map_err(|error| Failure::Refused { code: Code::InvalidArgument, message: error.to_string() })?;
+        .map_err(|error| Failure::invalid_argument(error.to_string()))?;
     let given = Given { schema: facts.schema, generated };
     let Validation { mut failures, doubts } =
         Validation::of(resource_type.resource, &news, given).tolerating(resource_type.resource, &olds);

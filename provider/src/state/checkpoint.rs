@@ -8,6 +8,7 @@ use std::borrow::Cow;
 use metadata::view::Type;
 use value::{Map, Value};
 
+use super::secrets::secret_if;
 use crate::compare::hints;
 use crate::model::place::{Object, Place, Shape};
 use crate::state_keys::{IMPORTED, INPUTS};
@@ -212,10 +213,7 @@ fn is_gap(item: &Value, list: &Value, place: Place) -> bool {
 }
 
 fn under_secret(value: &Value, normalize: impl FnOnce(&Value) -> Value) -> Value {
-    match value.is_secret() {
-        true => Value::secret(normalize(value.unsecret())),
-        false => normalize(value),
-    }
+    secret_if(value.is_secret(), normalize(value.unsecret()))
 }
 
 /// Returns the only declared property that matches `name` case-insensitively.

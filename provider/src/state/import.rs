@@ -3,6 +3,7 @@
 use metadata::view::Type;
 use value::{Map, Value};
 
+use super::secrets::secret_if;
 use crate::compare::encodings::is_redundant_encoding;
 use crate::compare::hints;
 use crate::model::marks::Mark;
@@ -85,11 +86,7 @@ pub fn project_value(value: &Value, place: Place) -> Option<Value> {
         _ => hints::as_declared(plain, place.ty).unwrap_or_else(|| plain.clone()),
     };
     let emptied = is_empty(&projected) && !is_empty(plain);
-    match (emptied, value.is_secret()) {
-        (true, _) => None,
-        (false, true) => Some(Value::secret(projected)),
-        (false, false) => Some(projected),
-    }
+    (!emptied).then(|| secret_if(value.is_secret(), projected))
 }
 
 fn is_empty(value: &Value) -> bool {

@@ -15,6 +15,7 @@ use metadata::view::Property;
 use value::{Map, Value};
 
 use super::is_empty;
+use super::secrets::secret_if;
 use crate::compare::is_default;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
@@ -84,10 +85,7 @@ fn combine(old: &Value, new: &Value, place: Place) -> Option<(Value, Option<Valu
     let Shape::Declared(object) = place.shape(new.unsecret()) else { return Some((old.clone(), None)) };
     let InterruptedUpdate { inputs, sent } = InterruptedUpdate::of(one, other, object);
     let secret = old.is_secret() || new.is_secret();
-    let wrapped = |members: Map| match secret {
-        true => Value::secret(Value::Object(members)),
-        false => Value::Object(members),
-    };
+    let wrapped = |members: Map| secret_if(secret, members.into());
     Some((wrapped(inputs), (!sent.is_empty()).then(|| wrapped(sent))))
 }
 
@@ -104,11 +102,7 @@ fn readable(input: &Value, place: Place, property: Option<Property>) -> Option<V
         return Some(input.clone());
     };
     let InterruptedUpdate { inputs, .. } = InterruptedUpdate::of(&Map::new(), members, object);
-    match (inputs.is_empty(), input.is_secret()) {
-        (true, _) => None,
-        (false, true) => Some(Value::secret(Value::Object(inputs))),
-        (false, false) => Some(Value::Object(inputs)),
-    }
+    (!inputs.is_empty()).then(|| secret_if(input.is_secret(), inputs.into()))
 }
 
 /// Recursively copies the properties that `to` lacks.

@@ -9,7 +9,7 @@ use value::{Map, Value};
 use super::element_matching::{Guess, inverse, owned, partners};
 use super::import::{is_placeholder, project_value};
 use super::is_empty;
-use super::secrets::{loses_a_secret, mark_value};
+use super::secrets::{loses_a_secret, mark_value, secret_if};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, is_default};
@@ -142,10 +142,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
                         let before = before.and_then(|before| present(before.get(key)));
                         value(own, Observed { live: Some(member), before }, place, None, at.key(key))
                     }
-                    None => project_value(member, place).map(|added| match lost_a_secret {
-                        true => Value::secret(added),
-                        false => added,
-                    }),
+                    None => project_value(member, place).map(|added| secret_if(lost_a_secret, added)),
                 };
                 if let Some(member) = member {
                     refreshed.insert(key.clone(), member);
@@ -203,10 +200,7 @@ fn list(
         };
         let refreshed = refreshed.unwrap_or_else(|| Value::Object(Map::new()));
         // Any element could be the modified secret one.
-        match lost_a_secret && !refreshed.contains_secret() {
-            true => Value::secret(refreshed),
-            false => refreshed,
-        }
+        secret_if(lost_a_secret && !refreshed.contains_secret(), refreshed)
     });
     refreshed.collect()
 }

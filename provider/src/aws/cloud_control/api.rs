@@ -89,6 +89,11 @@ pub struct RequestError {
 }
 
 impl RequestError {
+    /// Creates a permanent error without request details.
+    pub(crate) fn new(kind: CloudErrorKind, call: &'static str, message: impl Into<String>) -> Self {
+        Self { kind, call, message: message.into(), request_id: None, transient: false, request_token: None }
+    }
+
     /// The error code of the service, if it gave one.
     pub fn code(&self) -> Option<&str> {
         match &self.kind {

@@ -108,15 +108,7 @@ impl OperationFailure {
     /// Whether the resource to delete does not exist.
     pub(super) fn is_gone(&self) -> bool {
         let Some(code) = &self.code else { return false };
-        let error = RequestError {
-            kind: CloudErrorKind::Service { code: code.clone() },
-            call: "DeleteResource",
-            message: self.message.clone(),
-            request_id: None,
-            transient: false,
-            request_token: None,
-        };
-        error.is_gone()
+        RequestError::new(CloudErrorKind::Service { code: code.clone() }, "DeleteResource", &self.message).is_gone()
     }
 }
 

@@ -24,7 +24,7 @@ use account::Caller;
 pub use account::IdentityError;
 pub use diagnosis::MissingCredentials;
 use resolve::Proxies;
-pub(crate) use resolve::Resolver;
+pub(crate) use resolve::{Resolver, ServiceUrls};
 use tls::Trust;
 pub(crate) use transient::{is_transient, is_transient_status};
 use transport::Transport;
@@ -60,6 +60,7 @@ pub struct Session {
     pub cloud_control: aws_sdk_cloudcontrol::Client,
     /// The settings and credentials that all service clients share.
     pub(crate) sdk_config: SdkConfig,
+    pub(crate) urls: ServiceUrls,
     sts: aws_sdk_sts::Client,
     caller: OnceCell<Caller>,
 }
@@ -97,6 +98,7 @@ pub(crate) fn connect_with(
         cloud_control: cloud_control_client(&shared, configuration),
         sts: sts_client(&shared, configuration),
         sdk_config: shared,
+        urls: resolver.service_urls(&configuration.endpoints),
         caller: OnceCell::new(),
     })
 }

@@ -2,9 +2,9 @@
 
 use aws_smithy_types::DateTime;
 use aws_smithy_types::date_time::Format;
-use value::Urn;
 
 use super::Entry;
+use crate::diagnostics::hints::import_command;
 
 /// The way to start a create.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -98,11 +98,7 @@ pub fn left_behind(entry: &Entry, identifier: Option<&str>, exists: bool) -> Str
     let Some(identifier) = identifier else {
         return format!("{summary}; its outcome is unknown; check it with `aws cloudcontrol list-resource-requests`");
     };
-    let urn = Urn::parse(&entry.urn).ok();
-    let import = urn.map_or_else(
-        || "`pulumi import`".to_owned(),
-        |urn| format!("`pulumi import {} {} '{identifier}'`", urn.type_token(), urn.name()),
-    );
+    let import = import_command(&entry.urn, identifier);
     let existence = if exists { "which exists" } else { "which may exist" };
     format!("{summary}, identifier {identifier}, {existence}; run {import} to keep it, or delete it in AWS")
 }

@@ -1,6 +1,5 @@
 //! Locates the journal directory and one program's files in it.
 
-use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use sha2::{Digest as _, Sha256};
@@ -35,10 +34,7 @@ impl Place {
             hash.update(part.len().to_be_bytes());
             hash.update(part.as_bytes());
         }
-        hash.finalize().iter().take(KEY_LENGTH / 2).fold(String::with_capacity(KEY_LENGTH), |mut text, byte| {
-            let _ = write!(text, "{byte:02x}");
-            text
-        })
+        hex::encode(&hash.finalize()[..KEY_LENGTH / 2])
     }
 }
 

@@ -16,15 +16,14 @@ use aws_smithy_types::config_bag::Layer;
 use aws_smithy_types::error::ErrorMetadata;
 use aws_smithy_types::retry::RetryConfig;
 use aws_types::region::Region;
-use aws_types::service_config::ServiceConfigKey;
 use aws_types::{SdkConfig, SigningName};
 use serde::de::DeserializeOwned;
 
 use super::endpoint::{Service, Variant, query_string};
 use super::error::{self, ServiceError};
 use crate::aws::identity::retry::RetryPolicy;
-use crate::aws::identity::{self, Session};
-use crate::config::{Configuration, Endpoints};
+use crate::aws::identity::{self, ServiceUrls, Session};
+use crate::config::Configuration;
 
 /// The client for SSM, EC2, CloudFormation, Lambda and S3. It holds only settings; nothing is set up before a call.
 pub(crate) struct Services {
@@ -33,7 +32,7 @@ pub(crate) struct Services {
     pub(super) s3_use_path_style: bool,
     /// Cached apart from the session's credentials, which are used until seconds before they expire.
     pub(super) presigning_credentials: tokio::sync::Mutex<Option<Credentials>>,
-    endpoints: Endpoints,
+    urls: ServiceUrls,
     retry_partition: RetryPartition,
     retry_policy: RetryPolicy,
 }
@@ -69,7 +68,7 @@ impl Services {
             region: session.region.clone(),
             s3_use_path_style,
             presigning_credentials: tokio::sync::Mutex::default(),
-            endpoints: configuration.endpoints.clone(),
+            urls: session.urls.clone(),
             retry_partition: RetryPartition::custom("aws-native-services").token_bucket(token_bucket).build(),
             retry_policy: RetryPolicy::new(configuration),
         }
@@ -133,21 +132,12 @@ impl Services {
         response.map(|body| body.0).map_err(|request| ServiceError { service, request })
     }
 
-    /// Resolves a service's URL from `endpoints`, then the SDK's variables and profile keys, then the region.
+    /// Returns the custom URL that the session resolved for a service, or else its public URL.
     fn url(&self, service: Service, region: &str) -> String {
         let config = &self.sdk_config;
-        let from_environment = || {
-            let key = ServiceConfigKey::builder().service_id(service.name()).env("AWS_ENDPOINT_URL");
-            config.service_config()?.load_config(key.profile("endpoint_url").build().ok()?)
-        };
         let variant =
             Variant { fips: config.use_fips() == Some(true), dual_stack: config.use_dual_stack() == Some(true) };
-        self.endpoints
-            .get(service.name())
-            .map(str::to_owned)
-            .or_else(from_environment)
-            .or_else(|| config.endpoint_url().map(str::to_owned))
-            .unwrap_or_else(|| service.default_url(region, variant))
+        self.urls.get(service.name()).unwrap_or_else(|| service.default_url(region, variant))
     }
 
     /// Gives an operation the session's HTTP client, timeouts and cached credentials, and a signer.

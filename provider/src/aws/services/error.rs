@@ -19,15 +19,7 @@ pub(crate) struct ServiceError {
 
 impl ServiceError {
     pub(super) fn new(service: Service, call: &'static str, kind: CloudErrorKind, message: impl Into<String>) -> Self {
-        let request = RequestError {
-            kind,
-            call,
-            message: message.into(),
-            request_id: None,
-            transient: false,
-            request_token: None,
-        };
-        Self { service, request }
+        Self { service, request: RequestError::new(kind, call, message) }
     }
 
     /// Reports a response that cannot be parsed, without quoting it: it may contain a secret.

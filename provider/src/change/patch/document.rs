@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::fmt;
 
+use json_patch::jsonptr::Token;
 use serde_json::{Value as Json, json};
 
 use crate::model::marks::Rule;
@@ -42,13 +43,7 @@ impl Patch {
     pub(super) fn at<T>(&mut self, step: &str, visit: impl FnOnce(&mut Self) -> T) -> T {
         let length = self.pointer.len();
         self.pointer.push('/');
-        for character in step.chars() {
-            match character {
-                '~' => self.pointer.push_str("~0"),
-                '/' => self.pointer.push_str("~1"),
-                other => self.pointer.push(other),
-            }
-        }
+        self.pointer.push_str(Token::new(step).encoded());
         let result = visit(self);
         self.pointer.truncate(length);
         result

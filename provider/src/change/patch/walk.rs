@@ -167,11 +167,7 @@ fn is_subset(old: &Value, new: &Value, place: Place, at: At<'_>) -> bool {
     }
     let shape = place.shape(new.unsecret());
     desired.iter().filter(|(_, member)| !member.is_null()).all(|(name, member)| {
-        let place = match shape {
-            Shape::Declared(object) => object.member(name).1,
-            Shape::Entries(entries) => entries.entry(name),
-            Shape::Items(_) | Shape::Leaf => return false,
-        };
+        let Some(place) = shape.part(name) else { return false };
         let at = at.key(name);
         present(old.get(name)).is_some_and(|old| {
             Comparison::desired(Secrecy::Ignored).matches_at(old, member, place, at)

@@ -97,12 +97,9 @@ impl<'a> Unpaired<'a> {
     /// Removes equivalent pairs and returns whether there were any.
     fn pair_off(&mut self, other: &mut Self, element: Place, secrecy: Secrecy, at: At<'_>) -> bool {
         let partners = Comparison::desired(secrecy).pair(&self.values(), &other.values(), element, at);
-        let taken: BTreeSet<usize> = partners.iter().flatten().copied().collect();
-        let any = !taken.is_empty();
-        let mut partners = partners.iter();
-        self.indexes.retain(|_| partners.next().is_some_and(Option::is_none));
-        let mut place = 0..;
-        other.indexes.retain(|_| place.next().is_some_and(|place| !taken.contains(&place)));
-        any
+        let pairs = partners.iter().zip(&self.indexes);
+        let pairs: Vec<_> = pairs.filter_map(|(partner, own)| Some((*own, *other.indexes.get((*partner)?)?))).collect();
+        self.remove_pairs(other, &pairs);
+        !pairs.is_empty()
     }
 }

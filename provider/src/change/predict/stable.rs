@@ -8,119 +8,8 @@ use value::Map;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, present};
 
-/// Names of top-level outputs that are fixed at creation, whatever the type.
-const ALWAYS: [&str; 12] = [
-    "name",
-    "id",
-    "awsId",
-    "arn",
-    "createdAt",
-    "createdBy",
-    "createdDate",
-    "createdTime",
-    "creationDate",
-    "creationTime",
-    "creationTimestamp",
-    "ownerAccountId",
-];
-
-/// Outputs of single types that are fixed at creation although their names do not say so, by the services' documentation.
-pub const BY_TYPE: [(&str, &[&str]); 42] = [
-    ("AWS::APS::Workspace", &["prometheusEndpoint"]),
-    ("AWS::Amplify::App", &["defaultDomain"]),
-    ("AWS::ApiGateway::RestApi", &["rootResourceId"]),
-    ("AWS::ApiGatewayV2::Api", &["apiEndpoint", "executeApiArn"]),
-    ("AWS::AppRunner::Service", &["serviceUrl"]),
-    ("AWS::AppSync::Api", &["dns"]),
-    (
-        "AWS::AppSync::GraphQLApi",
-        &["apiId", "graphQlDns", "graphQlEndpointArn", "graphQlUrl", "realtimeDns", "realtimeUrl"],
-    ),
-    ("AWS::CloudFront::Distribution", &["domainName"]),
-    ("AWS::CodeArtifact::Domain", &["owner"]),
-    ("AWS::Cognito::UserPool", &["providerName", "providerUrl"]),
-    ("AWS::Cognito::UserPoolClient", &["clientSecret"]),
-    ("AWS::DynamoDB::GlobalTable", &["tableId"]),
-    ("AWS::EC2::Instance", &["privateIp", "vpcId"]),
-    ("AWS::EC2::NatGateway", &["eniId"]),
-    ("AWS::EC2::NetworkInterface", &["primaryPrivateIpAddress", "vpcId"]),
-    ("AWS::EC2::SecurityGroup", &["groupId", "vpcId"]),
-    ("AWS::EC2::Subnet", &["availabilityZone", "vpcId"]),
-    ("AWS::EC2::VPC", &["defaultNetworkAcl", "defaultSecurityGroup"]),
-    ("AWS::ECR::Repository", &["repositoryUri"]),
-    (
-        "AWS::EKS::Cluster",
-        &[
-            "certificateAuthorityData",
-            "clusterSecurityGroupId",
-            "encryptionConfigKeyArn",
-            "endpoint",
-            "openIdConnectIssuerUrl",
-        ],
-    ),
-    (
-        "AWS::ElasticLoadBalancingV2::LoadBalancer",
-        &["canonicalHostedZoneId", "dnsName", "loadBalancerFullName", "loadBalancerName"],
-    ),
-    ("AWS::ElasticLoadBalancingV2::TargetGroup", &["targetGroupFullName", "targetGroupName"]),
-    ("AWS::Events::Endpoint", &["endpointUrl"]),
-    ("AWS::GlobalAccelerator::Accelerator", &["dnsName"]),
-    ("AWS::Grafana::Workspace", &["endpoint"]),
-    ("AWS::IAM::ManagedPolicy", &["createDate", "policyId"]),
-    ("AWS::IAM::Role", &["roleId"]),
-    ("AWS::Lambda::Url", &["functionUrl"]),
-    ("AWS::Neptune::DBCluster", &["clusterResourceId"]),
-    ("AWS::OpenSearchServerless::Collection", &["collectionEndpoint", "dashboardEndpoint"]),
-    ("AWS::OpenSearchService::Domain", &["domainEndpoint"]),
-    ("AWS::RDS::DBCluster", &["dbClusterResourceId"]),
-    ("AWS::RDS::DBInstance", &["dbiResourceId"]),
-    ("AWS::RDS::DBProxy", &["endpoint", "vpcId"]),
-    ("AWS::Redshift::Cluster", &["clusterNamespaceArn"]),
-    ("AWS::Route53::HostedZone", &["nameServers"]),
-    ("AWS::S3::AccessPoint", &["alias", "networkOrigin"]),
-    ("AWS::S3::Bucket", &["domainName", "dualStackDomainName", "regionalDomainName", "websiteUrl"]),
-    ("AWS::SQS::Queue", &["queueUrl"]),
-    ("AWS::ServiceDiscovery::PrivateDnsNamespace", &["hostedZoneId"]),
-    ("AWS::ServiceDiscovery::PublicDnsNamespace", &["hostedZoneId"]),
-    ("AWS::WAFv2::WebACL", &["labelNamespace"]),
-];
-
-/// Outputs of a type, and the inputs that may change them: while those stay as they are, so do the outputs.
-type Bound = (&'static str, &'static [&'static str], &'static [&'static str]);
-
-/// Outputs of single types that some inputs alone change, by the services' documentation.
-pub const BOUND: [Bound; 11] = [
-    (
-        "AWS::ApiGateway::DomainName",
-        &["distributionDomainName", "distributionHostedZoneId", "regionalDomainName", "regionalHostedZoneId"],
-        &["certificateArn", "endpointConfiguration", "regionalCertificateArn"],
-    ),
-    ("AWS::ApiGatewayV2::DomainName", &["regionalDomainName", "regionalHostedZoneId"], &["domainNameConfigurations"]),
-    ("AWS::DynamoDB::GlobalTable", &["streamArn"], &["replicas", "streamSpecification"]),
-    ("AWS::DynamoDB::Table", &["streamArn"], &["streamSpecification"]),
-    (
-        "AWS::EC2::LaunchTemplate",
-        &["defaultVersionNumber", "latestVersionNumber"],
-        &["launchTemplateData", "tagSpecifications", "versionDescription"],
-    ),
-    (
-        "AWS::ElastiCache::ReplicationGroup",
-        &["configurationEndPoint", "primaryEndPoint", "readerEndPoint"],
-        &[
-            "clusterMode",
-            "nodeGroupConfiguration",
-            "numNodeGroups",
-            "port",
-            "transitEncryptionEnabled",
-            "transitEncryptionMode",
-        ],
-    ),
-    ("AWS::IAM::ManagedPolicy", &["defaultVersionId"], &["policyDocument"]),
-    ("AWS::MWAA::Environment", &["webserverUrl"], &["webserverAccessMode"]),
-    ("AWS::Neptune::DBCluster", &["endpoint", "port", "readEndpoint"], &["dbPort"]),
-    ("AWS::RDS::DBCluster", &["endpoint", "readEndpoint"], &["port"]),
-    ("AWS::RDS::DBInstance", &["endpoint"], &["dbInstanceIdentifier", "port"]),
-];
+// Generated by `build.rs` from `cf-schemas/semantics/stable-outputs.yaml`.
+include!(concat!(env!("OUT_DIR"), "/stable-outputs.rs"));
 
 /// The stable outputs of one type.
 #[derive(Debug)]
@@ -158,7 +47,7 @@ impl Stable {
     pub fn contains(&self, path: &str, name: &str) -> bool {
         let by_path = match path {
             "" => {
-                [&ALWAYS[..], self.by_type, self.bound].iter().any(|names| names.contains(&name))
+                [ALWAYS, self.by_type, self.bound].iter().any(|names| names.contains(&name))
                     || self.identifiers().any(|part| part == name)
             }
             path => self

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value as Json;
 
 /// Shorter encodings would match by chance.
@@ -31,7 +32,7 @@ pub(crate) fn encodings(text: &str) -> Vec<String> {
         let once = escaped(plain);
         let mut candidates = vec![plain.to_owned(), escaped(&once), escape_non_ascii(&once), escape_html(&once), once];
         if is_short {
-            candidates.extend([percent(plain, "%20"), percent(plain, "+")]);
+            candidates.extend(["%20", "+"].map(|space| percent_encode(plain).replace("%20", space)));
             for piece in base64(plain.as_bytes()) {
                 candidates.push(piece.replace('+', "-").replace('/', "_"));
                 candidates.push(piece);
@@ -70,19 +71,9 @@ fn escape_html(json: &str) -> String {
     json.replace('<', "\\u003c").replace('>', "\\u003e").replace('&', "\\u0026")
 }
 
-fn percent(text: &str, space: &str) -> String {
-    let mut encoded = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        match byte {
-            b' ' => encoded.push_str(space),
-            b'-' | b'_' | b'.' | b'~' => encoded.push(byte.into()),
-            _ if byte.is_ascii_alphanumeric() => encoded.push(byte.into()),
-            _ => {
-                let _ = write!(encoded, "%{byte:02X}");
-            }
-        }
-    }
-    encoded
+fn percent_encode(text: &str) -> String {
+    const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+    utf8_percent_encode(text, RESERVED).to_string()
 }
 
 /// Returns, for each of the three alignments, the Base64 characters that depend only on `bytes`.

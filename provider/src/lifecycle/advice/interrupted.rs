@@ -2,7 +2,7 @@
 //!
 //! The operation's error and the provider's shutdown warning share them, because only one may reach the user.
 
-use value::Urn;
+use crate::diagnostics::hints::import_command;
 
 /// For an operation that changed nothing.
 pub const RETRY: &str = "run the command again";
@@ -32,15 +32,7 @@ pub fn next_step(
                 ),
                 None => CHECK_REQUESTS.to_owned(),
             };
-            let import = match Urn::parse(urn) {
-                Ok(urn) => format!(
-                    "`pulumi import {} {} '{}'`",
-                    urn.type_token(),
-                    urn.name(),
-                    identifier.unwrap_or("IDENTIFIER")
-                ),
-                Err(_) => "`pulumi import`".to_owned(),
-            };
+            let import = import_command(urn, identifier.unwrap_or("IDENTIFIER"));
             format!("{check_outcome}; if the resource exists but is not in the state, run {import}")
         }
         _ => REFRESH_FIRST.to_owned(),

@@ -296,7 +296,7 @@ pub fn check_id(resource: Resource, id: &str) -> Result<(), Failure> {
         resource.cfn_type(),
         id_format(resource)
     );
-    Err(Failure::Refused { code: Code::InvalidArgument, message })
+    Err(Failure::invalid_argument(message))
 }
 
 /// Checks an ID from the state, which may predate a change of the type's identifier.

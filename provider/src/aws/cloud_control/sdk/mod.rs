@@ -156,14 +156,7 @@ impl FailedCall {
 }
 
 fn malformed(call: &'static str, message: &str) -> RequestError {
-    RequestError {
-        kind: CloudErrorKind::Malformed,
-        call,
-        message: message.to_owned(),
-        request_id: None,
-        transient: false,
-        request_token: None,
-    }
+    RequestError::new(CloudErrorKind::Malformed, call, message)
 }
 
 /// Converts an SDK error.

@@ -8,7 +8,7 @@ use super::Resolver;
 use crate::config::{Endpoints, SERVICES};
 
 /// The custom URL of each service that has one.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct ServiceUrls(BTreeMap<&'static str, String>);
 
 impl Resolver<'_> {
@@ -38,9 +38,15 @@ impl Resolver<'_> {
     }
 }
 
+impl ServiceUrls {
+    pub(crate) fn get(&self, service: &str) -> Option<String> {
+        self.0.get(service).cloned()
+    }
+}
+
 impl LoadServiceConfig for ServiceUrls {
     fn load_config(&self, key: ServiceConfigKey<'_>) -> Option<String> {
-        self.0.get(key.service_id().to_lowercase().as_str()).filter(|_| key.profile() == "endpoint_url").cloned()
+        self.get(&key.service_id().to_lowercase()).filter(|_| key.profile() == "endpoint_url")
     }
 }
 

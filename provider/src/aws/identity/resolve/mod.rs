@@ -7,6 +7,7 @@ use super::{IdentityError, MissingCredentials};
 use crate::config::{self, ConfigError, Connection, Environment};
 use profiles::{Profile, Profiles};
 
+pub(crate) use endpoints::ServiceUrls;
 pub(super) use ini::decode;
 pub(super) use proxy::Proxies;
 

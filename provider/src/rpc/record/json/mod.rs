@@ -41,8 +41,7 @@ impl Fields {
     }
 
     fn bytes(self, name: &str, bytes: &[u8]) -> Self {
-        let digits = || bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-        self.put(name, (!bytes.is_empty()).then(|| json!(digits())))
+        self.text(name, &hex::encode(bytes))
     }
 
     fn structure(self, name: &str, field: &Field) -> Self {

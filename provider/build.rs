@@ -1,0 +1,85 @@
+//! Compiles the provider's tables in `cf-schemas/semantics/` to Rust constants, so that it needs no YAML parser.
+#![allow(clippy::disallowed_methods, reason = "a build script reads Cargo's environment")]
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+
+type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+/// `replacement.yaml`, which explains each field.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+struct Replacement {
+    unconstrained: Vec<String>,
+    singletons: Vec<String>,
+    singleton_suffixes: Vec<String>,
+    exclusive_by_default: Vec<String>,
+    exclusive: BTreeMap<String, Vec<String>>,
+}
+
+/// `stable-outputs.yaml`, which explains each field.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StableOutputs {
+    always: Vec<String>,
+    fixed: BTreeMap<String, Vec<String>>,
+    dependent: BTreeMap<String, Dependent>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Dependent {
+    outputs: Vec<String>,
+    inputs: Vec<String>,
+}
+
+fn main() {
+    let results = [compile("replacement", emit_replacement), compile("stable-outputs", emit_stable_outputs)];
+    for error in results.into_iter().filter_map(Result::err) {
+        error.to_string().lines().for_each(|line| println!("cargo::error={line}"));
+    }
+}
+
+fn compile<T: DeserializeOwned>(name: &str, emit: fn(&T) -> Vec<String>) -> Result<()> {
+    let path = format!("../cf-schemas/semantics/{name}.yaml");
+    println!("cargo::rerun-if-changed={path}");
+    let yaml = std::fs::read_to_string(&path).map_err(|error| format!("{path}: {error}"))?;
+    let table = serde_saphyr::from_str(&yaml).map_err(|error| format!("{path}: {error}"))?;
+    let output = Path::new(&std::env::var("OUT_DIR")?).join(format!("{name}.rs"));
+    Ok(std::fs::write(output, emit(&table).join("\n"))?)
+}
+
+fn emit_replacement(table: &Replacement) -> Vec<String> {
+    vec![
+        list("UNCONSTRAINED", &table.unconstrained),
+        list("SINGLETONS", &table.singletons),
+        list("SINGLETON_SUFFIXES", &table.singleton_suffixes),
+        list("EXCLUSIVE_BY_DEFAULT", &table.exclusive_by_default),
+        map("EXCLUSIVE", &table.exclusive),
+    ]
+}
+
+fn emit_stable_outputs(table: &StableOutputs) -> Vec<String> {
+    let rows = table.dependent.iter().map(|(name, row)| format!("({name:?}, &{:?}, &{:?})", row.outputs, row.inputs));
+    vec![
+        list("ALWAYS", &table.always),
+        format!("/// Types and their outputs that are fixed at creation.\npub {}", map("BY_TYPE", &table.fixed)),
+        "/// Types, their outputs, and the only inputs that can change those outputs.".to_owned(),
+        format!("pub {}", array("BOUND", "(&str, &[&str], &[&str])", rows)),
+    ]
+}
+
+fn list(name: &str, items: &[String]) -> String {
+    format!("const {name}: &[&str] = &{items:?};")
+}
+
+fn map(name: &str, rows: &BTreeMap<String, Vec<String>>) -> String {
+    array(name, "(&str, &[&str])", rows.iter().map(|(key, items)| format!("({key:?}, &{items:?})")))
+}
+
+fn array(name: &str, row_type: &str, rows: impl ExactSizeIterator<Item = String>) -> String {
+    format!("const {name}: [{row_type}; {}] = [{}];", rows.len(), rows.collect::<Vec<_>>().join(", "))
+}
