@@ -180,8 +180,7 @@ mod tests {
         );
         assert!(arns("[]").is_empty() && arns("null").is_empty() && arns("").is_empty());
         let error = read(&format!("[{one},7]")).unwrap_err();
-        let expected =
-            "failed to unmarshal 'assumeRole' config: expected an object, or a list of such objects, got a number";
+        let expected = "failed to unmarshal 'assumeRole' config: expected an object or a list of objects, got a number";
         assert_eq!(error, expected);
     }
 
@@ -191,14 +190,14 @@ mod tests {
         for (rest, expected) in [
             (r#","webIdentityToken":"e.y.J\n""#, Ok(WebToken::Text(Secret::new("e.y.J".to_owned())))),
             (r#","webIdentityTokenFile":"~/token""#, Ok(WebToken::File("/home/u/token".to_owned()))),
-            ("", Err("assumeRoleWithWebIdentity: give either webIdentityToken or webIdentityTokenFile")),
+            ("", Err("assumeRoleWithWebIdentity: set either webIdentityToken or webIdentityTokenFile")),
             (
                 r#","webIdentityToken":"a","webIdentityTokenFile":"b""#,
-                Err("assumeRoleWithWebIdentity: give either webIdentityToken or webIdentityTokenFile"),
+                Err("assumeRoleWithWebIdentity: set either webIdentityToken or webIdentityTokenFile"),
             ),
             (
                 r#","webIdentityToken":"a","durationSeconds":1"#,
-                Err("assumeRoleWithWebIdentity: durationSeconds 1 is out of range; allowed are 900 to 43200"),
+                Err("assumeRoleWithWebIdentity: durationSeconds 1 is out of range; expected 900 to 43200"),
             ),
         ] {
             let found = web(&role(rest)).map(|identity| identity.unwrap().token);
@@ -235,7 +234,7 @@ mod tests {
         let found: Vec<_> = found.iter().map(|(key, value)| format!("{key}={value}")).collect();
         assert_eq!(found, ["cost=42", "empty=", "on=true"]);
         let error = read(&role(r#"{"a":[]}"#)).unwrap_err();
-        assert_eq!(error, "failed to unmarshal 'assumeRole.tags.a' config: expected text, got a list");
+        assert_eq!(error, "failed to unmarshal 'assumeRole.tags.a' config: expected a string, got a list");
     }
 
     #[test]
@@ -244,11 +243,12 @@ mod tests {
             (r#"{"sessionName":"x"}"#, "assumeRole: roleArn is missing; set it to the ARN of the role to assume"),
             (
                 r#"{"roleArn":"Deploy"}"#,
-                "invalid config value for 'assumeRole.roleArn': \"Deploy\" is no ARN; it should look like arn:aws:iam::123456789012:role/NAME",
+                "invalid config value for 'assumeRole.roleArn': \"Deploy\" is not an ARN; expected \
+                 arn:aws:iam::123456789012:role/NAME",
             ),
             (
                 r#"{"roleArn":"arn:aws:iam::111122223333:role/x","durationSeconds":60}"#,
-                "assumeRole: durationSeconds 60 is out of range; allowed are 900 to 43200",
+                "assumeRole: durationSeconds 60 is out of range; expected 900 to 43200",
             ),
         ] {
             assert_eq!(read(json).unwrap_err(), expected, "{json}");

@@ -92,18 +92,18 @@ mod tests {
             (
                 "ignoreTags",
                 Value::Bool(true),
-                Some("failed to unmarshal 'ignoreTags' config: expected an object, got a flag".to_owned()),
+                Some("failed to unmarshal 'ignoreTags' config: expected an object, got a boolean".to_owned()),
             ),
             (
                 "defaultTags",
                 text(r#"{"aws:x":"1"}"#),
-                Some("defaultTags: aws:x: keys that begin with aws: belong to AWS".to_owned()),
+                Some("defaultTags: aws:x: the aws: prefix is reserved".to_owned()),
             ),
             (
                 "roleArn",
                 text("Deploy"),
                 Some(
-                    "invalid config value for 'roleArn': \"Deploy\" is no ARN; it should look like \
+                    "invalid config value for 'roleArn': \"Deploy\" is not an ARN; expected \
                      arn:aws:iam::123456789012:role/NAME"
                         .to_owned(),
                 ),
@@ -113,7 +113,7 @@ mod tests {
             (
                 "assumeRole",
                 text(r#"{"roleArn":"arn:aws:iam::111122223333:role/D","durationSeconds":60}"#),
-                Some("assumeRole: durationSeconds 60 is out of range; allowed are 900 to 43200".to_owned()),
+                Some("assumeRole: durationSeconds 60 is out of range; expected 900 to 43200".to_owned()),
             ),
             (
                 "maxRetries",

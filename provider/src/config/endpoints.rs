@@ -173,14 +173,23 @@ mod tests {
     #[test]
     fn invalid_endpoints_are_rejected() {
         for (json, expected) in [
-            ("7", "expected an object from service to URL, or a list of such objects"),
-            ("[7]", "expected a list of objects from service to URL"),
-            (r#"{"sts":7}"#, "the URL of sts must be text"),
+            ("7", "expected a map of services to URLs, or a list of such maps"),
+            ("[7]", "expected a list of maps of services to URLs"),
+            (r#"{"sts":7}"#, "the URL of sts must be a string"),
             (r#"{"sts":"http://"}"#, "the URL of sts, \"http://\", has no host"),
-            (r#"{"sts":"http://host:port"}"#, "the URL of sts, \"http://host:port\", has no port from 0 to 65535"),
-            (r#"{"sts":"http://[::1]:99999"}"#, "the URL of sts, \"http://[::1]:99999\", has no port from 0 to 65535"),
-            (r#"{"sts":"http://[::1]x"}"#, "the URL of sts, \"http://[::1]x\", has no port from 0 to 65535"),
-            (r#"{"sts":"http://host/a b"}"#, "the URL of sts, \"http://host/a b\", has a character that no URL has"),
+            (
+                r#"{"sts":"http://host:port"}"#,
+                "the URL of sts, \"http://host:port\", has an invalid port; expected 0 to 65535",
+            ),
+            (
+                r#"{"sts":"http://[::1]:99999"}"#,
+                "the URL of sts, \"http://[::1]:99999\", has an invalid port; expected 0 to 65535",
+            ),
+            (
+                r#"{"sts":"http://[::1]x"}"#,
+                "the URL of sts, \"http://[::1]x\", has an invalid port; expected 0 to 65535",
+            ),
+            (r#"{"sts":"http://host/a b"}"#, "the URL of sts, \"http://host/a b\", contains an invalid character"),
             (r#"{"sts":"http://[::1"}"#, "the URL of sts, \"http://[::1\", has no host"),
             (r#"{"clodcontrol":"http://a"}"#, "unknown service \"clodcontrol\"; did you mean \"cloudcontrol\"?"),
             (r#"{"sts":"host:1"}"#, "the URL of sts, \"host:1\", must start with http:// or https://"),

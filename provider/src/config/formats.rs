@@ -58,27 +58,27 @@ mod tests {
             assert_eq!((role_arn(arn), cloud_control_role_arn(arn)), (Ok(()), Ok(())), "{arn}");
         }
         for (arn, expected) in [
-            ("Deploy", format!("is no ARN; {EXAMPLE}")),
-            ("arn:aws:iam::111122223333", format!("is no ARN; {EXAMPLE}")),
-            ("arn::iam::111122223333:role/D", format!("is no ARN; {EXAMPLE}")),
-            ("arn:aws:iam::111122223333:role/D x", format!("is no ARN; {EXAMPLE}")),
+            ("Deploy", format!("is not an ARN; {EXAMPLE}")),
+            ("arn:aws:iam::111122223333", format!("is not an ARN; {EXAMPLE}")),
+            ("arn::iam::111122223333:role/D", format!("is not an ARN; {EXAMPLE}")),
+            ("arn:aws:iam::111122223333:role/D x", format!("is not an ARN; {EXAMPLE}")),
             ("arn:aws:iam::111122223333:user/u", format!("is not the ARN of an IAM role; {EXAMPLE}")),
             ("arn:aws:iam::111122223333:role/", format!("is not the ARN of an IAM role; {EXAMPLE}")),
             ("arn:aws:iam:eu-west-1:111122223333:role/D", format!("is not the ARN of an IAM role; {EXAMPLE}")),
             ("arn:aws:s3:::bucket", format!("is not the ARN of an IAM role; {EXAMPLE}")),
             (
                 "arn:aws-cn:sts::111122223333:assumed-role/D/session",
-                "is the ARN of a session; that of its role is like arn:aws-cn:iam::111122223333:role/D".to_owned(),
+                "is a session ARN; use the role ARN, such as arn:aws-cn:iam::111122223333:role/D".to_owned(),
             ),
-            ("arn:aws:iam:::role/D", format!("has no account of 12 digits; {EXAMPLE}")),
-            ("arn:aws:iam::ACCOUNT:role/D", format!("has no account of 12 digits; {EXAMPLE}")),
+            ("arn:aws:iam:::role/D", format!("does not contain a 12-digit account ID; {EXAMPLE}")),
+            ("arn:aws:iam::ACCOUNT:role/D", format!("does not contain a 12-digit account ID; {EXAMPLE}")),
         ] {
             assert_eq!((role_arn(arn), cloud_control_role_arn(arn)), (Err(expected.clone()), Err(expected)), "{arn}");
         }
         assert_eq!(role_arn("arn:aws:iam::1:role/D"), Ok(()));
         assert_eq!(
             cloud_control_role_arn("arn:aws:iam::1:role/D"),
-            Err(format!("has no account of 12 digits; {EXAMPLE}"))
+            Err(format!("does not contain a 12-digit account ID; {EXAMPLE}"))
         );
         assert!(role_arn(&format!("arn:aws:iam::111122223333:role/{}", "x".repeat(2048))).is_err());
     }

@@ -176,69 +176,65 @@ mod tests {
     #[test]
     fn bad_values_name_their_key() {
         for (key, text, expected) in [
-            ("maxRetries", "many", "invalid config value for 'maxRetries': \"many\": expected a whole number"),
+            ("maxRetries", "many", "invalid config value for 'maxRetries': \"many\": expected an integer"),
             ("maxRetries", "-1", "invalid config value for 'maxRetries': \"-1\": must not be negative"),
             (
                 "maxRetryRateTokens",
                 "1.5",
-                "invalid config value for 'maxRetryRateTokens': \"1.5\": expected a whole number",
+                "invalid config value for 'maxRetryRateTokens': \"1.5\": expected an integer",
             ),
             ("strictValidation", "yes", "invalid config value for 'strictValidation': \"yes\": expected true or false"),
             (
                 "roleArn",
                 "arn:aws:iam::111122223333:user/u",
-                "invalid config value for 'roleArn': \"arn:aws:iam::111122223333:user/u\" is not the ARN of an IAM role; it \
-                 should look like arn:aws:iam::123456789012:role/NAME",
+                "invalid config value for 'roleArn': \"arn:aws:iam::111122223333:user/u\" is not the ARN of an \
+                 IAM role; expected arn:aws:iam::123456789012:role/NAME",
             ),
             ("assumeRole", "{}", "assumeRole: roleArn is missing; set it to the ARN of the role to assume"),
             (
                 "autoNaming",
                 r#"{"randomSuffixMinLength":257}"#,
-                "invalid config value for 'autoNaming.randomSuffixMinLength': \"257\": must not be above 256",
+                "invalid config value for 'autoNaming.randomSuffixMinLength': \"257\": must be at most 256",
             ),
             (
                 "autoNaming",
                 r#"{"randomSuffixMinLength":"x"}"#,
-                "invalid config value for 'autoNaming.randomSuffixMinLength': \"x\": expected a whole number",
+                "invalid config value for 'autoNaming.randomSuffixMinLength': \"x\": expected an integer",
             ),
             (
                 "assumeRole",
                 r#"{"roleArn":"arn:aws:iam::111122223333:role/x","durationSeconds":1.5}"#,
-                "invalid config value for 'assumeRole.durationSeconds': \"1.5\": expected a whole number",
+                "invalid config value for 'assumeRole.durationSeconds': \"1.5\": expected an integer",
             ),
             ("autoNaming", "7", "failed to unmarshal 'autoNaming' config: expected an object, got a number"),
             (
                 "accessKey",
                 "AK",
-                "secretKey is missing: accessKey and secretKey are given together, and token with both of them; give \
-                 secretKey too, or remove the others, so that a profile or the environment has the credentials",
+                "secretKey is missing: static credentials require both accessKey and secretKey; set secretKey, \
+                 or remove the other keys to use a profile or the environment",
             ),
-            (
-                "defaultTags",
-                "{\"tags\":{\"aws:x\":\"1\"}}",
-                "defaultTags: aws:x: keys that begin with aws: belong to AWS",
-            ),
+            ("defaultTags", "{\"tags\":{\"aws:x\":\"1\"}}", "defaultTags: aws:x: the aws: prefix is reserved"),
         ] {
             assert_eq!(configuration(&[], &[(key, text)], &[]).unwrap_err(), expected, "{key} = {text}");
         }
         // Every compound setting that may be a JSON string.
-        let other = "got other text: write it as JSON, or set its parts with `--path`";
+        let other = "got a plain string; write it as JSON, or set its fields with `--path`";
         for (key, expected) in [
-            ("allowedAccountIds", "a list of text"),
-            ("forbiddenAccountIds", "a list of text"),
+            ("allowedAccountIds", "a list of strings"),
+            ("forbiddenAccountIds", "a list of strings"),
             ("autoNaming", "an object"),
-            ("assumeRole", "an object, or a list of such objects"),
+            ("assumeRole", "an object or a list of objects"),
             ("assumeRoleWithWebIdentity", "an object"),
             ("defaultTags", "an object"),
             ("ignoreTags", "an object"),
-            ("endpoints", "an object from service to URL, or a list of such objects"),
+            ("endpoints", "a map of services to URLs, or a list of such maps"),
         ] {
             for (text, found) in [
                 ("a", other),
                 ("0123", other),
-                (" {\"a\":", "got JSON text that ends too early"),
-                ("[", "got JSON text that ends too early"),
-                ("{\"canary\":\n nul}", "got JSON text with a mistake at line 2, column 5"),
+                (" {\"a\":", "got incomplete JSON"),
+                ("[", "got incomplete JSON"),
+                ("{\"canary\":\n nul}", "got invalid JSON at line 2, column 5"),
             ] {
                 let message = configuration(&[], &[(key, text)], &[]).unwrap_err();
                 assert_eq!(
@@ -279,7 +275,7 @@ mod tests {
         let secret = Value::secret(Value::from("canary"));
         assert_eq!(
             configuration(&[("roleArn", secret)], &[], &[]).unwrap_err(),
-            "invalid config value for 'roleArn': its value is no ARN; it should look like \
+            "invalid config value for 'roleArn': the secret value is not an ARN; expected \
              arn:aws:iam::123456789012:role/NAME"
         );
     }

@@ -146,30 +146,30 @@ mod tests {
     #[test]
     fn invalid_tag_settings_are_rejected() {
         for (key, json, expected) in [
-            ("defaultTags", r#"{"tags":{"aws:x":"1"}}"#, "defaultTags: aws:x: keys that begin with aws: belong to AWS"),
-            ("defaultTags", r#"{"":"1"}"#, "defaultTags: a tag has no key"),
+            ("defaultTags", r#"{"tags":{"aws:x":"1"}}"#, "defaultTags: aws:x: the aws: prefix is reserved"),
+            ("defaultTags", r#"{"":"1"}"#, "defaultTags: a tag key is empty"),
             ("defaultTags", "[1]", "failed to unmarshal 'defaultTags' config: expected an object, got a list"),
             (
                 "defaultTags",
                 r#"{"tags":{"a":{}}}"#,
-                "failed to unmarshal 'defaultTags.a' config: expected text, got an object",
+                "failed to unmarshal 'defaultTags.a' config: expected a string, got an object",
             ),
-            ("ignoreTags", "true", "failed to unmarshal 'ignoreTags' config: expected an object, got a flag"),
+            ("ignoreTags", "true", "failed to unmarshal 'ignoreTags' config: expected an object, got a boolean"),
             (
                 "ignoreTags",
                 r#"{"keys":"a"}"#,
-                "failed to unmarshal 'ignoreTags.keys' config: expected a list of text, got other text: write it as JSON, or set \
-                 its parts with `--path`",
+                "failed to unmarshal 'ignoreTags.keys' config: expected a list of strings, got a plain string; \
+                 write it as JSON, or set its fields with `--path`",
             ),
             (
                 "ignoreTags",
                 r#"{"prefixes":[]}"#,
-                "ignoreTags: unknown member \"prefixes\"; known are keys and keyPrefixes",
+                "ignoreTags: unknown property \"prefixes\"; expected keys or keyPrefixes",
             ),
             (
                 "ignoreTags",
                 r#"{"keyPrefixes":[""]}"#,
-                "ignoreTags: an empty key prefix would hide every tag; remove it",
+                "ignoreTags: an empty key prefix would match every tag; remove it",
             ),
         ] {
             each(key, json, |reader| {
@@ -193,7 +193,7 @@ mod tests {
         };
         let found = warnings(&news(r#"{"keyPrefixes":["own"]}"#));
         assert_eq!(found.len(), 1);
-        assert!(found[0].starts_with("defaultTags: the tag owner is ignored by ignoreTags"), "{found:?}");
+        assert!(found[0].starts_with("defaultTags: the tag owner matches ignoreTags"), "{found:?}");
         assert!(warnings(&news("{}")).is_empty() && warnings(&news("[")).is_empty());
     }
 }

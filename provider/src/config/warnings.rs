@@ -42,24 +42,26 @@ mod tests {
             (
                 "assumeRole",
                 r#"{"roleArn":"arn:aws:iam::111122223333:role/x","externlId":"e"}"#,
-                &[r#"assumeRole: unknown member "externlId" is not read; did you mean "externalId"?"#],
+                &[r#"assumeRole: ignoring unknown property "externlId"; did you mean "externalId"?"#],
             ),
             (
                 "assumeRole",
                 r#"[{"roleArn":"arn:aws:iam::111122223333:role/x"},{"sourceIdentiti":"e"}]"#,
-                &[r#"assumeRole: unknown member "sourceIdentiti" is not read; did you mean "sourceIdentity"?"#],
+                &[r#"assumeRole: ignoring unknown property "sourceIdentiti"; did you mean "sourceIdentity"?"#],
             ),
             (
                 "assumeRoleWithWebIdentity",
                 r#"{"webIdentityTokenFil":"t"}"#,
                 &[
-                    r#"assumeRoleWithWebIdentity: unknown member "webIdentityTokenFil" is not read; did you mean "webIdentityTokenFile"?"#,
+                    r#"assumeRoleWithWebIdentity: ignoring unknown property "webIdentityTokenFil"; did you mean "webIdentityTokenFile"?"#,
                 ],
             ),
             (
                 "autoNaming",
                 r#"{"zz":1}"#,
-                &[r#"autoNaming: unknown member "zz" is not read; known are autoTrim, randomSuffixMinLength"#],
+                &[
+                    r#"autoNaming: ignoring unknown property "zz"; known properties are autoTrim, randomSuffixMinLength"#,
+                ],
             ),
             ("autoNaming", "[", &[]),
             ("regoin", "x", &[r#"unknown configuration key "regoin"; did you mean "region"?"#]),

@@ -37,12 +37,13 @@ mod tests {
     fn at_most_six_regions_are_listed() {
         let regions = ["a-1", "b-1", "c-1", "d-1", "e-1", "f-1", "g-1", "h-1"];
         for (count, expected) in [
-            (0, "AWS::X::Y is not offered in r-1, as far as this version knows"),
-            (1, "AWS::X::Y is not offered in r-1, as far as this version knows; it is in a-1"),
-            (6, "AWS::X::Y is not offered in r-1, as far as this version knows; it is in a-1, b-1, c-1, d-1, e-1, f-1"),
+            (0, "AWS::X::Y is not known to be available in r-1"),
+            (1, "AWS::X::Y is not known to be available in r-1; it is available in a-1"),
+            (6, "AWS::X::Y is not known to be available in r-1; it is available in a-1, b-1, c-1, d-1, e-1, f-1"),
             (
                 8,
-                "AWS::X::Y is not offered in r-1, as far as this version knows; it is in a-1, b-1, c-1, d-1, e-1, f-1 and 2 more",
+                "AWS::X::Y is not known to be available in r-1; it is available in a-1, b-1, c-1, d-1, e-1, f-1 \
+                 and 2 more",
             ),
         ] {
             assert_eq!(not_offered("AWS::X::Y", "r-1", &regions[..count]), expected);

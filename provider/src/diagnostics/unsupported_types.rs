@@ -65,13 +65,13 @@ mod tests {
         for (token, expected) in [
             (
                 "aws-native:appmesh:Mesh",
-                "Cloud Control does not manage AWS::AppMesh::Mesh (no create, read, delete handler); use aws:appmesh:Mesh of \
-                 the aws provider",
+                "Cloud Control does not support AWS::AppMesh::Mesh (no create, read, delete handler); use \
+                 aws:appmesh:Mesh from the aws provider",
             ),
             (
                 "aws-native:sdc:Deployment",
-                "Cloud Control does not manage AMZN::SDC::Deployment (no create, read, delete handler); use a provider that \
-                 has the service's own API",
+                "Cloud Control does not support AMZN::SDC::Deployment (no create, read, delete handler); use a \
+                 provider that calls the service's own API",
             ),
         ] {
             assert_eq!(find(token).map(|unsupported| unsupported.advice()).as_deref(), Some(expected));

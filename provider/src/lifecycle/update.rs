@@ -204,9 +204,9 @@ mod tests {
         match patch_error.map_err(|patch_error| patch_failure(resource, &patch_error)) {
             Err(Failure::Refused { code: Code::FailedPrecondition, message }) => assert_eq!(
                 message,
-                "updating resource: the patch does not fit the resource, even after it was read again (remove /A: the model \
-                 has nothing there); this is a bug in the aws-native provider, please report it with the type \
-                 AWS::Test::Thing"
+                "updating resource: the patch does not apply to the resource, even after a second read (remove \
+                 /A: the model has nothing there); this is a bug in the aws-native provider, please report it \
+                 with the type AWS::Test::Thing"
             ),
             other => panic!("{other:?}"),
         }

@@ -150,10 +150,10 @@ mod tests {
         assert_eq!(
             inflight.last_words(),
             [
-                "Create of urn:a was interrupted; look what became of it, with `aws cloudcontrol list-resource-requests`; \
-                 if it is there and the state does not have it, run `pulumi import`",
-                "Update of urn:b was interrupted; run `pulumi refresh`, then the command again: the provider waits for the \
-                 request if it still runs",
+                "Create of urn:a was interrupted; check the outcome with `aws cloudcontrol \
+                 list-resource-requests`; if the resource exists but is not in the state, run `pulumi import`",
+                "Update of urn:b was interrupted; run `pulumi refresh`, then retry; the provider will wait for \
+                 the request if it is still running",
                 "Read of urn:b was interrupted; run the command again",
             ]
         );
@@ -165,9 +165,9 @@ mod tests {
         let words = inflight.last_words();
         assert_eq!(
             words[0],
-            "Create of urn:a was interrupted: request token r-1, identifier a; look what became of it, with `aws \
-             cloudcontrol get-resource-request-status --request-token r-1`; if it is there and the state does not have it, \
-             run `pulumi import`"
+            "Create of urn:a was interrupted: request token r-1, identifier a; check the outcome with `aws \
+             cloudcontrol get-resource-request-status --request-token r-1`; if the resource exists but is not in \
+             the state, run `pulumi import`"
         );
         assert!(words[1].starts_with("Update of urn:b was interrupted: request token r-2, identifier b; run `pulumi"));
         assert_eq!(words[2], "Read of urn:b was interrupted; run the command again");
@@ -186,8 +186,8 @@ mod tests {
         inflight.set_journal(journal("folder"));
         assert_eq!(
             inflight.last_words()[0],
-            "Create of urn:a was interrupted: request token r-1, identifier a; run the command again: the provider picks \
-             the request up"
+            "Create of urn:a was interrupted: request token r-1, identifier a; run the command again; the \
+             provider will resume the request"
         );
     }
 }

@@ -143,6 +143,6 @@ mod tests {
         assert_eq!(truncate("short".to_owned()), "short");
         let text = truncate(format!("start {} end", "é".repeat(1_000_000)));
         assert!(text.len() < MAX_MESSAGE_BYTES + 64, "{}", text.len());
-        assert!(text.starts_with("start ") && text.ends_with(" end") && text.contains("bytes left out"), "{text}");
+        assert!(text.starts_with("start ") && text.ends_with(" end") && text.contains("bytes omitted"), "{text}");
     }
 }

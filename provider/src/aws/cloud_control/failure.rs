@@ -180,7 +180,7 @@ mod tests {
         let location = Location::default();
         for summary in ["", " \n"] {
             let text = context(&location, None).event(&failed("AccessDenied", summary, vec![])).message;
-            let expected = "operation CREATE failed with \"AccessDenied\": the service gave no reason\n";
+            let expected = "operation CREATE failed with \"AccessDenied\": AWS returned no error message\n";
             assert!(text.starts_with(expected), "{text}");
             let error = RequestError {
                 kind: service("ThrottlingException"),
@@ -192,7 +192,7 @@ mod tests {
             };
             let text = context(&location, None).request(&error).message;
             assert!(
-                text.starts_with("GetResource failed with \"ThrottlingException\": the service gave no reason\n"),
+                text.starts_with("GetResource failed with \"ThrottlingException\": AWS returned no error message\n"),
                 "{text}"
             );
         }

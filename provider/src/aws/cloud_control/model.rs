@@ -32,13 +32,13 @@ mod tests {
         let deep = format!("{{\"a\":{}{}}}", "[".repeat(100_000), "]".repeat(100_000));
         for (text, expected) in [
             (deep.as_str(), "the resource's properties are nested deeper than 512 levels"),
-            ("null", "the resource's properties are no JSON object"),
-            ("[]", "the resource's properties are no JSON object"),
+            ("null", "the resource's properties are not a JSON object"),
+            ("[]", "the resource's properties are not a JSON object"),
         ] {
             assert_eq!(parse(text), Err(expected.to_owned()));
         }
         for text in ["", "{\"a\":", "<html>", "{} {}"] {
-            assert!(parse(text).is_err_and(|reason| reason.contains("are no JSON (")), "{text}");
+            assert!(parse(text).is_err_and(|reason| reason.contains("are not valid JSON (")), "{text}");
         }
         let fits = format!("{{\"a\":{}{}}}", "[".repeat(511), "]".repeat(511));
         assert!(parse(&fits).is_ok());

@@ -102,7 +102,7 @@ mod tests {
             let expected: Vec<String> = expected
                 .iter()
                 .map(|line| match line.split_once(": CREATE is") {
-                    Some((second, _)) => format!("{second}: create is IN_PROGRESS for {second} s"),
+                    Some((second, _)) => format!("{second}: create has been IN_PROGRESS for {second} s"),
                     None => (*line).to_owned(),
                 })
                 .collect();
@@ -115,7 +115,7 @@ mod tests {
         let inputs = [("password".to_owned(), Value::secret(Value::from("hunter22")))].into_iter().collect();
         let secrets = Secrets::of([&inputs]);
         assert_eq!(lines(&[(3, "set hunter22 now")], Some(&secrets)), ["3: set [secret] now"]);
-        assert_eq!(lines(&[(3, "set hunter22 now"), (10, "x")], None), ["10: create is IN_PROGRESS for 10 s"]);
+        assert_eq!(lines(&[(3, "set hunter22 now"), (10, "x")], None), ["10: create has been IN_PROGRESS for 10 s"]);
     }
 
     #[test]

@@ -133,7 +133,7 @@ mod tests {
             ("Throttling", false, TRY_AGAIN, false),
             ("InternalFailure", true, TRY_AGAIN, false),
             ("RegionDisabledException", false, USE_ANOTHER_REGION, false),
-            ("Unknown", false, "check the credentials and the endpoint of STS", true),
+            ("Unknown", false, "check the credentials and the STS endpoint", true),
         ] {
             assert_eq!(next_step(code, is_server_error), (next, credentials), "{code}");
         }

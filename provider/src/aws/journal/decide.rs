@@ -139,7 +139,7 @@ mod tests {
         ) {
             Resume::Fresh => "fresh",
             Resume::SameRequest(_) => "same",
-            Resume::OtherInputs(_) => "other inputs",
+            Resume::OtherInputs(_) => "different inputs",
             Resume::Other(_) => "other",
         };
         for (given, type_name, account, desired, age, expected) in [
@@ -147,7 +147,7 @@ mod tests {
             (Some(entry()), "AWS::SQS::Queue", None, "{}", 60, "same"),
             (Some(entry()), "AWS::SQS::Queue", Some("1"), "{}", 60, "same"),
             (Some(entry()), "AWS::SQS::Queue", Some("2"), "{}", 60, "other"),
-            (Some(entry()), "AWS::SQS::Queue", None, "{ }", 60, "other inputs"),
+            (Some(entry()), "AWS::SQS::Queue", None, "{ }", 60, "different inputs"),
             (Some(entry()), "AWS::SQS::Queue", Some("2"), "{ }", 60, "other"),
             (Some(entry()), "AWS::SNS::Topic", None, "{}", 60, "other"),
             (Some(entry()), "AWS::SQS::Queue", None, "{}", LIFETIME, "fresh"),
@@ -160,40 +160,42 @@ mod tests {
     #[test]
     fn messages_name_the_request() {
         let reported = Entry { request_token: Some("r-1".to_owned()), ..entry() };
-        assert_eq!(picked_up(&entry()), "picking up the creation that was cut off at 1970-01-12T13:46:40Z");
+        assert_eq!(picked_up(&entry()), "resuming a create that was interrupted at 1970-01-12T13:46:40Z");
         assert_eq!(
             picked_up(&reported),
-            "picking up the creation that was cut off at 1970-01-12T13:46:40Z (request token r-1)"
+            "resuming a create that was interrupted at 1970-01-12T13:46:40Z (request token r-1)"
         );
         assert_eq!(
             left_behind(&reported, Some("q-1"), true),
-            "an earlier creation of this resource was cut off at 1970-01-12T13:46:40Z, with other inputs: request token \
-             r-1, identifier q-1, which exists; run `pulumi import aws-native:sqs:Queue q 'q-1'` to keep it, or delete it \
-             at AWS"
+            "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: \
+             request token r-1, identifier q-1, which exists; run `pulumi import aws-native:sqs:Queue q 'q-1'` \
+             to keep it, or delete it in AWS"
         );
         assert_eq!(
             left_behind(&entry(), None, false),
-            "an earlier creation of this resource was cut off at 1970-01-12T13:46:40Z, with other inputs: client token t; \
-             what became of it is not known: look for it with `aws cloudcontrol list-resource-requests`"
+            "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: \
+             client token t; its outcome is unknown; check it with `aws cloudcontrol list-resource-requests`"
         );
         assert_eq!(
             forsaken(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
-            "the creation of urn:pulumi:dev::p::aws-native:sqs:Queue::q was cut off at 1970-01-12T13:46:40Z: request token r-1, \
-             identifier q-1; a run that creates it again picks it up; if the program does not have it any more, look for it \
-             at AWS and delete it if that request created it"
+            "creating urn:pulumi:dev::p::aws-native:sqs:Queue::q was interrupted at 1970-01-12T13:46:40Z: \
+             request token r-1, identifier q-1; the next run that creates it will resume the request; if the \
+             program no longer declares it, check in AWS and delete it if that request created it"
         );
         assert!(forsaken(&entry()).contains("Z: client token t; a run"));
         assert_eq!(
             of_another(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
-            "the creation of urn:pulumi:dev::p::aws-native:sqs:Queue::q was cut off at 1970-01-12T13:46:40Z under another \
-             provider resource: request token r-1, identifier q-1; it may belong to a stack of the same name in another backend, so it is not \
-             picked up: if that was this stack, look for it at AWS, and import or delete it"
+            "creating urn:pulumi:dev::p::aws-native:sqs:Queue::q was interrupted at 1970-01-12T13:46:40Z under \
+             another provider resource: request token r-1, identifier q-1; it is not resumed because it may \
+             belong to a stack of the same name in another backend; if it belongs to this stack, check in AWS \
+             and import or delete it"
         );
         let odd = Entry { urn: "nonsense".to_owned(), began: u64::MAX, ..reported };
         assert_eq!(
             left_behind(&odd, Some("q"), false),
-            "an earlier creation of this resource was cut off at an unknown time, with other inputs: request token r-1, \
-             identifier q, which may exist; run `pulumi import` to keep it, or delete it at AWS"
+            "an earlier create of this resource with different inputs was interrupted at an unknown time: \
+             request token r-1, identifier q, which may exist; run `pulumi import` to keep it, or delete it in \
+             AWS"
         );
     }
 }

@@ -38,8 +38,11 @@ mod tests {
         let long: &'static str = "é".repeat(200).leak();
         let rules = || [Rule { path: "a/*/b", expression: "$(" }, Rule { path: "c", expression: long }];
         let expected = [
-            "AWS::Test::Told: the rule for a/*/b cannot be read and is left out: $(".to_owned(),
-            format!("AWS::Test::Told: the rule for c cannot be read and is left out: {}", "é".repeat(MAX_QUOTED_CHARS)),
+            "AWS::Test::Told: ignoring the property transform for a/*/b, which cannot be parsed: $(".to_owned(),
+            format!(
+                "AWS::Test::Told: ignoring the property transform for c, which cannot be parsed: {}",
+                "é".repeat(MAX_QUOTED_CHARS)
+            ),
         ];
         assert_eq!(unreadable(resource, rules()), expected);
     }

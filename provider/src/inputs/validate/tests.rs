@@ -65,7 +65,7 @@ fn each_type_accepts_only_its_values() {
     check("array", &[], &[json!(["x", 1])], "array[1] must be a string");
     check("map", &[], &[json!({ "k": 1 })], "map.k must be a string");
     check("object", &[], &[json!({ "inner": 1 })], "object/inner must be a string");
-    check("output", &[], &[json!("x")], "unknown property output: the service sets it, it is an output");
+    check("output", &[], &[json!("x")], "unknown property output: it is a read-only output");
 
     #[track_caller]
     fn check(name: &str, good: &[Json], bad: &[Json], reason: &str) {
@@ -97,7 +97,7 @@ fn secrets_are_validated_but_not_quoted() {
     check(
         "choice",
         Value::secret("canary"),
-        &["choice: its value is not among the values in the schema: \"a\", \"b\""],
+        &["choice: the secret value is not one of the allowed values: \"a\", \"b\""],
     );
     // Missing properties may be supplied later.
     check("object", Value::secret(Map::new()), &[]);

@@ -46,7 +46,7 @@ mod tests {
     #[test]
     fn unjournaled_create_suggests_an_import() {
         const QUEUE: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::q";
-        const IF_THERE: &str = "if it is there and the state does not have it, run";
+        const IF_THERE: &str = "if the resource exists but is not in the state, run";
         for (urn, resumes, token, identifier, expected) in [
             (QUEUE, true, Some("r-1"), Some("a"), RESUME.to_owned()),
             (
@@ -55,7 +55,7 @@ mod tests {
                 Some("r-1"),
                 Some("a"),
                 format!(
-                    "look what became of it, with `aws cloudcontrol get-resource-request-status --request-token r-1`; \
+                    "check the outcome with `aws cloudcontrol get-resource-request-status --request-token r-1`; \
                      {IF_THERE} `pulumi import aws-native:sqs:Queue q 'a'`"
                 ),
             ),

@@ -272,6 +272,6 @@ mod tests {
         let result = around(line, async { Ok(Odd) }, Odd::to_json).await;
         assert!(result.is_ok());
         let text = std::fs::read_to_string(path).unwrap_or_default();
-        assert_eq!(text.matches("(cannot be shown: a bug in the log)").count(), 2, "{text}");
+        assert_eq!(text.matches("(formatting failed)").count(), 2, "{text}");
     }
 }

@@ -1,4 +1,4 @@
-//! Every failure at the cloud tells one next step, in words that fit the resource.
+//! Every Cloud Control error has exactly one next step, specific to the resource.
 
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
@@ -28,7 +28,7 @@ fn thing() -> Resource {
     })
 }
 
-/// What follows the service's facts, `m`.
+/// Returns the next step of an error whose message is `m`.
 #[track_caller]
 fn next_step(text: &str) -> Option<String> {
     let next = text.strip_prefix("m\n  next step: ").unwrap_or_else(|| panic!("{text}"));
@@ -43,7 +43,7 @@ fn creates() {
         |code: &str, existing: &str| CloudError { existing: Some(existing.into()), ..service_error(code, "m") };
     let taken = |id: &str| {
         format!(
-            "the existing resource is not part of this stack: run {} to manage it, or choose another name",
+            "the existing resource is not part of this stack; run {} to manage it, or choose another name",
             import(id)
         )
     };
@@ -51,13 +51,13 @@ fn creates() {
     for (error, inputs, expected) in [
         (service_error("AlreadyExists", "m"), named(), Some(taken("a|7"))),
         (service_error("AlreadyExistsException", "m"), named(), Some(taken("a|7"))),
-        // c94: a number of any size is spelled without exponent.
+        // c94: large numbers have no exponent.
         (
             service_error("AlreadyExists", "m"),
             json!({ "name": "a", "n": 30_000_000_000_u64 }),
             Some(taken("a|30000000000")),
         ),
-        // The inputs spell an id of the right form, the service may not.
+        // The ID from the inputs is preferred, because the reported one may not be importable.
         (existing("AlreadyExists", "{\"/properties/Name\":\"a\"}"), named(), Some(taken("a|7"))),
         (existing("AlreadyExists", "a|8"), json!({ "name": "a" }), Some(taken("a|8"))),
         (service_error("AlreadyExists", "m"), json!({ "name": { "$secret": "a" }, "n": 7 }), Some(taken("Name|N"))),
@@ -65,7 +65,7 @@ fn creates() {
             existing("GeneralServiceException", "a|7"),
             named(),
             Some(format!(
-                "if the existing resource is yours, run {} to manage it, else choose another name",
+                "if the existing resource is yours, run {} to manage it, otherwise choose another name",
                 import("a|7")
             )),
         ),
@@ -73,8 +73,8 @@ fn creates() {
             service_error("ClientTokenConflictException", "m"),
             named(),
             Some(format!(
-                "AWS had this request before in another form, and may have carried it out: look for the resource; if it is \
-                 there, run {}, else run the command again",
+                "AWS may have executed a different request with the same client token; if the resource exists, \
+                 run {}, otherwise retry",
                 import("a|7")
             )),
         ),
@@ -82,10 +82,10 @@ fn creates() {
             service_error("AccessDeniedException", "m"),
             json!({}),
             Some(
-                "allow the caller these IAM actions: cloudformation:CreateResource, \
-                 cloudformation:GetResourceRequestStatus, cloudformation:GetResource, test:CreateThing, test:TagThing, \
-                 test:GetThing (other operations need cloudformation:UpdateResource, cloudformation:DeleteResource, \
-                 cloudformation:ListResources too)"
+                "grant the caller these IAM actions: cloudformation:CreateResource, \
+                 cloudformation:GetResourceRequestStatus, cloudformation:GetResource, test:CreateThing, \
+                 test:TagThing, test:GetThing (other operations also need cloudformation:UpdateResource, \
+                 cloudformation:DeleteResource, cloudformation:ListResources)"
                     .to_owned(),
             ),
         ),
@@ -93,8 +93,8 @@ fn creates() {
             service_error("NotStabilized", "m"),
             named(),
             Some(
-                "look at AWS for what keeps the resource from getting ready (the service's console and its events tell), \
-                 mend that, then run the command again"
+                "check the service's console and events to see why the resource did not stabilize, fix the \
+                 cause, then retry"
                     .to_owned(),
             ),
         ),
@@ -102,47 +102,44 @@ fn creates() {
             service_error("RequestTokenNotFoundException", "m"),
             named(),
             Some(format!(
-                "look what became of it, with `aws cloudcontrol list-resource-requests`; if it is there, run {}",
+                "check the outcome with `aws cloudcontrol list-resource-requests`; if the resource exists, run {}",
                 import("a|7")
             )),
         ),
-        (
-            CloudError::new(CloudErrorKind::NotStarted, "m"),
-            named(),
-            Some("run the command again".to_owned()),
-        ),
+        (CloudError::new(CloudErrorKind::NotStarted, "m"), named(), Some("run the command again".to_owned())),
     ] {
         let text = advice::create(thing(), &urn("thing"), &props(inputs), &error);
         assert_eq!(next_step(&text), expected, "{error:?}");
     }
 }
 
-/// After an interruption, by who knows of the resource: the state, the journal, or nobody.
+/// The next step depends on whether the state, the journal or neither has the resource.
 #[test]
 fn interrupted_creates() {
-    let longer = "set a longer `customTimeouts` for the resource if this type needs it, then ";
-    let read_first = "run the command again: the state has the resource, and it is read before it is changed";
-    let picked_up = "run the command again: the provider picks the request up";
-    let look = "look what became of it, with `aws cloudcontrol list-resource-requests`; if it is there, run `pulumi import \
-                aws-native:test:Thing thing 'a|7'`";
+    let longer = "increase the resource's `customTimeouts` if it needs more time, then ";
+    let read_first = "run the command again; the resource is in the state and will be refreshed first";
+    let resume = "run the command again; the provider will resume the request";
+    let look = "check the outcome with `aws cloudcontrol list-resource-requests`; if the resource exists, run `pulumi \
+         import aws-native:test:Thing thing 'a|7'`";
     for (kind, before) in [(CloudErrorKind::TimedOut, longer), (CloudErrorKind::Canceled, "")] {
         let inputs = props(json!({ "name": "a", "n": 7 }));
         let error = |kept| CloudError { kept, ..CloudError::new(kind.clone(), "m") };
         let create = |kept| next_step(&advice::create(thing(), &urn("thing"), &inputs, &error(kept)));
-        assert_eq!(create(true), Some(format!("{before}{picked_up}")));
+        assert_eq!(create(true), Some(format!("{before}{resume}")));
         assert_eq!(create(false), Some(format!("{before}{look}")));
         let partly = advice::partly_created(thing(), &urn("thing"), &inputs, &error(false));
         assert_eq!(next_step(&partly), Some(format!("{before}{read_first}")));
     }
-    // Nobody knows whether the answer of an update or a deletion arrives before the provider ends.
+    // The error and the shutdown warning must agree, because only one may arrive.
     for operation in ["Update", "Delete"] {
         let error = CloudError::new(CloudErrorKind::Canceled, "m");
         let text = match operation {
             "Update" => advice::unsettled_update(thing(), &Plan::default(), &urn("thing"), &error),
             _ => advice::delete(thing(), "a|7", &error),
         };
-        let last_words = advice::interrupted::way_on(operation, urn("thing").as_str(), false, Some("r-1"), Some("a|7"));
-        assert_eq!(next_step(&text), Some(last_words), "{operation}");
+        let shutdown_advice =
+            advice::interrupted::way_on(operation, urn("thing").as_str(), false, Some("r-1"), Some("a|7"));
+        assert_eq!(next_step(&text), Some(shutdown_advice), "{operation}");
     }
 }
 
@@ -153,23 +150,23 @@ fn other_operations() {
     let delete = |error: &CloudError| advice::delete(thing(), "a", error);
     let kind = |kind| CloudError::new(kind, "m");
     for (text, expected) in [
-        (read("a", "ValidationException"), Some("give the id in the form `Name|N`")),
+        (read("a", "ValidationException"), Some("use an ID in the format `Name|N`")),
         (
             read("a|7", "ValidationException"),
             Some(
-                "check the id letter by letter: it is Cloud Control's identifier, in the form `Name|N`, which is not always \
-                 the name or the ARN",
+                "check the ID: it must be the Cloud Control identifier in the format `Name|N`, which is not \
+                 always the name or ARN",
             ),
         ),
         (
             read("a|7", "AccessDeniedException"),
             Some(
-                "allow the caller these IAM actions: cloudformation:GetResource, test:GetThing, test:TagThing (other \
-                 operations need cloudformation:CreateResource, cloudformation:UpdateResource, \
-                 cloudformation:DeleteResource, cloudformation:ListResources too)",
+                "grant the caller these IAM actions: cloudformation:GetResource, test:GetThing, test:TagThing \
+                 (other operations also need cloudformation:CreateResource, cloudformation:UpdateResource, \
+                 cloudformation:DeleteResource, cloudformation:ListResources)",
             ),
         ),
-        // What one policy forbids no other can allow.
+        // An explicit deny needs different advice.
         (
             advice::read(
                 thing(),
@@ -178,65 +175,60 @@ fn other_operations() {
             )
             .replace("with an explicit deny in a service control policy", "m"),
             Some(
-                "a policy denies it explicitly, which no other can allow: change the policy that the service's words name; \
-                 needed are these IAM actions: cloudformation:GetResource, test:GetThing, test:TagThing (other operations need \
-                 cloudformation:CreateResource, cloudformation:UpdateResource, cloudformation:DeleteResource, \
-                 cloudformation:ListResources too)",
+                "an explicit deny overrides any allow; change the policy named in the AWS error above to permit \
+                 these IAM actions: cloudformation:GetResource, test:GetThing, test:TagThing (other operations \
+                 also need cloudformation:CreateResource, cloudformation:UpdateResource, \
+                 cloudformation:DeleteResource, cloudformation:ListResources)",
             ),
         ),
         (
             delete(&service("UnauthorizedTaggingOperation")),
             Some(
-                "allow the caller these IAM actions: cloudformation:DeleteResource, \
-                 cloudformation:GetResourceRequestStatus, test:DeleteThing (other operations need \
+                "grant the caller these IAM actions: cloudformation:DeleteResource, \
+                 cloudformation:GetResourceRequestStatus, test:DeleteThing (other operations also need \
                  cloudformation:CreateResource, cloudformation:GetResource, cloudformation:UpdateResource, \
-                 cloudformation:ListResources too)",
+                 cloudformation:ListResources)",
             ),
         ),
         (
             delete(&service("TypeNotFoundException")),
             Some(
-                "AWS::Test::Thing is not offered in this region, or is a third-party type that is not activated there: use \
-                 another region, or activate the type",
+                "AWS::Test::Thing is not available in this region, or is a third-party type that is not \
+                 activated; use another region, or activate the type",
             ),
         ),
         (
             delete(&service("UnsupportedActionException")),
-            Some(
-                "Cloud Control does not delete AWS::Test::Thing: leave this to a provider that uses the service's own API",
-            ),
+            Some("Cloud Control cannot delete AWS::Test::Thing; use a provider that calls the service's own API"),
         ),
         (
             delete(&service("ServiceLimitExceeded")),
-            Some("ask for a higher quota in Service Quotas, or remove what is not needed"),
+            Some("request an increase in Service Quotas, or delete unused resources"),
         ),
         (
             delete(&service("ClientTokenConflictException")),
             Some(
-                "AWS had this request before in another form, and may have carried it out: run `pulumi refresh`, then the \
-                 command again",
+                "AWS may have executed a different request with the same client token; run `pulumi refresh`, \
+                 then retry",
             ),
         ),
-        (
-            delete(&service("Throttling")),
-            Some("run the command again later, or with fewer operations at once (`--parallel`)"),
-        ),
+        (delete(&service("Throttling")), Some("retry later, or reduce concurrency with `--parallel`")),
         (
             delete(&service("ConcurrentOperationException")),
-            Some("wait until the other operation on the resource has ended, then run the command again"),
+            Some("wait for the other operation on the resource to finish, then retry"),
         ),
         (
             delete(&service("InvalidCredentialsException")),
             Some(
-                "the service refused the credentials that its handler was given: check the role of `aws-native:roleArn`, or \
-                 renew the caller's credentials, then run the command again",
+                "the service rejected the handler's credentials; check the role in `aws-native:roleArn` or renew \
+                 your credentials, then retry",
             ),
         ),
         (
             advice::update(thing(), &Plan::default(), &urn("thing"), &service("NotFound")),
             Some(
-                "if the resource itself does not exist any more, run `pulumi refresh`; else something that it refers to is \
-                 missing: check the names, ids and ARNs in its properties",
+                "if the resource no longer exists, run `pulumi refresh`; otherwise a resource that it refers to \
+                 is missing, so check the names, IDs and ARNs in its properties",
             ),
         ),
         (
@@ -246,117 +238,118 @@ fn other_operations() {
         (
             delete(&kind(CloudErrorKind::Unreachable)),
             Some(
-                "check the network, the region's name and the configured endpoints (`aws-native:endpoints`, \
+                "check the network, the region name and any custom endpoints (`aws-native:endpoints`, \
                  `AWS_ENDPOINT_URL`)",
             ),
         ),
         (
             delete(&kind(CloudErrorKind::TimedOut)),
             Some(
-                "set a longer `customTimeouts` for the resource if this type needs it, then run `pulumi refresh`, then the \
-                 command again: the provider waits for the request if it still runs",
+                "increase the resource's `customTimeouts` if it needs more time, then run `pulumi refresh`, then \
+                 retry; the provider will wait for the request if it is still running",
             ),
         ),
         (advice::read(thing(), "a|7", &kind(CloudErrorKind::Canceled)), Some("run the command again")),
         (
             delete(&kind(CloudErrorKind::Malformed)),
-            Some("check that the endpoint is AWS Cloud Control and no proxy changes its answers"),
+            Some("check that the endpoint is AWS Cloud Control and that no proxy alters its responses"),
         ),
     ] {
         assert_eq!(next_step(&text).as_deref(), expected);
     }
 }
 
-/// The words of a refusal name properties as CloudFormation does, or members of the request.
+/// AWS messages name CloudFormation properties or request fields.
 #[test]
-fn what_is_refused_is_named_as_the_program_has_it() {
-    let correct = |name: &str| format!("correct {name} in the program, then run the command again");
+fn rejected_properties_use_program_names() {
+    let correct = |name: &str| format!("fix {name} in the program, then retry");
     let member = |name: &str| format!("1 validation error detected: Value at '{name}' failed to satisfy constraint: x");
-    for (words, expected) in [
+    for (message, expected) in [
         ("Model validation failed (#/Name: failed validation constraint for keyword [pattern])", correct("`name`")),
         ("Model validation failed (#: required key [N] not found\n#/Name: too long)", correct("`name`, `n`")),
         ("Invalid patch update: createOnlyProperties [/properties/Name] cannot be updated", correct("`name`")),
         (
             "bad",
-            "correct in the program what the service's words name, then run the command again; a property that they write \
-             `BucketName` is `bucketName` there"
+            "fix the properties named in the AWS error above, then retry; a name such as `BucketName` is \
+             `bucketName` in the program"
                 .to_owned(),
         ),
         (
             &member("roleArn"),
-            "correct `aws-native:roleArn`: it takes the ARN of an IAM role, like arn:aws:iam::123456789012:role/NAME"
-                .to_owned(),
+            "set `aws-native:roleArn` to an IAM role ARN, such as arn:aws:iam::123456789012:role/NAME".to_owned(),
         ),
         (
             &member("desiredState"),
-            "the properties are more than Cloud Control takes at once, 262,144 characters: shorten the longest, or keep it in \
-             a file at S3 where the service reads one from there"
+            "the properties exceed Cloud Control's limit of 262,144 characters; shorten the largest, or store it \
+             in S3 if the type allows that"
                 .to_owned(),
         ),
-        (
-            &member("clientToken"),
-            "report it as a bug of the aws-native provider, with this message".to_owned(),
-        ),
+        (&member("clientToken"), "report this message as a bug in the aws-native provider".to_owned()),
         (
             "blocked. Hook failures: HookName: Acme::Guard",
-            "a CloudFormation hook of the account objects: change what its words ask for, or have whoever runs the hook let \
-             it pass"
+            "a CloudFormation hook rejected the operation; fix the problem that it reports, or ask the hook's \
+             owner for an exception"
                 .to_owned(),
         ),
     ] {
         for code in ["ValidationException", "ValidationError"] {
-            let error = service_error(code, &format!("{words}\n  type: AWS::Test::Thing, identifier: #/N"));
-            let text = advice::create(thing(), &urn("thing"), &props(json!({})), &error);
-            assert_eq!(text.split_once("\n  next step: ").map(|(_, next)| next), Some(expected.as_str()), "{words}");
+            let error = service_error(code, &format!("{message}\n  type: AWS::Test::Thing, identifier: #/N"));
+            let text = advice::create(thing(), &urn("thing"), &members(json!({})), &error);
+            assert_eq!(text.split_once("\n  next step: ").map(|(_, next)| next), Some(expected.as_str()), "{message}");
         }
     }
 }
 
-/// The rows of docs/user/errors.md whose first cell names codes, as the rules have them.
 #[test]
-fn every_answer_of_the_service_is_on_the_page_with_its_next_step() {
+fn every_error_code_is_documented_with_its_next_step() {
     let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/user/errors.md")).unwrap();
     let mut groups: Vec<(Answer, &str, Vec<&str>)> = Vec::new();
-    for (code, answer) in Answer::known() {
-        let repeated = repeated(if code == "GeneralService" { "GeneralServiceException" } else { code });
-        match groups.iter_mut().find(|group| (group.0, group.1) == (answer, repeated)) {
+    for (code, class) in Answer::known() {
+        let policy = retry_policy(if code == "GeneralService" { "GeneralServiceException" } else { code });
+        match groups.iter_mut().find(|group| (group.0, group.1) == (class, policy)) {
             Some((_, _, codes)) => codes.push(code),
-            None => groups.push((answer, repeated, vec![code])),
+            None => groups.push((class, policy, vec![code])),
         }
     }
-    groups.push((Answer::Other, repeated("Other"), vec!["any other"]));
+    groups.push((Answer::Other, retry_policy("Other"), vec!["any other"]));
     let mut missing = Vec::new();
-    for (answer, repeated, codes) in groups {
-        let blame = match answer.blame() {
+    for (class, policy, codes) in groups {
+        let blame = match class.blame() {
             Blame::User => "you",
             Blame::Service => "AWS",
             Blame::Provider => "provider",
         };
-        let grpc = format!("{:?}", advice::code_of(answer));
+        let grpc = format!("{:?}", advice::code_of(class));
         let codes: Vec<String> = codes.iter().map(|code| format!("`{code}`")).collect();
-        let start = format!("| {} | {blame} | {} | {repeated} | ", codes.join(", "), screaming(&grpc));
+        let start = format!(
+            "| {} | {blame} | {} | {policy} | ",
+            codes.join(", ").replace("`any other`", "any other"),
+            screaming(&grpc)
+        );
         let Some(row) = page.lines().find_map(|line| line.strip_prefix(&start)) else {
             missing.push(start);
             continue;
         };
-        // The rows that it points to have what is said, whatever the operation is.
-        let rows: String = row
+        // The referenced entries must contain the next step of every operation.
+        let entries: String = row
             .trim_end_matches(" |")
             .split(", ")
-            .map(|number| page.lines().find(|line| line.starts_with(&format!("| {number} |"))).unwrap_or_default())
+            .map(|number| {
+                page.split("\n##").find(|entry| entry.starts_with(&format!("# {number}:"))).unwrap_or_default()
+            })
             .collect();
         let code = codes[0].trim_matches('`');
-        for text in told(code) {
-            let next = next_step(&text).unwrap();
-            let parts = rows.split('`').flat_map(|cell| cell.split("{…}")).filter(|part| part.len() > 20);
+        for text in error_messages(code) {
+            let next = next_step(&text).unwrap().replace('`', "");
+            let parts = entries.split('`').flat_map(|cell| cell.split('…')).filter(|part| part.len() > 20);
             assert!(parts.into_iter().any(|part| next.contains(part.trim())), "{row} does not have: {next}");
         }
     }
     assert!(missing.is_empty(), "not in docs/user/errors.md:\n{}", missing.join("\n"));
 }
 
-/// What is told of an answer in every operation.
-fn told(code: &str) -> [String; 4] {
+/// Returns the error message of each operation for a code.
+fn error_messages(code: &str) -> [String; 4] {
     let error = service_error(code, "m");
     [
         advice::create(thing(), &urn("thing"), &props(json!({ "name": "a", "n": 7 })), &error),
@@ -366,15 +359,15 @@ fn told(code: &str) -> [String; 4] {
     ]
 }
 
-/// Whether an operation that a handler failed with this code is asked for again.
-fn repeated(code: &str) -> &'static str {
+/// Describes the retry policy for a handler error code.
+fn retry_policy(code: &str) -> &'static str {
     let create = Mutation::Create { desired: "{}" };
-    let again = |words: &str, named| retry::verdict(create, code, words, named) != Retry::No;
-    let by_words = ["rate exceeded", "role cannot be assumed"].into_iter().any(|words| again(words, false));
-    match (again("", true), again("", false), by_words) {
+    let again = |message: &str, named| retry::verdict(create, code, message, named) != Retry::No;
+    let by_message = ["rate exceeded", "role cannot be assumed"].into_iter().any(|message| again(message, false));
+    match (again("", true), again("", false), by_message) {
         (true, _, _) => "yes",
-        (false, true, _) => "unless it named a new resource",
-        (false, false, true) => "by its words",
+        (false, true, _) => "unless a create reported an ID",
+        (false, false, true) => "depends on the message",
         _ if retry::verdict(Mutation::Delete { identifier: "a" }, code, "", false) != Retry::No => {
             "updates and deletes"
         }
@@ -395,7 +388,7 @@ fn screaming(code: &str) -> String {
 }
 
 #[test]
-fn a_refused_update_has_one_way_out() {
+fn rejected_update_suggests_a_replacement() {
     let replace = "`pulumi up --replace 'urn:pulumi:dev::test::aws-native:test:Thing::thing'`";
     let plan = |conditional: &[&str]| Plan { conditional: paths(conditional).into_iter().collect(), ..Plan::default() };
     for (plan, expected) in [
@@ -403,8 +396,8 @@ fn a_refused_update_has_one_way_out() {
         (
             plan(&["engine", "tenancy"]),
             format!(
-                "engine, tenancy can be changed in place only under conditions that the service decides, and this change \
-                 needs a replacement: run {replace}"
+                "engine, tenancy can only sometimes be updated in place, and this change requires a replacement; \
+                 run {replace}"
             ),
         ),
     ] {
@@ -414,7 +407,7 @@ fn a_refused_update_has_one_way_out() {
 }
 
 #[tokio::test]
-async fn the_code_says_what_the_caller_should_do() {
+async fn error_kinds_map_to_grpc_codes() {
     for (kind, code) in [
         (CloudErrorKind::Service { code: "InvalidRequest".to_owned() }, Code::InvalidArgument),
         (CloudErrorKind::Service { code: "AlreadyExists".to_owned() }, Code::AlreadyExists),
