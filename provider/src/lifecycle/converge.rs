@@ -117,7 +117,7 @@ mod tests {
         reads: Mutex<VecDeque<Result<Option<Model>, CloudError>>>,
         updates: Mutex<VecDeque<Result<Model, UpdateFailure>>>,
         sent: Mutex<Vec<Json>>,
-        told: Mutex<Vec<String>>,
+        logged: Mutex<Vec<String>>,
     }
 
     impl CloudControl for Script {
@@ -136,7 +136,7 @@ mod tests {
         }
         async fn warn(&self, _: &str, _: &str) {}
         async fn debug(&self, urn: &str, message: &str) {
-            self.told.lock().unwrap().push(format!("{urn} {message}"));
+            self.logged.lock().unwrap().push(format!("{urn} {message}"));
         }
     }
 
@@ -161,9 +161,9 @@ mod tests {
 
     #[tokio::test]
     async fn inapplicable_patch_is_recomputed_and_never_sent() {
-        let read_again = |answer| {
+        let read_again = |response| {
             let cloud = Script::default();
-            cloud.reads.lock().unwrap().push_back(answer);
+            cloud.reads.lock().unwrap().push_back(response);
             cloud
         };
         // The second read has the path.
@@ -189,7 +189,7 @@ mod tests {
         let inputs = [("p".to_owned(), value::Value::secret(value::Value::from("hunter22")))].into_iter().collect();
         let secrets = crate::diagnostics::redact::Secrets::of([&inputs]);
         let patch = |_: &Model| Ok::<_, Infallible>(vec![json!({"op": "add", "path": "/A", "value": "x hunter22"})]);
-        for (secrets, told) in [
+        for (secrets, logged) in [
             (Some(&secrets), &[r#"u updating i: [{"op":"add","path":"/A","value":"x [secret]"}]"#][..]),
             // The secrets are unknown.
             (None, &[]),
@@ -199,14 +199,14 @@ mod tests {
             let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets };
             let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
             converge(&cloud, &calls, json!({}), patch).await.unwrap();
-            assert_eq!(*cloud.told.lock().unwrap(), told);
+            assert_eq!(*cloud.logged.lock().unwrap(), logged);
             assert_eq!(cloud.sent.lock().unwrap().len(), 1);
         }
         // An unsent patch is not reported.
         let cloud = Script::default();
         cloud.reads.lock().unwrap().push_back(Ok(None));
         assert!(matches!(run(&cloud, json!({}), remove).await, UpdateOutcome::Gone));
-        assert!(cloud.told.lock().unwrap().is_empty());
+        assert!(cloud.logged.lock().unwrap().is_empty());
     }
 
     #[tokio::test]

@@ -54,7 +54,7 @@ pub(super) struct RejectedRequest<'a> {
     pub(super) type_name: &'a str,
     pub(super) mutation: Mutation<'a>,
     /// The request token of an earlier process's create of this resource.
-    pub(super) begun: Option<&'a str>,
+    pub(super) journaled_token: Option<&'a str>,
 }
 
 impl Rejection<'_> {
@@ -97,7 +97,9 @@ pub(super) fn by_requests(
     let of_type = || in_progress.iter().filter(|event| event.type_name.as_deref() == Some(rejected.type_name));
     let Some(identifier) = rejected.mutation.identifier() else {
         // A create has no identifier yet, so only the journaled request token can identify it.
-        let own = |event: &&Event| event.request_token.is_some() && event.request_token.as_deref() == rejected.begun;
+        let own = |event: &&Event| {
+            event.request_token.is_some() && event.request_token.as_deref() == rejected.journaled_token
+        };
         return of_type().find(own).filter(|_| rejection.is_concurrent()).and_then(follow);
     };
     let mut on_resource = of_type().filter(|event| event.identifier.as_deref() == Some(identifier));
@@ -136,7 +138,7 @@ mod tests {
         text.split_whitespace().map(event).collect()
     }
 
-    fn told(adoption: Option<Adoption>) -> String {
+    fn describe(adoption: Option<Adoption>) -> String {
         match adoption {
             None => "no".to_owned(),
             Some(Adoption::Follow { request_token }) => format!("follow {request_token}"),
@@ -157,7 +159,7 @@ mod tests {
             ("ValidationException", "bad (RequestToken: r-2)", Some("r-1"), "no"),
         ] {
             let rejection = Rejection { code, message, request_token: member };
-            assert_eq!(told(by_rejection(&rejection)), expected, "{rejection:?}");
+            assert_eq!(describe(by_rejection(&rejection)), expected, "{rejection:?}");
         }
     }
 
@@ -206,8 +208,8 @@ mod tests {
             ("ClientTokenConflictException", CREATE, "CREATE@=mine", "no"),
         ] {
             let rejection = Rejection { code, message: "", request_token: None };
-            let rejected = RejectedRequest { type_name: "AWS::SQS::Queue", mutation, begun: Some("mine") };
-            let found = told(by_requests(&rejection, &rejected, &in_progress(requests)));
+            let rejected = RejectedRequest { type_name: "AWS::SQS::Queue", mutation, journaled_token: Some("mine") };
+            let found = describe(by_requests(&rejection, &rejected, &in_progress(requests)));
             assert_eq!(found, expected, "{code} {mutation:?} {requests}");
             let elsewhere = RejectedRequest { type_name: "AWS::SNS::Topic", ..rejected };
             assert_eq!(by_requests(&rejection, &elsewhere, &in_progress(requests)), None);

@@ -16,17 +16,17 @@ use super::error::{CloudError, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
 use super::new_roles::NewRoles;
 use super::notices::{NoticeKind, Notices, Once};
-use super::outcome::{Ended, Finished, Verdict, unread};
-use super::ownership::{Claim, Named, Origin, claim};
-use super::read_back::{Unread, malformed};
+use super::outcome::{Finished, OperationFailure, RequestState, read_interrupted};
+use super::ownership::{Claim, Origin, ReportedResource, claim};
+use super::read_back::{ReadBackError, malformed};
 use super::replacement::Replacements;
 use super::{CloudControl, Created, Model, Operation, model};
 use crate::aws::journal::Journal;
 
 /// The timeout of optional calls, such as a read after a failure or a cancellation after the deadline.
-pub(super) const GLANCE: Duration = Duration::from_secs(5);
+pub(super) const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Caps deadlines so that adding them to an instant cannot overflow.
-pub(super) const LONGEST: Duration = Duration::from_secs(60 * 60 * 24 * 30);
+pub(super) const MAX_DEADLINE: Duration = Duration::from_secs(60 * 60 * 24 * 30);
 const NOT_RECORDED: &str = "it is not added to the state because this operation may not have created it";
 
 /// The client of one configured provider.
@@ -60,7 +60,7 @@ impl<A: Api> Client<A> {
             notices,
             cancellation,
             max_attempts: max_attempts.max(1),
-            jitter: random_share,
+            jitter: random_jitter,
             journal: Arc::new(Journal::off()),
             verify_deletes: false,
             once: Arc::default(),
@@ -83,7 +83,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Decides whether an unsuccessful create owns the resource that it named.
-    pub(super) fn claim(&self, operation: &Operation<'_>, named: &Named, desired: &Json) -> Claim {
+    pub(super) fn claim(&self, operation: &Operation<'_>, named: &ReportedResource, desired: &Json) -> Claim {
         let name = self.journal.generated_name(operation.urn);
         let region = self.location.region.as_deref();
         claim(named, Origin { urn: operation.urn, desired, region, generated_name: name.as_deref() })
@@ -102,14 +102,20 @@ impl<A: Api> Client<A> {
     }
 
     /// Decides whether an unsuccessful create leaves a resource to record.
-    pub(super) async fn failed_create(&self, operation: &Operation<'_>, desired: &Json, ended: Ended) -> CreateFailure {
-        let Ended { named, mut error, strays, verdict, to_stop, .. } = ended;
+    pub(super) async fn failed_create(
+        &self,
+        operation: &Operation<'_>,
+        desired: &Json,
+        failure: OperationFailure,
+    ) -> CreateFailure {
+        let OperationFailure { named, mut error, may_have_orphans, verdict, to_cancel, .. } = failure;
         // Cancel and read concurrently, so that an unresponsive service costs only one timeout.
-        let stop = self.stop(operation, to_stop.as_deref(), GLANCE);
+        let stop = self.stop(operation, to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
         let Some(named) = named else {
             stop.await;
             // A definite failure without an identifier created nothing. An unknown outcome may have.
-            error.accepted = strays || (error.accepted && matches!(verdict, Verdict::Open | Verdict::Canceled));
+            error.accepted =
+                may_have_orphans || (error.accepted && matches!(verdict, RequestState::Open | RequestState::Canceled));
             return CreateFailure::Nothing(error);
         };
         let claim = self.claim(operation, &named, desired);
@@ -118,31 +124,35 @@ impl<A: Api> Client<A> {
                 stop.await;
                 Err(())
             }
-            Claim::Ours | Claim::Doubtful => tokio::join!(stop, self.glance(operation, &named.identifier)).1,
+            Claim::Ours | Claim::Unproven => tokio::join!(stop, self.read_once(operation, &named.identifier)).1,
         };
         let (identifier, failed) = (named.identifier, named.code.is_some());
-        let mut left_out = |note: String| {
+        let mut note_untracked = |note: String| {
             error.existing = Some(identifier.as_str().into());
             error.message.push_str(&note);
         };
         match (claim, found) {
             // Handlers can report an identifier without creating it. Trust NotFound after a definite failure.
-            (Claim::Ours, Ok(None)) if failed => not_made(&mut error, &identifier, strays),
-            (Claim::Doubtful, Ok(None)) if failed || verdict == Verdict::Canceled => {
-                not_made(&mut error, &identifier, strays);
+            (Claim::Ours, Ok(None)) if failed => note_not_created(&mut error, &identifier, may_have_orphans),
+            (Claim::Unproven, Ok(None)) if failed || verdict == RequestState::Canceled => {
+                note_not_created(&mut error, &identifier, may_have_orphans);
             }
             (Claim::Ours, found) => {
                 return CreateFailure::Partial { identifier, model: found.ok().flatten(), error };
             }
             (Claim::Foreign, _) => {
-                left_out(String::new());
-                error.accepted = strays;
+                note_untracked(String::new());
+                error.accepted = may_have_orphans;
             }
-            (Claim::Doubtful, Ok(Some(_))) => left_out(format!("\n  note: {identifier} exists, but {NOT_RECORDED}")),
-            (Claim::Doubtful, Ok(None)) => {
-                left_out(format!("\n  note: {identifier} does not exist yet; even if it appears, {NOT_RECORDED}"))
+            (Claim::Unproven, Ok(Some(_))) => {
+                note_untracked(format!("\n  note: {identifier} exists, but {NOT_RECORDED}"))
             }
-            (Claim::Doubtful, Err(())) => left_out(format!("\n  note: {identifier} may exist, but {NOT_RECORDED}")),
+            (Claim::Unproven, Ok(None)) => {
+                note_untracked(format!("\n  note: {identifier} does not exist yet; even if it appears, {NOT_RECORDED}"))
+            }
+            (Claim::Unproven, Err(())) => {
+                note_untracked(format!("\n  note: {identifier} may exist, but {NOT_RECORDED}"))
+            }
         }
         CreateFailure::Nothing(error)
     }
@@ -189,7 +199,7 @@ impl<A: Api> CloudControl for Client<A> {
     async fn find(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
         let started = Instant::now();
         let context = self.context(operation, "READ", Some(identifier));
-        let deadline = started + operation.deadline.min(LONGEST);
+        let deadline = started + operation.deadline.min(MAX_DEADLINE);
         match self.interruptible(deadline, self.api.describe(operation.type_name, identifier)).await {
             Ok(Ok((primary, text))) => {
                 let model = model::parse(&text).map_err(|reason| malformed(&context, &reason))?;
@@ -197,30 +207,30 @@ impl<A: Api> CloudControl for Client<A> {
             }
             Ok(Err(error)) if error.is_gone() => Ok(None),
             Ok(Err(error)) => Err(context.request(&error)),
-            Err(interrupt) => Err(unread(&context, interrupt, started.elapsed())),
+            Err(interrupt) => Err(read_interrupted(&context, interrupt, started.elapsed())),
         }
     }
 
     async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
-        let deadline = Instant::now() + operation.deadline.min(LONGEST);
+        let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
         let patch = patch.to_string();
         match self.run(operation, Mutation::Update { identifier, patch: &patch }, None).await {
             Ok(Finished { event, .. }) => {
                 self.new_roles.record(operation.type_name, identifier, &Json::Null);
                 let mut context = self.context(operation, "UPDATE", Some(identifier));
                 context.request_token = event.request_token.as_deref();
-                self.read_back(operation, &context, deadline).await.map_err(|Unread { mut error, .. }| {
+                self.read_back(operation, &context, deadline).await.map_err(|ReadBackError { mut error, .. }| {
                     error.message.insert_str(0, "the update was applied (`pulumi refresh` will show it); ");
                     error.accepted = true;
                     UpdateFailure { model: None, unsettled: true, error }
                 })
             }
-            Err(ended) => {
+            Err(failure) => {
                 // A failed update may be partially applied, so read the current model.
-                let stop = self.stop(operation, ended.to_stop.as_deref(), GLANCE);
-                let model = tokio::join!(stop, self.glance(operation, identifier)).1.ok().flatten();
-                let unsettled = ended.verdict == Verdict::Open || (model.is_none() && ended.error.accepted);
-                Err(UpdateFailure { model, unsettled, error: ended.error })
+                let stop = self.stop(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
+                let model = tokio::join!(stop, self.read_once(operation, identifier)).1.ok().flatten();
+                let unsettled = failure.verdict == RequestState::Open || (model.is_none() && failure.error.accepted);
+                Err(UpdateFailure { model, unsettled, error: failure.error })
             }
         }
     }
@@ -245,14 +255,14 @@ impl<A: Api> CloudControl for Client<A> {
 }
 
 /// Notes that the reported identifier does not exist.
-fn not_made(error: &mut CloudError, identifier: &str, strays: bool) {
-    error.accepted = strays;
+fn note_not_created(error: &mut CloudError, identifier: &str, may_have_orphans: bool) {
+    error.accepted = may_have_orphans;
     error.message.push_str(&format!("\n  note: AWS reported the identifier {identifier}, but no such resource exists"));
 }
 
 /// Returns a random number in 0..1, so that parallel operations do not retry in lockstep.
-fn random_share() -> f64 {
+fn random_jitter() -> f64 {
     #[allow(clippy::cast_precision_loss)] // 53 bits fit a double exactly
-    let share = (Uuid::new_v4().as_u128() >> 75) as f64 / (1u64 << 53) as f64;
-    share
+    let fraction = (Uuid::new_v4().as_u128() >> 75) as f64 / (1u64 << 53) as f64;
+    fraction
 }

@@ -36,7 +36,7 @@ impl<A: Api> Client<A> {
         let mut earlier: Vec<ReportedResource> = Vec::new();
         let mut accepted = false;
         let mut submission = Submission::first(resumed);
-        let begun = submission.resumed.as_ref().and_then(|entry| entry.request_token.clone());
+        let journaled_token = submission.resumed.as_ref().and_then(|entry| entry.request_token.clone());
         let mut waited_for: Option<String> = None;
         let mut history = History::default();
         loop {
@@ -54,7 +54,11 @@ impl<A: Api> Client<A> {
             failure.error.accepted = accepted;
             failure.resumed = submission.resumed.is_some();
             let is_over = self.cancellation.is_cancelled() || Instant::now() >= deadline;
-            let rejected = RejectedRequest { type_name: operation.type_name, mutation, begun: begun.as_deref() };
+            let rejected = RejectedRequest {
+                type_name: operation.type_name,
+                mutation,
+                journaled_token: journaled_token.as_deref(),
+            };
             let tried = (submission.adopted.as_deref(), waited_for.as_deref());
             let adoption = self.adoption(&rejected, &failure, deadline).await;
             match adoption.filter(|adoption| !is_over && adoption.is_new(tried.0, tried.1)) {

@@ -75,7 +75,7 @@ mod tests {
 
     #[test]
     fn mistyped_fields_are_skipped() {
-        let told = |event: Event| {
+        let describe = |event: Event| {
             let or = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
             format!("{} {} {} {}", event.status.name(), or(event.request_token), or(event.identifier), or(event.code))
         };
@@ -94,7 +94,7 @@ mod tests {
             (r#""RequestToken":"","Identifier":"q""#, true, None),
         ] {
             let body = format!(r#"{{"ProgressEvent":{{{members}}}}}"#);
-            assert_eq!(event(body.as_bytes(), is_submission).map(told).as_deref(), expected, "{members}");
+            assert_eq!(event(body.as_bytes(), is_submission).map(describe).as_deref(), expected, "{members}");
         }
         for body in ["", "null", "[]", "<html>", r#"{"ProgressEvent":[]}"#, r#"{"ProgressEvent":{"RequestToken":"t""#] {
             assert!(event(body.as_bytes(), true).is_none(), "{body}");

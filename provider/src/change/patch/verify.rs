@@ -56,7 +56,7 @@ mod tests {
         let model = json!({ "A": { "B": 1 }, "L": ["x"] });
         let check = |operation: Json, expected: &str| {
             let fits = json!({ "op": "add", "path": "/New", "value": 1 });
-            let error = applied(&model, &[fits, operation]).expect_err("an operation that does not fit");
+            let error = applied(&model, &[fits, operation]).expect_err("an inapplicable operation");
             assert_eq!((error.index, error.to_string().as_str()), (1, expected));
         };
         check(json!({ "op": "replace", "path": "/C", "value": 1 }), "replace /C: invalid path");

@@ -104,9 +104,9 @@ fn pair(start: &[u8; MIN_SECRET_LENGTH]) -> (usize, u64) {
 mod tests {
     use super::*;
 
-    fn matcher(texts: &[&str]) -> SecretMatcher {
+    fn matcher(secrets: &[&str]) -> SecretMatcher {
         let mut matcher = SecretMatcher::default();
-        for (index, text) in texts.iter().enumerate() {
+        for (index, text) in secrets.iter().enumerate() {
             matcher.add((*text).to_owned(), &format!("<{index}>"));
         }
         matcher
@@ -134,17 +134,17 @@ mod tests {
 
     #[test]
     fn u18_secrets_with_a_common_prefix_cost_one_lookup_per_length() {
-        let texts: Vec<String> = (0..10_000).map(|n| format!("10.0.{}.{}/32", n / 256, n % 256)).collect();
-        let matcher = matcher(&texts.iter().map(String::as_str).collect::<Vec<_>>());
+        let secrets: Vec<String> = (0..10_000).map(|n| format!("10.0.{}.{}/32", n / 256, n % 256)).collect();
+        let matcher = matcher(&secrets.iter().map(String::as_str).collect::<Vec<_>>());
         assert_eq!(matcher.candidates(b"10.0.").len(), 4);
         assert_eq!(matcher.replaced("at 10.0.1.2/32.", 4).as_deref(), Some("at <258>."));
     }
 
     #[test]
     fn only_secrets_with_a_matching_prefix_are_compared() {
-        let texts: Vec<String> = (0..300).map(|n| format!("{n:04}-canary")).collect();
-        let matcher = matcher(&texts.iter().map(String::as_str).collect::<Vec<_>>());
-        let text = texts.join(" ").repeat(40);
+        let secrets: Vec<String> = (0..300).map(|n| format!("{n:04}-canary")).collect();
+        let matcher = matcher(&secrets.iter().map(String::as_str).collect::<Vec<_>>());
+        let text = secrets.join(" ").repeat(40);
         assert_eq!(matcher.replaced(&text, 4).map(|text| text.matches('<').count()), Some(300 * 40));
         let compared: usize = (0..text.len()).map(|at| matcher.candidates(&text.as_bytes()[at..]).len()).sum();
         // One lookup per match instead of 300 searches.

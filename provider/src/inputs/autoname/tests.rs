@@ -44,16 +44,16 @@ fn generated_names_fit_their_limits() {
 
     #[track_caller]
     fn check(min: u32, max: u32, name: &str, settings: Option<AutoNamingSettings>, expected: &str) {
-        let made = apply(naming(spec(min, max), name, settings), &Map::new(), &[]).unwrap();
-        assert_eq!(made, Some(expected.into()), "min {min} max {max} {name}");
+        let generated_name = apply(naming(spec(min, max), name, settings), &Map::new(), &[]).unwrap();
+        assert_eq!(generated_name, Some(expected.into()), "min {min} max {max} {name}");
     }
 }
 
 #[test]
 fn suffix_length_is_capped() {
     let settings = |auto_trim| Some(AutoNamingSettings { auto_trim, random_suffix_min_length: usize::MAX });
-    let made = apply(naming(spec(0, 0), "n", settings(false)), &Map::new(), &[]).unwrap().unwrap();
-    assert_eq!(made.as_str().unwrap().len(), "n-".len() + 256);
+    let generated_name = apply(naming(spec(0, 0), "n", settings(false)), &Map::new(), &[]).unwrap().unwrap();
+    assert_eq!(generated_name.as_str().unwrap().len(), "n-".len() + 256);
     let error = apply(naming(spec(0, 2), "n", settings(true)), &Map::new(), &[]).unwrap_err();
     assert!(error.to_string().contains("with required suffix length 256"), "{error}");
 }
@@ -94,8 +94,8 @@ fn fifo_queues_get_their_suffix_within_the_limit() {
 
     #[track_caller]
     fn check(spec: AutoName, boolean: Value, expected: &str) {
-        let made = apply(naming(spec, "q", None), &Map::new(), &[("fifoQueue", boolean)]).unwrap();
-        assert_eq!(made, Some(expected.into()));
+        let generated_name = apply(naming(spec, "q", None), &Map::new(), &[("fifoQueue", boolean)]).unwrap();
+        assert_eq!(generated_name, Some(expected.into()));
     }
 }
 
@@ -135,8 +135,8 @@ fn engine_naming_options_apply() {
 
 #[test]
 fn multi_byte_names_are_never_cut_inside_a_character() {
-    let made = apply(naming(spec(0, 9), "äöüäöüäöü", trim(2)), &Map::new(), &[]).unwrap().unwrap();
-    assert!(made.as_str().unwrap().len() <= 9, "{made:?}");
+    let generated_name = apply(naming(spec(0, 9), "äöüäöüäöü", trim(2)), &Map::new(), &[]).unwrap().unwrap();
+    assert!(generated_name.as_str().unwrap().len() <= 9, "{generated_name:?}");
 }
 
 #[test]
@@ -194,10 +194,10 @@ fn names_at_a_limit_are_recognized() {
 fn c38_service_limits_apply() {
     let logical_name = "a".repeat(70);
     let role = real("aws-native:iam:Role");
-    let made = apply(naming(role, &logical_name, trim(8)), &Map::new(), &[]).unwrap().unwrap();
-    let made = made.as_str().unwrap();
-    assert_eq!((made.len(), &made[56..]), (64, "dd5306f8"));
-    assert!(looks_generated_by(role, &logical_name, made));
+    let generated_name = apply(naming(role, &logical_name, trim(8)), &Map::new(), &[]).unwrap().unwrap();
+    let generated_name = generated_name.as_str().unwrap();
+    assert_eq!((generated_name.len(), &generated_name[56..]), (64, "dd5306f8"));
+    assert!(looks_generated_by(role, &logical_name, generated_name));
     // Without `autoTrim`, the error names the limit, the prefix and the property.
     let error = apply(naming(role, &logical_name, None), &Map::new(), &[]).unwrap_err().to_string();
     for part in ["64", &logical_name, "\"roleName\""] {
@@ -212,10 +212,10 @@ fn c38_service_limits_apply() {
 #[test]
 fn c38_fifo_counts_towards_the_limit() {
     let queue = real("aws-native:sqs:Queue");
-    let made = apply(naming(queue, &"q".repeat(90), trim(8)), &Map::new(), &[("fifoQueue", true.into())]);
-    let made = made.unwrap().unwrap();
-    let made = made.as_str().unwrap();
-    assert!(made.len() == 80 && made.ends_with("dd5306f8.fifo"), "{made}");
+    let generated_name = apply(naming(queue, &"q".repeat(90), trim(8)), &Map::new(), &[("fifoQueue", true.into())]);
+    let generated_name = generated_name.unwrap().unwrap();
+    let generated_name = generated_name.as_str().unwrap();
+    assert!(generated_name.len() == 80 && generated_name.ends_with("dd5306f8.fifo"), "{generated_name}");
 }
 
 /// Uppercase letters and dashes are removed only for services that reject them.
@@ -227,13 +227,13 @@ fn c38_names_use_accepted_case_and_separator() {
     check(form(false, Separator::Underscore), "My_Name_dd5306f");
     check(form(true, Separator::Nothing), "mynamedd5306f");
     let bucket = real("aws-native:s3:Bucket");
-    let made = apply(naming(bucket, "My-Bucket", None), &Map::new(), &[]).unwrap();
-    assert_eq!(made, Some("my-bucket-dd5306f".into()));
+    let generated_name = apply(naming(bucket, "My-Bucket", None), &Map::new(), &[]).unwrap();
+    assert_eq!(generated_name, Some("my-bucket-dd5306f".into()));
 
     #[track_caller]
     fn check(spec: AutoName, expected: &str) {
-        let made = apply(naming(spec, "My-Name", None), &Map::new(), &[]).unwrap();
-        assert_eq!(made, Some(expected.into()));
+        let generated_name = apply(naming(spec, "My-Name", None), &Map::new(), &[]).unwrap();
+        assert_eq!(generated_name, Some(expected.into()));
         assert!(looks_generated_by(spec, "My-Name", expected), "{expected}");
         assert!(!looks_generated_by(spec, "Other", expected), "{expected}");
     }
@@ -273,15 +273,15 @@ fn c38_a_trimmed_name_has_all_its_random_characters() {
         let rule = SuffixRule { field: "fifo", equals: true, suffix };
         let spec = AutoName { suffix_rule: (!suffix.is_empty()).then_some(rule), ..spec(0, max) };
         let logical_name = "n".repeat(length);
-        let made = apply(naming(spec, &logical_name, trim(fewest)), &Map::new(), &[("fifo", true.into())]);
-        let made = made.unwrap().unwrap();
-        let made = made.as_str().unwrap();
+        let generated_name = apply(naming(spec, &logical_name, trim(fewest)), &Map::new(), &[("fifo", true.into())]);
+        let generated_name = generated_name.unwrap().unwrap();
+        let generated_name = generated_name.as_str().unwrap();
         let room = max as usize;
         assert!(
-            made.len() == room.min(length + 1 + fewest + suffix.len()) && made.ends_with(end),
-            "{max} {length}: {made}"
+            generated_name.len() == room.min(length + 1 + fewest + suffix.len()) && generated_name.ends_with(end),
+            "{max} {length}: {generated_name}"
         );
-        assert!(looks_generated_by(spec, &logical_name, made), "{made}");
+        assert!(looks_generated_by(spec, &logical_name, generated_name), "{generated_name}");
     }
 }
 

@@ -47,7 +47,7 @@ fn said(values: &[(&str, Value)]) -> Vec<String> {
     inputs.extend(values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
     let Validation { failures, doubts } = Validation::of(resource(), &inputs, Given::default());
     let failures = failures.into_iter().map(|failure| format!("{}: {}", failure.property, failure.reason));
-    failures.chain(doubts.into_iter().map(|doubt| doubt.reason)).collect()
+    failures.chain(doubts.into_iter().map(|violation| violation.reason)).collect()
 }
 
 #[test]

@@ -254,9 +254,9 @@ fn name(code: Code) -> &'static str {
 mod tests {
     use super::*;
 
-    struct Odd;
+    struct Panicking;
 
-    impl ToJson for Odd {
+    impl ToJson for Panicking {
         fn to_json(&self) -> Json {
             let empty: &[u8] = &[];
             json!(empty[std::hint::black_box(0)])
@@ -268,8 +268,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap_or_else(|error| unreachable!("{error}"));
         let path = folder.path().join("log");
         let recorder = Recorder::open(path.to_str().map(str::to_owned));
-        let line = recorder.line("Check", &Odd);
-        let result = around(line, async { Ok(Odd) }, Odd::to_json).await;
+        let line = recorder.line("Check", &Panicking);
+        let result = around(line, async { Ok(Panicking) }, Panicking::to_json).await;
         assert!(result.is_ok());
         let text = std::fs::read_to_string(path).unwrap_or_default();
         assert_eq!(text.matches("(formatting failed)").count(), 2, "{text}");

@@ -2,12 +2,6 @@
 //!
 //! Services rewrite values, add entries and reorder lists. None of that is drift, so the state stores both forms of each
 //! affected property under [`crate::state_keys::LAST_WRITE`], and a refresh reports only what has changed since.
-//!
-//! | module | job |
-//! |---|---|
-//! | this one | the stored record |
-//! | [`translate`] | converts a live model back to the program's form |
-//! | [`confirm`] | decides which parts of the read after an update are the result of that update |
 
 mod confirm;
 mod translate;

@@ -15,7 +15,7 @@ fn event(status: &str) -> Event {
 }
 
 fn response(text: &str) -> Reply {
-    let told = match text {
+    let parsed = match text {
         "transient" => return Reply::Transient,
         "unreadable" => return Reply::Unreadable,
         "fatal" => return Reply::Fatal,
@@ -27,7 +27,7 @@ fn response(text: &str) -> Reply {
             (None, None) => event(status),
         },
     };
-    Reply::Event(Box::new(told))
+    Reply::Event(Box::new(parsed))
 }
 
 /// Plays `script`, starting with the mutating call. Returns the delays in milliseconds, the result and the identifier.
@@ -40,8 +40,8 @@ fn play(script: &str) -> (Vec<u128>, String, Option<String>) {
         transient,
         request_token: None,
     };
-    let mut answers = script.split_whitespace().map(response);
-    let Some(Reply::Event(first)) = answers.next() else { return Default::default() };
+    let mut replies = script.split_whitespace().map(response);
+    let Some(Reply::Event(first)) = replies.next() else { return Default::default() };
     let mut awaiter = Awaiter::new(*first);
     let mut pauses = Vec::new();
     let end = loop {
@@ -49,7 +49,7 @@ fn play(script: &str) -> (Vec<u128>, String, Option<String>) {
             Step::Done(end) => break end,
             Step::Poll { after } => {
                 pauses.push(after.as_millis());
-                match answers.next() {
+                match replies.next() {
                     Some(Reply::Event(event)) => awaiter.observe(*event),
                     Some(Reply::Transient) | None => {
                         awaiter.poll_failed(error(CloudErrorKind::Unreachable, true), Duration::ZERO);

@@ -241,7 +241,7 @@ mod tests {
 
     #[tokio::test]
     async fn nothing_is_captured_outside_a_scope() {
-        said("info", "nobody hears");
+        said("info", "not captured");
         assert!(Tapped(Always).get("A::B::C", "i").await.is_ok());
     }
 }
