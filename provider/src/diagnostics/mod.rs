@@ -1,7 +1,6 @@
 //! Building blocks for error messages and warnings.
 
 pub mod hints;
-pub(crate) mod json_depth;
 pub mod redact;
 pub mod regions;
 pub(crate) mod suggest;

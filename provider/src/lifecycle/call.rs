@@ -5,7 +5,7 @@ use std::time::Duration;
 use metadata::view::{Operation, Resource};
 use value::Urn;
 
-use super::{Code, Failure};
+use super::Failure;
 use crate::aws::cloud_control;
 use crate::diagnostics::redact::Secrets;
 use crate::model::convert::ConvertError;

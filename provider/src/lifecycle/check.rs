@@ -2,7 +2,7 @@
 
 use value::{Map, Value};
 
-use super::{CheckRequest, CheckResult, Code, Failure, Settings};
+use super::{CheckRequest, CheckResult, Failure, Settings};
 use crate::diagnostics::regions;
 use crate::inputs::autoname::Naming;
 use crate::inputs::validate::{Given, Schema, Validation, size};

@@ -16,7 +16,6 @@ use value::{Map, Value};
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::state::checkpoint;
 
 /// Returns the outputs for a model, with the write-only values and secret marks of `inputs` and the checkpoint.
 ///

@@ -1,7 +1,9 @@
 //! Parses resource models.
 
+use cfn::json::depth;
+use value::MAX_DEPTH;
+
 use super::Model;
-use crate::diagnostics::json_depth::{MAX_DEPTH, depth};
 
 /// Parses a resource's properties.
 ///

@@ -12,11 +12,12 @@ use aws_smithy_runtime_api::client::retries::classifiers::{ClassifyRetry, RetryA
 use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
 use aws_smithy_types::body::SdkBody;
 use aws_smithy_types::byte_stream::ByteStream;
+use cfn::json::depth;
+use value::MAX_DEPTH;
 
 use super::causes::{causes, root};
 use super::{Proxies, Transport, Trust, process_variable};
 use crate::config;
-use crate::diagnostics::json_depth::{MAX_DEPTH, depth};
 
 /// Generous: Cloud Control limits models to 256 Ki characters.
 const MAX_BODY_BYTES: usize = 16 * 1024 * 1024;

@@ -13,10 +13,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use cfn::json::depth;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
-use crate::diagnostics::json_depth::depth;
 use crate::state_keys;
 use matcher::{MIN_SECRET_LENGTH, SecretMatcher};
 

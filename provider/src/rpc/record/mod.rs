@@ -23,9 +23,8 @@ use protocol::status::Detail;
 use serde_json::{Value as Json, json};
 use tonic::{Code, Status};
 
-use self::hide::Redactor;
 use crate::aws::cloud_control::tap::{self, Observed};
-use redact::Known;
+use redact::Redactor;
 
 pub(super) use json::ToJson;
 

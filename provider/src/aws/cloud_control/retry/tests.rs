@@ -28,7 +28,7 @@ fn c42_role_propagation_messages_are_recognized() {
             for code in ["InvalidRequest", "InvalidRequestException", "GeneralServiceException", "InternalFailure", ""]
             {
                 let found = verdict(mutation, code, message, false);
-                assert_eq!(found, Retry::Within(PROPAGATION), "{mutation:?} {code} {message}");
+                assert_eq!(found, Retry::Within(PROPAGATION_WINDOW), "{mutation:?} {code} {message}");
             }
         }
         for code in ["AlreadyExists", "NotUpdatable", "ServiceLimitExceeded", "UnauthorizedTaggingOperation"] {
@@ -44,29 +44,29 @@ fn c42_permissions_of_a_new_role_may_not_be_known_yet() {
     let create = Mutation::Create { desired: "{}" };
     let denied = "The execution role is not authorized to perform: kinesis:DescribeStream";
     for (mutation, code, message, expected) in [
-        (create, "AccessDenied", denied, Retry::Within(PROPAGATION)),
-        (create, "InvalidRequest", denied, Retry::Within(PROPAGATION)),
-        (UPDATE, "InvalidRequest", denied, Retry::Within(PROPAGATION)),
-        (create, "NotFound", "The role with name r cannot be found.", Retry::Within(PROPAGATION)),
+        (create, "AccessDenied", denied, Retry::Within(PROPAGATION_WINDOW)),
+        (create, "InvalidRequest", denied, Retry::Within(PROPAGATION_WINDOW)),
+        (UPDATE, "InvalidRequest", denied, Retry::Within(PROPAGATION_WINDOW)),
+        (create, "NotFound", "The role with name r cannot be found.", Retry::Within(PROPAGATION_WINDOW)),
         (
             create,
             "GeneralServiceException",
             "Value (p) is not valid for the instance profile",
-            Retry::Within(PROPAGATION),
+            Retry::Within(PROPAGATION_WINDOW),
         ),
         (
             create,
             "InvalidRequest",
             "The IAM Role arn:aws:iam::1:role/dms-vpc-role is not configured properly",
-            Retry::Within(PROPAGATION),
+            Retry::Within(PROPAGATION_WINDOW),
         ),
         (
             create,
             "InvalidRequest",
             "The role ARN does not have required permissions configured. Please grant trust permission for API Gateway",
-            Retry::Within(PROPAGATION),
+            Retry::Within(PROPAGATION_WINDOW),
         ),
-        (create, "InvalidRequest", "Invalid value for the parameter Policy.", Retry::Within(PROPAGATION)),
+        (create, "InvalidRequest", "Invalid value for the parameter Policy.", Retry::Within(PROPAGATION_WINDOW)),
         // The role being updated does not exist.
         (UPDATE, "NotFound", "The role with name r cannot be found.", Retry::No),
         (create, "NotFound", "Queue q was not found.", Retry::No),
@@ -118,9 +118,9 @@ fn retryable_failures() {
             "InvalidRequest",
             "The role defined for the function cannot be assumed by Lambda.",
             false,
-            Retry::Within(PROPAGATION),
+            Retry::Within(PROPAGATION_WINDOW),
         ),
-        (create, "InvalidRequest", "Role arn:x does not exist yet", false, Retry::Within(PROPAGATION)),
+        (create, "InvalidRequest", "Role arn:x does not exist yet", false, Retry::Within(PROPAGATION_WINDOW)),
         (create, "InvalidRequest", "Role arn:x does not exist", false, Retry::No),
         (
             create,
@@ -128,16 +128,22 @@ fn retryable_failures() {
             "Neither the global service principal states.amazonaws.com, nor the regional one is authorized to assume \
                  the provided role.",
             false,
-            Retry::Within(PROPAGATION),
+            Retry::Within(PROPAGATION_WINDOW),
         ),
         (
             create,
             "InvalidRequest",
             "CodeBuild is not authorized to perform: sts:AssumeRole on arn:x",
             false,
-            Retry::Within(PROPAGATION),
+            Retry::Within(PROPAGATION_WINDOW),
         ),
-        (create, "GeneralServiceException", "Invalid IAM Instance Profile name", false, Retry::Within(PROPAGATION)),
+        (
+            create,
+            "GeneralServiceException",
+            "Invalid IAM Instance Profile name",
+            false,
+            Retry::Within(PROPAGATION_WINDOW),
+        ),
         (create, "AccessDenied", "User u is not authorized to perform: sts:AssumeRole on x", false, Retry::No),
         (create, "InvalidRequest", "The role is not authorized to perform x:Y", false, Retry::No),
         (create, "InvalidRequest", "bad name", false, Retry::No),
