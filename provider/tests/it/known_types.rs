@@ -2,10 +2,10 @@
 #![cfg(feature = "embedded")]
 
 use metadata::view::Resource;
-use provider::baseline::refresh::refresh;
-use provider::convert::from_cfn;
-use provider::lifecycle::{ChangeKind, DiffAnswer, DiffRequest, diff};
-use provider::patch::{Update, patch};
+use provider::state::refresh::{refresh};
+use provider::model::convert::{from_cfn};
+use provider::lifecycle::{ChangeKind, DiffResult, DiffRequest, diff};
+use provider::change::patch::{Update, patch};
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -32,7 +32,7 @@ fn json_of(props: Map) -> Json {
 }
 
 /// Diffs `old` against `new`, with the given live model.
-fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffAnswer {
+fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffResult {
     let request = DiffRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),
@@ -258,7 +258,7 @@ fn c22_stable_outputs_of_known_types_stay_known() {
     ] {
         let mut olds = state(json!({ "arn": "known", fixed: "known" }), json!({}));
         olds.extend(other.map(|other| (other.to_owned(), "known".into())));
-        let outputs = provider::predict::update(resource(token), &olds, &props(own));
+        let outputs = provider::change::predict::update(resource(token), &olds, &props(own));
         assert_eq!(outputs.get(fixed), Some(&"known".into()), "{token}");
         if let Some(other) = other {
             assert!(outputs[other].is_unknown(), "{token}.{other}");
@@ -268,13 +268,13 @@ fn c22_stable_outputs_of_known_types_stay_known() {
 
 #[test]
 fn c22_stable_output_table_lists_real_outputs() {
-    for (cfn_type, names) in provider::predict::stable::BY_TYPE {
+    for (cfn_type, names) in provider::change::predict::stable::BY_TYPE {
         let resource = generated::resources().find(|resource| resource.cfn_type() == cfn_type).unwrap();
         for name in names {
             assert!(resource.properties().get(name).is_some(), "{cfn_type} {name}");
         }
     }
-    for (cfn_type, outputs, inputs) in provider::predict::stable::BOUND {
+    for (cfn_type, outputs, inputs) in provider::change::predict::stable::BOUND {
         let resource = generated::resources().find(|resource| resource.cfn_type() == cfn_type).unwrap();
         for name in outputs {
             assert!(resource.read_only().iter().any(|path| path == *name), "{cfn_type} {name}");

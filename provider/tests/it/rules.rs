@@ -2,13 +2,13 @@
 #![cfg(feature = "embedded")]
 
 use cfn::bundle::Bundle;
-use provider::lifecycle::{CheckAnswer, CheckRequest, Facts, Settings, check_with};
-use provider::validate::Schema;
+use provider::lifecycle::{CheckResult, CheckRequest, Facts, Settings, check_with};
+use provider::inputs::validate::{Schema};
 use value::{Map, Urn};
 
 use crate::support::values;
 
-fn checked(token: &str, news: Map, settings: &Settings) -> CheckAnswer {
+fn checked(token: &str, news: Map, settings: &Settings) -> CheckResult {
     let resource = generated::resource(token).unwrap_or_else(|| panic!("{token}"));
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();

@@ -8,8 +8,8 @@
 use std::collections::BTreeSet;
 
 use protocol::codec::{DecodeOptions, EncodeOptions, decode, encode};
-use provider::baseline::refresh::refresh;
-use provider::checkpoint;
+use provider::state::refresh::{refresh};
+use provider::state::{checkpoint};
 use serde_json::Value as Json;
 use value::Map;
 
@@ -66,7 +66,7 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
             continue;
         }
         let (inputs, mut live) = (decoded(&request["old_inputs"]), decoded(&request["olds"]));
-        live.remove(checkpoint::INPUTS);
+        live.remove(provider::state_keys::INPUTS);
         if refresh(resource, &inputs, &live, &live).inputs == inputs {
             explained += 1;
             continue;

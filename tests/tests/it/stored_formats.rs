@@ -5,7 +5,7 @@ use std::time::Duration;
 use codegen::fetch::lock::Lock;
 use codegen::names::NameLock;
 use codegen::overlay::Overlays;
-use provider::journal::{Journal, Place};
+use provider::aws::journal::{Journal, Place};
 use serde_json::json;
 use tests::harness::binaries::repository;
 use tests::harness::cloud::Cloud;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cfn::bundle::Bundle;
 use provider::lifecycle::{CheckRequest, Facts, Settings, check_with};
-use provider::validate::Schema;
+use provider::inputs::validate::{Schema};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
@@ -115,7 +115,7 @@ fn agrees_with_an_independent_validator() {
         if model.keys().any(|name| is_output(name)) || line.contains(":null") || is_linted || is_unnamed {
             continue;
         }
-        let mut diagnostics = match provider::convert::from_cfn(&row["model"], properties) {
+        let mut diagnostics = match provider::model::convert::from_cfn(&row["model"], properties) {
             Ok(inputs) => diagnostics(resource.token(), inputs),
             Err(error) => vec![error.to_string()],
         };

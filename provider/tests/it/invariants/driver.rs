@@ -3,10 +3,7 @@
 use std::collections::BTreeSet;
 
 use metadata::view::{Properties, Resource, Type};
-use provider::lifecycle::{
-    CheckRequest, CreateRequest, DiffAnswer, DiffRequest, ReadRequest, Settings, UpdateRequest, check, create, diff,
-    read, update,
-};
+use provider::lifecycle::{CheckRequest, CreateRequest, DiffResult, DiffRequest, ReadRequest, Settings, UpdateRequest, check, create, diff, read, update};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
@@ -75,7 +72,7 @@ impl Driver {
         found.unwrap().properties
     }
 
-    pub fn diff(&self, state: &Map, news: &Map) -> DiffAnswer {
+    pub fn diff(&self, state: &Map, news: &Map) -> DiffResult {
         let request = DiffRequest {
             id: self.id(),
             urn: self.urn(),

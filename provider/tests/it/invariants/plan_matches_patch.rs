@@ -1,6 +1,6 @@
 //! The plan matches the patch for every single edit of random inputs: a removal, change, duplication or move.
 
-use provider::place::{Object, Place, Shape};
+use provider::model::place::{Object, Place, Shape};
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Value};
 

@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use metadata::model::Type::{Any, Boolean, String as Text};
 use metadata::model::{Tags, TagsStyle, Type};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckAnswer, CheckRequest, Code, Failure, Settings, check};
-use provider::subject::Subject;
-use provider::tags::TagRules;
+use provider::lifecycle::{CheckResult, CheckRequest, Code, Failure, Settings, check};
+use provider::model::resource_type::{ResourceType};
+use provider::model::tags::{TagRules};
 use value::{Map, Unknown, Urn, Value};
 
 use crate::invariants::driver::same;
@@ -195,8 +195,8 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
     let settings = Settings { default_tags: defaults, ignore_tags: rules.clone(), ..Settings::default() };
     let mut met: BTreeMap<&str, usize> = BTreeMap::new();
     for ((style, takes), seed) in STYLES.into_iter().flat_map(|style| (0..VALUES).map(move |seed| (style, seed))) {
-        let subject = Subject { resource: tagged(style), tags: rules };
-        let run_check = |news: Map| -> Result<CheckAnswer, Failure> {
+        let subject = ResourceType { resource: tagged(style), tags: rules };
+        let run_check = |news: Map| -> Result<CheckResult, Failure> {
             let urn = Urn::new("dev", "test", None, "aws-native:test:Thing", "thing").unwrap();
             check(
                 subject,

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use provider::convert::{from_cfn, to_cfn};
-use provider::place::Object;
+use provider::model::convert::{from_cfn, to_cfn};
+use provider::model::place::{Object};
 use serde_json::Value as Json;
 use value::{Map, Value};
 

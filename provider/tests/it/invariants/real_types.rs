@@ -1,9 +1,9 @@
 //! Invariants over every real type, using a full sample, one with every leaf changed, and one with reversed lists.
 
 use metadata::view::{Operation, Properties, Property, Resource, Type};
-use provider::convert::{from_cfn, to_cfn};
-use provider::marks::Mark;
-use provider::place::Object;
+use provider::model::convert::{from_cfn, to_cfn};
+use provider::model::marks::{Mark};
+use provider::model::place::{Object};
 use value::{Map, Value};
 
 use crate::invariants::driver::{Driver, hidden, same, with_secrets};

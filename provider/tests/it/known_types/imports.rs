@@ -1,6 +1,6 @@
 //! Values that do not come from the program: imported values and generated names.
 
-use provider::lifecycle::DiffAnswer;
+use provider::lifecycle::{DiffResult};
 use serde_json::json;
 use value::Map;
 
@@ -14,7 +14,7 @@ async fn f04_an_existing_resource_gets_no_generated_name() {
     // Without recorded inputs, Check treats the resource as new.
     for program in [json!({ "billingMode": "PROVISIONED" }), json!({})] {
         let mut stack = Stack::new("dynamodb:GlobalTable", state(json!({ "tableName": "Xk3PqT7" }), program.clone()));
-        assert_eq!(stack.diff(&program), DiffAnswer::default());
+        assert_eq!(stack.diff(&program), DiffResult::default());
         assert_eq!(stack.diff(&json!({ "tableName": "chosen" })).replaces, ["tableName"]);
         let changed = json!({ "billingMode": "PAY_PER_REQUEST" });
         stack.update(&changed, &json!({ "TableName": "Xk3PqT7", "BillingMode": "PAY_PER_REQUEST" })).await;
@@ -31,7 +31,7 @@ async fn l4_an_imported_resource_keeps_its_name_or_stays_unnamed() {
         let stack = Stack::imported(token, &live).await;
         let program = json_of(stack.inputs());
         assert_eq!(stack.check(&program).inputs, stack.inputs());
-        assert_eq!(stack.diff(&program), DiffAnswer::default());
+        assert_eq!(stack.diff(&program), DiffResult::default());
     }
 }
 
@@ -71,7 +71,7 @@ async fn l7_only_a_value_that_the_program_wrote_is_removed() {
     assert!(diff.warnings[0].contains("fifoQueue, sqsManagedSseEnabled"), "{diff:?}");
     assert_eq!(stack.plan(&json!({ "fifoQueue": true })), ["UpdateReplace fifoQueue"]);
     assert_eq!(stack.update(&program, &live).await, json!([]));
-    assert_eq!(stack.diff(&program), DiffAnswer::default());
+    assert_eq!(stack.diff(&program), DiffResult::default());
     assert_eq!(stack.update(&json!({}), &live).await, json!([{ "op": "remove", "path": "/DelaySeconds" }]));
 }
 

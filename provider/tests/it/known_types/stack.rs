@@ -3,13 +3,8 @@
 use std::sync::Mutex;
 
 use metadata::view::Resource;
-use provider::cloud::{
-    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
-};
-use provider::lifecycle::{
-    self, CheckAnswer, CheckRequest, CreateRequest, DiffAnswer, DiffRequest, Failure, ReadRequest, Settings,
-    UpdateRequest,
-};
+use provider::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure};
+use provider::lifecycle::{self, CheckResult, CheckRequest, CreateRequest, DiffResult, DiffRequest, Failure, ReadRequest, Settings, UpdateRequest};
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -86,10 +81,10 @@ impl Stack {
     }
 
     pub fn inputs(&self) -> Map {
-        provider::checkpoint::inputs(&self.state).cloned().unwrap_or_default()
+        provider::state::checkpoint::inputs(&self.state).cloned().unwrap_or_default()
     }
 
-    pub fn check(&self, program: &Json) -> CheckAnswer {
+    pub fn check(&self, program: &Json) -> CheckResult {
         let (olds, news) = (self.inputs(), props(program.clone()));
         let request = CheckRequest { urn: urn("thing"), olds, news, random_seed: vec![1; 32], naming: None };
         lifecycle::check(self.resource, request, &Settings::default()).unwrap()
@@ -110,7 +105,7 @@ impl Stack {
         self
     }
 
-    pub fn diff(&self, program: &Json) -> DiffAnswer {
+    pub fn diff(&self, program: &Json) -> DiffResult {
         let request = DiffRequest {
             id: ID.to_owned(),
             urn: urn("thing"),

@@ -2,13 +2,13 @@
 
 use metadata::model::Type::{self, Any, Boolean, Enum, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckAnswer, CheckRequest, Code, Failure, Settings, check};
+use provider::lifecycle::{CheckResult, CheckRequest, Code, Failure, Settings, check};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, urn};
 
-fn run(resource: Resource, olds: Json, news: Json) -> Result<CheckAnswer, Failure> {
+fn run(resource: Resource, olds: Json, news: Json) -> Result<CheckResult, Failure> {
     let request = CheckRequest {
         urn: urn("thing"),
         olds: props(olds),

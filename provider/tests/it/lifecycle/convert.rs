@@ -2,8 +2,8 @@
 
 use metadata::model::Type::{self, Any, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::convert::{from_cfn, to_cfn};
-use provider::place::Object;
+use provider::model::convert::{from_cfn, to_cfn};
+use provider::model::place::{Object};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;

@@ -2,7 +2,7 @@
 
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
-use provider::cloud::CreateFailure;
+use provider::aws::cloud_control::{CreateFailure};
 use provider::lifecycle::{Code, CreateRequest, DeleteRequest, Failure, ReadRequest, create, delete, read};
 use serde_json::{Value as Json, json};
 use std::time::Duration;

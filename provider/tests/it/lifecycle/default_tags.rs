@@ -5,15 +5,15 @@ use std::collections::BTreeMap;
 use metadata::model::Type::{Any, Boolean, String as Text};
 use metadata::model::{self, Tags, TagsStyle, Type};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckAnswer, CheckRequest, Code, Failure, Settings, check};
-use provider::tags::defaults::replacement_warning;
+use provider::lifecycle::{CheckResult, CheckRequest, Code, Failure, Settings, check};
+use provider::model::tags::defaults::{replacement_warning};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, urn};
 
 /// Runs Check with default tags `{b: 2, a: 1}`, which are merged in key order.
-fn run(resource: Resource, news: Json) -> Result<CheckAnswer, Failure> {
+fn run(resource: Resource, news: Json) -> Result<CheckResult, Failure> {
     let defaults = [("b", "2"), ("a", "1")].map(|(key, value)| (key.to_owned(), value.into()));
     let settings = Settings { default_tags: BTreeMap::from(defaults), ..Settings::default() };
     let request = CheckRequest {

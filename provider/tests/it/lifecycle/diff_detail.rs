@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{ChangeKind, DiffAnswer, DiffRequest, diff};
+use provider::lifecycle::{ChangeKind, DiffResult, DiffRequest, diff};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
@@ -10,7 +10,7 @@ use crate::lifecycle::types;
 use crate::lifecycle::values::{props, state, urn};
 
 /// Diffs recorded and new inputs, given the recorded `outputs`.
-pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> DiffAnswer {
+pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> DiffResult {
     let request = DiffRequest {
         id: "id-1".to_owned(),
         urn: urn("thing"),

@@ -1,7 +1,7 @@
 //! Refresh after out-of-band changes.
 
 use metadata::model::Type::{self, Integer, String as Text};
-use provider::patch::{Update, patch};
+use provider::change::patch::{Update, patch};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;

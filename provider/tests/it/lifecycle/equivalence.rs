@@ -3,9 +3,9 @@
 use metadata::model::EqualityHint;
 use metadata::model::Type::{self, Any, Boolean, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::convert::from_cfn;
-use provider::lifecycle::{ChangeKind, DiffAnswer};
-use provider::patch::{Update, patch};
+use provider::model::convert::{from_cfn};
+use provider::lifecycle::{ChangeKind, DiffResult};
+use provider::change::patch::{Update, patch};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::diff_detail::difference;
@@ -16,7 +16,7 @@ use crate::lifecycle::values::{props, state};
 mod transforms;
 
 /// Diffs `old` against `new`, with the given live model.
-pub fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffAnswer {
+pub fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffResult {
     let outputs = value::json::to_json(&from_cfn(model, resource.properties()).unwrap().into()).unwrap();
     difference(resource, outputs, old.clone(), new.clone())
 }

@@ -4,12 +4,12 @@ use std::sync::LazyLock;
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::baseline;
+use provider::{state};
 use provider::lifecycle::{CheckRequest, DiffRequest, Settings, check, diff};
-use provider::patch::{Update, patch};
-use provider::place::Object;
-use provider::subject::Subject;
-use provider::tags::TagRules;
+use provider::change::patch::{Update, patch};
+use provider::model::place::{Object};
+use provider::model::resource_type::{ResourceType};
+use provider::model::tags::{TagRules};
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -18,18 +18,18 @@ use crate::lifecycle::values::{props, state, urn};
 
 static RULES: LazyLock<TagRules> = LazyLock::new(|| TagRules::new(paths(&["owner"]), paths(&["cost:"])));
 
-fn ignoring(resource: Resource) -> Subject {
-    Subject { resource, tags: &RULES }
+fn ignoring(resource: Resource) -> ResourceType {
+    ResourceType { resource, tags: &RULES }
 }
 
-fn lists() -> Subject {
+fn lists() -> ResourceType {
     ignoring(resource(|model| {
         model.properties = vec![prop("name", Text)];
         tag_list(model);
     }))
 }
 
-fn maps() -> Subject {
+fn maps() -> ResourceType {
     ignoring(resource(|model| {
         model.properties = vec![prop("name", Text)];
         tag_map(model);
@@ -49,7 +49,7 @@ fn inputs(tags: Option<Json>) -> Json {
 }
 
 #[track_caller]
-fn patches(subject: Subject, old: Option<Json>, new: Option<Json>, live: Option<Json>, expected: Json) {
+fn patches(subject: ResourceType, old: Option<Json>, new: Option<Json>, live: Option<Json>, expected: Json) {
     let model = live.map_or(json!({}), |live| json!({ "Tags": live }));
     let (old, new) = (props(inputs(old)), props(inputs(new)));
     let made =
@@ -58,7 +58,7 @@ fn patches(subject: Subject, old: Option<Json>, new: Option<Json>, live: Option<
 }
 
 #[track_caller]
-fn differs(subject: Subject, old: Option<Json>, new: Option<Json>, expected: &[&str]) {
+fn differs(subject: ResourceType, old: Option<Json>, new: Option<Json>, expected: &[&str]) {
     let request = DiffRequest {
         id: "id".to_owned(),
         urn: urn("thing"),
@@ -155,7 +155,7 @@ fn ignored_tags_in_maps_are_not_touched() {
 
 #[test]
 fn reads_and_imports_do_not_show_ignored_tags() {
-    let project = |subject: Subject, live: Json| baseline::projection::project(&props(live), Object::of(subject));
+    let project = |subject: ResourceType, live: Json| state::import::project(&props(live), Object::of(subject));
     let live = json!({ "name": "n", "tags": [tag("owner", "x"), tag("a", "1"), tag("cost:y", "2")] });
     assert_eq!(project(lists(), live.clone()), props(json!({ "name": "n", "tags": [tag("a", "1")] })));
     let mapped = json!({ "tags": { "owner": "x", "a": "1" } });
@@ -164,7 +164,7 @@ fn reads_and_imports_do_not_show_ignored_tags() {
 
     // Refresh preserves the program's ignored tags and reports drift in the others.
     let refresh = |inputs: Json, live: Json| {
-        baseline::refresh::refresh(lists(), &props(inputs), &props(live.clone()), &props(live)).inputs
+        state::refresh::refresh(lists(), &props(inputs), &props(live.clone()), &props(live)).inputs
     };
     let own = json!({ "tags": [tag("a", "1"), tag("owner", "mine")] });
     assert_eq!(refresh(own.clone(), live), props(own));
@@ -175,7 +175,7 @@ fn reads_and_imports_do_not_show_ignored_tags() {
 
 #[test]
 fn setting_an_ignored_tag_warns() {
-    let warnings = |subject: Subject, tags: Json| {
+    let warnings = |subject: ResourceType, tags: Json| {
         let request = CheckRequest {
             urn: urn("thing"),
             olds: Map::new(),

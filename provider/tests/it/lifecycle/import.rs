@@ -68,9 +68,9 @@ async fn c09_write_only_inputs_are_reported_and_recorded_later() {
     };
     let outputs = update(rule, request, &cloud).await.unwrap();
     assert!(cloud.requests().is_empty());
-    assert_eq!(provider::checkpoint::inputs(&outputs), Some(&news));
+    assert_eq!(provider::state::checkpoint::inputs(&outputs), Some(&news));
     assert_eq!(outputs["listenerArn"], "arn:x".into());
-    assert!(!provider::checkpoint::is_imported(&outputs));
+    assert!(!provider::state::checkpoint::is_imported(&outputs));
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
 //! Lookup of path annotations such as create-only.
 
-use provider::marks::{Cursor, Mark};
+use provider::model::marks::{Cursor, Mark};
 
 use crate::lifecycle::models::*;
 

@@ -3,13 +3,13 @@
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use metadata::view::Resource;
-use provider::advice;
-use provider::cloud::answer::{Answer, Blame};
-use provider::cloud::api::Mutation;
-use provider::cloud::retry::{self, Retry};
-use provider::cloud::{CloudError, CloudErrorKind, CreateFailure};
+use provider::lifecycle::{advice};
+use provider::aws::cloud_control::classify::{ErrorClass, Blame};
+use provider::aws::cloud_control::api::{Mutation};
+use provider::aws::cloud_control::retry::{self, Retry};
+use provider::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure};
 use provider::lifecycle::{Code, CreateRequest, Failure, create};
-use provider::plan::Plan;
+use provider::change::plan::{Plan};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
@@ -138,7 +138,7 @@ fn interrupted_creates() {
             _ => advice::delete(thing(), "a|7", &error),
         };
         let shutdown_advice =
-            advice::interrupted::way_on(operation, urn("thing").as_str(), false, Some("r-1"), Some("a|7"));
+            advice::interrupted::next_step(operation, urn("thing").as_str(), false, Some("r-1"), Some("a|7"));
         assert_eq!(next_step(&text), Some(shutdown_advice), "{operation}");
     }
 }
@@ -303,15 +303,15 @@ fn rejected_properties_use_program_names() {
 #[test]
 fn every_error_code_is_documented_with_its_next_step() {
     let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/user/errors.md")).unwrap();
-    let mut groups: Vec<(Answer, &str, Vec<&str>)> = Vec::new();
-    for (code, class) in Answer::known() {
+    let mut groups: Vec<(ErrorClass, &str, Vec<&str>)> = Vec::new();
+    for (code, class) in ErrorClass::known() {
         let policy = retry_policy(if code == "GeneralService" { "GeneralServiceException" } else { code });
         match groups.iter_mut().find(|group| (group.0, group.1) == (class, policy)) {
             Some((_, _, codes)) => codes.push(code),
             None => groups.push((class, policy, vec![code])),
         }
     }
-    groups.push((Answer::Other, retry_policy("Other"), vec!["any other"]));
+    groups.push((ErrorClass::Other, retry_policy("Other"), vec!["any other"]));
     let mut missing = Vec::new();
     for (class, policy, codes) in groups {
         let blame = match class.blame() {
@@ -319,7 +319,7 @@ fn every_error_code_is_documented_with_its_next_step() {
             Blame::Service => "AWS",
             Blame::Provider => "provider",
         };
-        let grpc = format!("{:?}", advice::code_of(class));
+        let grpc = format!("{:?}", provider::aws::cloud_control::status::for_class(class));
         let codes: Vec<String> = codes.iter().map(|code| format!("`{code}`")).collect();
         let start = format!(
             "| {} | {blame} | {} | {policy} | ",

@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::patch::{Update, patch};
+use provider::change::patch::{Update, patch};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;

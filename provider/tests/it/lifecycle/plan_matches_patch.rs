@@ -2,9 +2,9 @@
 
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
-use provider::convert::from_cfn;
+use provider::model::convert::{from_cfn};
 use provider::lifecycle::ChangeKind::{self, Add, Delete, Update as Changed};
-use provider::patch::{Update, patch};
+use provider::change::patch::{Update, patch};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::diff_detail::difference;

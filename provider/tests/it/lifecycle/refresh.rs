@@ -29,7 +29,7 @@ pub async fn refreshed(resource: Resource, properties: Map, live: Json) -> ReadF
 pub async fn check(resource: Resource, outputs: Json, inputs: Json, live: Json, expected: Json) {
     let found = refreshed(resource, state(outputs, inputs.clone()), live.clone()).await;
     assert_eq!(found.inputs, props(expected.clone()), "inputs {inputs} live {live}");
-    assert_eq!(provider::checkpoint::inputs(&found.properties), Some(&found.inputs));
+    assert_eq!(provider::state::checkpoint::inputs(&found.properties), Some(&found.inputs));
     let again = refreshed(resource, found.properties.clone(), live).await;
     assert_eq!(again, found, "a second refresh");
     // The engine displays drift by diffing the refreshed inputs against the previous ones.

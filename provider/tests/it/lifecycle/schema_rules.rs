@@ -3,7 +3,7 @@
 use metadata::model::Type::{self, Any, Boolean, Number, String as Text};
 use metadata::view::Resource;
 use provider::lifecycle::{CheckRequest, Facts, Settings, check_with};
-use provider::validate::Schema;
+use provider::inputs::validate::{Schema};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;

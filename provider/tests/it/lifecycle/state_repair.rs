@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
-use provider::checkpoint::{IMPORTED, INPUTS};
+use provider::state_keys::{IMPORTED, INPUTS};
 use provider::lifecycle::{DiffRequest, ReadRequest, UpdateRequest, diff, read, update};
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
@@ -147,7 +147,7 @@ async fn legacy_states_are_repaired() {
     let mut deep_inputs = props(inputs());
     deep_inputs.insert("env".to_owned(), Value::object([("TOKEN", layers("t".into(), 4))]));
     deep.insert(INPUTS.to_owned(), layers(deep_inputs.into(), 4));
-    provider::checkpoint::heal_members(&mut deep);
+    provider::state::checkpoint::heal_members(&mut deep);
     assert_repaired("layers of secrecy", deep, None).await;
 
     assert_repaired(
@@ -210,7 +210,7 @@ async fn legacy_states_are_repaired() {
             inputs["port"] = json!(text);
         });
         assert_repaired("a stringified number on both sides", recorded.clone(), None).await;
-        let inputs = provider::checkpoint::inputs(&recorded).cloned();
+        let inputs = provider::state::checkpoint::inputs(&recorded).cloned();
         let mut bare = recorded;
         bare.remove(INPUTS);
         assert_repaired("a stringified number that the engine has", bare, inputs).await;

@@ -3,8 +3,8 @@
 use std::sync::Mutex;
 
 use metadata::view::{Properties, Resource, StrList, Type};
-use provider::cloud::error::CloudErrorKind;
-use provider::cloud::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
+use provider::aws::cloud_control::error::{CloudErrorKind};
+use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
 use serde_json::{Value as Json, json};
 
 /// Holds a single resource.

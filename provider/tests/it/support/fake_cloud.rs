@@ -2,8 +2,8 @@
 
 use std::sync::Mutex;
 
-use provider::cloud::error::CloudErrorKind;
-use provider::cloud::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
+use provider::aws::cloud_control::error::{CloudErrorKind};
+use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
 use serde_json::{Value as Json, json};
 
 /// The fake's state, scripted failures and call log.

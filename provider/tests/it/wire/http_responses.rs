@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use provider::cloud::client::Client;
-use provider::cloud::failure::Location;
-use provider::cloud::sdk::SdkApi;
-use provider::cloud::{CloudControl, CloudErrorKind, Operation};
+use provider::aws::cloud_control::client::{Client};
+use provider::aws::cloud_control::failure::{Location};
+use provider::aws::cloud_control::sdk::{SdkApi};
+use provider::aws::cloud_control::{CloudControl, CloudErrorKind, Operation};
 use provider::config::{self, Configuration};
-use provider::identity;
+use provider::aws::{identity};
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
@@ -30,10 +30,10 @@ pub fn configuration(url: &str, more: &[(&str, &str)]) -> Configuration {
 
 pub async fn client(configuration: &Configuration) -> Client<SdkApi> {
     struct Silent;
-    impl provider::cloud::notices::Notices for Silent {
+    impl provider::aws::cloud_control::notices::Notices for Silent {
         fn show<'a>(
             &'a self,
-            _: provider::cloud::notices::NoticeKind,
+            _: provider::aws::cloud_control::notices::NoticeKind,
             _: &'a str,
             _: &'a str,
         ) -> std::pin::Pin<Box<dyn Future<Output = ()> + Send + 'a>> {

@@ -1,7 +1,7 @@
 //! Accounts and credentials through the real AWS SDK.
 
 use provider::config;
-use provider::identity::{self, IdentityError};
+use provider::aws::identity::{self, IdentityError};
 
 use super::http_responses::configuration;
 use super::server::{Reply, Server};

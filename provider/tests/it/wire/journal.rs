@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-use provider::cloud::{CloudControl, CreateFailure};
-use provider::journal::{Journal, Place};
+use provider::aws::cloud_control::{CloudControl, CreateFailure};
+use provider::aws::journal::{Journal, Place};
 use serde_json::{Value as Json, json};
 use tempfile::TempDir;
 

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use provider::cloud::{CloudControl as _, CloudErrorKind};
+use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind};
 use provider::config::Configuration;
-use provider::identity;
+use provider::aws::{identity};
 use serde_json::json;
 use tokio::net::TcpSocket;
 

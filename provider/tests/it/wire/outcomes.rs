@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use provider::cloud::{CloudControl, CloudErrorKind};
+use provider::aws::cloud_control::{CloudControl, CloudErrorKind};
 use serde_json::json;
 
 use super::script::{Harness, operation};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use provider::cloud::{CloudControl, CloudError, CreateFailure};
+use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure};
 use serde_json::json;
 
 use super::script::{Harness, operation};

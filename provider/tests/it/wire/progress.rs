@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use provider::cloud::{CloudControl, CreateFailure, Operation};
-use provider::redact::Secrets;
+use provider::aws::cloud_control::{CloudControl, CreateFailure, Operation};
+use provider::diagnostics::redact::{Secrets};
 use serde_json::json;
 use value::Value;
 

@@ -5,12 +5,12 @@ use std::pin::Pin;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use provider::cloud::api::{Api, Mutation, RequestError};
-use provider::cloud::client::Client;
-use provider::cloud::event::{Event, Status};
-use provider::cloud::failure::Location;
-use provider::cloud::notices::{NoticeKind, Notices};
-use provider::cloud::{CloudControl as _, CloudErrorKind, CreateFailure};
+use provider::aws::cloud_control::api::{Api, Mutation, RequestError};
+use provider::aws::cloud_control::client::{Client};
+use provider::aws::cloud_control::event::{Event, Status};
+use provider::aws::cloud_control::failure::{Location};
+use provider::aws::cloud_control::notices::{NoticeKind, Notices};
+use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind, CreateFailure};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;

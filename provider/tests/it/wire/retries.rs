@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use provider::cloud::{CloudControl as _, Operation};
+use provider::aws::cloud_control::{CloudControl as _, Operation};
 use provider::lifecycle::{self, CreateRequest};
 use serde_json::json;
 

@@ -5,14 +5,14 @@ use std::pin::Pin;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use provider::cloud::api::{Api, Mutation, RequestError};
-use provider::cloud::client::Client;
-use provider::cloud::event::{Event, Hook, Status};
-use provider::cloud::failure::Location;
-use provider::cloud::notices::{NoticeKind, Notices, Once};
-use provider::cloud::{CloudErrorKind, Operation};
-use provider::journal::{Journal, Place};
-use provider::redact::Secrets;
+use provider::aws::cloud_control::api::{Api, Mutation, RequestError};
+use provider::aws::cloud_control::client::{Client};
+use provider::aws::cloud_control::event::{Event, Hook, Status};
+use provider::aws::cloud_control::failure::{Location};
+use provider::aws::cloud_control::notices::{NoticeKind, Notices, Once};
+use provider::aws::cloud_control::{CloudErrorKind, Operation};
+use provider::aws::journal::{Journal, Place};
+use provider::diagnostics::redact::{Secrets};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use provider::cloud::CloudControl as _;
+use provider::aws::cloud_control::{CloudControl as _};
 use provider::lifecycle::{UpdateRequest, update};
 
 use super::models;

@@ -1,8 +1,8 @@
 //! Fuzzes patch generation.
 
-use provider::convert::to_cfn;
-use provider::patch::{self, Update, verify};
-use provider::place::Object;
+use provider::model::convert::{to_cfn};
+use provider::change::patch::{self, Update, verify};
+use provider::model::place::{Object};
 use serde_json::Value as Json;
 use value::{Map, Value};
 

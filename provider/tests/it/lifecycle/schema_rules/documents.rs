@@ -1,7 +1,7 @@
 //! Schema references, invalid schemas, strict validation and caching.
 
 use provider::lifecycle::{Absence, CheckRequest, Facts, Settings, check_with};
-use provider::validate::{Schema, Schemas};
+use provider::inputs::validate::{Schema, Schemas};
 use serde_json::json;
 
 use super::{thing, warned};

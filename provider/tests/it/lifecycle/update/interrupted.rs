@@ -2,8 +2,8 @@
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::checkpoint;
-use provider::cloud::{CloudError, CloudErrorKind};
+use provider::state::{checkpoint};
+use provider::aws::cloud_control::{CloudError, CloudErrorKind};
 use provider::lifecycle::{self, DiffRequest, Failure, ReadRequest, UpdateRequest, update};
 use serde_json::{Value as Json, json};
 use value::Map;
@@ -168,7 +168,7 @@ async fn engine_without_refresh_keeps_only_the_old_inputs() {
     }
     // The import marker survives a failed update.
     let mut imported = state(json!({ "size": "1" }), json!({ "size": "1" }));
-    imported.insert(checkpoint::IMPORTED.to_owned(), true.into());
+    imported.insert(provider::state_keys::IMPORTED.to_owned(), true.into());
     let cloud = FakeCloud::holding(json!({ "Size": "1" }));
     match run_interrupted(&cloud, false, true, imported, json!({ "size": "2" })).await {
         Failure::InitFailed { properties, .. } => assert!(checkpoint::is_imported(&properties)),

@@ -3,8 +3,8 @@
 use std::fs;
 use std::time::Duration;
 
-use provider::cloud::{CloudControl, CreateFailure};
-use provider::journal::{Entry, Journal, Place};
+use provider::aws::cloud_control::{CloudControl, CreateFailure};
+use provider::aws::journal::{Entry, Journal, Place};
 
 use super::{HOUR, create, desired, files, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use provider::cloud::CloudControl;
+use provider::aws::cloud_control::{CloudControl};
 
 use super::{HOUR, create, desired, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};

@@ -1,6 +1,6 @@
 //! An interrupted create that is retried with different inputs.
 
-use provider::cloud::{CloudControl, CreateFailure};
+use provider::aws::cloud_control::{CloudControl, CreateFailure};
 use serde_json::json;
 
 use super::{HOUR, create, folder, is_kept, killed};
