@@ -39,7 +39,7 @@ fn finish_run() {
 /// The service with the embedded tables. Nothing is read, connected or allocated in size here: the port is announced
 /// after this.
 fn start(plugin: Plugin) -> impl GrpcService {
-    provider::log::install(plugin.arguments.verbosity);
+    provider::process::log::install(plugin.arguments.verbosity);
     let catalog = Catalog { resource: generated::resource, package_schema: generated::PACKAGE_SCHEMA_ZST };
     let knowledge = Knowledge {
         schema: resource_schema,

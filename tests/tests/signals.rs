@@ -95,7 +95,7 @@ impl Fixture {
             "operation CREATE was canceled while it was running; it may still finish",
             "type: AWS::IAM::Role, identifier: slow-",
             &self.token(),
-            "next step: run the command again: the state has the resource, and it is read before it is changed",
+            "next step: run the command again; the resource is in the state and will be refreshed first",
         ] {
             assert!(output.contains(part), "{part:?} is not in {output}");
         }
@@ -177,8 +177,8 @@ fn killed_create_is_updated_if_the_program_changed() {
 
     let output = fixture.sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
     for part in [
-        "has made this resource with other inputs; the state has it now",
-        "next step: run the command again: the state has the resource, and it is read before it is changed",
+        "created this resource with different inputs; it is now in the state",
+        "next step: run the command again; the resource is in the state and will be refreshed first",
     ] {
         assert!(!output.ok && output.all().contains(part), "{part:?} is not in {}", output.all());
     }

@@ -174,7 +174,7 @@ mod tests {
         let cloud = read_again(Ok(Some(json!({}))));
         match run(&cloud, json!({}), remove).await {
             UpdateOutcome::PatchError(patch_error) => {
-                assert_eq!(patch_error.to_string(), "remove /A: the model has nothing there")
+                assert_eq!(patch_error.to_string(), "remove /A: invalid path")
             }
             other => panic!("{other:?}"),
         }

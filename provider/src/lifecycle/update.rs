@@ -205,7 +205,7 @@ mod tests {
             Err(Failure::Refused { code: Code::FailedPrecondition, message }) => assert_eq!(
                 message,
                 "updating resource: the patch does not apply to the resource, even after a second read (remove \
-                 /A: the model has nothing there); this is a bug in the aws-native provider, please report it \
+                 /A: invalid path); this is a bug in the aws-native provider, please report it \
                  with the type AWS::Test::Thing"
             ),
             other => panic!("{other:?}"),

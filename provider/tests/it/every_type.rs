@@ -6,9 +6,9 @@ use std::collections::HashSet;
 use cfn::bundle::Bundle;
 use metadata::model::TagsStyle;
 use metadata::view::{Property, Resource};
-use provider::model::convert::{from_cfn, to_cfn};
 use provider::lifecycle::{CheckRequest, DiffRequest, Settings, check, diff};
-use provider::model::place::{Object};
+use provider::model::convert::{from_cfn, to_cfn};
+use provider::model::place::Object;
 use value::{Map, Urn, Value};
 
 use crate::support::samples;

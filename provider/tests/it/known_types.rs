@@ -2,10 +2,10 @@
 #![cfg(feature = "embedded")]
 
 use metadata::view::Resource;
-use provider::state::refresh::{refresh};
-use provider::model::convert::{from_cfn};
-use provider::lifecycle::{ChangeKind, DiffResult, DiffRequest, diff};
 use provider::change::patch::{Update, patch};
+use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult, diff};
+use provider::model::convert::from_cfn;
+use provider::state::refresh::refresh;
 use serde_json::{Value as Json, json};
 use value::Map;
 

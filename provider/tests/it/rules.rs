@@ -2,8 +2,8 @@
 #![cfg(feature = "embedded")]
 
 use cfn::bundle::Bundle;
-use provider::lifecycle::{CheckResult, CheckRequest, Facts, Settings, check_with};
-use provider::inputs::validate::{Schema};
+use provider::inputs::validate::Schema;
+use provider::lifecycle::{CheckRequest, CheckResult, Facts, Settings, check_with};
 use value::{Map, Urn};
 
 use crate::support::values;

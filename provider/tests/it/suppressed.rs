@@ -8,8 +8,7 @@
 use std::collections::BTreeSet;
 
 use protocol::codec::{DecodeOptions, EncodeOptions, decode, encode};
-use provider::state::refresh::{refresh};
-use provider::state::{checkpoint};
+use provider::state::refresh::refresh;
 use serde_json::Value as Json;
 use value::Map;
 

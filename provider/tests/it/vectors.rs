@@ -3,15 +3,14 @@
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::TestRunner;
-use provider::lifecycle::{advice};
-use provider::aws::cloud_control::{CloudError};
+use provider::aws::cloud_control::CloudError;
 use provider::aws::cloud_control::api::{Mutation, RequestError};
-use provider::aws::cloud_control::error::{CloudErrorKind};
+use provider::aws::cloud_control::error::CloudErrorKind;
 use provider::aws::cloud_control::event::{Event, Status};
 use provider::aws::cloud_control::failure::{Context, Location};
 use provider::aws::cloud_control::retry::{Retry, verdict};
-use provider::compare::transforms::evaluate::{evaluate};
-use provider::compare::transforms::{split};
+use provider::compare::transforms::evaluate::evaluate;
+use provider::compare::transforms::split;
 use provider::lifecycle::Code;
 use serde_json::Value as Json;
 
@@ -83,7 +82,11 @@ fn handler_codes_are_retried_or_reported_by_class() {
         );
         assert_eq!(error.kind, CloudErrorKind::Service { code: code.clone() });
         // The service accepted the delete, so the resource may have changed.
-        assert_eq!(provider::aws::cloud_control::status::code(&CloudError { accepted: true, ..error }), Code::Unknown, "{code}");
+        assert_eq!(
+            provider::aws::cloud_control::status::code(&CloudError { accepted: true, ..error }),
+            Code::Unknown,
+            "{code}"
+        );
     }
 }
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use tests::binaries::repository;
-use tests::literals;
+use tests::checks::literals;
+use tests::harness::binaries::repository;
 
 const PAGE: &str = "docs/user/errors.md";
 

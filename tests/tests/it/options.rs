@@ -269,7 +269,7 @@ fn custom_timeout_stops_the_wait_and_the_next_run_resumes() {
     let token = cloud.accepted().unwrap()[0]["token"].as_str().unwrap().to_owned();
     assert!(text.contains(&token), "{text}");
     // The program chose the name, so an unfinished request does not prove that the role is ours.
-    assert!(sandbox.state().unwrap().is_empty() && text.contains("so it is not recorded"), "{text}");
+    assert!(sandbox.state().unwrap().is_empty() && text.contains("not added to the state"), "{text}");
     cloud.clear_rules().unwrap();
     sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
     assert!(sandbox.preview().unwrap().is_empty());

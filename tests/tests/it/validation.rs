@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use cfn::bundle::Bundle;
+use provider::inputs::validate::Schema;
 use provider::lifecycle::{CheckRequest, Facts, Settings, check_with};
-use provider::inputs::validate::{Schema};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 

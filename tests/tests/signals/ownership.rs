@@ -31,7 +31,7 @@ fn interrupt(fixture: &Fixture) {
     let (engine, _) = fixture.waiting();
     signal("INT", &engine.id().to_string()).unwrap();
     let output = engine.wait().unwrap().all();
-    assert!(output.contains(&fixture.token()) && output.contains("so it is not recorded"), "{output}");
+    assert!(output.contains(&fixture.token()) && output.contains("not added to the state"), "{output}");
     assert!(fixture.sandbox.state().unwrap().is_empty());
     fixture.cloud.clear_rules().unwrap();
     fixture.cloud.complete(&fixture.token()).unwrap();

@@ -182,7 +182,7 @@ mod tests {
              request token r-1, identifier q-1; the next run that creates it will resume the request; if the \
              program no longer declares it, check in AWS and delete it if that request created it"
         );
-        assert!(forsaken(&entry()).contains("Z: client token t; a run"));
+        assert!(forsaken(&entry()).contains("Z: client token t; the next run"));
         assert_eq!(
             of_another(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
             "creating urn:pulumi:dev::p::aws-native:sqs:Queue::q was interrupted at 1970-01-12T13:46:40Z under \

@@ -3,7 +3,10 @@
 use std::collections::BTreeSet;
 
 use metadata::view::{Properties, Resource, Type};
-use provider::lifecycle::{CheckRequest, CreateRequest, DiffResult, DiffRequest, ReadRequest, Settings, UpdateRequest, check, create, diff, read, update};
+use provider::lifecycle::{
+    CheckRequest, CreateRequest, DiffRequest, DiffResult, ReadRequest, Settings, UpdateRequest, check, create, diff,
+    read, update,
+};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 

@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use metadata::model::Type::{Any, Boolean, String as Text};
 use metadata::model::{Tags, TagsStyle, Type};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckResult, CheckRequest, Code, Failure, Settings, check};
-use provider::model::resource_type::{ResourceType};
-use provider::model::tags::{TagRules};
+use provider::lifecycle::{CheckRequest, CheckResult, Code, Failure, Settings, check};
+use provider::model::resource_type::ResourceType;
+use provider::model::tags::TagRules;
 use value::{Map, Unknown, Urn, Value};
 
 use crate::invariants::driver::same;
@@ -246,10 +246,7 @@ fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
             ("tags that were added", takes && given.as_ref().is_some_and(|tags| !has_unknown_keys(tags))),
             ("unknown tags", given.as_ref().is_some_and(has_unknown_keys)),
             ("secret tags", given.as_ref().is_some_and(Value::contains_secret)),
-            (
-                "tags that are ignored",
-                response.warnings.iter().any(|warning| warning.contains("ignored by ignoreTags")),
-            ),
+            ("tags that are ignored", response.warnings.iter().any(|warning| warning.contains("matches ignoreTags"))),
         ] {
             *met.entry(what).or_default() += usize::from(there);
         }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::place::{Object};
+use provider::model::place::Object;
 use serde_json::Value as Json;
 use value::{Map, Value};
 

@@ -2,8 +2,8 @@
 
 use metadata::view::{Operation, Properties, Property, Resource, Type};
 use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::marks::{Mark};
-use provider::model::place::{Object};
+use provider::model::marks::Mark;
+use provider::model::place::Object;
 use value::{Map, Value};
 
 use crate::invariants::driver::{Driver, hidden, same, with_secrets};

@@ -1,6 +1,6 @@
 //! Values that do not come from the program: imported values and generated names.
 
-use provider::lifecycle::{DiffResult};
+use provider::lifecycle::DiffResult;
 use serde_json::json;
 use value::Map;
 

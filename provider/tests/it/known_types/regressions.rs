@@ -69,10 +69,8 @@ fn c31_unpatchable_types_warn() {
     // The current schema no longer requires `type`.
     assert_eq!(
         response.warnings,
-        [
-            "this update may fail: the type demands domainIdentifier, projectIdentifier in every update, but never returns \
-             them and takes them at creation only, so that it may have to be replaced"
-        ]
+        ["this update may fail: the type requires domainIdentifier, projectIdentifier in every update, but \
+             these properties are write-only and create-only, so the resource may need to be replaced"]
     );
     assert!(response.replaces.is_empty());
     assert_eq!(

@@ -3,8 +3,13 @@
 use std::sync::Mutex;
 
 use metadata::view::Resource;
-use provider::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure};
-use provider::lifecycle::{self, CheckResult, CheckRequest, CreateRequest, DiffResult, DiffRequest, Failure, ReadRequest, Settings, UpdateRequest};
+use provider::aws::cloud_control::{
+    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
+};
+use provider::lifecycle::{
+    self, CheckRequest, CheckResult, CreateRequest, DiffRequest, DiffResult, Failure, ReadRequest, Settings,
+    UpdateRequest,
+};
 use serde_json::{Value as Json, json};
 use value::Map;
 

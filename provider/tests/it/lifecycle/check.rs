@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{self, Any, Boolean, Enum, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckResult, CheckRequest, Code, Failure, Settings, check};
+use provider::lifecycle::{CheckRequest, CheckResult, Code, Failure, Settings, check};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
@@ -79,10 +79,7 @@ fn failures_are_reported_in_order() {
     );
     failures(
         json!({ "name": "n", "arn": "x", "__defaults": [] }),
-        &[
-            ("__defaults", "unknown property __defaults"),
-            ("arn", "unknown property arn: the service sets it, it is an output"),
-        ],
+        &[("__defaults", "unknown property __defaults"), ("arn", "unknown property arn: it is a read-only output")],
     );
 }
 
@@ -133,10 +130,10 @@ fn unlisted_enum_values_only_warn() {
     let warned = |engine: Json| run(shapes(), json!({}), json!({ "name": "n", "engine": engine })).unwrap();
     let response = warned(json!("ora"));
     assert!(response.failures.is_empty());
-    assert_eq!(response.warnings, ["engine: \"ora\" is not among the values in the schema: \"pg\", \"my\""]);
+    assert_eq!(response.warnings, ["engine: \"ora\" is not one of the allowed values: \"pg\", \"my\""]);
     assert_eq!(
         warned(json!({ "$secret": "ora" })).warnings,
-        ["engine: its value is not among the values in the schema: \"pg\", \"my\""]
+        ["engine: the secret value is not one of the allowed values: \"pg\", \"my\""]
     );
     assert!(warned(json!("pg")).warnings.is_empty());
 }

@@ -3,7 +3,7 @@
 use metadata::model::Type::{self, Any, Integer, Number, String as Text};
 use metadata::view::Resource;
 use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::place::{Object};
+use provider::model::place::Object;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
@@ -161,5 +161,8 @@ fn excessive_nesting_is_rejected() {
     assert_eq!(error.to_string(), "policyDocument: nested deeper than 512 levels");
     let error = from_cfn(&json!({ "Surprise": deep(600) }), properties).unwrap_err();
     assert_eq!(error.to_string(), "surprise: nested deeper than 512 levels");
-    assert_eq!(from_cfn(&json!([1]), properties).unwrap_err().to_string(), "the model is no JSON object but a list");
+    assert_eq!(
+        from_cfn(&json!([1]), properties).unwrap_err().to_string(),
+        "expected the resource model to be a JSON object, found a list"
+    );
 }

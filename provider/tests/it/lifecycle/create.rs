@@ -2,7 +2,7 @@
 
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
-use provider::aws::cloud_control::{CreateFailure};
+use provider::aws::cloud_control::CreateFailure;
 use provider::lifecycle::{Code, CreateRequest, DeleteRequest, Failure, ReadRequest, create, delete, read};
 use serde_json::{Value as Json, json};
 use std::time::Duration;
@@ -45,7 +45,7 @@ async fn c11_an_identifier_once_seen_is_never_lost() {
             Err(Failure::InitFailed { id, properties, inputs, message }) => {
                 assert_eq!(id, "rtbassoc-1");
                 assert!(
-                    message.starts_with("creating resource: did not stabilize\n  next step: look at AWS"),
+                    message.starts_with("creating resource: did not stabilize\n  next step: check the service's console"),
                     "{message}"
                 );
                 assert_eq!(inputs, props(json!({ "description": "d" })));
@@ -101,7 +101,7 @@ async fn unserializable_inputs_are_rejected_before_any_call() {
     check(json!({ "s": "$unknown" }), "s: output<string> cannot be sent to AWS").await;
     check(
         json!({ "n": 1e17 }),
-        "n: whole numbers beyond 2^53 do not arrive exactly; give the value as text if the service takes text",
+        "n: integers beyond 2^53 lose precision; pass the value as a string if the service accepts one",
     )
     .await;
     assert!(cloud.requests().is_empty());
@@ -114,7 +114,7 @@ async fn failed_delete_reports_the_cause() {
     let request = DeleteRequest { id: "x".to_owned(), urn: urn("thing"), timeout: None, secrets: None };
     match delete(types::role(), request.clone(), &cloud).await {
         Err(Failure::Refused { message, .. }) => {
-            assert!(message.starts_with("deleting resource: in use\n  next step: something still uses"), "{message}");
+            assert!(message.starts_with("deleting resource: in use\n  next step: the resource is in use"), "{message}");
         }
         other => panic!("{other:?}"),
     }

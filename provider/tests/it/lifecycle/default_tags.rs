@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use metadata::model::Type::{Any, Boolean, String as Text};
 use metadata::model::{self, Tags, TagsStyle, Type};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckResult, CheckRequest, Code, Failure, Settings, check};
-use provider::model::tags::defaults::{replacement_warning};
+use provider::lifecycle::{CheckRequest, CheckResult, Code, Failure, Settings, check};
+use provider::model::tags::defaults::replacement_warning;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
@@ -240,7 +240,7 @@ fn c39_replacement_caused_only_by_tags_warns() {
     let warning = |replaces: &[&str]| replacement_warning(fixed, &paths(replaces));
     assert_eq!(
         warning(&["tags"]).unwrap(),
-        "changing tags replaces the resource: AWS::Test::Thing takes tags only at creation"
+        "changing tags replaces the resource: AWS::Test::Thing accepts tags only at creation"
     );
     for other in [&["name"][..], &["name", "tags"], &[]] {
         assert_eq!(warning(other), None, "{other:?}");

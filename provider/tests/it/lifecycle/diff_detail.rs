@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{ChangeKind, DiffResult, DiffRequest, diff};
+use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult, diff};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;

@@ -182,10 +182,8 @@ fn c31_update_that_cloud_control_may_reject_warns() {
     let warnings = |new: Json| difference(types::data_source(), json!({}), inputs("a", "GLUE"), new).warnings;
     assert_eq!(
         warnings(inputs("b", "GLUE")),
-        [
-            "this update may fail: the type demands domainIdentifier, projectIdentifier, type in every update, but never \
-             returns them and takes them at creation only, so that it may have to be replaced"
-        ]
+        ["this update may fail: the type requires domainIdentifier, projectIdentifier, type in every update, \
+             but these properties are write-only and create-only, so the resource may need to be replaced"]
     );
     assert!(warnings(inputs("a", "GLUE")).is_empty());
     assert!(warnings(inputs("b", "REDSHIFT")).is_empty(), "it is replaced anyway");
@@ -203,10 +201,8 @@ fn c60_a_conditional_property_may_replace() {
     assert!(response.replaces.is_empty());
     assert_eq!(
         response.warnings,
-        [
-            "changing instanceTenancy may replace the resource: AWS::EC2::VPC allows it in place only under conditions that \
-         the service decides"
-        ]
+        ["changing instanceTenancy may replace the resource: AWS::EC2::VPC can only sometimes update it in \
+             place"]
     );
 }
 
@@ -222,10 +218,8 @@ fn create_only_tags_warn() {
     let response = difference(fixed_tags, tags("1"), tags("1"), tags("2"));
     assert_eq!(
         response.warnings,
-        [
-            "changing tags may fail: by its schema, AWS::Test::Thing cannot change tags after creation; if it does, replace the \
-          resource with `pulumi up --replace`"
-        ]
+        ["changing tags may fail: the schema of AWS::Test::Thing does not allow tag updates; if it fails, \
+             replace the resource with `pulumi up --replace`"]
     );
 }
 

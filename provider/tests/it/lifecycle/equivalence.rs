@@ -3,9 +3,9 @@
 use metadata::model::EqualityHint;
 use metadata::model::Type::{self, Any, Boolean, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::model::convert::{from_cfn};
-use provider::lifecycle::{ChangeKind, DiffResult};
 use provider::change::patch::{Update, patch};
+use provider::lifecycle::{ChangeKind, DiffResult};
+use provider::model::convert::from_cfn;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::diff_detail::difference;

@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{Boolean, String as Text};
 use metadata::view::Resource;
-use provider::aws::cloud_control::{CreateFailure};
+use provider::aws::cloud_control::CreateFailure;
 use provider::lifecycle::{self, CreateRequest, DiffRequest, Failure, ReadRequest, UpdateRequest, create};
 use serde_json::{Value as Json, json};
 

@@ -4,12 +4,12 @@ use std::sync::LazyLock;
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::{state};
-use provider::lifecycle::{CheckRequest, DiffRequest, Settings, check, diff};
 use provider::change::patch::{Update, patch};
-use provider::model::place::{Object};
-use provider::model::resource_type::{ResourceType};
-use provider::model::tags::{TagRules};
+use provider::lifecycle::{CheckRequest, DiffRequest, Settings, check, diff};
+use provider::model::place::Object;
+use provider::model::resource_type::ResourceType;
+use provider::model::tags::TagRules;
+use provider::state;
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -186,7 +186,7 @@ fn setting_an_ignored_tag_warns() {
         check(subject, request, &Settings::default()).unwrap().warnings
     };
     let mentions = |path: &str, tag: &str| {
-        vec![format!("{path}: {tag} is ignored by ignoreTags: it is neither compared nor changed after creation")]
+        vec![format!("{path}: {tag} matches ignoreTags, so it is not compared or updated after creation")]
     };
     assert_eq!(warnings(lists(), json!([tag("a", "1"), tag("owner", "x")])), mentions("tags[1]", "the tag owner"));
     let secret = json!([{ "key": { "$secret": "owner" }, "value": "x" }]);

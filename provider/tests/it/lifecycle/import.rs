@@ -90,9 +90,10 @@ async fn wrong_id_arity_reports_the_expected_format() {
             (response, _) => panic!("{id}: {response:?}"),
         }
     };
-    check("n", Some("the id `n` has 1 part where AWS::WAFv2::WebACL has 3: give it as `Name|Id|Scope`")).await;
-    check("n|i", Some("the id `n|i` has 2 parts where AWS::WAFv2::WebACL has 3: give it as `Name|Id|Scope`")).await;
-    check("", Some("the id `` has no part where AWS::WAFv2::WebACL has 3: give it as `Name|Id|Scope`")).await;
+    check("n", Some("the ID `n` has 1 part, but AWS::WAFv2::WebACL requires 3; use the format `Name|Id|Scope`")).await;
+    check("n|i", Some("the ID `n|i` has 2 parts, but AWS::WAFv2::WebACL requires 3; use the format `Name|Id|Scope`"))
+        .await;
+    check("", Some("the ID `` has no parts, but AWS::WAFv2::WebACL requires 3; use the format `Name|Id|Scope`")).await;
     check("n|i|s", None).await;
     check("n|with|i|s", None).await;
     check("{\"Name\":\"n\"}", None).await;

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use proptest::prelude::*;
-use provider::model::convert::{from_cfn, to_cfn};
 use provider::lifecycle::{
     CheckRequest, CreateRequest, DiffRequest, ReadRequest, Settings, UpdateRequest, check, create, diff, read, update,
 };
-use provider::model::place::{Object};
+use provider::model::convert::{from_cfn, to_cfn};
+use provider::model::place::Object;
 use serde_json::json;
 use value::{Map, Value};
 

@@ -3,13 +3,13 @@
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{advice};
-use provider::aws::cloud_control::classify::{ErrorClass, Blame};
-use provider::aws::cloud_control::api::{Mutation};
+use provider::aws::cloud_control::api::Mutation;
+use provider::aws::cloud_control::classify::{Blame, ErrorClass};
 use provider::aws::cloud_control::retry::{self, Retry};
 use provider::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure};
+use provider::change::plan::Plan;
+use provider::lifecycle::advice;
 use provider::lifecycle::{Code, CreateRequest, Failure, create};
-use provider::change::plan::{Plan};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
@@ -294,7 +294,7 @@ fn rejected_properties_use_program_names() {
     ] {
         for code in ["ValidationException", "ValidationError"] {
             let error = service_error(code, &format!("{message}\n  type: AWS::Test::Thing, identifier: #/N"));
-            let text = advice::create(thing(), &urn("thing"), &members(json!({})), &error);
+            let text = advice::create(thing(), &urn("thing"), &props(json!({})), &error);
             assert_eq!(text.split_once("\n  next step: ").map(|(_, next)| next), Some(expected.as_str()), "{message}");
         }
     }

@@ -2,9 +2,9 @@
 
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
-use provider::model::convert::{from_cfn};
-use provider::lifecycle::ChangeKind::{self, Add, Delete, Update as Changed};
 use provider::change::patch::{Update, patch};
+use provider::lifecycle::ChangeKind::{self, Add, Delete, Update as Changed};
+use provider::model::convert::from_cfn;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::diff_detail::difference;

@@ -2,8 +2,8 @@
 
 use metadata::model::Type::{self, Any, Boolean, Number, String as Text};
 use metadata::view::Resource;
+use provider::inputs::validate::Schema;
 use provider::lifecycle::{CheckRequest, Facts, Settings, check_with};
-use provider::inputs::validate::{Schema};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
@@ -65,23 +65,24 @@ fn string_constraints() {
         &[
             (json!("äö"), ""),
             (json!("abc"), ""),
-            (json!("ä"), "text: 1 character, where the schema allows 2 to 3"),
-            (json!("abcd"), "text: 4 characters, where the schema allows 2 to 3"),
-            (
-                json!({ "$secret": "abcd" }),
-                "text: its value has another number of characters than the schema allows, 2 to 3",
-            ),
+            (json!("ä"), "text: has 1 character, but the schema allows 2 to 3"),
+            (json!("abcd"), "text: has 4 characters, but the schema allows 2 to 3"),
+            (json!({ "$secret": "abcd" }), "text: the length of the secret value must be 2 to 3"),
         ],
     );
-    rule("text", json!({ "minLength": 2 }), &[(json!("a"), "text: 1 character, where the schema allows at least 2")]);
-    rule("text", json!({ "maxLength": 1 }), &[(json!("ab"), "text: 2 characters, where the schema allows at most 1")]);
+    rule("text", json!({ "minLength": 2 }), &[(json!("a"), "text: has 1 character, but the schema allows at least 2")]);
+    rule(
+        "text",
+        json!({ "maxLength": 1 }),
+        &[(json!("ab"), "text: has 2 characters, but the schema allows at most 1")],
+    );
     rule(
         "text",
         json!({ "pattern": "^a" }),
         &[
             (json!("ab"), ""),
-            (json!("ba"), "text: \"ba\" does not match the pattern ^a of the schema"),
-            (json!({ "$secret": "ba" }), "text: its value does not match the pattern ^a of the schema"),
+            (json!("ba"), "text: \"ba\" does not match the pattern ^a"),
+            (json!({ "$secret": "ba" }), "text: the secret value does not match the pattern ^a"),
         ],
     );
     // Invalid and overly expensive patterns are skipped.
@@ -90,10 +91,7 @@ fn string_constraints() {
     rule(
         "text",
         json!({ "pattern": "^b" }),
-        &[(
-            json!("a".repeat(90)),
-            &format!("text: \"{}…\" does not match the pattern ^b of the schema", "a".repeat(80)),
-        )],
+        &[(json!("a".repeat(90)), &format!("text: \"{}…\" does not match the pattern ^b", "a".repeat(80)))],
     );
     // Type mismatches are reported separately.
     rule("text", json!({ "type": "integer", "pattern": "^b" }), &[(json!("a"), "")]);
@@ -108,31 +106,31 @@ fn number_constraints() {
         &[
             (json!(1), ""),
             (json!(2.5), ""),
-            (json!(0), "number: 0 is outside what the schema allows, 1 to 2.5"),
-            (json!(3), "number: 3 is outside what the schema allows, 1 to 2.5"),
-            (json!({ "$secret": 3 }), "number: its value is outside what the schema allows, 1 to 2.5"),
+            (json!(0), "number: 0 is out of range; the schema allows 1 to 2.5"),
+            (json!(3), "number: 3 is out of range; the schema allows 1 to 2.5"),
+            (json!({ "$secret": 3 }), "number: the secret value is out of range; the schema allows 1 to 2.5"),
         ],
     );
     rule(
         "number",
         json!({ "exclusiveMinimum": 1 }),
-        &[(json!(1.1), ""), (json!(1), "number: 1 is outside what the schema allows, more than 1")],
+        &[(json!(1.1), ""), (json!(1), "number: 1 is out of range; the schema allows more than 1")],
     );
     rule(
         "number",
         json!({ "maximum": 2, "exclusiveMaximum": true, "minimum": 0 }),
-        &[(json!(1), ""), (json!(2), "number: 2 is outside what the schema allows, at least 0 and less than 2")],
+        &[(json!(1), ""), (json!(2), "number: 2 is out of range; the schema allows at least 0 and less than 2")],
     );
     rule(
         "number",
         json!({ "multipleOf": 0.1 }),
-        &[(json!(0.3), ""), (json!(0.25), "number: 0.25 is no multiple of 0.1")],
+        &[(json!(0.3), ""), (json!(0.25), "number: 0.25 is not a multiple of 0.1")],
     );
     rule("number", json!({ "multipleOf": 0 }), &[(json!(3), "")]);
     rule(
         "number",
         json!({ "maximum": 1e6 }),
-        &[(json!(3_000_000_000_u64), "number: 3000000000 is outside what the schema allows, at most 1000000")],
+        &[(json!(3_000_000_000_u64), "number: 3000000000 is out of range; the schema allows at most 1000000")],
     );
 }
 
@@ -141,24 +139,20 @@ fn enum_constraints() {
     rule(
         "text",
         json!({ "enum": ["a", "b"] }),
-        &[(json!("a"), ""), (json!("A"), "text: \"A\" is not among the values in the schema: \"a\", \"b\"")],
+        &[(json!("a"), ""), (json!("A"), "text: \"A\" is not one of the allowed values: \"a\", \"b\"")],
     );
     rule(
         "text",
         json!({ "enumCaseInsensitive": ["a", "b"] }),
-        &[(json!("A"), ""), (json!("c"), "text: \"c\" is not among the values in the schema: \"a\", \"b\"")],
+        &[(json!("A"), ""), (json!("c"), "text: \"c\" is not one of the allowed values: \"a\", \"b\"")],
     );
-    rule("text", json!({ "const": "a" }), &[(json!("b"), "text: \"b\" is not among the values in the schema: \"a\"")]);
+    rule("text", json!({ "const": "a" }), &[(json!("b"), "text: \"b\" is not one of the allowed values: \"a\"")]);
     rule(
         "number",
         json!({ "enum": [1, 2] }),
-        &[(json!(2), ""), (json!(3), "number: 3 is not among the values in the schema: 1, 2")],
+        &[(json!(2), ""), (json!(3), "number: 3 is not one of the allowed values: 1, 2")],
     );
-    rule(
-        "flag",
-        json!({ "enum": [true] }),
-        &[(json!(false), "flag: false is not among the values in the schema: true")],
-    );
+    rule("flag", json!({ "enum": [true] }), &[(json!(false), "flag: false is not one of the allowed values: true")]);
 }
 
 #[test]
@@ -169,8 +163,8 @@ fn size_constraints() {
         &[
             (json!(["a"]), ""),
             (json!(["$unknown", "$unknown"]), ""),
-            (json!([]), "items: 0 elements, where the schema allows 1 to 2"),
-            (json!([1, 2, 3]), "items: 3 elements, where the schema allows 1 to 2"),
+            (json!([]), "items: has 0 elements, but the schema allows 1 to 2"),
+            (json!([1, 2, 3]), "items: has 3 elements, but the schema allows 1 to 2"),
         ],
     );
     rule(
@@ -180,11 +174,11 @@ fn size_constraints() {
             (json!(["a", "b", 1, "1", true, "true", ["a"], { "a": 1 }, { "a": 2 }]), ""),
             (
                 json!(["a", { "$secret": "b" }, "b"]),
-                "items: elements [1] and [2] are equal, where the schema wants each once",
+                "items: elements [1] and [2] are equal, but elements must be unique",
             ),
             (
                 json!([{ "a": 1, "b": [0] }, { "b": [0], "a": 1 }]),
-                "items: elements [0] and [1] are equal, where the schema wants each once",
+                "items: elements [0] and [1] are equal, but elements must be unique",
             ),
             (json!(["$unknown", "$unknown"]), ""),
         ],
@@ -192,19 +186,19 @@ fn size_constraints() {
     rule(
         "items",
         json!({ "items": { "enum": ["a"] } }),
-        &[(json!(["a", "b"]), "items[1]: \"b\" is not among the values in the schema: \"a\"")],
+        &[(json!(["a", "b"]), "items[1]: \"b\" is not one of the allowed values: \"a\"")],
     );
     rule(
         "items",
         json!({ "items": [{ "enum": ["a"] }, { "enum": ["b"] }] }),
-        &[(json!(["a", "b", "c"]), ""), (json!(["b"]), "items[0]: \"b\" is not among the values in the schema: \"a\"")],
+        &[(json!(["a", "b", "c"]), ""), (json!(["b"]), "items[0]: \"b\" is not one of the allowed values: \"a\"")],
     );
     rule(
         "map",
         json!({ "minProperties": 1, "maxProperties": 1 }),
         &[
             (json!({ "k": "v" }), ""),
-            (json!({}), "map: 0 keys, where the schema allows exactly 1"),
+            (json!({}), "map: has 0 keys, but the schema allows exactly 1"),
             (json!({ "k": "$unknown", "l": "v" }), ""),
         ],
     );
@@ -213,9 +207,9 @@ fn size_constraints() {
         json!({ "patternProperties": { "^[a-z]+$": { "maxLength": 1 } }, "additionalProperties": false }),
         &[
             (json!({ "k": "v" }), ""),
-            (json!({ "K": "v" }), "map: the key \"K\" does not match the pattern ^[a-z]+$ of the schema"),
-            (json!({ "$secret": { "K": "v" } }), "map: a key does not match the pattern ^[a-z]+$ of the schema"),
-            (json!({ "k": "vv" }), "map.k: 2 characters, where the schema allows at most 1"),
+            (json!({ "K": "v" }), "map: the key \"K\" does not match the pattern ^[a-z]+$"),
+            (json!({ "$secret": { "K": "v" } }), "map: a key does not match the pattern ^[a-z]+$"),
+            (json!({ "k": "vv" }), "map.k: has 2 characters, but the schema allows at most 1"),
         ],
     );
 }
@@ -227,13 +221,13 @@ fn types_declared_only_in_the_schema() {
         json!({ "type": "object" }),
         &[
             (json!({}), ""),
-            (json!([]), "free: an array, where the schema allows object"),
-            (json!({ "$secret": "x" }), "free: a string, where the schema allows object"),
+            (json!([]), "free: found an array, but the schema allows object"),
+            (json!({ "$secret": "x" }), "free: found a string, but the schema allows object"),
         ],
     );
     rule(
         "free",
         json!({ "type": ["object", "string"] }),
-        &[(json!("{}"), ""), (json!(1), "free: a number, where the schema allows object or string")],
+        &[(json!("{}"), ""), (json!(1), "free: found a number, but the schema allows object or string")],
     );
 }

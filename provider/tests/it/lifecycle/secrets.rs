@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{Any, String as Text};
 use metadata::view::Resource;
-use provider::state::{outputs};
+use provider::state::outputs;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;

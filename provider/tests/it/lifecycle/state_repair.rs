@@ -2,8 +2,8 @@
 
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
-use provider::state_keys::{IMPORTED, INPUTS};
 use provider::lifecycle::{DiffRequest, ReadRequest, UpdateRequest, diff, read, update};
+use provider::state_keys::{IMPORTED, INPUTS};
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 

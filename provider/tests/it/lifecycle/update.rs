@@ -89,8 +89,8 @@ async fn c60_rejected_conditional_change_is_explained() {
     {
         Err(Failure::Refused { message, .. }) => assert_eq!(
             message,
-            "updating resource: refused\n  next step: instanceTenancy can be changed in place only under conditions that the \
-             service decides, and this change needs a replacement: run `pulumi up --replace \
+            "updating resource: refused\n  next step: instanceTenancy can only sometimes be updated in place, \
+             and this change requires a replacement; run `pulumi up --replace \
              'urn:pulumi:dev::test::aws-native:test:Thing::thing'`"
         ),
         other => panic!("{other:?}"),
@@ -112,10 +112,11 @@ async fn c31_unpatchable_type_is_explained() {
             Err(Failure::Refused { message, .. }) => assert_eq!(
                 message,
                 format!(
-                    "updating resource: {text}\n  next step: the type demands domainIdentifier, projectIdentifier, type in \
-                     every update, but never returns them and takes them at creation only, so that it may have to be \
-                     replaced: run `pulumi up --replace 'urn:pulumi:dev::test::aws-native:test:Thing::thing'`, or set the \
-                     resource option `replaceOnChanges`"
+                    "updating resource: {text}\n  next step: the type requires domainIdentifier, \
+                     projectIdentifier, type in every update, but these properties are write-only and \
+                     create-only, so the resource may need to be replaced; run `pulumi up --replace \
+                     'urn:pulumi:dev::test::aws-native:test:Thing::thing'`, or set the resource option \
+                     `replaceOnChanges`"
                 )
             ),
             other => panic!("{other:?}"),

@@ -2,7 +2,7 @@
 
 use std::sync::Mutex;
 
-use provider::aws::cloud_control::error::{CloudErrorKind};
+use provider::aws::cloud_control::error::CloudErrorKind;
 use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
 use serde_json::{Value as Json, json};
 

@@ -24,7 +24,7 @@ async fn c43_a_request_in_flight_is_adopted() {
     assert_eq!(delete(&harness).await, "deleted");
     assert_eq!(harness.calls(), "delete status status");
     assert_eq!(harness.polled()[0], "r-9");
-    assert_eq!(harness.notices(), ["following the request that is under way already (request token r-9)"]);
+    assert_eq!(harness.notices(), ["following a request already in progress (request token r-9)"]);
 
     for (script, calls, expected) in [
         // The token is in the error message.

@@ -54,16 +54,16 @@ async fn the_account_guard_holds_even_without_validation() {
         rejected(response),
         (
             Code::PermissionDenied,
-            "forbidden account ID (111122223333): `aws-native:forbiddenAccountIds` has it; use credentials of another account, \
-             or take it off the list"
+            "forbidden account ID (111122223333): it is listed in `aws-native:forbiddenAccountIds`; use \
+             credentials for another account, or remove it from the list"
                 .to_owned()
         )
     );
     let response = provider().configure(guarded(json!({"allowedAccountIds": "[\"1\"]"}))).await;
     assert_eq!(
         rejected(response).1,
-        "account ID not allowed (111122223333): `aws-native:allowedAccountIds` does not have it; use credentials of an account on \
-         the list, or add it"
+        "account ID not allowed (111122223333): it is not listed in `aws-native:allowedAccountIds`; use \
+         credentials for a listed account, or add it to the list"
     );
     provider().configure(guarded(json!({"allowedAccountIds": [], "forbiddenAccountIds": ["1"]}))).await.unwrap();
     assert_eq!(server.count("getcalleridentity"), 3);

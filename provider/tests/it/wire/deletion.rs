@@ -2,7 +2,7 @@
 
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::aws::cloud_control::{CloudControl as _};
+use provider::aws::cloud_control::CloudControl as _;
 use serde_json::json;
 use tonic::Request;
 

@@ -44,7 +44,7 @@ async fn c50_access_denied_names_the_caller() {
     let status = provider.create(create()).await.unwrap_err();
     assert_eq!(status.code(), Code::PermissionDenied);
     let facts =
-        "region: us-east-1, account: 111122223333, caller: arn:aws:iam::111122223333:user/u\n  next step: allow";
+        "region: us-east-1, account: 111122223333, caller: arn:aws:iam::111122223333:user/u\n  next step: grant";
     assert!(status.message().contains(facts), "{}", status.message());
 }
 
@@ -60,10 +60,10 @@ async fn c50_handler_access_denied_lists_permissions() {
     assert_eq!(
         status.message(),
         "creating resource: operation CREATE failed with \"AccessDenied\": User is not authorized to perform: \
-         test:CreateThing\n  type: AWS::Test::Thing, request token: t-1, request id: id-1, region: us-east-1\n  next step: allow the caller \
-         these IAM actions: cloudformation:CreateResource, cloudformation:GetResourceRequestStatus, \
-         cloudformation:GetResource, test:CreateThing (other operations need cloudformation:UpdateResource, \
-         cloudformation:DeleteResource, cloudformation:ListResources too)"
+         test:CreateThing\n  type: AWS::Test::Thing, request token: t-1, request id: id-1, region: us-east-1\n  \
+         next step: grant the caller these IAM actions: cloudformation:CreateResource, \
+         cloudformation:GetResourceRequestStatus, cloudformation:GetResource, test:CreateThing (other operations \
+         also need cloudformation:UpdateResource, cloudformation:DeleteResource, cloudformation:ListResources)"
     );
 }
 
@@ -94,8 +94,8 @@ async fn c97_canceled_create_reports_how_to_resume() {
     assert_eq!(
         status.message(),
         "creating resource: operation CREATE was canceled while it was running; it may still finish\n  type: \
-         AWS::Test::Thing, identifier: q-1, request token: t-1, region: us-east-1\n  next step: run the command again: \
-         the state has the resource, and it is read before it is changed"
+         AWS::Test::Thing, identifier: q-1, request token: t-1, region: us-east-1\n  next step: run the command \
+         again; the resource is in the state and will be refreshed first"
     );
     assert!(String::from_utf8_lossy(status.details()).contains("ErrorResourceInitFailed"));
     assert_eq!(server.count("createresource"), 1);

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use provider::aws::cloud_control::client::{Client};
-use provider::aws::cloud_control::failure::{Location};
-use provider::aws::cloud_control::sdk::{SdkApi};
+use provider::aws::cloud_control::client::Client;
+use provider::aws::cloud_control::failure::Location;
+use provider::aws::cloud_control::sdk::SdkApi;
 use provider::aws::cloud_control::{CloudControl, CloudErrorKind, Operation};
+use provider::aws::identity;
 use provider::config::{self, Configuration};
-use provider::aws::{identity};
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
@@ -106,29 +106,29 @@ async fn malformed_responses_are_reported_with_bounded_retries() {
         (
             Reply::json(200, r#"{"ResourceDescription":{"Prop"#),
             1,
-            "GetResource failed: the answer (HTTP status 200) could not be read",
+            "GetResource failed: failed to parse the response (HTTP status 200)",
         ),
-        (Reply::json(200, deep), 1, "GetResource failed: the answer is nested deeper than 512 levels"),
+        (Reply::json(200, deep), 1, "GetResource failed: the response is nested deeper than 512 levels"),
         (
             Reply::json(200, deep_model),
             1,
-            "the answer to GetResource cannot be used: the resource's properties are nested deeper than 512 levels",
+            "invalid GetResource response: the resource's properties are nested deeper than 512 levels",
         ),
-        (Reply::json(200, " ".repeat(17 * 1024 * 1024)), 1, "GetResource failed: the answer is larger than 16 MiB"),
+        (Reply::json(200, " ".repeat(17 * 1024 * 1024)), 1, "GetResource failed: the response is larger than 16 MiB"),
         (
             html(200),
             1,
-            "GetResource failed: the endpoint answered with a web page (HTTP status 200), which AWS never does",
+            "GetResource failed: the endpoint returned an HTML page (HTTP status 200) instead of an AWS response",
         ),
         (
             html(404),
             1,
-            "GetResource failed: the endpoint answered with a web page (HTTP status 404), which AWS never does",
+            "GetResource failed: the endpoint returned an HTML page (HTTP status 404) instead of an AWS response",
         ),
         (
             html(502),
             3,
-            "GetResource failed: the endpoint answered with a web page (HTTP status 502), which AWS never does",
+            "GetResource failed: the endpoint returned an HTML page (HTTP status 502) instead of an AWS response",
         ),
         // A bare 404 does not mean that the resource is gone.
         (Reply::json(404, "{}"), 1, "GetResource failed: HTTP status 404 without an error code"),
@@ -154,8 +154,7 @@ async fn service_errors_keep_code_message_and_request_id() {
         (
             r#"{"__type":"ExpiredTokenException","message":"The security token included in the request is expired"}"#,
             CloudErrorKind::Credentials {
-                next: "renew the credentials (for example `aws sso login`, or new keys), then run the command again"
-                    .to_owned(),
+                next: "renew the credentials (for example with `aws sso login` or new keys), then retry".to_owned(),
             },
             "GetResource failed: ExpiredTokenException: The security token included in the request is expired",
         ),
@@ -163,7 +162,7 @@ async fn service_errors_keep_code_message_and_request_id() {
         (
             r#"{"__type":"InvalidSignatureException","message":"Signature expired: is now earlier than"}"#,
             CloudErrorKind::Credentials {
-                next: "check that the secret key belongs to the access key and that this machine's clock is right"
+                next: "check that the secret key matches the access key and that the system clock is correct"
                     .to_owned(),
             },
             "GetResource failed: InvalidSignatureException: Signature expired: is now earlier than",

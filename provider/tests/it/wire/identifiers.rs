@@ -14,7 +14,7 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
             "create !ConcurrentOperationException#busy\nrequests none\ncreate FAILED/Throttling+60\nstatus FAILED/Throttling+60",
             None,
             "nothing",
-            "operation CREATE failed with \"Throttling\": the service gave no reason",
+            "operation CREATE failed with \"Throttling\": AWS returned no error message",
         ),
         (
             "create FAILED/Throttling+60#slow down\nstatus FAILED/Throttling+60#slow down",
@@ -47,16 +47,16 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
             "create IN_PROGRESS@b\nstatus FAILED/NotStabilized#slow\nget {}",
             None,
             "partial b",
-            "operation CREATE failed with \"NotStabilized\": slow; note: an earlier attempt of this create failed after \
-             naming a; it may have been made",
+            "operation CREATE failed with \"NotStabilized\": slow; note: an earlier attempt failed after \
+             reporting a, which may have been created",
         ),
         // A collision records no state, but the error mentions the identifier.
         (
             "create !AlreadyExistsException#taken",
             None,
             "nothing",
-            "CreateResource failed with \"AlreadyExistsException\": taken; note: an earlier attempt of this create failed \
-             after naming a; it may have been made",
+            "CreateResource failed with \"AlreadyExistsException\": taken; note: an earlier attempt failed after \
+             reporting a, which may have been created",
         ),
     ] {
         let first = if script.starts_with("create !Concurrent") { "" } else { named };
@@ -79,8 +79,7 @@ async fn success_under_another_identifier_is_reported() {
     for (last, warned) in [("create SUCCESS@b\nget {}", true), ("create SUCCESS@a\nget {}", false)] {
         let harness = Harness::new(&format!("{named}{named}{last}"), 25);
         assert!(create(&harness, HOUR).await.0.starts_with("created"));
-        let text = "a may have been left behind by a failed attempt to create this resource; look for it at AWS, and \
-                    delete it if it is there";
+        let text = "a failed create attempt may have left a behind; check in AWS and delete it if it exists";
         assert_eq!(harness.notices().iter().any(|notice| notice == text), warned, "{:?}", harness.notices());
         harness.calls();
     }
@@ -89,10 +88,10 @@ async fn success_under_another_identifier_is_reported() {
 #[tokio::test(start_paused = true)]
 async fn both_identifiers_of_one_request_are_reported() {
     let two = "create IN_PROGRESS@a\nstatus IN_PROGRESS@b\n";
-    let before = "the service called the resource a before; look whether there are two of them at AWS";
+    let before = "AWS previously reported the identifier a; check for a duplicate resource";
     for (last, owned, text) in [
         ("status FAILED/NotStabilized#slow\nget {}", "partial b", "failed with \"NotStabilized\": slow"),
-        ("status CANCEL_COMPLETE\nget {}", "partial b", "was canceled at the service"),
+        ("status CANCEL_COMPLETE\nget {}", "partial b", "was canceled in AWS"),
         ("status !AccessDeniedException\nget {}", "partial b", "getting resource request status"),
         // A collision records no state, but the error mentions the earlier identifier.
         ("status FAILED/AlreadyExists#taken", "unowned b", "failed with \"AlreadyExists\": taken"),
@@ -106,7 +105,7 @@ async fn both_identifiers_of_one_request_are_reported() {
         let (found, warnings) = create(&harness, HOUR).await;
         assert_eq!(found, owned, "{last:?}: {warnings}");
         assert!(warnings.contains(text), "{warnings}");
-        let before = if last.contains("@c") { before.replace("a before", "a, b before") } else { before.to_owned() };
+        let before = if last.contains("@c") { before.replace("identifier a;", "identifier a, b;") } else { before.to_owned() };
         assert!(warnings.contains(&before), "{warnings}");
         harness.calls();
     }
@@ -127,7 +126,7 @@ async fn both_identifiers_of_one_request_are_reported() {
         let harness = Harness::new(&script, 25);
         assert!(create(&harness, HOUR).await.0.starts_with("created"), "{script:?}");
         let notice = |name: &str| {
-            harness.notices().iter().any(|notice| notice.contains(&format!("called this resource {name} before")))
+            harness.notices().iter().any(|notice| notice.contains(&format!("reported the identifier {name} before")))
         };
         assert_eq!(reported.is_some_and(notice), reported.is_some(), "{script:?}: {:?}", harness.notices());
         assert!(reported.is_some() || harness.notices().is_empty(), "{script:?}: {:?}", harness.notices());

@@ -1,7 +1,7 @@
 //! Accounts and credentials through the real AWS SDK.
 
-use provider::config;
 use provider::aws::identity::{self, IdentityError};
+use provider::config;
 
 use super::http_responses::configuration;
 use super::server::{Reply, Server};
@@ -42,8 +42,8 @@ async fn rejected_credentials_include_a_hint() {
     assert!(matches!(error, IdentityError::Account { credentials: true, .. }), "{error:?}");
     assert_eq!(
         error.to_string(),
-        "could not get AWS account ID: STS answered ExpiredToken: The security token included in the request is expired; \
-         renew the credentials (for example `aws sso login`, or new keys), then run the command again"
+        "could not get AWS account ID: STS returned ExpiredToken: The security token included in the request is \
+         expired; renew the credentials (for example with `aws sso login` or new keys), then retry"
     );
 }
 
@@ -60,10 +60,7 @@ async fn sts_throttling_does_not_suggest_renewing_credentials() {
     let session = identity::connect(&configuration(&server.url, &[])).await.unwrap();
     let error = session.account().await.unwrap_err();
     assert!(matches!(error, IdentityError::Account { credentials: false, .. }), "{error:?}");
-    assert_eq!(
-        error.to_string(),
-        "could not get AWS account ID: STS answered Throttling: Rate exceeded; run the command again in a while"
-    );
+    assert_eq!(error.to_string(), "could not get AWS account ID: STS returned Throttling: Rate exceeded; retry later");
 }
 
 #[tokio::test]
@@ -172,26 +169,26 @@ async fn c46_invalid_web_identity_includes_a_hint() {
         (
             r#""webIdentityToken":"old""#,
             "ExpiredTokenException",
-            "the role arn:aws:iam::111122223333:role/web cannot be assumed: STS answered ExpiredTokenException: no; get a new \
-             web identity token, then run the command again",
+            "the role arn:aws:iam::111122223333:role/web cannot be assumed: STS returned ExpiredTokenException: \
+             no; get a new web identity token, then retry",
         ),
         (
             r#""webIdentityToken":"x""#,
             "AccessDenied",
-            "the role arn:aws:iam::111122223333:role/web cannot be assumed: STS answered AccessDenied: no; check the role's \
-             trust policy: whom it trusts, and under which conditions",
+            "the role arn:aws:iam::111122223333:role/web cannot be assumed: STS returned AccessDenied: no; check \
+             the principal and conditions in the role's trust policy",
         ),
         (
             r#""webIdentityToken":"a b""#,
             "none",
-            "the web identity token is empty, or holds a space, a line break or another character that no AWS key has; get a \
-             new web identity token, then run the command again",
+            "the web identity token is empty, or contains whitespace or another character that is invalid in an \
+             AWS key; get a new web identity token, then retry",
         ),
         (
             r#""webIdentityTokenFile":"/nowhere/token""#,
             "none",
-            "webIdentityTokenFile /nowhere/token cannot be read: No such file or directory (os error 2); check that the file is \
-             there and may be read",
+            "failed to read webIdentityTokenFile /nowhere/token: No such file or directory (os error 2); check \
+             that the file exists and is readable",
         ),
     ] {
         let server = Server::start(move |_, _| {
@@ -232,8 +229,8 @@ async fn assume_role_error_names_the_role() {
     let error = session.account().await.unwrap_err().to_string();
     assert_eq!(
         error,
-        "could not get AWS account ID: the role arn:aws:iam::111122223333:role/Deploy cannot be assumed: STS answered \
-         AccessDenied: not authorized; check the role's trust policy and external id"
+        "could not get AWS account ID: the role arn:aws:iam::111122223333:role/Deploy cannot be assumed: STS \
+         returned AccessDenied: not authorized; check the role's trust policy and external id"
     );
 }
 
@@ -275,9 +272,9 @@ async fn missing_profile_error_lists_the_searched_files() {
     assert!(matches!(error, IdentityError::Profile(_)), "{error:?}");
     let text = error.to_string();
     for part in [
-        "could not load AWS config: there is no AWS profile `absent` (`aws-native:profile`): ",
+        "could not load AWS config: AWS profile `absent` (`aws-native:profile`) not found: ",
         file.to_str().unwrap(),
-        "; correct `aws-native:profile`, or make the profile with `aws configure`",
+        "; correct `aws-native:profile`, or create the profile with `aws configure`",
     ] {
         assert!(text.contains(part), "{part:?} is not in {text}");
     }

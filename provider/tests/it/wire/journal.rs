@@ -71,7 +71,7 @@ async fn killed_create_is_resumed() {
         assert_eq!(create(&harness, &desired()).await, "created q-1", "{first:?}");
         assert_eq!(harness.client_tokens(), tokens[tokens.len() - 1..], "{first:?}");
         let notice = &harness.notices()[0];
-        let start = "picking up the creation that was cut off at 1970-01-12T13:46:40Z";
+        let start = "resuming a create that was interrupted at 1970-01-12T13:46:40Z";
         let token = if first.contains("\nstatus ...") || first.contains("get") { " (request token r-1)" } else { "" };
         assert_eq!(*notice, format!("{start}{token}"), "{first:?}");
         harness.calls();
@@ -237,7 +237,10 @@ async fn forced_replacement_does_not_delete_the_resumed_resource() {
     harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
     assert_eq!(harness.calls(), "create get");
     let notice = harness.notices().pop().unwrap();
-    assert!(notice.contains("it is neither replaced nor deleted; run the command again to replace it"), "{notice}");
+    assert!(
+        notice.contains("recovered it from an interrupted create; run the command again to replace it"),
+        "{notice}"
+    );
     // Another resource of that name is deleted normally, as is this one in the next process.
     let next = Harness::with_journal("delete SUCCESS\nstatus SUCCESS\ndelete SUCCESS", folder.path());
     next.client.delete(&operation(HOUR), "q-0").await.unwrap();

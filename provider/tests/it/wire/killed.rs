@@ -9,9 +9,9 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use provider::aws::cloud_control::api::{Api, Mutation, RequestError};
-use provider::aws::cloud_control::client::{Client};
+use provider::aws::cloud_control::client::Client;
 use provider::aws::cloud_control::event::{Event, Status};
-use provider::aws::cloud_control::failure::{Location};
+use provider::aws::cloud_control::failure::Location;
 use provider::aws::cloud_control::notices::{NoticeKind, Notices};
 use provider::aws::cloud_control::{CloudControl, CloudErrorKind};
 use provider::aws::journal::{Journal, Outcome, Place};

@@ -68,8 +68,8 @@ async fn c51_three_reasons_why_a_type_is_missing() {
     let status = provider.create(Request::new(create)).await.unwrap_err();
     assert!(
         status.message().ends_with(
-            "next step: AWS::Test::Thing is not offered in this region, or is a third-party type that is not activated \
-             there: use another region (us-west-2), or activate the type"
+            "next step: AWS::Test::Thing is not available in this region, or is a third-party type that is not \
+             activated; use another region (us-west-2), or activate the type"
         ),
         "{}",
         status.message()
@@ -87,19 +87,20 @@ async fn c51_three_reasons_why_a_type_is_missing() {
     assert_eq!(
         text,
         format!(
-            "resource type aws-native:test:Newer not found: version {version} of the aws-native plugin does not have it; \
-             check the spelling, or use the plugin version that belongs to the SDK"
+            "resource type aws-native:test:Newer not found in version {version} of the aws-native plugin; check \
+             the spelling, or use the plugin version that matches the SDK"
         )
     );
     // (c) Cloud Control does not have it.
     assert_eq!(
         missing("aws-native:codebuild:Project").await,
-        "resource type aws-native:codebuild:Project not found: Cloud Control does not manage AWS::CodeBuild::Project (no \
-         create, read, delete handler); use aws:codebuild:Project of the aws provider"
+        "resource type aws-native:codebuild:Project not found: Cloud Control does not support \
+         AWS::CodeBuild::Project (no create, read, delete handler); use aws:codebuild:Project from the aws \
+         provider"
     );
     assert_eq!(
         missing("aws-native:dax:Cluster").await,
-        "resource type aws-native:dax:Cluster not found: Cloud Control does not manage AWS::DAX::Cluster (no create, read, \
-         delete handler); use a provider that has the service's own API"
+        "resource type aws-native:dax:Cluster not found: Cloud Control does not support AWS::DAX::Cluster (no \
+         create, read, delete handler); use a provider that calls the service's own API"
     );
 }

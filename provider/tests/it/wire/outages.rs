@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::{CloudControl as _, CloudErrorKind};
+use provider::aws::identity;
 use provider::config::Configuration;
-use provider::aws::{identity};
 use serde_json::json;
 use tokio::net::TcpSocket;
 
@@ -39,7 +39,7 @@ async fn unreachable_endpoint_is_reported_within_seconds() {
     // With all 25 attempts, the read would end as timed out.
     let error = client(&without_max_retries(&url)).await.read(&operation(), "q-1").await.unwrap_err();
     assert_eq!(error.kind, CloudErrorKind::Unreachable, "{error}");
-    assert!(error.message.contains("no connection to the endpoint"), "{error}");
+    assert!(error.message.contains("cannot connect to"), "{error}");
 }
 
 #[tokio::test]

@@ -33,28 +33,40 @@ async fn failed_create_owns_only_what_it_provably_created() {
         (
             "create IN_PROGRESS\nstatus FAILED@orders/GeneralServiceException#orders already exists\nget {}",
             "unowned orders",
-            Some("note: orders exists, but nothing shows that this create made it, so it is not recorded"),
+            Some(
+                "note: orders exists, but it is not added to the state because this operation may not have \
+                 created it",
+            ),
         ),
         (
             "create IN_PROGRESS\nstatus FAILED@orders/GeneralServiceException#orders already exists\nget ?",
             "unowned orders",
-            Some("note: orders may exist, but nothing shows that this create made it, so it is not recorded"),
+            Some(
+                "note: orders may exist, but it is not added to the state because this operation may not have \
+                 created it",
+            ),
         ),
         (
             "create IN_PROGRESS\nstatus FAILED@orders/InvalidRequest#bad\nget !ResourceNotFoundException",
             "nothing",
-            Some("note: the service named orders, but no such resource exists"),
+            Some("note: AWS reported the identifier orders, but no such resource exists"),
         ),
         // An explicit name that first appears in the failure proves nothing.
         (
             "create IN_PROGRESS\nstatus FAILED@orders/InvalidRequest#bad\nget {}",
             "unowned orders",
-            Some("note: orders exists, but nothing shows that this create made it, so it is not recorded"),
+            Some(
+                "note: orders exists, but it is not added to the state because this operation may not have \
+                 created it",
+            ),
         ),
         (
             "create IN_PROGRESS\nstatus FAILED@orders\nget {}",
             "unowned orders",
-            Some("note: orders exists, but nothing shows that this create made it, so it is not recorded"),
+            Some(
+                "note: orders exists, but it is not added to the state because this operation may not have \
+                 created it",
+            ),
         ),
         // A sub-resource collided after the resource itself was created.
         (
@@ -94,10 +106,11 @@ async fn interrupted_create_does_not_own_an_explicit_name() {
         let last_poll = if name.ends_with("orders") { "status PENDING\n" } else { "" };
         format!("create PENDING@{name}\nstatus PENDING\nstatus PENDING\n{last_poll}cancel ok\n")
     };
-    let exists = "note: orders exists, but nothing shows that this create made it, so it is not recorded";
-    let may = "note: orders may exist, but nothing shows that this create made it, so it is not recorded";
-    let not_yet = "note: orders does not exist yet, and if it appears, nothing shows that this create made it, so it is not recorded";
-    let none = "note: the service named orders, but no such resource exists";
+    let exists = "note: orders exists, but it is not added to the state because this operation may not have created it";
+    let may = "note: orders may exist, but it is not added to the state because this operation may not have created it";
+    let not_yet = "note: orders does not exist yet; even if it appears, it is not added to the state because this \
+         operation may not have created it";
+    let none = "note: AWS reported the identifier orders, but no such resource exists";
     for (script, cancel, owned, note) in [
         // The deadline and Cancel while the handler has not begun.
         (pending("orders") + "get {}", false, "unowned orders", Some(exists)),

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::{CloudControl, CreateFailure, Operation};
-use provider::diagnostics::redact::{Secrets};
+use provider::diagnostics::redact::Secrets;
 use serde_json::json;
 use value::Value;
 
@@ -29,7 +29,11 @@ async fn progress_shows_service_messages_or_a_default() {
     create(&harness).await;
     assert_eq!(
         harness.notices(),
-        ["create is IN_PROGRESS for 12 s", "create is IN_PROGRESS for 28 s", "create is IN_PROGRESS for 44 s"]
+        [
+            "create has been IN_PROGRESS for 12 s",
+            "create has been IN_PROGRESS for 28 s",
+            "create has been IN_PROGRESS for 44 s"
+        ]
     );
     // Fast operations report nothing.
     let harness =
@@ -42,7 +46,7 @@ async fn progress_shows_service_messages_or_a_default() {
 async fn progress_redacts_secrets() {
     let inputs = [("password".to_owned(), Value::secret(Value::from("hunter22")))].into_iter().collect();
     let secrets = Secrets::of([&inputs]);
-    for (secrets, expected) in [(Some(&secrets), "bad [secret]?"), (None, "create is IN_PROGRESS for 12 s")] {
+    for (secrets, expected) in [(Some(&secrets), "bad [secret]?"), (None, "create has been IN_PROGRESS for 12 s")] {
         let script = "create IN_PROGRESS+4\nstatus IN_PROGRESS+8#bad hunter22?\nstatus IN_PROGRESS+1#bad hunter22?\n\
                       status SUCCESS@q-1\nget {}";
         let harness = Harness::new(script, 25);
@@ -56,7 +60,7 @@ async fn progress_redacts_secrets() {
 async fn delete_reports_progress() {
     let state = [("password".to_owned(), Value::secret(Value::from("hunter22")))].into_iter().collect();
     let secrets = Secrets::of([&state]);
-    for (secrets, expected) in [(Some(&secrets), "emptying [secret]"), (None, "delete is IN_PROGRESS for 12 s")] {
+    for (secrets, expected) in [(Some(&secrets), "emptying [secret]"), (None, "delete has been IN_PROGRESS for 12 s")] {
         let script = "delete IN_PROGRESS+4\nstatus IN_PROGRESS+8#emptying hunter22\nstatus IN_PROGRESS+1#emptying hunter22\n\
                       status SUCCESS";
         let harness = Harness::new(script, 25);
@@ -91,7 +95,7 @@ async fn unresponsive_engine_does_not_delay_polling() {
 async fn warn_mode_hook_produces_a_warning() {
     for (last, warned) in [
         ("status SUCCESS@q-1#hook", None),
-        ("status SUCCESS@q-1#warning hook", Some("hook Acme::Guard objected, but only warns: not tagged")),
+        ("status SUCCESS@q-1#warning hook", Some("hook Acme::Guard failed in WARN mode: not tagged")),
     ] {
         let harness = Harness::new(&format!("create IN_PROGRESS\n{last}\nget {{}}"), 25);
         create(&harness).await;
@@ -101,7 +105,7 @@ async fn warn_mode_hook_produces_a_warning() {
 
 #[tokio::test(start_paused = true)]
 async fn c53_a_deletion_is_verified_on_demand() {
-    let warning = "the service reported AWS::SQS::Queue q-1 as deleted, but still returns it";
+    let warning = "AWS reported AWS::SQS::Queue q-1 as deleted, but still returns it";
     for (verify, script, notices) in [
         (false, "delete SUCCESS", &[][..]),
         (true, "delete SUCCESS\nget {}", &[warning]),

@@ -6,13 +6,13 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use provider::aws::cloud_control::api::{Api, Mutation, RequestError};
-use provider::aws::cloud_control::client::{Client};
+use provider::aws::cloud_control::client::Client;
 use provider::aws::cloud_control::event::{Event, Hook, Status};
-use provider::aws::cloud_control::failure::{Location};
+use provider::aws::cloud_control::failure::Location;
 use provider::aws::cloud_control::notices::{NoticeKind, Notices, Once};
 use provider::aws::cloud_control::{CloudErrorKind, Operation};
 use provider::aws::journal::{Journal, Place};
-use provider::diagnostics::redact::{Secrets};
+use provider::diagnostics::redact::Secrets;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 

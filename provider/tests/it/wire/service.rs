@@ -244,11 +244,11 @@ async fn c50_access_denied_lists_permissions_once() {
         pb::CreateRequest { urn: URN.to_owned(), properties: structure(json!({"name": "q"})), ..Default::default() };
     assert_eq!(
         rejected(provider.create(Request::new(create)).await).1,
-        "creating resource: CreateResource failed with \"AccessDeniedException\": User is not authorized\n  type: \
-         AWS::Test::Thing, request id: id-1, region: us-east-1\n  next step: allow the caller these IAM actions: \
-         cloudformation:CreateResource, cloudformation:GetResourceRequestStatus, cloudformation:GetResource, \
-         test:CreateThing (other operations need cloudformation:UpdateResource, cloudformation:DeleteResource, \
-         cloudformation:ListResources too)"
+        "creating resource: CreateResource failed with \"AccessDeniedException\": User is not authorized\n  \
+         type: AWS::Test::Thing, request id: id-1, region: us-east-1\n  next step: grant the caller these IAM \
+         actions: cloudformation:CreateResource, cloudformation:GetResourceRequestStatus, \
+         cloudformation:GetResource, test:CreateThing (other operations also need cloudformation:UpdateResource, \
+         cloudformation:DeleteResource, cloudformation:ListResources)"
     );
 }
 

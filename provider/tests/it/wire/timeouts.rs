@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::{CloudControl as _};
+use provider::aws::cloud_control::CloudControl as _;
 use provider::lifecycle::{UpdateRequest, update};
 
 use super::models;
@@ -18,14 +18,15 @@ async fn c18_custom_timeout_covers_the_whole_operation() {
     let named = |name: &str| value::Map::from([("name".to_owned(), value::Value::from(name))]);
     let limit = Duration::from_secs(2);
     for (script, expected) in [
-        ("get ...", "updating resource: GetResource did not answer within 2 s"),
+        ("get ...", "updating resource: GetResource did not respond within 2 s"),
         (
             "get ~1500 {\"Name\":\"a\"}\nupdate IN_PROGRESS@q-1\nstatus ...\ncancel ok\nget {\"Name\":\"a\"}",
             "updating resource: operation UPDATE did not finish within 0.5 s (last status IN_PROGRESS); it may still finish",
         ),
         (
             "get ~1500 {\"Name\":\"a\"}\nupdate ...\nget ?",
-            "updating resource: operation UPDATE did not finish within 0.9 s (no answer yet); it may still finish",
+            "updating resource: operation UPDATE did not finish within 0.9 s (no response yet); it may still \
+             finish",
         ),
         // A failure seen before the deadline takes precedence.
         (
@@ -52,7 +53,7 @@ async fn c18_custom_timeout_covers_the_whole_operation() {
     }
     for (script, expected) in [
         ("delete IN_PROGRESS\nstatus IN_PROGRESS\nstatus IN_PROGRESS\ncancel ok", "(last status IN_PROGRESS)"),
-        ("delete ...", "(no answer yet)"),
+        ("delete ...", "(no response yet)"),
         ("delete IN_PROGRESS\nstatus FAILED/Throttling+60#no\nget {}", "failed with \"Throttling\": no"),
     ] {
         let harness = Harness::new(script, 25);

@@ -80,19 +80,19 @@ async fn create_outcomes() {
         (
             "create IN_PROGRESS@q-1\nstatus WEIRD\nget ?",
             "create status get",
-            "partial q-1 -: unknown status \"WEIRD\": the outcome is not known",
+            "partial q-1 -: unknown status \"WEIRD\": the outcome of the operation is unknown",
         ),
         (
             "create SUCCESS@q-1\nget <html>",
             "create get",
-            "partial q-1 -: the answer to GetResource cannot be used: the resource's properties are no JSON (expected value \
-             at line 1 column 1)",
+            "partial q-1 -: invalid GetResource response: the resource's properties are not valid JSON (expected \
+             value at line 1 column 1)",
         ),
         // Canceled by another client.
         (
             "create IN_PROGRESS@q-1\nstatus CANCEL_IN_PROGRESS\nstatus CANCEL_COMPLETE\nget {}",
             "create status status get",
-            "partial q-1 {}: operation CREATE was canceled at the service; what it did so far remains",
+            "partial q-1 {}: operation CREATE was canceled in AWS; changes made so far were not rolled back",
         ),
         // A briefly unknown token is retried; a permanently unknown one fails.
         (
@@ -274,7 +274,7 @@ async fn cancel_ends_every_wait_within_a_second_and_keeps_the_identifier() {
         // In the pause before a new request.
         (
             "create IN_PROGRESS\nstatus FAILED/Throttling+60",
-            "nothing: operation CREATE failed with \"Throttling\": the service gave no reason",
+            "nothing: operation CREATE failed with \"Throttling\": AWS returned no error message",
         ),
         // While reading back.
         ("create SUCCESS@q-1\nget ...", "partial q-1 -: reading resource state: GetResource was canceled"),

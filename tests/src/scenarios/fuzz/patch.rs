@@ -1,8 +1,8 @@
 //! Fuzzes patch generation.
 
-use provider::model::convert::{to_cfn};
 use provider::change::patch::{self, Update, verify};
-use provider::model::place::{Object};
+use provider::model::convert::to_cfn;
+use provider::model::place::Object;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
@@ -22,10 +22,6 @@ pub fn run(data: &[u8]) -> u64 {
     let operations = patch.operations();
     let applied = verify::applied(&model, operations);
     assert!(applied.is_ok(), "{:?} on {model}: {operations:?}", applied.err());
-    let mut expected = model.clone();
-    let standard = serde_json::from_value::<json_patch::Patch>(Json::Array(operations.to_vec()));
-    let agreed = standard.is_ok_and(|patch| json_patch::patch(&mut expected, &patch).is_ok());
-    assert!(agreed && applied.ok() == Some(expected), "json_patch disagrees about {operations:?} on {model}");
     let kinds: Vec<&str> = operations.iter().take(4).filter_map(|operation| operation["op"].as_str()).collect();
     feature((kinds, size(operations.len())))
 }

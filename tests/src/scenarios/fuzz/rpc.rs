@@ -7,7 +7,7 @@ use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::model::convert::{from_cfn};
+use provider::model::convert::from_cfn;
 use provider::rpc::{Catalog, Knowledge, Provider};
 use serde_json::{Value as Json, json};
 use tokio::runtime::Runtime;

@@ -27,14 +27,14 @@ async fn unknown_configuration_keys_fail_strict_validation() {
 async fn invalid_configuration_is_rejected() {
     let mut provider = started(&[]).await;
     for (key, value, parts) in [
-        ("region", json!({"a": 1}), &["region", "expected text, got an object"][..]),
-        ("maxRetries", json!("many"), &["maxRetries", "many", "whole number"]),
-        ("maxRetries", json!(1e308), &["maxRetries", "whole number"]),
+        ("region", json!({"a": 1}), &["region", "expected a string, got an object"][..]),
+        ("maxRetries", json!("many"), &["maxRetries", "many", "an integer"]),
+        ("maxRetries", json!(1e308), &["maxRetries", "an integer"]),
         ("insecure", json!("maybe"), &["insecure", "true or false"]),
         ("endpoints", json!("{"), &["endpoints"]),
-        ("endpoints", json!(7), &["endpoints", "expected an object from service to URL"]),
-        ("endpoints", json!(["http://x"]), &["endpoints", "expected a list of objects"]),
-        ("endpoints", json!([{"cloudcontrol": 7}]), &["endpoints", "cloudcontrol", "must be text"]),
+        ("endpoints", json!(7), &["endpoints", "expected a map of services to URLs"]),
+        ("endpoints", json!(["http://x"]), &["endpoints", "expected a list of maps"]),
+        ("endpoints", json!([{"cloudcontrol": 7}]), &["endpoints", "cloudcontrol", "must be a string"]),
         ("endpoints", json!({"cloudcontrol": "nowhere"}), &["endpoints", "nowhere", "http://"]),
         ("endpoints", json!({"cloudcontrol": "http://"}), &["endpoints", "cloudcontrol"]),
         ("endpoints", json!({"cloudcontrol": "http://[::1"}), &["endpoints", "cloudcontrol"]),
@@ -94,7 +94,7 @@ async fn before_configure_and_configured_twice() {
         "other values",
         status,
         Code::FailedPrecondition,
-        &["configured already", "another provider process"],
+        &["already configured", "another provider process"],
     );
     assert_alive(&mut provider).await;
 }

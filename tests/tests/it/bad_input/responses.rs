@@ -22,7 +22,7 @@ async fn unreachable_endpoint() {
     let mut provider = configured(&format!("http://{address}")).await;
     let before = Instant::now();
     for (call, status) in Calls::of(BUCKET, "b").cloud_errors(&mut provider.client).await {
-        let parts = ["AWS::S3::Bucket", "no connection", "Connection refused", "endpoints", address.as_str()];
+        let parts = ["AWS::S3::Bucket", "cannot connect", "Connection refused", "endpoints", address.as_str()];
         assert_rejected(call, status, Code::Unavailable, &parts);
     }
     assert!(before.elapsed() < Duration::from_secs(20), "took {:?}", before.elapsed());
@@ -35,13 +35,13 @@ async fn malformed_responses() {
     let json = |text: &str| Reply::Says(200, AWS_JSON, text.to_owned());
     let deep = format!("{{\"ResourceDescription\":{}", "[".repeat(DEPTH));
     for (what, reply, part) in [
-        ("a web page", Reply::Says(200, "text/html", "<html>".into()), "web page"),
-        ("a web page of a proxy", Reply::Says(502, "text/html", "<html>".into()), "web page"),
-        ("broken off", json("{\"ProgressEvent\":{\"OperationSta"), "could not be read"),
+        ("a web page", Reply::Says(200, "text/html", "<html>".into()), "HTML page"),
+        ("a web page of a proxy", Reply::Says(502, "text/html", "<html>".into()), "HTML page"),
+        ("broken off", json("{\"ProgressEvent\":{\"OperationSta"), "failed to parse the response"),
         ("nothing", json(""), "received no "),
-        ("null", json("null"), "could not be read"),
+        ("null", json("null"), "failed to parse the response"),
         ("no event", json("{\"ProgressEvent\":null,\"ResourceDescription\":null}"), "received no "),
-        ("wrong types", json("{\"ProgressEvent\":7,\"ResourceDescription\":7}"), "could not be read"),
+        ("wrong types", json("{\"ProgressEvent\":7,\"ResourceDescription\":7}"), "failed to parse the response"),
         ("too deep", json(&deep), "nested deeper than 512 levels"),
         ("too long", json(&format!("\"{}\"", " ".repeat(17 << 20))), "larger than 16 MiB"),
         ("a bare 404", Reply::Says(404, "text/plain", String::new()), "404"),

@@ -6,9 +6,9 @@ use bytes::Bytes;
 use emulator::{ResourceFilter, Size};
 use metadata::view::{Operation, Resource};
 use protocol::pulumirpc::property_diff::Kind;
-use provider::model::convert::{to_cfn};
-use provider::model::marks::{Mark};
-use provider::model::place::{Object};
+use provider::model::convert::to_cfn;
+use provider::model::marks::Mark;
+use provider::model::place::Object;
 use value::{Map, Urn};
 
 use crate::world::engine::State;

@@ -2,7 +2,7 @@
 
 use emulator::Size;
 use metadata::view::Resource;
-use provider::model::convert::{from_cfn};
+use provider::model::convert::from_cfn;
 use serde_json::Value as Json;
 use value::Map;
 

@@ -157,10 +157,10 @@ fn transforms_share_a_budget_and_exhaustion_is_reported_once() {
     let response = planned(cluster(), &old, &new, &json!({ "Rules": held }));
     assert_eq!(response.detailed.len(), 10_000);
     let reported =
-        response.warnings.iter().filter(|warning| warning.contains("these inputs are too many for every rule"));
+        response.warnings.iter().filter(|warning| warning.contains("too large to evaluate all property transforms"));
     assert_eq!(reported.count(), 1, "{:?}", response.warnings);
     let few = planned(cluster(), &json!({ "identifier": "A" }), &json!({ "identifier": "B" }), &json!({}));
-    assert!(few.warnings.iter().all(|warning| !warning.contains("too many")), "{:?}", few.warnings);
+    assert!(few.warnings.iter().all(|warning| !warning.contains("too large")), "{:?}", few.warnings);
 }
 
 #[test]
@@ -214,7 +214,8 @@ fn unknown_operands_do_not_suppress_a_diff() {
 
 #[tokio::test]
 async fn c28_unparsable_transform_is_reported_by_diff_read_and_update() {
-    let reported = ["AWS::Test::Thing: the rule for broken cannot be read and is left out: $lowercase(Broken"];
+    let reported =
+        ["AWS::Test::Thing: ignoring the property transform for broken, which cannot be parsed: $lowercase(Broken"];
     let (old, new) = (json!({ "broken": "a" }), json!({ "broken": "b" }));
     let response = planned(cluster(), &old, &new, &json!({ "Broken": "A" }));
     assert_eq!(response.detailed.keys().collect::<Vec<_>>(), ["broken"]);

@@ -1,7 +1,7 @@
 //! Schema references, invalid schemas, strict validation and caching.
 
-use provider::lifecycle::{Absence, CheckRequest, Facts, Settings, check_with};
 use provider::inputs::validate::{Schema, Schemas};
+use provider::lifecycle::{Absence, CheckRequest, Facts, Settings, check_with};
 use serde_json::json;
 
 use super::{thing, warned};
@@ -10,7 +10,7 @@ use crate::lifecycle::values::{props, urn};
 #[test]
 fn root_violation_has_no_path() {
     let schema = json!({ "requiredXor": ["Text", "Number"], "properties": {} });
-    assert_eq!(warned(&schema, json!({})), ["exactly one of text, number must be given"]);
+    assert_eq!(warned(&schema, json!({})), ["exactly one of text, number must be set"]);
 }
 
 #[test]
@@ -36,11 +36,11 @@ fn references_are_followed_and_cycles_terminate() {
         deep = json!({ "Free": deep });
     }
     let warnings = warned(&schema, json!({ "text": "ab", "number": 1, "flag": true, "free": deep }));
-    assert_eq!(warnings, ["text: 2 characters, where the schema allows at most 1"]);
+    assert_eq!(warnings, ["text: has 2 characters, but the schema allows at most 1"]);
     // A schema that includes itself twice must still terminate.
     assert_eq!(warned(&schema, json!({ "items": [1] })), Vec::<String>::new());
     let warnings = warned(&schema, json!({ "free": { "Free": { "Text": "ab" } } }));
-    assert_eq!(warnings, ["free.Free.Text: 2 characters, where the schema allows at most 1"]);
+    assert_eq!(warnings, ["free.Free.Text: has 2 characters, but the schema allows at most 1"]);
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn strict_validation_turns_warnings_into_failures() {
     assert!(response.warnings.is_empty());
     let [failure] = &response.failures[..] else { panic!("{response:?}") };
     assert_eq!(failure.property, "inner.one");
-    assert_eq!(failure.reason, "inner/one: 2 characters, where the schema allows at most 1");
+    assert_eq!(failure.reason, "inner/one: has 2 characters, but the schema allows at most 1");
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn c51_a_region_without_the_type_is_a_warning() {
     assert!(response.failures.is_empty());
     assert_eq!(
         response.warnings,
-        ["AWS::Test::Thing is not offered in us-east-2, as far as this version knows; it is in us-west-2"]
+        ["AWS::Test::Thing is not known to be available in us-east-2; it is available in us-west-2"]
     );
 }
 

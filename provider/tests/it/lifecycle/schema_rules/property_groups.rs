@@ -11,8 +11,8 @@ fn property_groups_and_dependencies() {
         json!({ "requiredXor": ["One", "Two"] }),
         &[
             (json!({ "one": "a" }), ""),
-            (json!({}), "inner: exactly one of one, two must be given"),
-            (json!({ "one": "a", "two": "b" }), "inner: exactly one of one, two must be given"),
+            (json!({}), "inner: exactly one of one, two must be set"),
+            (json!({ "one": "a", "two": "b" }), "inner: exactly one of one, two must be set"),
             (json!({ "one": "$unknown" }), ""),
             (json!({ "one": "$unknown", "two": "b" }), ""),
             (json!({ "$secret": {} }), ""),
@@ -22,7 +22,7 @@ fn property_groups_and_dependencies() {
         json!({ "requiredOr": ["One", "Two"] }),
         &[
             (json!({ "one": "a", "two": "b" }), ""),
-            (json!({ "three": 1 }), "inner: at least one of one, two must be given"),
+            (json!({ "three": 1 }), "inner: at least one of one, two must be set"),
         ],
     );
     for keyword in ["dependentRequired", "dependencies"] {
@@ -31,13 +31,13 @@ fn property_groups_and_dependencies() {
             &[
                 (json!({ "two": "a" }), ""),
                 (json!({ "one": "a", "two": "$unknown" }), ""),
-                (json!({ "one": "a" }), "inner: one needs two"),
+                (json!({ "one": "a" }), "inner: one requires two"),
             ],
         );
     }
     inner(
         json!({ "dependentExcluded": { "One": ["Two"], "Two": ["One"] } }),
-        &[(json!({ "one": "a" }), ""), (json!({ "one": "a", "two": "b" }), "inner: one excludes two")],
+        &[(json!({ "one": "a" }), ""), (json!({ "one": "a", "two": "b" }), "inner: one conflicts with two")],
     );
     // Read-only properties are not required of the program.
     inner(json!({ "requiredOr": ["One", "Made"] }), &[(json!({}), "")]);
@@ -51,15 +51,15 @@ fn alternatives() {
         &[
             (json!({ "one": "a" }), ""),
             (json!({ "two": "a", "three": 1 }), ""),
-            (json!({ "two": "a" }), "inner: exactly one of one, two with three must be given"),
-            (json!({ "one": "a", "two": "a", "three": 1 }), "inner: exactly one of one, two with three must be given"),
+            (json!({ "two": "a" }), "inner: exactly one of one, two with three must be set"),
+            (json!({ "one": "a", "two": "a", "three": 1 }), "inner: exactly one of one, two with three must be set"),
         ],
     );
     inner(
         json!({ "anyOf": [{ "required": ["One"] }, { "required": ["Two"] }] }),
         &[
             (json!({ "one": "a", "two": "b" }), ""),
-            (json!({ "three": 1 }), "inner: at least one of one, two must be given"),
+            (json!({ "three": 1 }), "inner: at least one of one, two must be set"),
         ],
     );
     inner(
@@ -68,36 +68,33 @@ fn alternatives() {
             (json!({ "one": "a" }), ""),
             (
                 json!({ "two": "ab" }),
-                "inner: one must be given | inner/two: 2 characters, where the schema allows at most 1",
+                "inner: one must be set | inner/two: has 2 characters, but the schema allows at most 1",
             ),
         ],
     );
     inner(
         json!({ "not": { "required": ["One", "Two"] } }),
-        &[
-            (json!({ "one": "a" }), ""),
-            (json!({ "one": "a", "two": "b" }), "inner: one, two must not be given together"),
-        ],
+        &[(json!({ "one": "a" }), ""), (json!({ "one": "a", "two": "b" }), "inner: one, two must not be set together")],
     );
     for (not, given, expected) in [
-        (json!({ "required": ["One"] }), json!({ "one": "a" }), "inner: one must not be given here"),
+        (json!({ "required": ["One"] }), json!({ "one": "a" }), "inner: one must not be set here"),
         (
             json!({ "properties": { "One": { "enum": ["a"] } }, "required": ["One"] }),
             json!({ "one": "a" }),
-            "inner: the schema rules out this value of one",
+            "inner: the schema forbids this value of one",
         ),
         (
             json!({ "properties": { "One": { "enum": ["a"] } }, "required": ["One", "Two"] }),
             json!({ "one": "a", "two": "b" }),
-            "inner: the schema rules out these values of one, two together",
+            "inner: the schema forbids this combination of one, two",
         ),
         // Only the violated rule is reported.
         (
             json!({ "anyOf": [{ "required": ["Two"] }, { "required": ["One", "Three"] }] }),
             json!({ "one": "a", "three": 1 }),
-            "inner: one, three must not be given together",
+            "inner: one, three must not be set together",
         ),
-        (json!({ "type": "object" }), json!({ "one": "a" }), "inner: the schema rules this value out"),
+        (json!({ "type": "object" }), json!({ "one": "a" }), "inner: the schema forbids this value"),
     ] {
         inner(json!({ "not": not }), &[(given, expected)]);
     }
@@ -105,18 +102,14 @@ fn alternatives() {
         (
             json!({ "enum": ["admin", "root"] }),
             json!("root"),
-            r#"inner/one: "root" is among the values that the schema rules out: "admin", "root""#,
+            r#"inner/one: "root" is one of the forbidden values: "admin", "root""#,
         ),
-        (
-            json!({ "pattern": "^aws" }),
-            json!("aws-x"),
-            r#"inner/one: "aws-x" matches the pattern ^aws, which the schema rules out"#,
-        ),
-        (json!({ "maxLength": 2 }), json!("ab"), r#"inner/one: "ab" is a value that the schema rules out"#),
+        (json!({ "pattern": "^aws" }), json!("aws-x"), r#"inner/one: "aws-x" matches the forbidden pattern ^aws"#),
+        (json!({ "maxLength": 2 }), json!("ab"), r#"inner/one: "ab" is forbidden by the schema"#),
         (
             json!({ "enum": ["hunter22"] }),
             json!({ "$secret": "hunter22" }),
-            "inner/one: its value is one that the schema rules out",
+            "inner/one: the secret value is forbidden by the schema",
         ),
     ] {
         inner(json!({ "properties": { "One": { "not": not } } }), &[(json!({ "one": value }), expected)]);
@@ -130,15 +123,15 @@ fn alternatives() {
         condition,
         &[
             (json!({ "one": "a", "two": "b", "three": 0 }), ""),
-            (json!({ "one": "a" }), "inner: two must be given"),
-            (json!({ "three": 0 }), "inner/three: 0 is outside what the schema allows, at least 1"),
+            (json!({ "one": "a" }), "inner: two must be set"),
+            (json!({ "three": 0 }), "inner/three: 0 is out of range; the schema allows at least 1"),
             (json!({ "one": "$unknown", "three": 0 }), ""),
         ],
     );
     rule(
         "free",
         json!({ "anyOf": [{ "type": "string", "enum": ["ON"] }, { "pattern": "^[Oo][Nn]$" }] }),
-        &[(json!("on"), ""), (json!("off"), "free: \"off\" is not among the values in the schema: \"ON\"")],
+        &[(json!("on"), ""), (json!("off"), "free: \"off\" is not one of the allowed values: \"ON\"")],
     );
     rule(
         "free",
@@ -146,14 +139,14 @@ fn alternatives() {
         &[
             (json!("x"), ""),
             (json!({ "A": 1 }), ""),
-            (json!({}), "free: fits none of the 3 forms of the schema"),
-            (json!(1), "free: fits none of the 3 forms of the schema"),
+            (json!({}), "free: matches none of the 3 alternatives in the schema"),
+            (json!(1), "free: matches none of the 3 alternatives in the schema"),
         ],
     );
     rule(
         "number",
         json!({ "oneOf": [{ "minimum": 1 }, { "maximum": 5 }] }),
-        &[(json!(0), ""), (json!(3), "number: fits more than one of the 2 forms of the schema")],
+        &[(json!(0), ""), (json!(3), "number: matches more than one of the 2 alternatives in the schema")],
     );
     // If only one alternative can apply, its violations are reported.
     let either = json!({ "oneOf": [
@@ -166,8 +159,8 @@ fn alternatives() {
         &[
             (json!({ "one": "a" }), ""),
             (json!({ "kind": "k" }), ""),
-            (json!({ "one": "ab" }), "either/one: 2 characters, where the schema allows at most 1"),
-            (json!({ "kind": "x" }), "either/kind: \"x\" is not among the values in the schema: \"k\""),
+            (json!({ "one": "ab" }), "either/one: has 2 characters, but the schema allows at most 1"),
+            (json!({ "kind": "x" }), "either/kind: \"x\" is not one of the allowed values: \"k\""),
         ],
     );
 }

@@ -1,8 +1,8 @@
 //! State properties that are not in the schema.
 
 use metadata::model::Type::{self, Any, String as Text};
+use provider::model::place::Object;
 use provider::state::checkpoint::{canonical, canonical_inputs};
-use provider::model::place::{Object};
 use serde_json::{Value as Json, json};
 use value::Value;
 

@@ -2,9 +2,9 @@
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::state::{checkpoint};
 use provider::aws::cloud_control::{CloudError, CloudErrorKind};
 use provider::lifecycle::{self, DiffRequest, Failure, ReadRequest, UpdateRequest, update};
+use provider::state::checkpoint;
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -23,7 +23,7 @@ async fn failed_update_keeps_old_state_or_returns_partial_state() {
     };
     match check(false).await {
         Err(Failure::Refused { message, .. }) => {
-            assert!(message.starts_with("updating resource: slow\n  next step: look at AWS"), "{message}");
+            assert!(message.starts_with("updating resource: slow\n  next step: check the service's console"), "{message}");
         }
         other => panic!("{other:?}"),
     }
@@ -103,8 +103,8 @@ async fn interrupted_update_converges_on_retry_or_revert() {
                 assert_eq!(id, "id-1");
                 assert_eq!(
                     message,
-                    "updating resource: canceled\n  next step: run `pulumi refresh`, then the command again: the provider \
-                     waits for the request if it still runs"
+                    "updating resource: canceled\n  next step: run `pulumi refresh`, then retry; the provider \
+                     will wait for the request if it is still running"
                 );
                 (properties, inputs)
             }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use provider::aws::cloud_control::{CloudControl};
+use provider::aws::cloud_control::CloudControl;
 
 use super::{HOUR, create, desired, folder, is_kept, killed};
 use crate::wire::script::{Harness, URN, operation};
@@ -67,7 +67,7 @@ async fn delete_waits_for_a_pending_create() {
         killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
         let harness = Harness::with_journal(script, folder.path());
         harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
-        let reported = "waiting for the creation that was cut off (request token r-1)";
+        let reported = "waiting for an interrupted create (request token r-1)";
         assert_eq!(harness.notices().iter().any(|notice| notice == reported), waits, "{script:?}");
         harness.calls();
     }

@@ -8,8 +8,8 @@ use crate::wire::script::{Harness, operation};
 
 #[tokio::test(start_paused = true)]
 async fn earlier_create_with_different_inputs_is_reported() {
-    let start = "an earlier creation of this resource was cut off at 1970-01-12T13:46:40Z, with other inputs: ";
-    let import = "run `pulumi import aws-native:sqs:Queue q 'q-1'` to keep it, or delete it at AWS";
+    let start = "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: ";
+    let import = "run `pulumi import aws-native:sqs:Queue q 'q-1'` to keep it, or delete it in AWS";
     let taken = "create !AlreadyExistsException#taken";
     for (first, second, reported) in [
         (
@@ -46,7 +46,7 @@ async fn earlier_create_with_different_inputs_is_reported() {
     assert_eq!(
         harness.notices(),
         [format!(
-            "{start}client token {}; what became of it is not known: look for it with `aws cloudcontrol \
+            "{start}client token {}; its outcome is unknown; check it with `aws cloudcontrol \
              list-resource-requests`",
             tokens[0]
         )]
@@ -56,7 +56,7 @@ async fn earlier_create_with_different_inputs_is_reported() {
 /// Otherwise the reused generated name would collide with the resource on every run.
 #[tokio::test(start_paused = true)]
 async fn resource_created_with_different_inputs_is_saved_to_state() {
-    let waiting = "waiting for the creation that was cut off at 1970-01-12T13:46:40Z (request token r-1)".to_owned();
+    let waiting = "waiting for a create that was interrupted at 1970-01-12T13:46:40Z (request token r-1)".to_owned();
     for (first, second, reported) in [
         ("create IN_PROGRESS@q-1\nstatus ...", "status SUCCESS\nget {}", None),
         ("create IN_PROGRESS\nstatus ...", "status IN_PROGRESS\nstatus SUCCESS@q-1\nget {}", Some(waiting)),
@@ -71,8 +71,8 @@ async fn resource_created_with_different_inputs_is_saved_to_state() {
         assert_eq!(
             error.message.lines().next(),
             Some(
-                "a creation that was cut off at 1970-01-12T13:46:40Z has made this resource with other inputs; the state \
-                 has it now"
+                "a run that was interrupted at 1970-01-12T13:46:40Z created this resource with different inputs; \
+                 it is now in the state"
             )
         );
         assert!(error.accepted && harness.client_tokens().is_empty(), "nothing is created");
