@@ -71,7 +71,7 @@ impl<A: Api> Client<A> {
         let context = self.context(operation, mutation.name(), mutation.identifier());
         if self.cancellation.is_cancelled() {
             return Err(OperationFailure {
-                verdict: RequestState::Refused,
+                state: RequestState::Rejected,
                 ..OperationFailure::without_event(context.not_started())
             });
         }
@@ -104,11 +104,11 @@ impl<A: Api> Client<A> {
         let first = first.map_err(|error| OperationFailure {
             code: error.code().map(str::to_owned),
             message: error.message.clone(),
-            verdict: RequestState::of(&error),
+            state: RequestState::of(&error),
             resumed: false,
             request_token: error.request_token.clone(),
             error: context.request(&error),
-            named: None,
+            reported: None,
             may_have_orphans: false,
             to_cancel: None,
             retry_after: None,
@@ -135,10 +135,10 @@ impl<A: Api> Client<A> {
             request_token: event.request_token.as_deref(),
             ..context
         };
-        let verdict = match end {
+        let state = match end {
             Ok(End::Failed) => RequestState::Failed,
             Ok(End::Canceled) => RequestState::Canceled,
-            Ok(_) | Err(_) => RequestState::Open,
+            Ok(_) | Err(_) => RequestState::Unknown,
         };
         let mut to_cancel = None;
         let mut error = match end {
@@ -177,7 +177,7 @@ impl<A: Api> Client<A> {
         let failed = event.status == Status::Failed;
         let code = event.code.filter(|_| failed);
         let message = event.message.unwrap_or_default();
-        let named = event.identifier.filter(|_| matches!(mutation, Mutation::Create { .. })).map(|identifier| {
+        let reported = event.identifier.filter(|_| matches!(mutation, Mutation::Create { .. })).map(|identifier| {
             ReportedResource {
                 // An empty code marks a failure that has none.
                 code: failed.then(|| code.clone().unwrap_or_default()),
@@ -187,8 +187,8 @@ impl<A: Api> Client<A> {
         });
         let retry_after = event.retry_after;
         Err(OperationFailure {
-            verdict,
-            named,
+            state,
+            reported,
             retry_after,
             code,
             message,

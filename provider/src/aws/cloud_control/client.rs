@@ -83,10 +83,10 @@ impl<A: Api> Client<A> {
     }
 
     /// Decides whether an unsuccessful create owns the resource that it named.
-    pub(super) fn claim(&self, operation: &Operation<'_>, named: &ReportedResource, desired: &Json) -> Claim {
+    pub(super) fn claim(&self, operation: &Operation<'_>, reported: &ReportedResource, desired: &Json) -> Claim {
         let name = self.journal.generated_name(operation.urn);
         let region = self.location.region.as_deref();
-        claim(named, Origin { urn: operation.urn, desired, region, generated_name: name.as_deref() })
+        claim(reported, Origin { urn: operation.urn, desired, region, generated_name: name.as_deref() })
     }
 
     /// Shares the process's set of warnings that were already shown.
@@ -108,25 +108,25 @@ impl<A: Api> Client<A> {
         desired: &Json,
         failure: OperationFailure,
     ) -> CreateFailure {
-        let OperationFailure { named, mut error, may_have_orphans, verdict, to_cancel, .. } = failure;
+        let OperationFailure { reported, mut error, may_have_orphans, state, to_cancel, .. } = failure;
         // Cancel and read concurrently, so that an unresponsive service costs only one timeout.
         let stop = self.stop(operation, to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
-        let Some(named) = named else {
+        let Some(reported) = reported else {
             stop.await;
             // A definite failure without an identifier created nothing. An unknown outcome may have.
             error.accepted =
-                may_have_orphans || (error.accepted && matches!(verdict, RequestState::Open | RequestState::Canceled));
+                may_have_orphans || (error.accepted && matches!(state, RequestState::Unknown | RequestState::Canceled));
             return CreateFailure::Nothing(error);
         };
-        let claim = self.claim(operation, &named, desired);
+        let claim = self.claim(operation, &reported, desired);
         let found = match claim {
             Claim::Foreign => {
                 stop.await;
                 Err(())
             }
-            Claim::Ours | Claim::Unproven => tokio::join!(stop, self.read_once(operation, &named.identifier)).1,
+            Claim::Ours | Claim::Unproven => tokio::join!(stop, self.read_once(operation, &reported.identifier)).1,
         };
-        let (identifier, failed) = (named.identifier, named.code.is_some());
+        let (identifier, failed) = (reported.identifier, reported.code.is_some());
         let mut note_untracked = |note: String| {
             error.existing = Some(identifier.as_str().into());
             error.message.push_str(&note);
@@ -134,7 +134,7 @@ impl<A: Api> Client<A> {
         match (claim, found) {
             // Handlers can report an identifier without creating it. Trust NotFound after a definite failure.
             (Claim::Ours, Ok(None)) if failed => note_not_created(&mut error, &identifier, may_have_orphans),
-            (Claim::Unproven, Ok(None)) if failed || verdict == RequestState::Canceled => {
+            (Claim::Unproven, Ok(None)) if failed || state == RequestState::Canceled => {
                 note_not_created(&mut error, &identifier, may_have_orphans);
             }
             (Claim::Ours, found) => {
@@ -229,7 +229,7 @@ impl<A: Api> CloudControl for Client<A> {
                 // A failed update may be partially applied, so read the current model.
                 let stop = self.stop(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
                 let model = tokio::join!(stop, self.read_once(operation, identifier)).1.ok().flatten();
-                let unsettled = failure.verdict == RequestState::Open || (model.is_none() && failure.error.accepted);
+                let unsettled = failure.state == RequestState::Unknown || (model.is_none() && failure.error.accepted);
                 Err(UpdateFailure { model, unsettled, error: failure.error })
             }
         }

@@ -20,11 +20,10 @@ pub(super) struct Finished {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RequestState {
     /// The request was rejected or never sent.
-    Refused,
+    Rejected,
     Failed,
     Canceled,
-    /// The outcome is unknown.
-    Open,
+    Unknown,
 }
 
 /// An operation that did not succeed.
@@ -35,9 +34,9 @@ pub(super) struct OperationFailure {
     pub(super) message: String,
     pub(super) retry_after: Option<Duration>,
     /// The resource that any attempt of a create reported.
-    pub(super) named: Option<ReportedResource>,
+    pub(super) reported: Option<ReportedResource>,
     /// The state of the last attempt.
-    pub(super) verdict: RequestState,
+    pub(super) state: RequestState,
     /// Whether the last attempt was resumed from an earlier process.
     pub(super) resumed: bool,
     /// The token of a conflicting request.
@@ -59,8 +58,8 @@ impl RequestState {
     /// Classifies a failed submission. Only a permanent AWS or credential error proves that nothing started.
     pub(super) fn of(error: &RequestError) -> Self {
         match error.kind {
-            CloudErrorKind::Service { .. } | CloudErrorKind::Credentials { .. } if !error.transient => Self::Refused,
-            _ => Self::Open,
+            CloudErrorKind::Service { .. } | CloudErrorKind::Credentials { .. } if !error.transient => Self::Rejected,
+            _ => Self::Unknown,
         }
     }
 }
@@ -71,8 +70,8 @@ impl OperationFailure {
             code: None,
             message: String::new(),
             retry_after: None,
-            named: None,
-            verdict: RequestState::Open,
+            reported: None,
+            state: RequestState::Unknown,
             resumed: false,
             request_token: None,
             may_have_orphans: false,
@@ -85,11 +84,11 @@ impl OperationFailure {
     pub(super) fn after(mut self, mut earlier: Vec<ReportedResource>) -> Self {
         // After AlreadyExists the create owns nothing, not even an earlier identifier. The note mentions it.
         let collided = self.code.as_deref().and_then(Conflict::of) == Some(Conflict::AlreadyExists);
-        if self.named.is_none() && !collided {
-            self.named = earlier.pop();
+        if self.reported.is_none() && !collided {
+            self.reported = earlier.pop();
         }
-        let known = self.named.as_ref().filter(|_| !collided).map(|named| named.identifier.as_str());
-        let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|named| named.code.is_some());
+        let known = self.reported.as_ref().filter(|_| !collided).map(|reported| reported.identifier.as_str());
+        let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|reported| reported.code.is_some());
         let (failed, renamed) = (names(failed, known), names(renamed, known));
         self.may_have_orphans = !(failed.is_empty() && renamed.is_empty());
         if !failed.is_empty() {
@@ -113,10 +112,10 @@ impl OperationFailure {
 }
 
 /// Joins the distinct identifiers other than `except`.
-pub(super) fn names<'a>(named: impl IntoIterator<Item = &'a ReportedResource>, except: Option<&str>) -> String {
+pub(super) fn names<'a>(reported: impl IntoIterator<Item = &'a ReportedResource>, except: Option<&str>) -> String {
     let mut names: Vec<&str> = Vec::new();
-    for named in named {
-        let name = named.identifier.as_str();
+    for reported in reported {
+        let name = reported.identifier.as_str();
         let is_the_same = except.is_some_and(|created| created == name || is_longer_form(name, created));
         if !is_the_same && !names.contains(&name) {
             names.push(name);

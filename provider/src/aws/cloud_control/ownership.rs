@@ -69,15 +69,15 @@ pub(super) fn is_longer_form(one: &str, other: &str) -> bool {
 }
 
 /// Applies the table above.
-pub(super) fn claim(named: &ReportedResource, origin: Origin<'_>) -> Claim {
+pub(super) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Claim {
     let has_random_name =
-        |name: &str| is_random(name, origin.urn) && contains_any(&named.identifier, &[&name.to_lowercase()]);
-    match named.code.as_deref() {
+        |name: &str| is_random(name, origin.urn) && contains_any(&reported.identifier, &[&name.to_lowercase()]);
+    match reported.code.as_deref() {
         Some(code) if Conflict::of(code) == Some(Conflict::AlreadyExists) => Claim::Foreign,
-        Some(_) if message_reports_collision(named) => Claim::Unproven,
+        Some(_) if message_reports_collision(reported) => Claim::Unproven,
         Some(code) if handler_code(code) == "NotStabilized" => Claim::Ours,
         _ if origin.generated_name.is_some_and(has_random_name) => Claim::Ours,
-        _ if has_generated_part(&named.identifier, origin) => Claim::Ours,
+        _ if has_generated_part(&reported.identifier, origin) => Claim::Ours,
         _ => Claim::Unproven,
     }
 }
@@ -104,9 +104,9 @@ fn resource_path(part: &str) -> &str {
     part.strip_prefix("arn:").and_then(|rest| rest.splitn(5, ':').nth(4)).unwrap_or(part)
 }
 
-fn message_reports_collision(named: &ReportedResource) -> bool {
-    contains_any(&named.message, &["already exists", "alreadyexists"])
-        && contains_any(&named.message, &[&named.identifier.to_lowercase()])
+fn message_reports_collision(reported: &ReportedResource) -> bool {
+    contains_any(&reported.message, &["already exists", "alreadyexists"])
+        && contains_any(&reported.message, &[&reported.identifier.to_lowercase()])
 }
 
 /// Whether the desired state spells every part of the identifier, so that it could have been another resource's before.
@@ -176,14 +176,14 @@ mod tests {
     const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::orders";
 
     fn claim_of(identifier: &str, code: Option<&str>, message: &str, name: &str, generated: bool) -> Claim {
-        let named = ReportedResource {
+        let reported = ReportedResource {
             identifier: identifier.to_owned(),
             code: code.map(str::to_owned),
             message: message.to_owned(),
         };
         let desired = json!({"Name": name, "Rules": [{"Priority": 7}]});
         let generated_name = generated.then_some(name);
-        claim(&named, Origin { urn: URN, desired: &desired, region: Some("eu-west-1"), generated_name })
+        claim(&reported, Origin { urn: URN, desired: &desired, region: Some("eu-west-1"), generated_name })
     }
 
     #[test]

@@ -108,9 +108,9 @@ impl<A: Api> Client<A> {
         entry: Option<Entry>,
         result: OperationFailure,
     ) -> Result<CreateFailure, Restart> {
-        let (verdict, resumed) = (result.verdict, result.resumed);
+        let (state, resumed) = (result.state, result.resumed);
         if resumed
-            && verdict == RequestState::Refused
+            && state == RequestState::Rejected
             && result.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
         {
             if let Some(entry) = entry {
@@ -120,9 +120,9 @@ impl<A: Api> Client<A> {
             return Err(Restart);
         }
         let is_over = self.cancellation.is_cancelled();
-        if resumed && verdict == RequestState::Canceled && !is_over {
+        if resumed && state == RequestState::Canceled && !is_over {
             // A canceled request whose resource does not exist created nothing.
-            let identifier = result.named.as_ref().map(|named| named.identifier.as_str());
+            let identifier = result.reported.as_ref().map(|reported| reported.identifier.as_str());
             let found = match identifier {
                 Some(identifier) => self.read_once(operation, identifier).await,
                 None => Ok(None),
@@ -132,16 +132,16 @@ impl<A: Api> Client<A> {
             }
         }
         let mut failure = self.failed_create(operation, desired, result).await;
-        let outcome = match (&failure, verdict) {
+        let outcome = match (&failure, state) {
             // The resource may still be invisible in the next run, which must then resume the request.
-            (CreateFailure::Partial { .. }, RequestState::Open) => Outcome::Open,
+            (CreateFailure::Partial { .. }, RequestState::Unknown) => Outcome::Open,
             (CreateFailure::Partial { .. }, _) => Outcome::Made { picked_up: resumed },
             (CreateFailure::Nothing(_), RequestState::Failed) if resumed && !is_over => return Err(Restart),
             (CreateFailure::Nothing(_), RequestState::Failed | RequestState::Canceled) => Outcome::Nothing,
             // Rejection of the resubmission reveals nothing about the original request.
-            (CreateFailure::Nothing(_), RequestState::Refused) if resumed => Outcome::Open,
-            (CreateFailure::Nothing(_), RequestState::Refused) => Outcome::Nothing,
-            (CreateFailure::Nothing(_), RequestState::Open) => Outcome::Open,
+            (CreateFailure::Nothing(_), RequestState::Rejected) if resumed => Outcome::Open,
+            (CreateFailure::Nothing(_), RequestState::Rejected) => Outcome::Nothing,
+            (CreateFailure::Nothing(_), RequestState::Unknown) => Outcome::Open,
         };
         if let (CreateFailure::Nothing(error), Outcome::Open) = (&mut failure, outcome) {
             error.kept = self.journal.picks_up(operation.urn);

@@ -113,7 +113,7 @@ impl<A: Api> Client<A> {
                 // The original failure is more informative than the interruption.
                 return Err(failure.after(earlier));
             }
-            earlier.extend(failure.named.take());
+            earlier.extend(failure.reported.take());
             attempt += 1;
             submission = submission.next();
         }
@@ -127,7 +127,7 @@ impl<A: Api> Client<A> {
         deadline: Instant,
     ) -> Option<Adoption> {
         let rejection = Rejection {
-            code: failure.code.as_deref().filter(|_| failure.verdict == RequestState::Refused)?,
+            code: failure.code.as_deref().filter(|_| failure.state == RequestState::Rejected)?,
             message: &failure.message,
             request_token: failure.request_token.as_deref(),
         };
@@ -148,7 +148,7 @@ impl<A: Api> Client<A> {
     /// Warns about identifiers that a create reported besides its final one.
     async fn warn_about_orphans(&self, operation: &Operation<'_>, event: &Event, earlier: &[ReportedResource]) {
         let created = event.identifier.as_deref();
-        let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|named| named.code.is_some());
+        let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|reported| reported.code.is_some());
         let failed = names(failed, created);
         if !failed.is_empty() {
             let text = format!(
@@ -180,7 +180,7 @@ impl<A: Api> Client<A> {
         if attempt >= self.max_attempts {
             return None;
         }
-        let code = match (failure.code.as_deref(), failure.verdict) {
+        let code = match (failure.code.as_deref(), failure.state) {
             (code, RequestState::Failed) => handler_code(code.unwrap_or_default()),
             (code, _) => code?,
         };
@@ -193,15 +193,15 @@ impl<A: Api> Client<A> {
         if !history.allows(retry, code, started.elapsed()) {
             return None;
         }
-        if let Some(named) = &failure.named
+        if let Some(reported) = &failure.reported
             && retry::verdict(mutation, code, message, true) == Retry::No
         {
             // An unusable role fails before anything is created, and an explicit name cannot be duplicated. In other cases a
             // resource that a read does not find may only be not visible yet.
             let is_safe = by_role != Retry::No
                 || contains_any(message, ROLE_NOT_PROPAGATED)
-                || creates_by_name(mutation, &named.identifier);
-            if !is_safe || self.read_once(operation, &named.identifier).await != Ok(None) {
+                || creates_by_name(mutation, &reported.identifier);
+            if !is_safe || self.read_once(operation, &reported.identifier).await != Ok(None) {
                 return None;
             }
         }

@@ -18,7 +18,7 @@ pub(super) struct Cache {
     /// Whether the end-of-run warnings have been reported.
     pub(super) finished: bool,
     /// The identifiers of resumed creates, by URN.
-    pub(super) picked_up: HashMap<String, String>,
+    pub(super) resumed: HashMap<String, String>,
     /// Whether this process's file overrides entries in the files of running processes.
     pub(super) overrides_others: bool,
     /// The latest line timestamp, which keeps timestamps monotonic if the clock is set back.
@@ -38,7 +38,7 @@ pub(super) struct Tracked {
     /// It has been persisted.
     pub(super) written: bool,
     /// It was loaded from an earlier process and has not been resumed.
-    pub(super) found: bool,
+    pub(super) inherited: bool,
 }
 
 /// Returns the stack and project prefix of a URN.
@@ -55,7 +55,7 @@ impl Cache {
             provider,
             answered: Unconfirmed::default(),
             finished: false,
-            picked_up: HashMap::new(),
+            resumed: HashMap::new(),
             overrides_others: false,
             latest: 0,
             stack: None,
@@ -112,7 +112,8 @@ impl Cache {
                 let _ = file.remove();
             }
         }
-        let tracked = |(_, entry, elsewhere)| Tracked { entry, elsewhere, answered: false, written: true, found: true };
+        let tracked =
+            |(_, entry, elsewhere)| Tracked { entry, elsewhere, answered: false, written: true, inherited: true };
         self.entries = open.into_iter().map(|(urn, found)| (urn, tracked(found))).collect();
         answered.into_values().for_each(|found| self.answered.insert(tracked(found)));
     }

@@ -142,7 +142,7 @@ impl Journal {
         let written = cache.write(&[line]);
         let urn = entry.urn.clone();
         let before =
-            cache.entries.insert(urn, Tracked { entry, elsewhere: false, answered: false, written, found: false });
+            cache.entries.insert(urn, Tracked { entry, elsewhere: false, answered: false, written, inherited: false });
         cache.overrides_others |= before.is_some_and(|tracked| tracked.elsewhere);
     }
 
@@ -179,7 +179,7 @@ impl Journal {
                 let Some(identifier) = tracked.entry.identifier.clone() else { return };
                 self.remove_answered(&mut cache, urn, &identifier);
                 if picked_up {
-                    cache.picked_up.insert(urn.to_owned(), identifier);
+                    cache.resumed.insert(urn.to_owned(), identifier);
                 }
             }
         }
@@ -260,13 +260,13 @@ impl Journal {
         let Some(cache) = self.cache() else { return Vec::new() };
         let of_stack =
             |tracked: &&Tracked| cache.stack.is_some() && stack(&tracked.entry.urn) == cache.stack.as_deref();
-        let open = |tracked: &&Tracked| tracked.found && !tracked.elsewhere && !tracked.entry.is_stale(self.now());
+        let open = |tracked: &&Tracked| tracked.inherited && !tracked.elsewhere && !tracked.entry.is_stale(self.now());
         cache.entries.values().filter(open).filter(of_stack).map(|tracked| tracked.entry.clone()).collect()
     }
 
     /// Whether this process obtained `identifier` by resuming an earlier process's create.
     pub fn was_picked_up(&self, urn: &str, identifier: &str) -> bool {
-        self.cache().is_some_and(|cache| cache.picked_up.get(urn).is_some_and(|tracked| tracked == identifier))
+        self.cache().is_some_and(|cache| cache.resumed.get(urn).is_some_and(|tracked| tracked == identifier))
     }
 
     fn remove(&self, cache: &mut Cache, urn: &str) {

@@ -189,7 +189,7 @@ impl Violation<'_> {
                 write!(text, "has {count} {}, but the schema allows {range}", plural(*count, "character", "characters"))
             }
             Self::Length { count: None, range } => {
-                write!(text, "the length of the secret value must be {range}")
+                write!(text, "the length of the secret value must be {range} characters")
             }
             Self::Bounds { value, range } => write!(text, "{value} is out of range; the schema allows {range}"),
             Self::Multiple { value, of } => write!(text, "{value} is not a multiple of {of}"),

@@ -45,7 +45,8 @@ async fn c11_an_identifier_once_seen_is_never_lost() {
             Err(Failure::InitFailed { id, properties, inputs, message }) => {
                 assert_eq!(id, "rtbassoc-1");
                 assert!(
-                    message.starts_with("creating resource: did not stabilize\n  next step: check the service's console"),
+                    message
+                        .starts_with("creating resource: did not stabilize\n  next step: check the service's console"),
                     "{message}"
                 );
                 assert_eq!(inputs, props(json!({ "description": "d" })));

@@ -67,7 +67,7 @@ fn string_constraints() {
             (json!("abc"), ""),
             (json!("ä"), "text: has 1 character, but the schema allows 2 to 3"),
             (json!("abcd"), "text: has 4 characters, but the schema allows 2 to 3"),
-            (json!({ "$secret": "abcd" }), "text: the length of the secret value must be 2 to 3"),
+            (json!({ "$secret": "abcd" }), "text: the length of the secret value must be 2 to 3 characters"),
         ],
     );
     rule("text", json!({ "minLength": 2 }), &[(json!("a"), "text: has 1 character, but the schema allows at least 2")]);

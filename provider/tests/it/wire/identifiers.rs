@@ -105,7 +105,8 @@ async fn both_identifiers_of_one_request_are_reported() {
         let (found, warnings) = create(&harness, HOUR).await;
         assert_eq!(found, owned, "{last:?}: {warnings}");
         assert!(warnings.contains(text), "{warnings}");
-        let before = if last.contains("@c") { before.replace("identifier a;", "identifier a, b;") } else { before.to_owned() };
+        let before =
+            if last.contains("@c") { before.replace("identifier a;", "identifier a, b;") } else { before.to_owned() };
         assert!(warnings.contains(&before), "{warnings}");
         harness.calls();
     }

@@ -8,8 +8,7 @@ use value::{Map, Value};
 
 use super::{documents, feature, size, thing};
 
-/// Builds a patch from three documents: old inputs, new inputs and an optional live model. Panics if it does not apply
-/// or `json_patch` produces a different result.
+/// Builds a patch from three documents: old inputs, new inputs and an optional live model. Panics if it does not apply.
 pub fn run(data: &[u8]) -> u64 {
     let Some(resource) = thing::find(thing::TOKEN) else { return 0 };
     let mut documents = documents(data).into_iter();

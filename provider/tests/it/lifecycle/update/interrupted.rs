@@ -23,7 +23,10 @@ async fn failed_update_keeps_old_state_or_returns_partial_state() {
     };
     match check(false).await {
         Err(Failure::Refused { message, .. }) => {
-            assert!(message.starts_with("updating resource: slow\n  next step: check the service's console"), "{message}");
+            assert!(
+                message.starts_with("updating resource: slow\n  next step: check the service's console"),
+                "{message}"
+            );
         }
         other => panic!("{other:?}"),
     }
