@@ -96,7 +96,7 @@ fn page() -> String {
 
 /// Returns each `### E…` section, starting at its number.
 fn entries(page: &str) -> impl Iterator<Item = &str> {
-    page.split("\n##").filter_map(|section| section.strip_prefix("# E"))
+    page.split("\n##").skip(1).filter_map(|section| section.strip_prefix("# E"))
 }
 
 /// Returns the literals in a file or directory of the provider, excluding tests.

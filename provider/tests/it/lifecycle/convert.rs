@@ -163,6 +163,6 @@ fn excessive_nesting_is_rejected() {
     assert_eq!(error.to_string(), "surprise: nested deeper than 512 levels");
     assert_eq!(
         from_cfn(&json!([1]), properties).unwrap_err().to_string(),
-        "expected the resource model to be a JSON object, found a list"
+        "expected the resource model to be a JSON object, found an array"
     );
 }
