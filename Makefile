@@ -18,12 +18,12 @@ help: ## What can be made
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: demo
-demo: tools generate ## Fresh machine to finished story: one stack with the real engine on the local Cloud Control; PROFILE=realistic|chaos|FILE SEED=N
+demo: pulumi generate ## Fresh machine to finished story: one stack with the real engine on the local Cloud Control; PROFILE=realistic|chaos|FILE SEED=N
 	@$(BUILD) --bins
 	@$(TARGET)/debug/demo $(if $(PROFILE),--profile "$(PROFILE)") --seed $(or $(SEED),4)
 
 .PHONY: test
-test: tools generate ## Everything that must pass
+test: pulumi generate ## Everything that must pass
 	$(CARGO) test --workspace
 	$(CARGO) test -p generated --features $(TYPED) --lib --test types
 
@@ -53,23 +53,23 @@ emulator-fuzz: generate ## Every kind of input of the local Cloud Control made u
 	@EMULATOR_FUZZ_SECONDS=$(or $(SECONDS),120) $(CARGO) test $(QUIET) -p emulator --test fuzz
 
 .PHONY: kill
-kill: tools generate ## Kill the provider and the engine COUNT times (210) during creates, updates and deletes; SEED=N for other points
+kill: pulumi generate ## Kill the provider and the engine COUNT times (210) during creates, updates and deletes; SEED=N for other points
 	@$(BUILD) --bins
 	@$(TARGET)/debug/kill --count $(or $(COUNT),210) --seed $(or $(SEED),1)
 
 .PHONY: interop
-interop: tools generate ## Hand stacks from the published provider in PEER=FOLDER to this one and back; RECORD=1 writes down what `test` begins with
+interop: pulumi generate ## Hand stacks from the published provider in PEER=FOLDER to this one and back; RECORD=1 writes down what `test` begins with
 	@test -n "$(PEER)" || { echo "interop: give PEER=FOLDER with the published provider's pulumi-resource-aws-native" >&2; exit 1; }
 	@$(BUILD) --bins
 	@$(TARGET)/debug/interop --peer "$(PEER)" $(if $(RECORD),--record)
 
 .PHONY: ministack
-ministack: tools generate ## The life of a stack on PyPI ministack, a double of AWS that others wrote; also in `test` where it can be installed
+ministack: pulumi generate ## The life of a stack on PyPI ministack, a double of AWS that others wrote; also in `test` where it can be installed
 	@$(BUILD) --bins
 	@MINISTACK=required $(CARGO) test $(QUIET) --workspace --test it ministack::
 
 .PHONY: scale
-scale: build tools ## COUNT (1000) resources at once: time, CPU and memory; PEER=FOLDER for the published provider beside ours, PROFILE=realistic|FILE
+scale: build pulumi ## COUNT (1000) resources at once: time, CPU and memory; PEER=FOLDER for the published provider beside ours, PROFILE=realistic|FILE
 	@$(BUILD) --bins
 	@$(TARGET)/debug/scale --provider bin/pulumi-resource-aws-native --count $(or $(COUNT),1000) \
 		--profile "$(or $(PROFILE),test)" --seed $(or $(SEED),1) $(if $(PEER),--peer "$(PEER)")
@@ -129,7 +129,7 @@ build: generate ## Release binaries into bin/
 	@cp $(TARGET)/release/pulumi-resource-aws-native $(TARGET)/release/cloudcontrol-emulator $(TARGET)/release/pulumi-gen-aws-native bin/
 
 .PHONY: install
-install: build tools ## The plugin into the Pulumi home (PULUMI_HOME, else ~/.pulumi)
+install: build pulumi ## The plugin into the Pulumi home (PULUMI_HOME, else ~/.pulumi)
 	@scripts/install.sh
 
 .PHONY: bench
@@ -143,8 +143,31 @@ bench-emulator: generate ## Rates, latencies, memory and start of the local Clou
 	@$(CARGO) run $(QUIET) -p tests --bin load -- --emulator $(TARGET)/release/cloudcontrol-emulator $(LOAD)
 
 .PHONY: tools
-tools: ## The Pulumi CLI and the YAML host into bin/tools: from PATH, else built from pinned Go modules
+tools: ## The Pulumi CLI and the reference YAML host into bin/tools: from PATH, else built from pinned Go modules
 	@scripts/tools.sh
+
+.PHONY: pulumi
+pulumi: ## Only the Pulumi CLI into bin/tools
+	@scripts/tools.sh pulumi
+
+.PHONY: conformance
+conformance: generate $(GRPC_PYTHON) ## Run Pulumi's language conformance suite against the YAML host; ONLY=REGEX selects tests
+	@scripts/tools.sh pulumi-language-yaml pulumi-test-language
+	@$(BUILD) --bin pulumi-language-yaml
+	@$(TARGET)/replay/bin/python -B scripts/yaml-host/conformance.py $(TARGET)/debug/pulumi-language-yaml $(if $(ONLY),--only "$(ONLY)")
+
+.PHONY: interop-yaml
+interop-yaml: tools generate ## Switch stacks between the reference YAML host and ours; PROGRAMS=FOLDERS for other programs
+	@$(BUILD) --bins
+	@python3 -B scripts/yaml-host/interop.py $(TARGET)/debug $(or $(PROGRAMS),yaml/tests/interop examples/network)
+
+.PHONY: fuzz-yaml
+fuzz-yaml: ## Fuzz the YAML reader and the expression parser for SECONDS (120) each; SEED=N for another search
+	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) -p yaml --lib fuzz:: -- --nocapture
+
+.PHONY: bench-yaml
+bench-yaml: build tools ## Measure the YAML host beside the reference host; PEER=FOLDER pairs the latter with the Go provider
+	@python3 -B scripts/yaml-host/bench.py bin $(if $(PEER),--peer "$(PEER)")
 
 .PHONY: sdk
 sdk: generate ## SDKs into sdk/ from the package schema, SDK=python|nodejs|go|all (docs/user/sdks.md)

@@ -1,4 +1,4 @@
-// Pins the reference Pulumi YAML language host that `make demo` and the end-to-end tests use when none is on PATH.
+// Pins the reference Pulumi YAML language host and the conformance suite that our host is tested against.
 module aws-native.invalid/tools/yaml-host
 
 go 1.25.11

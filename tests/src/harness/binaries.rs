@@ -18,17 +18,15 @@ pub fn built(name: &str) -> Result<PathBuf> {
     let folders = program.ancestors().skip(1).take(2).chain([default_folder.as_path()]);
     match folders.map(|folder| folder.join(name)).find(|path| path.is_file()) {
         Some(path) => Ok(path),
-        None => bail!("{name} is not built; run `cargo build -p provider -p emulator`"),
+        None => bail!("{name} is not built; run `cargo build -p provider -p emulator -p yaml`"),
     }
 }
 
-/// The folder with the Pulumi CLI and the YAML language host.
+/// The folder with the Pulumi CLI.
 pub fn tools() -> Result<PathBuf> {
     let folder = repository().join("bin/tools");
-    for name in ["pulumi", "pulumi-language-yaml"] {
-        if !folder.join(name).exists() {
-            bail!("{name} is not in {}; run `make tools`", folder.display());
-        }
+    if !folder.join("pulumi").exists() {
+        bail!("pulumi is not in {}; run `make pulumi`", folder.display());
     }
     Ok(folder)
 }

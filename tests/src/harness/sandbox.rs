@@ -70,9 +70,9 @@ impl Sandbox {
     #[allow(clippy::disallowed_methods, reason = "inherits PATH")]
     fn empty(endpoint: &str) -> Result<Self> {
         let folder = tempfile::Builder::new().prefix("aws-native-").tempdir().context("creating a temporary folder")?;
-        let tools = binaries::tools()?;
+        let tools = [link_yaml_host(folder.path())?, binaries::tools()?];
         let inherited = std::env::var_os("PATH").unwrap_or_default();
-        let path = std::env::join_paths(std::iter::once(tools).chain(std::env::split_paths(&inherited)))?;
+        let path = std::env::join_paths(tools.into_iter().chain(std::env::split_paths(&inherited)))?;
         let home = folder.path().join("home");
         let backend = folder.path().join("backend");
         std::fs::create_dir_all(&home)?;
@@ -204,6 +204,18 @@ impl Sandbox {
         }
         Ok(torn)
     }
+}
+
+/// Returns a folder with only our YAML host. With the build folder on PATH, the engine would ignore installed providers.
+fn link_yaml_host(sandbox: &Path) -> Result<PathBuf> {
+    const NAME: &str = "pulumi-language-yaml";
+    let (host, folder) = (binaries::built(NAME)?, sandbox.join("host"));
+    std::fs::create_dir(&folder)?;
+    #[cfg(unix)]
+    std::os::unix::fs::symlink(host, folder.join(NAME))?;
+    #[cfg(not(unix))]
+    std::fs::copy(host, folder.join(NAME))?;
+    Ok(folder)
 }
 
 fn is_json(path: &Path) -> bool {

@@ -12,6 +12,7 @@ pub(super) fn builtin(builtin: Builtin) -> (Vec<Ty>, Ty) {
         Builtin::SingleOrNone => (vec![Ty::Any.list()], Ty::Any),
         Builtin::StackReference => (vec![Ty::String, Ty::String], Ty::Any),
         Builtin::Length => (vec![Ty::Any], Ty::Number),
+        Builtin::Max | Builtin::Min => (vec![Ty::Number.list()], Ty::Number),
         Builtin::ToJson => (vec![Ty::Any], Ty::String),
         Builtin::Secret | Builtin::Unsecret => (vec![Ty::Any], Ty::Any),
         Builtin::ResourceName | Builtin::ResourceType => (vec![Ty::AnyResource], Ty::String),

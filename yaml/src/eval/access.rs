@@ -23,6 +23,10 @@ impl Evaluator<'_> {
         while let (Value::Reference(reference), Some(step)) = (&value, steps.split_off_first()) {
             value = self.descend_into_resource(reference, step, &mut steps, &mut marks).await?;
         }
+        // Pulumi's SDKs fetch every resource that they receive, which adds the built-in provider to the stack's state.
+        if let Value::Reference(reference) = &value {
+            self.state(reference, access.root.span).await?;
+        }
         Ok(marks.apply(value))
     }
 
@@ -34,11 +38,12 @@ impl Evaluator<'_> {
         marks: &mut Marks,
     ) -> Outcome<Value> {
         let Accessor::Key(key) = &step.accessor else { return Err(error(step.span, "cannot index a resource").into()) };
+        let state = self.state(reference, step.span).await?;
         marks.dependencies.insert(reference.urn.clone());
         Ok(match (key.as_str(), &reference.id) {
             ("urn", _) => descend(&reference.urn.as_str().into(), rest, marks)?,
             ("id", Some(id)) => descend(id, rest, marks)?,
-            _ => descend(self.state(reference, step.span).await?.output(key, marks), rest, marks)?,
+            _ => descend(state.output(key, marks), rest, marks)?,
         })
     }
 

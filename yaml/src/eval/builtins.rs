@@ -36,6 +36,8 @@ impl Evaluator<'_> {
             Builtin::FromBase64 => from_base64(first)?,
             Builtin::Join => join(first, operand(1))?,
             Builtin::Length => Value::Number(length(first)? as f64),
+            Builtin::Max => extremum(first, f64::max)?,
+            Builtin::Min => extremum(first, f64::min)?,
             Builtin::ReadFile => utf8(file()?, first, "use `fn::filebase64` for binary files")?,
             Builtin::RemoteArchive => Archive::uri(first.string()?).into(),
             Builtin::RemoteAsset => Asset::uri(first.string()?).into(),
@@ -102,6 +104,12 @@ fn length(operand: Operand<'_>) -> Result<usize> {
         Value::String(text) => Ok(text.graphemes(true).count()),
         _ => Err(operand.expected("a list, object or string")),
     }
+}
+
+fn extremum(list: Operand<'_>, pick: fn(f64, f64) -> f64) -> Result<Value> {
+    let numbers = list.items()?.map(|item| item.value.as_number().ok_or_else(|| item.expected("a number")));
+    let picked = numbers.collect::<Result<Vec<_>>>()?.into_iter().reduce(pick);
+    picked.map(Value::Number).ok_or_else(|| error(list.span, "expected at least one number, found an empty list"))
 }
 
 fn single_or_none(list: Operand<'_>) -> Result<Value> {

@@ -32,9 +32,9 @@ pub(crate) fn read(source: &Source, diagnostics: &Diagnostics) -> Result<Node> {
     let root = reader.node(0)?.filter(|root| !matches!(root.kind, NodeKind::Null));
     let root =
         root.ok_or_else(|| error(source.span(0, 0), "the file is empty").help("write `{}` for an empty program"))?;
-    // Stray content after the root node is an error that only the next event reveals.
+    // Stray content after the root node is only detected past the end of the document.
     reader.event()?;
-    if let Ok(Some(Node { span, kind: NodeKind::Mapping(_) })) = reader.node(0) {
+    if let (Event::MappingStart(..), span) = reader.event()? {
         diagnostics.report(warning(span, "only the first YAML document is used").help("remove the `---` above"));
     }
     Ok(root)

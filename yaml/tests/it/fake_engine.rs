@@ -127,7 +127,9 @@ impl Loader for FakeEngine {
     async fn get_schema(&self, request: Request<loader::GetSchemaRequest>) -> Reply<loader::GetSchemaResponse> {
         let request = request.into_inner();
         match request.parameterization.map_or(request.package, |parameter| parameter.name).as_str() {
-            "store" => Ok(loader::GetSchemaResponse { schema: include_str!("../store.json").into() }.into()),
+            "store" | "kubernetes" => {
+                Ok(loader::GetSchemaResponse { schema: include_str!("../store.json").into() }.into())
+            }
             _ => Err(Status::unknown("no such plugin")),
         }
     }

@@ -25,6 +25,8 @@ async fn programs_produce_their_golden_transcripts() {
         let content = fs::read_to_string(&path).unwrap().replace("\r\n", "\n");
         let (case, expected) = content.split_once(EXPECTED).unwrap_or((&content, ""));
         let actual = run(case, str::to_owned).await;
+        let is_error_case = path.file_name().unwrap().to_string_lossy().starts_with("error-");
+        assert!(!(is_error_case && actual.ends_with("succeeded\n")), "{} succeeded", path.display());
         let windows = run(case, |program| format!("\u{feff}{}", program.replace('\n', "\r\n"))).await;
         if windows != actual {
             differences.push(format!("{} with BOM and CRLF:\n{windows}", path.display()));

@@ -100,7 +100,7 @@ async fn imported_resources_run_with_their_original_values() {
     "#;
     host.write("Main.yaml", &generate(&host, pcl).await.source["Main.yaml"]);
     let data =
-        r#"data = ["${aws:user}", "a$$b", "012", "true", "a: b\n#", -1.5, null, [], {1: secret("s"), b: [[1]]}]"#;
+        r#"data = ["${aws:user}", "a$$b", "012", "true", "a: b\n#", -1.5, null, [], {1: secret("s"), b: [[1.0]]}]"#;
     assert_contains(&host.run().await, &["custom my box", data, "arn:first", "[protect]", r#"["data[0]", "size"]"#]);
 }
 
