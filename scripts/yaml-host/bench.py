@@ -10,7 +10,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from statistics import median
 
-from harness import HOST, PROVIDER, REFERENCE, Stack, emulator, progress, server
+from harness import HOST, REFERENCE, Stack, emulator, progress, server
 
 
 def write_program(project: Path, resources: int) -> None:
@@ -29,6 +29,7 @@ def deploy(host: Path, provider: Path, endpoint: str, cleanup: ExitStack) -> Sta
     work = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
     write_program(work / "project", 100)
     stack = Stack(work, endpoint, host, provider)
+    stack.environment["PULUMI_SKIP_CHECKPOINTS"] = "true"
     stack.pulumi("up", "--yes", "--skip-preview", "--parallel", "100")
     return stack
 
@@ -54,7 +55,7 @@ def host_usage(stack: Stack, host: Path, resources: int) -> dict[str, float]:
         wrapper.write_text(f'#!/bin/sh\nexec {shlex.join(command)} "$@"\n')
         wrapper.chmod(0o755)
         stack.use(HOST, Path(work))
-        stack.pulumi("preview")
+        stack.pulumi("preview", "--json")
         stack.use(HOST, host)
         cpu, memory = zip(*map(json.loads, log.read_text().splitlines()))
     return {"cpu": sum(cpu), "memory": max(memory)}
@@ -72,7 +73,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binaries", type=Path, help="the directory with our host, provider and emulator")
     parser.add_argument("--peer", type=Path, help="the directory with the Go provider, to use with the reference host")
-    parser.add_argument("--runs", type=int, default=7, help="the number of timed previews per host")
+    parser.add_argument("--runs", type=int, default=5, help="the number of timed previews per host")
     arguments = parser.parse_args()
     ours = arguments.binaries.resolve()
     hosts = [ours, REFERENCE]
@@ -84,12 +85,13 @@ def main() -> None:
         time_row("start", [[start_seconds(host) for host in hosts] for _ in range(31)])
         label = f"unchanged preview, 100 resources (reference with {'the Go' if arguments.peer else 'our'} provider)"
         time_row(label, [[preview_seconds(stack) for stack in stacks] for _ in range(arguments.runs)])
-        # From here on only the host differs.
-        stacks[1].use(PROVIDER, ours)
-        for resources in (100, 200, 1000, 2000):
-            usages = [host_usage(stack, host, resources) for stack, host in zip(stacks, hosts)]
-            row(f"host CPU, {resources} resources", "ms", *(1000 * usage["cpu"] for usage in usages))
-            row(f"host peak memory, {resources} resources", "MiB", *(usage["memory"] for usage in usages))
+        usages = [host_usage(stack, host, 100) for stack, host in zip(stacks, hosts)]
+        row("host peak memory, 100 resources", "MiB", *(usage["memory"] for usage in usages))
+        row("host CPU, 100 resources", "ms", *(1000 * usage["cpu"] for usage in usages))
+        stacks[0].pulumi("stack", "init", "empty")
+        for resources in (200, 600, 2000):
+            cpu = host_usage(stacks[0], ours, resources)["cpu"]
+            print(f"| host CPU, {resources} new resources | {1000 * cpu:.1f} ms | | |", flush=True)
 
 
 if __name__ == "__main__":

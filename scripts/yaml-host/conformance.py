@@ -77,7 +77,11 @@ class Suite:
     def __init__(self, host: Path, testdata: Path, cleanup: ExitStack) -> None:
         work = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
         self.snapshots = work / "snapshots"
-        environment = {"PULUMI_ACCEPT": "1", "PULUMI_HOME": str(work), "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "1"}
+        environment = {
+            "PULUMI_ACCEPT": "1",
+            "PULUMI_HOME": str(work),
+            "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "1",
+        }
         address = cleanup.enter_context(server([TOOLS / "pulumi-test-language"], os.environ | environment))
         self.channel = cleanup.enter_context(grpc.insecure_channel(address, GRPC_OPTIONS))
         handler = Proxy(cleanup.enter_context(server([host, address])))

@@ -81,7 +81,9 @@ class Stack:
 
     def pulumi(self, *arguments: str) -> str:
         command = [str(TOOLS / "pulumi"), "--non-interactive", *arguments]
-        result = subprocess.run(command, cwd=self.project, env=self.environment, capture_output=True, text=True, check=False)
+        result = subprocess.run(
+            command, cwd=self.project, env=self.environment, capture_output=True, text=True, check=False
+        )
         if result.returncode:
             sys.exit(f"pulumi {arguments[0]} failed:\n{result.stdout}{result.stderr}")
         return result.stdout

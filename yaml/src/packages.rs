@@ -1,5 +1,6 @@
 //! Resolves tokens to schema definitions, loading each package once per run.
 
+pub(crate) mod compact;
 pub(crate) mod descriptor;
 mod replace_on_changes;
 pub(crate) mod types;

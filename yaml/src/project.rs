@@ -3,6 +3,7 @@
 pub(crate) mod compiler;
 mod declarations;
 pub(crate) mod files;
+pub(crate) mod plugins;
 
 use std::collections::HashSet;
 use std::path::Path;

@@ -6,6 +6,7 @@ mod connection;
 pub(crate) mod host;
 mod messages;
 mod monitor;
+mod schema_stream;
 pub(crate) mod schemas;
 mod session;
 pub(crate) mod worker;

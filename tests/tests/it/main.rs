@@ -32,3 +32,4 @@ mod support;
 mod unsupported_types;
 mod validation;
 mod world;
+mod yaml_host;

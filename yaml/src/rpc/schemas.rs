@@ -1,31 +1,54 @@
 //! Fetches package schemas from the engine's loader, or directly from a provider plugin.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
 
 use bytes::Bytes;
-use protocol::loader::loader_client::LoaderClient;
+use protocol::loader;
 use protocol::pulumirpc::parameterize_request::{Parameters, ParametersValue};
 use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
-use protocol::pulumirpc::{GetSchemaRequest, ParameterizeRequest};
-use protocol::{MAX_MESSAGE_BYTES, loader};
+use protocol::pulumirpc::{GetSchemaRequest, ParameterizeRequest, resource_provider_server};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::Command;
 use tonic::Status;
 
 use super::connection::channel;
+use super::schema_stream::get_schema;
 use super::worker;
 use crate::packages::SchemaSource;
 use crate::packages::descriptor::{Descriptor, Parameter};
+use crate::project::plugins;
 
 const PLUGIN_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// The address of the engine's loader.
-pub(super) struct Loader(pub String);
+/// Plugins with a large schema that has no `version`. To add one, the engine's loader binds and serializes the whole
+/// schema on every run, which takes longer than the rest of a preview.
+const UNVERSIONED_PLUGINS: [&str; 1] = ["aws-native"];
 
-impl SchemaSource for Loader {
+/// The source of schemas during a deployment.
+pub(super) struct Loader<'a> {
+    /// The address of the engine's loader.
+    pub address: &'a str,
+    /// The root of the project that is being deployed. A component does not know it.
+    pub project: Option<&'a Path>,
+}
+
+impl Loader<'_> {
+    /// Skips the engine's loader where it is slow and the plugin that it would start is known.
+    fn direct(&self, descriptor: &Descriptor) -> Option<Bytes> {
+        let applies = UNVERSIONED_PLUGINS.contains(&descriptor.plugin.as_str())
+            && descriptor.pin.download_url.is_none()
+            && plugins::uses_default_search(self.project?);
+        from_plugin(applies.then(|| plugins::find(descriptor))??, descriptor.parameter().cloned()).ok()
+    }
+}
+
+impl SchemaSource for Loader<'_> {
     fn schema(&self, descriptor: &Descriptor) -> Result<Bytes, String> {
+        if let Some(schema) = self.direct(descriptor) {
+            return Ok(schema);
+        }
         let parameter = descriptor.parameter().cloned();
         let request = loader::GetSchemaRequest {
             package: descriptor.plugin.clone(),
@@ -37,11 +60,9 @@ impl SchemaSource for Loader {
                 value,
             }),
         };
-        let channel = channel(&self.0);
-        let response = worker::wait(async {
-            LoaderClient::new(channel?).max_decoding_message_size(MAX_MESSAGE_BYTES).get_schema(request).await
-        });
-        response.map(|response| response.into_inner().schema).map_err(|status| status.message().to_owned())
+        let channel = channel(&self.address);
+        let schema = worker::wait(async { get_schema(channel?, loader::loader_server::SERVICE_NAME, request).await });
+        schema.map_err(|status| status.message().to_owned())
     }
 }
 
@@ -56,18 +77,23 @@ pub(crate) fn from_plugin(executable: PathBuf, parameter: Option<Parameter>) -> 
 }
 
 async fn query_plugin(executable: PathBuf, parameter: Option<Parameter>) -> Result<Bytes, Status> {
-    let mut plugin = Command::new(executable).stdin(Stdio::null()).stdout(Stdio::piped()).kill_on_drop(true).spawn()?;
+    let mut plugin = Command::new(executable)
+        .stdin(Stdio::null())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::null())
+        .kill_on_drop(true)
+        .spawn()?;
     let mut line = String::new();
     if let Some(stdout) = &mut plugin.stdout {
         BufReader::new(stdout).read_line(&mut line).await?;
     }
     let port: u16 = line.trim().parse().map_err(|_| Status::unavailable("the plugin did not print a port"))?;
-    let mut client = ResourceProviderClient::new(channel(&format!("127.0.0.1:{port}"))?);
+    let channel = channel(&format!("127.0.0.1:{port}"))?;
     let mut request = GetSchemaRequest::default();
     if let Some(Parameter { name, version, value }) = parameter {
         (request.subpackage_name, request.subpackage_version) = (name.clone(), version.clone());
         let parameters = Some(Parameters::Value(ParametersValue { name, version, value }));
-        client.parameterize(ParameterizeRequest { parameters }).await?;
+        ResourceProviderClient::new(channel.clone()).parameterize(ParameterizeRequest { parameters }).await?;
     }
-    Ok(client.max_decoding_message_size(MAX_MESSAGE_BYTES).get_schema(request).await?.into_inner().schema)
+    get_schema(channel, resource_provider_server::SERVICE_NAME, request).await
 }

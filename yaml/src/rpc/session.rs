@@ -57,7 +57,7 @@ impl Launch {
             deployment,
             monitor: channel(monitor_address)?,
             engine_address: self.engine_address,
-            loader: Loader(self.loader_address),
+            loader_address: self.loader_address,
             diagnostics: Diagnostics::default(),
         })
     }
@@ -112,7 +112,7 @@ struct Session {
     deployment: Deployment,
     monitor: Channel,
     engine_address: String,
-    loader: Loader,
+    loader_address: String,
     diagnostics: Diagnostics,
 }
 
@@ -157,8 +157,13 @@ impl Session {
         root: wire::RegisterResourceRequest,
     ) -> Outcome<Completed> {
         let Self { deployment, engine_address, diagnostics, .. } = self;
+        let (is_component, providers) = (root.r#type != STACK_TYPE, BTreeMap::from_iter(root.providers.clone()));
+        let loader = Loader {
+            address: &self.loader_address,
+            project: (!is_component).then_some(Path::new(&deployment.root_directory)),
+        };
         let graph = &Graph::build(body, inputs, diagnostics);
-        let packages = &Packages::new(&self.loader, &project.packages);
+        let packages = &Packages::new(&loader, &project.packages);
         check::check(graph, packages, deployment.settings, diagnostics);
         show(diagnostics, engine_address).await;
         if diagnostics.has_errors() {
@@ -171,7 +176,6 @@ impl Session {
             diagnostics,
             stopping: false.into(),
         };
-        let (is_component, providers) = (root.r#type != STACK_TYPE, BTreeMap::from_iter(root.providers.clone()));
         let urn = monitor.register_resource(root, None).await?.urn;
         let root =
             &Root { urn: Urn::parse(&urn).map_err(|cause| error(None, cause.to_string()))?, is_component, providers };

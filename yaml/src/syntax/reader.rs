@@ -157,6 +157,8 @@ impl<'a> Reader<'a> {
             "indent with spaces, not tabs"
         } else if line.split_once("${").is_some_and(|(before, _)| before.contains(['[', '{'])) {
             "inside `[…]` and `{…}`, put `${…}` in quotes"
+        } else if self.source.text.contains('\u{a0}') {
+            "the file contains no-break spaces (U+00A0); replace them with ordinary spaces"
         } else {
             "check the indentation, quotes and brackets of this line and the one above"
         };

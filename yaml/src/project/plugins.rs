@@ -1,0 +1,50 @@
+//! Locates provider executables in the way that the engine does.
+#![allow(clippy::disallowed_methods, reason = "the engine's search depends on the environment")]
+
+use std::env;
+use std::path::{Path, PathBuf};
+
+use semver::Version;
+
+use super::files::{list_directory, read_source};
+use crate::diagnostic::Diagnostics;
+use crate::packages::descriptor::Descriptor;
+use crate::syntax::reader;
+
+/// Variables that change the engine's search.
+const OVERRIDES: [&str; 3] =
+    ["PULUMI_DEBUG_PROVIDERS", "PULUMI_IGNORE_AMBIENT_PLUGINS", "PULUMI_ENABLE_LEGACY_PLUGIN_SEARCH"];
+
+/// Whether the engine searches like [`find`] for the project in `root`.
+pub(crate) fn uses_default_search(root: &Path) -> bool {
+    let discarded = Diagnostics::default();
+    let manifest = read_source(root, Path::new("Pulumi.yaml"), &discarded).and_then(|it| reader::read(&it, &discarded));
+    OVERRIDES.iter().all(|name| env::var_os(name).is_none())
+        && manifest
+            .is_ok_and(|node| node.get("plugins").and_then(|it| it.get("providers")).or(node.get("packages")).is_none())
+}
+
+/// Searches on PATH, then in the plugin cache.
+pub(crate) fn find(descriptor: &Descriptor) -> Option<PathBuf> {
+    if descriptor.plugin.contains(['/', '\\']) {
+        return None;
+    }
+    let file = format!("pulumi-resource-{}{}", descriptor.plugin, env::consts::EXE_SUFFIX);
+    let home = env::var_os("PULUMI_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".pulumi")));
+    let cached = home.and_then(|home| cached_plugin(&home.join("plugins"), descriptor));
+    let cached = cached.filter(|directory| !directory.with_added_extension("partial").exists());
+    let path = env::var_os("PATH").unwrap_or_default();
+    let directories = env::split_paths(&path).filter(|directory| directory.is_absolute()).chain(cached);
+    directories.map(|directory| directory.join(&file)).find(|path| path.is_file())
+}
+
+/// Returns the directory of the pinned version, or of the newest one.
+fn cached_plugin(cache: &Path, descriptor: &Descriptor) -> Option<PathBuf> {
+    let prefix = format!("resource-{}-v", descriptor.plugin);
+    if let Some(version) = &descriptor.pin.version {
+        return Some(cache.join(format!("{prefix}{version}")));
+    }
+    let version = |path: &Path| Version::parse(path.file_name()?.to_str()?.strip_prefix(&prefix)?).ok();
+    let directories = list_directory(cache).ok()?.into_iter().filter(|path| path.is_dir());
+    directories.filter_map(|path| Some((version(&path)?, path))).max().map(|(_, path)| path)
+}
