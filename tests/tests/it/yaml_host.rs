@@ -43,13 +43,14 @@ fn added_component_package_is_deployed() {
     let cloud = Cloud::start().unwrap();
     let program =
         "name: host\nruntime: yaml\nresources:\n  app: {type: 'logging:Logs'}\noutputs:\n  days: ${app.days}\n";
+    // A built-in type, because `package add` looks up the latest version of any other package online.
     let plugin = "name: logging
 runtime: yaml
 components:
   Logs:
     inputs: {days: {type: integer, default: 7}}
-    resources: {group: {type: 'aws-native:logs:LogGroup', properties: {retentionInDays: '${days}'}}}
-    outputs: {days: '${group.retentionInDays}'}
+    resources: {stash: {type: 'pulumi:Stash', properties: {input: '${days}'}}}
+    outputs: {days: '${stash.output}'}
 ";
     let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
     fs::create_dir(sandbox.program().join("logging")).unwrap();
