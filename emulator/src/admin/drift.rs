@@ -157,14 +157,14 @@ impl Admin {
                 propose("replace", pointer.clone(), value.clone(), other);
             }
         }
-        let Some(members) = visible.as_object() else { return };
-        for (name, value) in members {
+        let Some(fields) = visible.as_object() else { return };
+        for (name, value) in fields {
             propose("remove", format!("/{}", cfn::escape_token(name)), value.clone(), Value::Null);
         }
         let sample = self.generate(&found.type_name, Size::Maximal).unwrap_or_default();
         for (name, value) in sample.as_object().into_iter().flatten() {
             let is_hidden = |path: &InstancePath| path.segments().first().and_then(cfn::Segment::name) == Some(name);
-            if !members.contains_key(name) && !resource.write_only.iter().any(is_hidden) {
+            if !fields.contains_key(name) && !resource.write_only.iter().any(is_hidden) {
                 propose("add", format!("/{}", cfn::escape_token(name)), Value::Null, value.clone());
             }
         }
@@ -201,7 +201,7 @@ fn scalars(value: &Value, at: &mut String, found: &mut Vec<(String, Value)>) {
         at.truncate(length);
     };
     match value {
-        Value::Object(members) => members.iter().for_each(|(name, value)| within(&cfn::escape_token(name), value)),
+        Value::Object(fields) => fields.iter().for_each(|(name, value)| within(&cfn::escape_token(name), value)),
         Value::Array(elements) => {
             elements.iter().enumerate().for_each(|(index, value)| within(&index.to_string(), value));
         }

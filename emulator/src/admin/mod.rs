@@ -115,8 +115,8 @@ impl Admin {
             filter.status.as_ref().is_none_or(|expected| expected == status)
                 && filter.type_name.as_ref().is_none_or(|expected| expected == type_name)
         };
-        let expected = txn.requests().filter(|request| is_selected(request.status.name(), &request.table.type_name));
-        expected.map(|request| self.request_view(request, txn.now())).collect()
+        let matching = txn.requests().filter(|request| is_selected(request.status.name(), &request.table.type_name));
+        matching.map(|request| self.request_view(request, txn.now())).collect()
     }
 
     fn request_view(&self, request: &crate::engine::store::Request, now: SystemTime) -> RequestView {

@@ -18,10 +18,10 @@ impl Admin {
         let mut found: Vec<(TableKey, Resource)> = Vec::new();
         let txn = self.core.txn();
         for (key, table) in txn.tables().filter(|(key, _)| is_selected(filter, key)) {
-            let expected = table.filter(|resource| {
+            let matching = table.filter(|resource| {
                 filter.identifier.as_ref().is_none_or(|identifier| **identifier == *resource.identifier)
             });
-            found.extend(expected.map(|resource| (key.clone(), resource.clone())));
+            found.extend(matching.map(|resource| (key.clone(), resource.clone())));
         }
         drop(txn);
         found.sort_by(|(a, x), (b, y)| (a, x.sequence).cmp(&(b, y.sequence)));
@@ -94,10 +94,10 @@ impl Admin {
 }
 
 fn is_selected(filter: &ResourceFilter, key: &TableKey) -> bool {
-    let fits = |expected: &Option<String>, own: &str| expected.as_ref().is_none_or(|expected| expected == own);
+    let matches = |expected: &Option<String>, own: &str| expected.as_ref().is_none_or(|expected| expected == own);
     // A global resource matches every region.
-    let is_present = key.region.is_empty() || fits(&filter.region, &key.region);
-    is_present && fits(&filter.account, &key.account) && fits(&filter.type_name, &key.type_name)
+    let in_region = key.region.is_empty() || matches(&filter.region, &key.region);
+    in_region && matches(&filter.account, &key.account) && matches(&filter.type_name, &key.type_name)
 }
 
 /// Finds the first matching resource, ordered by account, region and type.

@@ -61,7 +61,7 @@ enum Action {
 pub(crate) fn run() -> ExitCode {
     let parsed = Command::try_parse().and_then(|command| match command.serve.config.clone() {
         Some(file) if command.subcommand.is_none() => {
-            let with_defaults = crate::cli::config_file::with_defaults(Command::command(), &file)
+            let with_defaults = config_file::with_defaults(Command::command(), &file)
                 .map_err(|reason| Command::command().error(ErrorKind::InvalidValue, reason))?;
             with_defaults.try_get_matches().and_then(|found| Command::from_arg_matches(&found))
         }

@@ -96,8 +96,8 @@ fn ready_line(emulator: &Emulator, as_json: bool) -> String {
     let (url, count) = (emulator.url(), emulator.type_count());
     if as_json {
         let mut line = serde_json::json!({"ready": true, "url": url, "pid": std::process::id(), "types": count});
-        if let (true, Some(members)) = (emulator.admin_url() != url, line.as_object_mut()) {
-            members.insert("adminUrl".to_owned(), emulator.admin_url().into());
+        if let (true, Some(fields)) = (emulator.admin_url() != url, line.as_object_mut()) {
+            fields.insert("adminUrl".to_owned(), emulator.admin_url().into());
         }
         line.to_string()
     } else {

@@ -69,7 +69,7 @@ pub(crate) fn strings(list: Option<&Value>) -> impl Iterator<Item = &str> {
 pub(crate) fn depth(value: &Value, limit: usize) -> usize {
     let deepest = match value {
         Value::Array(items) if limit > 0 => items.iter().map(|item| depth(item, limit - 1)).max(),
-        Value::Object(members) if limit > 0 => members.values().map(|member| depth(member, limit - 1)).max(),
+        Value::Object(fields) if limit > 0 => fields.values().map(|field| depth(field, limit - 1)).max(),
         Value::Array(_) | Value::Object(_) => Some(0),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => return 0,
     };
@@ -91,10 +91,10 @@ pub(crate) fn equal(left: &Value, right: &Value) -> bool {
 /// Recursively removes null properties and any properties that become empty as a result.
 pub(crate) fn prune_nulls(value: &mut Value) {
     match value {
-        Value::Object(members) => members.retain(|_, member| {
-            let was_empty = is_empty(member);
-            prune_nulls(member);
-            !member.is_null() && (was_empty || !is_empty(member))
+        Value::Object(fields) => fields.retain(|_, field| {
+            let was_empty = is_empty(field);
+            prune_nulls(field);
+            !field.is_null() && (was_empty || !is_empty(field))
         }),
         Value::Array(items) => items.iter_mut().for_each(prune_nulls),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
@@ -104,7 +104,7 @@ pub(crate) fn prune_nulls(value: &mut Value) {
 /// Whether a value is an empty object or array.
 pub(crate) fn is_empty(value: &Value) -> bool {
     match value {
-        Value::Object(members) => members.is_empty(),
+        Value::Object(fields) => fields.is_empty(),
         Value::Array(items) => items.is_empty(),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => false,
     }

@@ -116,8 +116,8 @@ impl Options {
     }
 
     pub(crate) fn durability(&self) -> Durability {
-        let of_profile = if self.profile.name == "test" { Durability::Os } else { Durability::Fsync };
-        self.switches.durability.unwrap_or(of_profile)
+        let profile_default = if self.profile.name == "test" { Durability::Os } else { Durability::Fsync };
+        self.switches.durability.unwrap_or(profile_default)
     }
 }
 

@@ -24,7 +24,7 @@ pub(crate) fn from_model(resource: &ResourceType, model: &Value) -> Result<NewRe
         identifier: identifier.into(),
         model: model.to_string().into(),
         additional: additional.collect(),
-        list_key: model.as_object().and_then(|members| list_key(resource, members)),
+        list_key: model.as_object().and_then(|fields| list_key(resource, fields)),
         read_lag: None,
     })
 }
@@ -32,12 +32,12 @@ pub(crate) fn from_model(resource: &ResourceType, model: &Value) -> Result<NewRe
 /// Returns a digest of the properties that the list handler requires, if all are strings or booleans.
 ///
 /// Numbers have several representations, so a list filtered by a number scans every resource.
-pub(crate) fn list_key(resource: &ResourceType, members: &Map<String, Value>) -> Option<Digest> {
+pub(crate) fn list_key(resource: &ResourceType, fields: &Map<String, Value>) -> Option<Digest> {
     let required = resource.list_schema()?.get("required")?.as_array()?;
     let properties = resource.schema.get("properties")?;
     let names = required.iter().filter_map(Value::as_str).filter(|name| properties.get(*name).is_some());
     let values: Option<Vec<Value>> =
-        names.map(|name| members.get(name).filter(|value| value.is_string() || value.is_boolean()).cloned()).collect();
+        names.map(|name| fields.get(name).filter(|value| value.is_string() || value.is_boolean()).cloned()).collect();
     let values = values.filter(|values| !values.is_empty())?;
     Some(digest_values(&values))
 }
@@ -57,16 +57,16 @@ mod tests {
             "handlers": {"list": {"handlerSchema": {"required": ["Api", "NoProperty"]}}},
         });
         let resource = ResourceType::new("A::B::C".to_owned(), schema);
-        let created = |model: Value| from_model(&resource, &model);
-        let full = created(json!({"Id": "i", "Api": "a", "Arn": "r"})).unwrap();
+        let build = |model: Value| from_model(&resource, &model);
+        let full = build(json!({"Id": "i", "Api": "a", "Arn": "r"})).unwrap();
         assert_eq!((&*full.identifier, &*full.model), ("i", r#"{"Api":"a","Arn":"r","Id":"i"}"#));
         assert_eq!(*full.additional, [Some(digest_values(&[json!("r")]))]);
-        let asked = json!({"Api": "a", "NoProperty": 1});
-        assert_eq!(full.list_key, list_key(&resource, asked.as_object().unwrap()));
+        let inputs = json!({"Api": "a", "NoProperty": 1});
+        assert_eq!(full.list_key, list_key(&resource, inputs.as_object().unwrap()));
         assert!(full.list_key.is_some());
-        let bare = created(json!({"Id": "i", "Api": 5})).unwrap();
+        let bare = build(json!({"Id": "i", "Api": 5})).unwrap();
         assert_eq!((&*bare.additional, bare.list_key), (&[None][..], None));
-        assert!(created(json!({"Id": "i".repeat(1025)})).is_err_and(|text| text.contains("1025 characters")));
-        assert!(created(json!({"Api": "a"})).is_err_and(|text| text.contains("primary identifier")));
+        assert!(build(json!({"Id": "i".repeat(1025)})).is_err_and(|text| text.contains("1025 characters")));
+        assert!(build(json!({"Api": "a"})).is_err_and(|text| text.contains("primary identifier")));
     }
 }

@@ -273,8 +273,9 @@ mod tests {
             match outcome {
                 Ok(_) => assert_eq!(about, "values that are replaced"),
                 Err(text) => {
-                    let is_told = text.contains("send fewer in one patch") || text.contains("makes the model larger");
-                    assert!(is_told, "{about}: {text}");
+                    let is_reported =
+                        text.contains("send fewer in one patch") || text.contains("makes the model larger");
+                    assert!(is_reported, "{about}: {text}");
                 }
             }
         }

@@ -54,8 +54,8 @@ fn arn(call: &ServiceCall<'_>, type_name: &str) -> String {
 }
 
 fn describe(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
-    let of_arn = || Some(call.parameter("Arn")?.rsplit('/').next()?.replace('-', "::"));
-    let name = call.parameter("TypeName").or_else(of_arn).unwrap_or_default();
+    let from_arn = || Some(call.parameter("Arn")?.rsplit('/').next()?.replace('-', "::"));
+    let name = call.parameter("TypeName").or_else(from_arn).unwrap_or_default();
     let resource = call.core.library().get(&name).ok_or_else(|| {
         ServiceError::new(404, "TypeNotFoundException", format!("The type '{name}' cannot be found."))
     })?;

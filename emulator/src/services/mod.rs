@@ -94,8 +94,8 @@ pub(crate) trait Service: Send + Sync {
     /// Returns the request's operation name, or a description if the operation is unknown.
     fn operation(&self, request: &ServiceRequest<'_>) -> String {
         let target = request.parts.headers.get("x-amz-target").and_then(|target| target.to_str().ok());
-        let of_target = target.and_then(|target| target.split_once('.')).map(|(_, operation)| operation.to_owned());
-        of_target.or_else(|| form::get(&query_parameters(request.parts, request.body), "Action")).unwrap_or_default()
+        let from_target = target.and_then(|target| target.split_once('.')).map(|(_, operation)| operation.to_owned());
+        from_target.or_else(|| form::get(&query_parameters(request.parts, request.body), "Action")).unwrap_or_default()
     }
 
     /// Handles a supported operation.
@@ -117,10 +117,10 @@ pub(crate) fn with_target(prefix: &str) -> Option<&'static dyn Service> {
 
 /// Finds a Query service by API version, or else by action.
 pub(crate) fn with_action(version: &str, action: &str) -> Option<&'static dyn Service> {
-    let of_version = |service: &&&dyn Service| !version.is_empty() && service.protocol().version() == Some(version);
+    let has_version = |service: &&&dyn Service| !version.is_empty() && service.protocol().version() == Some(version);
     let has_action =
         |service: &&&dyn Service| service.protocol().version().is_some() && service.operations().contains(&action);
-    SERVICES.iter().find(of_version).or_else(|| SERVICES.iter().find(has_action)).copied()
+    SERVICES.iter().find(has_version).or_else(|| SERVICES.iter().find(has_action)).copied()
 }
 
 /// Finds the service for a request without a signature, target or action.

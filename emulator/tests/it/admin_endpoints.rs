@@ -35,7 +35,7 @@ fn seen(client: &Client) -> String {
         "CreateResource",
         &json!({"TypeName": "Test::Page::None", "DesiredState": "{\"Secret\": \"canary\"}"}),
     );
-    for (operation, member, text) in [
+    for (operation, field, text) in [
         ("CreateResource", "DesiredState", json!({"Name": "o", "secret": "canary"})),
         ("CreateResource", "DesiredState", json!({"Type": THING, "Properties": {"Name": "o", "Secret": "canary"}})),
         ("CreateResource", "desiredState", json!({"Name": "o", "Secret": "canary"})),
@@ -50,7 +50,7 @@ fn seen(client: &Client) -> String {
         ("UpdateResource", "PatchDocument", json!([{"op": "add", "path": "/Secret", "Value": "canary"}])),
     ] {
         let mut body = json!({"TypeName": THING});
-        body[member] = text.to_string().into();
+        body[field] = text.to_string().into();
         if operation == "UpdateResource" {
             body["Identifier"] = "n".into();
         }

@@ -44,7 +44,7 @@ fn denied_callers_are_rejected() {
     let rejection = client.rejected("CreateResource", &create("a", Some(ROLE)));
     let expected = "AccessDeniedException: User: arn:aws:iam::123456789012:user/emulator is not authorized to perform: \
                     cloudformation:CreateResource with an explicit deny in an identity-based policy";
-    assert_eq!(rejection, expected, "the caller is asked about, whatever role the handler has");
+    assert_eq!(rejection, expected, "the caller is checked regardless of the role");
     let response = client.call("CreateResource", &create("a", None));
     assert_eq!(response.json()["__type"], "com.amazon.coral.service#AccessDeniedException");
     assert_eq!(response.status, 400);

@@ -101,9 +101,9 @@ fn invalid_snapshots_are_rejected_atomically() {
     create(&client, 0);
     client.emulator.admin().advance(Duration::from_secs(3_600));
     let whole = client.emulator.admin().export(None);
-    let resource = |member: &'static str, value: Value| ("/resources/0/resource/", member, value);
-    let location = |member: &'static str, value: Value| ("/resources/0/place/", member, value);
-    for ((path, member, value), text) in [
+    let resource = |field: &'static str, value: Value| ("/resources/0/resource/", field, value);
+    let location = |field: &'static str, value: Value| ("/resources/0/place/", field, value);
+    for ((path, field, value), text) in [
         (resource("model", json!("[".repeat(200_000))), "nested deeper than 128 levels"),
         (resource("model", json!("not json")), "not valid JSON"),
         (resource("model", json!("[1]")), "is not an object"),
@@ -125,7 +125,7 @@ fn invalid_snapshots_are_rejected_atomically() {
         (("/requests/0/", "shown", json!("[".repeat(1_000))), "nested deeper than 128 levels"),
     ] {
         let mut document = whole.clone();
-        *document.pointer_mut(&format!("{path}{member}")).unwrap() = value;
+        *document.pointer_mut(&format!("{path}{field}")).unwrap() = value;
         check_rejected(&client, &document, text, &whole);
     }
     for list in ["resources", "requests"] {

@@ -66,9 +66,9 @@ fn check_identifier(client: &Client, schema: &Value) -> Result<(), String> {
         let names: [Vec<String>; 2] =
             [pointers.iter().map(|at| short(at)).collect(), pointers.iter().map(|at| (*at).to_owned()).collect()];
         for names in names {
-            let members: Map<String, Value> =
+            let fields: Map<String, Value> =
                 names.into_iter().zip(values.iter().map(|value| (*value).clone())).collect();
-            let response = client.call(operation, &requested(&Value::Object(members).to_string())).json();
+            let response = client.call(operation, &requested(&Value::Object(fields).to_string())).json();
             same("JSON", response["ResourceDescription"]["Identifier"].as_str().unwrap_or_default(), &identifier)?;
         }
     }

@@ -55,14 +55,14 @@ fn nearly_all_patterns_compile() {
 
 fn collect(node: &Value, patterns: &mut BTreeSet<String>) {
     match node {
-        Value::Object(members) => {
-            if let Some(pattern) = members.get("pattern").and_then(Value::as_str) {
+        Value::Object(fields) => {
+            if let Some(pattern) = fields.get("pattern").and_then(Value::as_str) {
                 patterns.insert(pattern.to_owned());
             }
-            if let Some(by_pattern) = members.get("patternProperties").and_then(Value::as_object) {
+            if let Some(by_pattern) = fields.get("patternProperties").and_then(Value::as_object) {
                 patterns.extend(by_pattern.keys().cloned());
             }
-            members.values().for_each(|member| collect(member, patterns));
+            fields.values().for_each(|field| collect(field, patterns));
         }
         Value::Array(items) => items.iter().for_each(|item| collect(item, patterns)),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}

@@ -67,11 +67,11 @@ fn run_lifecycle(client: &Client, admin: &Admin, schema: &Value) -> Result<usize
     // Some services lowercase identifiers.
     for pointer in schema["primaryIdentifier"].as_array().into_iter().flatten().filter_map(Value::as_str) {
         let location = pointer.trim_start_matches("/properties");
-        if let (Some(Value::String(sent)), Some(Value::String(kept))) =
+        if let (Some(Value::String(sent)), Some(Value::String(stored))) =
             (expected.pointer_mut(location), read.pointer(location))
-            && sent.to_lowercase() == *kept
+            && sent.to_lowercase() == *stored
         {
-            sent.clone_from(kept);
+            sent.clone_from(stored);
         }
     }
     check_subset(&expected, &read, "").map_err(|location| format!("{location}: {expected} became {read}"))
@@ -92,11 +92,11 @@ fn hide(value: &mut Value, steps: &[&str]) -> bool {
             }
             items.iter_mut().map(|item| hide(item, rest)).fold(false, |any, hidden| any | hidden)
         }
-        Value::Object(members) if *step == "*" => {
-            let names: Vec<String> = members.keys().cloned().collect();
-            names.iter().map(|name| hide_member(members, name, rest, emptied)).fold(false, |any, hidden| any | hidden)
+        Value::Object(fields) if *step == "*" => {
+            let names: Vec<String> = fields.keys().cloned().collect();
+            names.iter().map(|name| hide_member(fields, name, rest, emptied)).fold(false, |any, hidden| any | hidden)
         }
-        Value::Object(members) if members.contains_key(*step) => hide_member(members, step, rest, emptied),
+        Value::Object(fields) if fields.contains_key(*step) => hide_member(fields, step, rest, emptied),
         // Skip a stray schema keyword.
         Value::Object(_) if ["properties", "items"].contains(step) => hide(value, rest),
         _ => false,
@@ -104,18 +104,18 @@ fn hide(value: &mut Value, steps: &[&str]) -> bool {
 }
 
 fn hide_member(
-    members: &mut serde_json::Map<String, Value>,
+    fields: &mut serde_json::Map<String, Value>,
     name: &str,
     rest: &[&str],
     emptied: impl Fn(&Value) -> bool,
 ) -> bool {
     if rest.is_empty() {
-        return members.remove(name).is_some();
+        return fields.remove(name).is_some();
     }
-    let Some(member) = members.get_mut(name) else { return false };
-    let hidden = hide(member, rest);
-    if hidden && emptied(member) {
-        members.remove(name);
+    let Some(field) = fields.get_mut(name) else { return false };
+    let hidden = hide(field, rest);
+    if hidden && emptied(field) {
+        fields.remove(name);
     }
     hidden
 }

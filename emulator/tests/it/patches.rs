@@ -32,9 +32,9 @@ fn patches_follow_the_rfc() {
             client.create(DOCUMENT, &json!({"Name": name, "D": vector["doc"]}));
             let mut patch = vector["patch"].clone();
             for operation in patch.as_array_mut().unwrap() {
-                for member in ["path", "from"] {
-                    if let Some(path) = operation.get(member).and_then(Value::as_str) {
-                        operation[member] = json!(format!("{prefix}{path}"));
+                for field in ["path", "from"] {
+                    if let Some(path) = operation.get(field).and_then(Value::as_str) {
+                        operation[field] = json!(format!("{prefix}{path}"));
                     }
                 }
             }

@@ -93,6 +93,6 @@ fn stored_seed_applies_unless_overridden() {
         ids.last().unwrap().as_str().unwrap().to_owned()
     };
     assert_eq!(created(Options { seed: 7, is_seed_kept: false, ..Options::default() }), in_memory(7, 1));
-    assert_eq!(created(Options::default()), in_memory(7, 2), "no seed was asked for");
+    assert_eq!(created(Options::default()), in_memory(7, 2), "the stored seed applies");
     assert_eq!(created(Options { seed: 1, is_seed_kept: false, ..Options::default() }), in_memory(1, 3));
 }

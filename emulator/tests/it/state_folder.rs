@@ -103,7 +103,7 @@ fn full_disk_reports_error_and_keeps_acknowledged_writes() {
     limited.arg(inner.get_program()).args(inner.get_args()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = limited.spawn().unwrap();
     let address = url(&line(&mut child));
-    let mut kept = Vec::new();
+    let mut acknowledged = Vec::new();
     let rejected = (0..20_000).find_map(|number| {
         let desired = format!("{{\\\"N\\\":\\\"n{number}-{}\\\"}}", "x".repeat(800));
         let body = format!("{{\"TypeName\":\"AA::BB::CC\",\"DesiredState\":\"{desired}\"}}");
@@ -112,12 +112,12 @@ fn full_disk_reports_error_and_keeps_acknowledged_writes() {
             return Some((status, text));
         }
         let token = text.split("\"RequestToken\":\"").nth(1).unwrap().split('"').next().unwrap();
-        kept.push(token.to_owned());
+        acknowledged.push(token.to_owned());
         None
     });
     let (status, text) = rejected.unwrap();
     assert!(status == 503 && text.contains("failed to write to the state directory: "), "{status} {text}");
-    assert!(!kept.is_empty());
+    assert!(!acknowledged.is_empty());
     let again =
         call(&address, "CreateResource", "{\"TypeName\":\"AA::BB::CC\",\"DesiredState\":\"{\\\"N\\\":\\\"m\\\"}\"}");
     assert_eq!(again.0, 503, "{}", again.1);
@@ -129,7 +129,7 @@ fn full_disk_reports_error_and_keeps_acknowledged_writes() {
 
     let mut child = command(schemas.path(), state.path()).spawn().unwrap();
     let address = url(&line(&mut child));
-    for token in kept {
+    for token in acknowledged {
         let (status, text) = call(&address, "GetResourceRequestStatus", &format!("{{\"RequestToken\":\"{token}\"}}"));
         assert_eq!(status, 200, "{text}");
     }

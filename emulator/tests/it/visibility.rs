@@ -65,14 +65,14 @@ fn resource_lock_survives_a_restart() {
     let create = json!({"TypeName": THING, "DesiredState": "{\"Name\":\"a\"}"});
     let change = json!({"TypeName": THING, "Identifier": "a", "PatchDocument": "[]"});
     let remove = json!({"TypeName": THING, "Identifier": "a"});
-    let everything_is_refused = |client: &Client, calls: &[(&str, &Value)]| {
+    let rejects_everything = |client: &Client, calls: &[(&str, &Value)]| {
         for (operation, body) in calls {
             let rejection = client.rejected(operation, body);
             assert!(rejection.starts_with("ConcurrentOperationException: "), "{operation}: {rejection}");
         }
     };
     let first = client.begin(THING, &json!({"Name": "a"}));
-    everything_is_refused(&client, &[("CreateResource", &create), ("DeleteResource", &remove)]);
+    rejects_everything(&client, &[("CreateResource", &create), ("DeleteResource", &remove)]);
     let other = client.begin(THING, &json!({"Name": "b"}));
     assert_eq!(other["OperationStatus"], "IN_PROGRESS", "other resources are free");
     clock.advance(Duration::from_secs(10));
@@ -81,10 +81,10 @@ fn resource_lock_survives_a_restart() {
     let update = client.update(THING, "a", &json!([{"op": "add", "path": "/Count", "value": 1}])).json();
     let update = update["ProgressEvent"].clone();
     let all = [("CreateResource", &create), ("UpdateResource", &change), ("DeleteResource", &remove)];
-    everything_is_refused(&client, &all);
+    rejects_everything(&client, &all);
     drop(client);
     let client = start(&clock, Some(folder.path()));
-    everything_is_refused(&client, &all);
+    rejects_everything(&client, &all);
     clock.advance(Duration::from_secs(10));
     assert_eq!(client.poll(&update)["OperationStatus"], "SUCCESS");
     assert_eq!(client.read(THING, "a")["Count"], 1);

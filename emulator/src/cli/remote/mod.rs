@@ -139,10 +139,10 @@ pub(crate) fn drift(subcommand: Drift) -> Result<String, String> {
         }
         Drift::Create { remote, account, region, type_name, model } => {
             let mut body = json!({"account": account, "region": region, "type": type_name});
-            if let (Some(model), Some(members)) = (model, body.as_object_mut()) {
+            if let (Some(model), Some(fields)) = (model, body.as_object_mut()) {
                 let model: Value =
                     serde_json::from_str(&model).map_err(|error| format!("--model is not valid JSON: {error}"))?;
-                members.insert("model".to_owned(), model);
+                fields.insert("model".to_owned(), model);
             }
             (remote, (Method::POST, "resources".to_owned(), body.to_string()))
         }
@@ -200,14 +200,14 @@ fn patch(set: &[String], remove: &[String]) -> Result<Vec<Value>, String> {
 
 /// Adds the fields that select a resource to a request body.
 fn named(scope: &Scope, type_name: &str, identifier: &str, mut body: Value) -> String {
-    if let Some(members) = body.as_object_mut() {
+    if let Some(fields) = body.as_object_mut() {
         let given = [
             ("account", scope.account.as_deref()),
             ("region", scope.region.as_deref()),
             ("type", Some(type_name)),
             ("identifier", Some(identifier)),
         ];
-        members.extend(given.into_iter().filter_map(|(name, value)| Some((name.to_owned(), json!(value?)))));
+        fields.extend(given.into_iter().filter_map(|(name, value)| Some((name.to_owned(), json!(value?)))));
     }
     body.to_string()
 }

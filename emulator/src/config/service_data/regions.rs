@@ -72,11 +72,11 @@ impl Regions {
     /// Returns a region's availability zones. An unknown region has three.
     pub(crate) fn zones(&self, region: &str) -> Vec<Zone> {
         let usual = || ZoneLetters { letters: "abc".to_owned(), numbers: vec![1, 2, 3] };
-        let lettered = self.zones.entries.get(region).cloned().unwrap_or_else(usual);
+        let layout = self.zones.entries.get(region).cloned().unwrap_or_else(usual);
         let code = code(region);
         let zone =
             |(letter, number): (char, u8)| Zone { name: format!("{region}{letter}"), id: format!("{code}-az{number}") };
-        lettered.letters.chars().zip(lettered.numbers).map(zone).collect()
+        layout.letters.chars().zip(layout.numbers).map(zone).collect()
     }
 }
 
@@ -128,8 +128,8 @@ mod tests {
         assert_eq!(regions.in_partition(&Scope::new("1", "cn-north-1")), ["cn-north-1", "cn-northwest-1"]);
         assert_eq!(regions.in_partition(&Scope::new("1", "eu-west-1")).len(), 34);
         assert_eq!(zones("zz-new-9").len(), 3, "an unknown region has zones too");
-        for (region, lettered) in &regions.zones.entries {
-            assert_eq!(lettered.letters.len(), lettered.numbers.len(), "{region}");
+        for (region, layout) in &regions.zones.entries {
+            assert_eq!(layout.letters.len(), layout.numbers.len(), "{region}");
         }
         for (name, table) in &regions.tables {
             assert!(table.link.starts_with("https://docs.aws.amazon.com/"), "{name} must cite its source");

@@ -175,13 +175,14 @@ impl ActiveRule {
     /// Checks the conditions that do not depend on counters, probability or time.
     fn matches_call(&self, stage: Stage, subject: &Subject<'_>, key: Digest) -> bool {
         let when = &self.rule.when;
-        let fits = |glob: &Option<crate::faults::Glob>, text: &str| glob.as_ref().is_none_or(|glob| glob.matches(text));
+        let matches =
+            |glob: &Option<crate::faults::Glob>, text: &str| glob.as_ref().is_none_or(|glob| glob.matches(text));
         self.rule.then.applies_at(stage, subject.operation)
             && when.operation.contains(subject.operation)
-            && fits(&when.type_name, subject.type_name)
-            && fits(&when.identifier, subject.identifier.unwrap_or_default())
-            && fits(&when.account, &subject.scope.account)
-            && fits(&when.region, &subject.scope.region)
+            && matches(&when.type_name, subject.type_name)
+            && matches(&when.identifier, subject.identifier.unwrap_or_default())
+            && matches(&when.account, &subject.scope.account)
+            && matches(&when.region, &subject.scope.region)
             && when.subject.as_ref().is_none_or(|text| Digest::parse(text) == Some(key))
     }
 }

@@ -77,8 +77,8 @@ pub(crate) fn hooks(request: &Request) -> Value {
             "HookEventTime": timestamp(from_unix_millis(request.event_time)),
             "FailureMode": run.failure_mode,
         });
-        if let (Some(message), Some(members)) = (&run.message, event.as_object_mut()) {
-            members.insert("HookStatusMessage".to_owned(), json!(message));
+        if let (Some(message), Some(fields)) = (&run.message, event.as_object_mut()) {
+            fields.insert("HookStatusMessage".to_owned(), json!(message));
         }
         event
     };

@@ -52,32 +52,32 @@ pub(super) fn part(
     match effect {
         Effect::Create { resource, everywhere } => {
             let resource = edit_model(core, table, resource, |schema, model| {
-                let Some(members) = model.as_object_mut() else { return };
+                let Some(fields) = model.as_object_mut() else { return };
                 let optional: Vec<String> =
-                    members.keys().filter(|name| !is_always_applied(schema, name)).cloned().collect();
+                    fields.keys().filter(|name| !is_always_applied(schema, name)).cloned().collect();
                 for name in selected(&optional, 1.0 - fraction, &entropy) {
-                    members.remove(&name);
+                    fields.remove(&name);
                 }
-                set_status_property(schema, members, status);
+                set_status_property(schema, fields, status);
             });
             Some(Effect::Create { resource, everywhere })
         }
         Effect::Update { resource, before } => {
             let old = json::stored(&before);
             let resource = edit_model(core, table, resource, |schema, model| {
-                let Some(members) = model.as_object_mut() else { return };
-                let names = members.keys().chain(old.as_object().into_iter().flat_map(Map::keys));
+                let Some(fields) = model.as_object_mut() else { return };
+                let names = fields.keys().chain(old.as_object().into_iter().flat_map(Map::keys));
                 let mut changed: Vec<String> =
-                    names.filter(|name| members.get(*name) != old.get(*name)).cloned().collect();
+                    names.filter(|name| fields.get(*name) != old.get(*name)).cloned().collect();
                 changed.sort();
                 changed.dedup();
                 for name in selected(&changed, 1.0 - fraction, &entropy) {
                     match old.get(&name) {
-                        Some(value) => members.insert(name, value.clone()),
-                        None => members.remove(&name),
+                        Some(value) => fields.insert(name, value.clone()),
+                        None => fields.remove(&name),
                     };
                 }
-                set_status_property(schema, members, status);
+                set_status_property(schema, fields, status);
             });
             Some(Effect::Update { resource, before })
         }
@@ -121,13 +121,13 @@ fn selected(names: &[String], fraction: f64, entropy: &Entropy) -> Vec<String> {
 }
 
 /// Sets the type's read-only status property, if it has one.
-fn set_status_property(schema: &ResourceType, members: &mut Map<String, Value>, status: Option<&str>) {
+fn set_status_property(schema: &ResourceType, fields: &mut Map<String, Value>, status: Option<&str>) {
     let Some(status) = status else { return };
     let kind = schema.name.rsplit("::").next().unwrap_or_default();
     let names = ["Status".to_owned(), "State".to_owned(), format!("{kind}Status"), format!("{kind}State")];
     let is_read_only =
         |name: &String| schema.read_only.iter().any(|path| path.segments().len() == 1 && path.short_name() == *name);
     if let Some(name) = names.into_iter().find(is_read_only) {
-        members.insert(name, Value::from(status));
+        fields.insert(name, Value::from(status));
     }
 }

@@ -51,9 +51,9 @@ pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(),
 /// Returns the resource's identifier and ARNs as quoted JSON strings.
 fn names(identifier: &str, model: &str) -> Vec<String> {
     let model = json::stored(model);
-    let members = model.as_object().into_iter().flatten();
+    let fields = model.as_object().into_iter().flatten();
     let arns =
-        members.filter(|(name, _)| *name == "Arn" || name.ends_with("Arn")).filter_map(|(_, value)| value.as_str());
+        fields.filter(|(name, _)| *name == "Arn" || name.ends_with("Arn")).filter_map(|(_, value)| value.as_str());
     // An ARN that does not end with the identifier belongs to another resource.
     let own = arns.filter(|arn| arn.starts_with("arn:") && (arn.ends_with(identifier) || *arn == identifier));
     let mut names: Vec<String> =

@@ -49,7 +49,7 @@ fn update(core: &Core, patch: Value) -> String {
     response["ProgressEvent"]["RequestToken"].as_str().unwrap_or_else(|| panic!("{response}")).to_owned()
 }
 
-fn look_at(core: &Core, token: &str) -> Value {
+fn poll_once(core: &Core, token: &str) -> Value {
     send(core, "GetResourceRequestStatus", json!({"RequestToken": token}))["ProgressEvent"].clone()
 }
 
@@ -72,7 +72,7 @@ fn run_create(outcome: Outcome, desired: Value) -> (Value, Option<Value>) {
     let token = create(&core, desired);
     replan(&core, &token, |plan| plan.outcome = outcome);
     clock.advance(Duration::from_secs(5));
-    (look_at(&core, &token), model(&core))
+    (poll_once(&core, &token), model(&core))
 }
 
 fn full() -> Value {
@@ -134,9 +134,9 @@ fn failures_occur_at_their_fraction_of_the_duration() {
         plan.outcome = failed(PartialEffect::Nothing, EventIdentifier::AsReal);
     });
     clock.advance(Duration::from_millis(1_999));
-    assert_eq!(look_at(&core, &token)["OperationStatus"], "IN_PROGRESS");
+    assert_eq!(poll_once(&core, &token)["OperationStatus"], "IN_PROGRESS");
     clock.advance(Duration::from_secs(60));
-    let event = look_at(&core, &token);
+    let event = poll_once(&core, &token);
     assert_eq!((&event["OperationStatus"], &event["EventTime"]), (&json!("FAILED"), &json!(1_700_000_002.0)));
 }
 
@@ -153,7 +153,7 @@ fn dropped_values_stay_unchanged() {
     let token = update(&core, patch);
     replan(&core, &token, |plan| plan.outcome = dropped());
     clock.advance(Duration::from_secs(5));
-    assert_eq!(look_at(&core, &token)["OperationStatus"], "SUCCESS");
+    assert_eq!(poll_once(&core, &token)["OperationStatus"], "SUCCESS");
     let model = model(&core).unwrap();
     assert_eq!((&model["A"], &model["B"], &model["Name"]), (&json!("2"), &json!("1"), &json!("n")));
 }
@@ -172,7 +172,7 @@ fn failed_update_applies_a_fraction_of_the_changes() {
         let token = update(&core, ["A", "B", "C", "D"].iter().map(|name| operation(name)).collect());
         replan(&core, &token, |plan| plan.outcome = failed(left.clone(), EventIdentifier::AsReal));
         clock.advance(Duration::from_secs(5));
-        assert_eq!(look_at(&core, &token)["OperationStatus"], "FAILED");
+        assert_eq!(poll_once(&core, &token)["OperationStatus"], "FAILED");
         let model = model(&core).unwrap();
         let count = ["A", "B", "C", "D"].iter().filter(|name| model[**name] == "2").count();
         assert_eq!(count, changed, "{left:?}: {model}");
@@ -191,13 +191,13 @@ fn pending_request_runs_or_is_cancelled_immediately() {
     };
     let token = create(&core, full());
     pending(&token);
-    let event = look_at(&core, &token);
+    let event = poll_once(&core, &token);
     assert_eq!((&event["OperationStatus"], &event["RetryAfter"]), (&json!("PENDING"), &json!(1_700_000_002.0)));
     clock.advance(Duration::from_secs(2));
-    let event = look_at(&core, &token);
+    let event = poll_once(&core, &token);
     assert_eq!((&event["OperationStatus"], &event["EventTime"]), (&json!("IN_PROGRESS"), &json!(1_700_000_002.0)));
     clock.advance(Duration::from_secs(5));
-    assert_eq!(look_at(&core, &token)["OperationStatus"], "SUCCESS");
+    assert_eq!(poll_once(&core, &token)["OperationStatus"], "SUCCESS");
 
     let token = create(&core, json!({"Name": "other"}));
     pending(&token);
@@ -215,9 +215,9 @@ fn a_stuck_request_stays_until_it_is_released() {
     let token = create(&core, full());
     replan(&core, &token, |plan| plan.stuck = true);
     clock.advance(Duration::from_secs(24 * 3_600));
-    assert_eq!(look_at(&core, &token)["OperationStatus"], "IN_PROGRESS");
+    assert_eq!(poll_once(&core, &token)["OperationStatus"], "IN_PROGRESS");
     replan(&core, &token, |plan| plan.stuck = false);
-    assert_eq!(look_at(&core, &token)["OperationStatus"], "SUCCESS");
+    assert_eq!(poll_once(&core, &token)["OperationStatus"], "SUCCESS");
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn generated_identifiers_appear_partway_through() {
     });
     for (seconds, is_known) in [(0, false), (2, false), (1, true), (6, true)] {
         clock.advance(Duration::from_secs(seconds));
-        let event = look_at(&core, &token);
+        let event = poll_once(&core, &token);
         assert_eq!(
             (&event["OperationStatus"], event.get("Identifier").is_some()),
             (&json!("IN_PROGRESS"), is_known),

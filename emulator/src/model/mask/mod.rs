@@ -61,11 +61,11 @@ fn mask_unknown(resource: &ResourceType, node: Option<&Value>, prefix: &[Segment
                 return;
             }
             for (key, field) in fields {
-                let of_member = node.and_then(|node| member_node(resource, node, key, 0));
-                if of_member.is_none() {
+                let field_schema = node.and_then(|node| member_node(resource, node, key, 0));
+                if field_schema.is_none() {
                     *field = Value::from(MASK);
                 } else if key == name {
-                    mask_unknown(resource, of_member, rest, field);
+                    mask_unknown(resource, field_schema, rest, field);
                 }
             }
         }

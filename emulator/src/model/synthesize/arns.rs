@@ -126,8 +126,8 @@ fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: 
     let is_own = placeholder.index + 1 == placeholder.count;
     let own = || {
         let endings: &[&str] = if word.ends_with("Name") { &["Name"] } else { &["Id", "Identifier"] };
-        let of_kind = endings.iter().flat_map(|ending| [format!("{kind}{ending}"), (*ending).to_owned()]);
-        of_kind.into_iter().find_map(|name| property(&name))
+        let typed_names = endings.iter().flat_map(|ending| [format!("{kind}{ending}"), (*ending).to_owned()]);
+        typed_names.into_iter().find_map(|name| property(&name))
     };
     let by_word = || by_word().filter(|_| !stem.is_empty() || !word.ends_with("Name"));
     if stem.is_empty() || word == "ResourceId" || word == "ResourcePath" {

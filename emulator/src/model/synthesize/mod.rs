@@ -158,7 +158,8 @@ fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> St
     let text = |value: Option<&Value>| {
         value.and_then(Value::as_str).filter(|text| !text.is_empty() && !text.starts_with("arn:")).map(str::to_owned)
     };
-    let of_kind = [format!("{}Name", context.kind), "Name".to_owned(), format!("{}Id", context.kind), "Id".to_owned()];
+    let typed_names =
+        [format!("{}Name", context.kind), "Name".to_owned(), format!("{}Id", context.kind), "Id".to_owned()];
     text(
         resource
             .primary_identifier
@@ -167,7 +168,7 @@ fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> St
             .find_map(|path| text(path.get(model)).map(|_| path))
             .and_then(|path| path.get(model)),
     )
-    .or_else(|| of_kind.iter().find_map(|name| text(model.get(name))))
+    .or_else(|| typed_names.iter().find_map(|name| text(model.get(name))))
     .unwrap_or_else(|| context.entropy.within("own name").lower(12))
 }
 

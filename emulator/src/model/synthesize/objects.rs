@@ -70,15 +70,15 @@ impl Generator<'_> {
         if depth > 4 {
             return options;
         }
-        let of_keyword = |keyword: &str| {
+        let branches_of = |keyword: &str| {
             self.resource.keyword(node, keyword).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default()
         };
-        for branch in of_keyword("allOf") {
+        for branch in branches_of("allOf") {
             options = product(&options, &self.options(branch, depth + 1));
         }
         for keyword in ["oneOf", "anyOf"] {
             let choices: Vec<Vec<String>> =
-                of_keyword(keyword).iter().flat_map(|branch| self.options(branch, depth + 1)).collect();
+                branches_of(keyword).iter().flat_map(|branch| self.options(branch, depth + 1)).collect();
             if !choices.is_empty() {
                 options = product(&options, &choices);
             }

@@ -102,8 +102,8 @@ fn handle_json(core: &Arc<Core>, parts: &Parts, endpoint: &str, body: &[u8]) -> 
             Ok(json!({}))
         }
         ("GET", "requests") => {
-            let of_status = parameter("status").map(|text| parameters::status(&text)).transpose()?;
-            let filter = RequestFilter { status: of_status, type_name: parameter("type") };
+            let status_filter = parameter("status").map(|text| parameters::status(&text)).transpose()?;
+            let filter = RequestFilter { status: status_filter, type_name: parameter("type") };
             Ok(admin.requests(&filter).iter().map(|request| request.to_json()).collect())
         }
         ("GET", "resources") => {

@@ -7,22 +7,22 @@ use crate::entropy::digest_bytes;
 use crate::wire::host;
 
 /// Service-specific canonicalization options.
-pub(super) struct Payload {
+pub(super) struct CanonicalOptions {
     /// S3 signs the decoded path without normalization; other services encode the path again.
     pub(super) is_s3: bool,
     pub(super) is_presigned: bool,
 }
 
 /// Returns the canonical request, or `None` if the body does not match its declared hash.
-pub(super) fn request(parts: &Parts, signed: &[String], body: &[u8], payload: &Payload) -> Option<String> {
+pub(super) fn request(parts: &Parts, signed: &[String], body: &[u8], options: &CanonicalOptions) -> Option<String> {
     let headers: String = signed.iter().map(|name| format!("{name}:{}\n", header(parts, name))).collect();
     Some(format!(
         "{}\n{}\n{}\n{headers}\n{}\n{}",
         parts.method,
-        path(parts.uri.path(), payload.is_s3),
+        path(parts.uri.path(), options.is_s3),
         query(parts.uri.query().unwrap_or_default()),
         signed.join(";"),
-        body_hash(parts, body, payload)?,
+        body_hash(parts, body, options)?,
     ))
 }
 
@@ -42,18 +42,18 @@ pub(super) fn path(path: &str, is_s3: bool) -> String {
     if is_s3 {
         return form::encode_path(&form::decode_percent(path));
     }
-    let mut buffer: Vec<&str> = Vec::new();
+    let mut segments: Vec<&str> = Vec::new();
     for segment in path.split('/') {
         match segment {
             "" | "." => {}
             ".." => {
-                buffer.pop();
+                segments.pop();
             }
-            other => buffer.push(other),
+            other => segments.push(other),
         }
     }
-    let is_folder = path.ends_with('/') && !buffer.is_empty();
-    let joined = buffer.iter().map(|segment| format!("/{}", form::encode(segment))).collect::<String>();
+    let is_folder = path.ends_with('/') && !segments.is_empty();
+    let joined = segments.iter().map(|segment| format!("/{}", form::encode(segment))).collect::<String>();
     match (joined.is_empty(), is_folder) {
         (true, _) => "/".to_owned(),
         (false, true) => joined + "/",
@@ -72,13 +72,13 @@ pub(super) fn query(query: &str) -> String {
     pairs.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("&")
 }
 
-fn body_hash(parts: &Parts, body: &[u8], payload: &Payload) -> Option<String> {
+fn body_hash(parts: &Parts, body: &[u8], options: &CanonicalOptions) -> Option<String> {
     const UNSIGNED: &str = "UNSIGNED-PAYLOAD";
     let claimed = parts.headers.get("x-amz-content-sha256").and_then(|value| value.to_str().ok());
     match claimed {
         Some(claimed) if claimed == UNSIGNED || claimed.starts_with("STREAMING-") => Some(claimed.to_owned()),
         Some(claimed) => (digest_bytes(body) == claimed).then(|| claimed.to_owned()),
-        None if payload.is_s3 && payload.is_presigned => Some(UNSIGNED.to_owned()),
+        None if options.is_s3 && options.is_presigned => Some(UNSIGNED.to_owned()),
         None => Some(digest_bytes(body)),
     }
 }

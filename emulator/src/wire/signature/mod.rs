@@ -8,7 +8,7 @@ use axum::http::request::Parts;
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 
-use self::canonical::Payload;
+use self::canonical::CanonicalOptions;
 use super::form;
 use crate::codec::date;
 use crate::config::Auth;
@@ -85,7 +85,7 @@ fn verify(core: &Core, parts: &Parts, body: &[u8], signed: &Signature) -> Result
     };
     is_current(signed, now)?;
     let service = signed.scope.split('/').nth(2).unwrap_or_default();
-    let payload = Payload { is_s3: service == "s3", is_presigned: signed.expires.is_some() };
+    let payload = CanonicalOptions { is_s3: service == "s3", is_presigned: signed.expires.is_some() };
     let canonical = canonical::request(parts, &signed.headers, body, &payload).ok_or(SignatureError::Mismatch)?;
     let text = format!("{ALGORITHM}\n{}\n{}\n{}", signed.time, signed.scope, digest_bytes(canonical.as_bytes()));
     if is_valid(&secret, &signed.scope, &text, &signed.signature) { Ok(()) } else { Err(SignatureError::Mismatch) }

@@ -31,7 +31,7 @@ fn signatures_match_the_published_examples() {
         signed.dedup();
         let (parts, ()) = request.body(()).unwrap().into_parts();
         let is_presigned = query.contains("X-Amz-Expires");
-        let payload = Payload { is_s3, is_presigned };
+        let payload = CanonicalOptions { is_s3, is_presigned };
         // Some example paths are invalid in a request line, so they are substituted afterwards.
         let canonical = canonical::request(&parts, &signed, body.as_bytes(), &payload).unwrap();
         let mut lines: Vec<&str> = canonical.split('\n').collect();

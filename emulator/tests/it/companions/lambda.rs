@@ -38,7 +38,7 @@ fn functions_are_defined_by_cloud_control_or_by_a_rule() {
 
     let client = start_in(folder.path(), Switches::default());
     let arn = "arn%3Aaws%3Alambda%3Aeu-west-1%3A123456789012%3Afunction%3Aorders%3Aprod";
-    assert_eq!(invoke(&client, arn, "").json(), json!({"made": true}), "rules are kept");
+    assert_eq!(invoke(&client, arn, "").json(), json!({"made": true}), "rules are persisted");
     assert_eq!(invoke(&client, "helper", "").json(), json!(1));
     assert_eq!(client.send("GET", "/_emu/functions", "", "").json()[1]["name"], "helper");
     assert_eq!(set(&client, &json!([])).status, 200);

@@ -31,8 +31,8 @@ fn assumed_role_keys_act_in_the_role_account() {
     assert_eq!(element(&who, "Account").as_deref(), Some("222222222222"));
     assert_eq!(element(&who, "UserId"), Some(role_id));
     let token = client.query("sts", &key, "Action=GetSessionToken").text;
-    let of_session = element(&token, "AccessKeyId").unwrap();
-    let who = client.query("sts", &of_session, "Action=GetCallerIdentity").text;
+    let session_response = element(&token, "AccessKeyId").unwrap();
+    let who = client.query("sts", &session_response, "Action=GetCallerIdentity").text;
     assert_eq!(element(&who, "Arn").as_deref(), Some(arn));
 }
 

@@ -8,7 +8,7 @@ use std::time::{Duration, SystemTime};
 
 #[test]
 fn failures_have_the_configured_timing_and_partial_effect() {
-    for (left, identifier, kept, shown) in [
+    for (left, identifier, stored, shown) in [
         ("nothing", "as-real", None, true),
         ("everything", "as-real", Some(4), true),
         ("{ part: { fraction: 0.5, status: CREATE_FAILED } }", "as-real", Some(2), true),
@@ -30,8 +30,8 @@ fn failures_have_the_configured_timing_and_partial_effect() {
         let left: Vec<Value> =
             client.emulator.admin().resources(&ResourceFilter::default()).into_iter().map(|one| one.model).collect();
         let letters = |model: &Value| ["A", "B", "C", "D"].iter().filter(|name| model.get(**name).is_some()).count();
-        assert_eq!(left.first().map(letters), kept);
-        if kept == Some(2) {
+        assert_eq!(left.first().map(letters), stored);
+        if stored == Some(2) {
             assert_eq!(left[0]["Status"], "CREATE_FAILED");
             // The name is taken now.
             assert_eq!(client.emulator.admin().remove_rules(None), 1);
@@ -158,7 +158,7 @@ fn hooks_fail_requests_and_report_their_reason() {
         }
         let response = client.call("GetResourceRequestStatus", &json!({"RequestToken": event["RequestToken"]})).json();
         let hook = &response["HooksProgressEvent"][0];
-        for (member, expected) in [
+        for (field, expected) in [
             ("HookTypeName", "Own::Guard::Names"),
             ("HookTypeArn", "arn:aws:cloudformation:eu-west-1:123456789012:type/hook/Own-Guard-Names"),
             ("InvocationPoint", "CREATE_PRE_PROVISION"),
@@ -166,7 +166,7 @@ fn hooks_fail_requests_and_report_their_reason() {
             ("HookStatusMessage", "no such names"),
             ("FailureMode", mode),
         ] {
-            assert_eq!(hook[member], expected, "{hook}");
+            assert_eq!(hook[field], expected, "{hook}");
         }
         assert_eq!(client.emulator.admin().resources(&ResourceFilter::default()).len(), usize::from(last == "SUCCESS"));
     }

@@ -179,9 +179,9 @@ pub fn is_recursive(schema: &Value) -> bool {
 /// The names of the definitions that a node refers to.
 fn references(node: &Value) -> Vec<String> {
     match node {
-        Value::Object(members) => {
-            let own = members.get("$ref").and_then(Value::as_str).and_then(|text| text.rsplit('/').next());
-            own.map(str::to_owned).into_iter().chain(members.values().flat_map(references)).collect()
+        Value::Object(fields) => {
+            let own = fields.get("$ref").and_then(Value::as_str).and_then(|text| text.rsplit('/').next());
+            own.map(str::to_owned).into_iter().chain(fields.values().flat_map(references)).collect()
         }
         Value::Array(items) => items.iter().flat_map(references).collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Vec::new(),

@@ -206,10 +206,10 @@ impl<'e> Evaluation<'e> {
 
     fn filter(&self, value: &Operand<'e>, condition: &'e Expression, frame: usize) -> Evaluated<'e> {
         let items = value.items();
-        let mut kept = Vec::new();
+        let mut retained = Vec::new();
         for (index, item) in items.iter().enumerate() {
             let outcome = self.run(condition, item, frame)?;
-            let is_kept = match outcome.data().and_then(Value::as_f64) {
+            let is_retained = match outcome.data().and_then(Value::as_f64) {
                 Some(position) => {
                     let position = position.floor();
                     let position = if position < 0.0 { items.len() as f64 + position } else { position };
@@ -217,13 +217,13 @@ impl<'e> Evaluation<'e> {
                 }
                 None => outcome.is_true(),
             };
-            if is_kept {
-                kept.push(item.clone());
+            if is_retained {
+                retained.push(item.clone());
             }
         }
-        match kept.as_slice() {
+        match retained.as_slice() {
             [only] => Ok(only.clone()),
-            _ => self.sequence(kept),
+            _ => self.sequence(retained),
         }
     }
 
