@@ -72,5 +72,8 @@
 - { about: the root's own keywords count too, schema: { required: [C], additionalProperties: false, properties: { A: {}, C: {} }, anyOf: [{ required: [A] }] }, instance: '{"A":1,"D":1}', texts: ["#: required key [C] not found", "#: extraneous key [D] is not permitted"] }
 - { about: a choice below, schema: { properties: { A: { oneOf: [{ type: object, required: [X] }, { type: string }] } } }, instance: '{"A":{}}', texts: ["#/A: 0 subschemas matched instead of one", "#/A: required key [X] not found", "#/A: expected type: String, found: JSONObject"] }
 - { about: what must not be, schema: { properties: { A: { not: { const: x } } } }, instance: '{"A":"x"}', texts: ["#/A: failed validation constraint for keyword [not]"] }
+- { about: no element matches, schema: { properties: { A: { contains: { const: x } } } }, instance: '{"A":["z"]}', texts: ["#/A: expected at least one array item to match 'contains' schema"] }
+- { about: a forbidden element is absent, schema: { properties: { A: { not: { contains: { const: x } } } } }, instance: '{"A":["z"]}' }
+- { about: a forbidden element is present, schema: { properties: { A: { not: { contains: { const: x } } } } }, instance: '{"A":["z","x"]}', texts: ["#/A: failed validation constraint for keyword [not]"] }
 # All violations are reported.
 - { about: three at once, schema: { required: [Z], properties: { A: { type: string }, B: { items: { maxLength: 1 } } } }, instance: '{"A":1,"B":["xx"]}', texts: ["#: required key [Z] not found", "#/A: expected type: String, found: Integer", "#/B/0: expected maxLength: 1, actual: 2"] }

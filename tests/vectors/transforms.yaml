@@ -168,12 +168,12 @@
 - expression: "$join([PublicKeyMaterial, \"\n\"])"
   cases:
     - { on: {"PublicKeyMaterial": "ssh-rsa AAAA"}, value: "ssh-rsa AAAA\n" }
-- expression: "($mapVal := $lookup({'1': 'icmp','6': 'tcp','17': 'udp','58': 'icmpv6'}, IpProtocol);$ipProtocol := $mapVal ? $mapVal : $lowercase(IpProtocol);$ipProtocol in ['imcp', 'tcp', 'udp', 'imcp'] ? FromPort : -1)"
+- expression: "($mapVal := $lookup({'1': 'icmp','6': 'tcp','17': 'udp','58': 'icmpv6'}, IpProtocol);$ipProtocol := $mapVal ? $mapVal : $lowercase(IpProtocol);$ipProtocol in ['icmp', 'tcp', 'udp', 'icmpv6'] ? FromPort : -1)"
   cases:
     - { on: {"IpProtocol": "6", "FromPort": 80}, value: 80 }
     - { on: {"IpProtocol": "UDP", "FromPort": 53}, value: 53 }
     - { on: {"IpProtocol": "-1", "FromPort": 5}, value: -1 }
-    - { on: {"IpProtocol": "icmp", "FromPort": 8}, value: -1 }
+    - { on: {"IpProtocol": "icmp", "FromPort": 8}, value: 8 }
     - { on: {"IpProtocol": "tcp"}, nothing: true }
 - expression: "($mapVal := $lookup({'1': 'icmp','6': 'tcp','17': 'udp','58': 'icmpv6'}, IpProtocol);$mapVal ? $mapVal : $lowercase(IpProtocol))"
   cases:
@@ -181,12 +181,12 @@
     - { on: {"IpProtocol": "58"}, value: "icmpv6" }
     - { on: {"IpProtocol": "TCP"}, value: "tcp" }
     - { on: {"IpProtocol": "-1"}, value: "-1" }
-- expression: "($mapVal := $lookup({'1': 'icmp','6': 'tcp','17': 'udp','58': 'icmpv6'}, IpProtocol);$ipProtocol := $mapVal ? $mapVal : $lowercase(IpProtocol);$ipProtocol in ['imcp', 'tcp', 'udp', 'imcp'] ? ToPort : -1)"
+- expression: "($mapVal := $lookup({'1': 'icmp','6': 'tcp','17': 'udp','58': 'icmpv6'}, IpProtocol);$ipProtocol := $mapVal ? $mapVal : $lowercase(IpProtocol);$ipProtocol in ['icmp', 'tcp', 'udp', 'icmpv6'] ? ToPort : -1)"
   cases:
     - { on: {"IpProtocol": "6", "ToPort": 80}, value: 80 }
     - { on: {"IpProtocol": "UDP", "ToPort": 53}, value: 53 }
     - { on: {"IpProtocol": "-1", "ToPort": 5}, value: -1 }
-    - { on: {"IpProtocol": "icmp", "ToPort": 8}, value: -1 }
+    - { on: {"IpProtocol": "icmp", "ToPort": 8}, value: 8 }
     - { on: {"IpProtocol": "tcp"}, nothing: true }
 - expression: "CidrBlock~>function($cidr){$split($cidr,\"/\")~>function($split_cidr){$number($split_cidr[1])~>function($sub_mask){$split($split_cidr[0],/[.]/).$number()~>function($octets){($octets.$formatBase($,2).$pad(-8,\"0\")~>$join())~>function($ip_bin_str){$substring($ip_bin_str,0,$sub_mask).$pad(32,\"0\")~>function($canon_ip_bin_str){$map($map([0..3],function($i){$substring($canon_ip_bin_str,$i*8,8)}),function($s){$split($s,\"\")})~>function($canon_octet_arrs){$map($canon_octet_arrs,function($section){$sum($map([0..7],function($bit){$number($section[$bit])*$power(2,7-$bit)}))})~>function($canon_octets){($canon_octets.$string()~>$join(\".\"))&\"/\"&$sub_mask}}}}}}}}"
   cases:
@@ -672,3 +672,112 @@
     - { on: {"TargetGroupIdentifier": "arn:x/y/z"}, value: "z" }
     - { on: {"TargetGroupIdentifier": "z"}, value: "z" }
     - { on: {}, nothing: true }
+- expression: "$split(HealthCheckConfig.HealthCheckSourceId, \"/\")[-1]"
+  cases:
+    - { on: {"HealthCheckConfig": {"HealthCheckSourceId": "1234abcd-12ab-34cd-56ef-1234567890ab"}}, value: "1234abcd-12ab-34cd-56ef-1234567890ab" }
+    - { on: {"HealthCheckConfig": {"HealthCheckSourceId": "source/1234abcd-12ab-34cd-56ef-1234567890ab"}}, value: "1234abcd-12ab-34cd-56ef-1234567890ab" }
+- expression: "$split(HealthCheckSourceId, \"/\")[-1]"
+  cases:
+    - { on: {"HealthCheckSourceId": "1234abcd-12ab-34cd-56ef-1234567890ab"}, value: "1234abcd-12ab-34cd-56ef-1234567890ab" }
+    - { on: {"HealthCheckSourceId": "source/1234abcd-12ab-34cd-56ef-1234567890ab"}, value: "1234abcd-12ab-34cd-56ef-1234567890ab" }
+- expression: "KmsKey"
+  cases:
+    - { on: {"KmsKey": "1234abcd-12ab-34cd-56ef-1234567890ab"}, value: "1234abcd-12ab-34cd-56ef-1234567890ab" }
+- expression: "$join([\"arn:aws(-[a-z]{1,4}){0,2}:kms:[a-z]{2,4}(-[a-z]{1,4})?-[a-z]{1,10}-[0-9]:[0-9]{12}:key\\/\", KmsKey])"
+  cases:
+    - { on: {"KmsKey": "1234abcd-12ab-34cd-56ef-1234567890ab"}, pattern: "arn:aws(-[a-z]{1,4}){0,2}:kms:[a-z]{2,4}(-[a-z]{1,4})?-[a-z]{1,10}-[0-9]:[0-9]{12}:key/1234abcd-12ab-34cd-56ef-1234567890ab", finds: "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab", misses: "arn:aws:kms:eu-west-1:111122223333:key/other" }
+- expression: "EncryptionConfiguration.KmsKey"
+  cases:
+    - { on: {"EncryptionConfiguration": {"KmsKey": "1234abcd-12ab-34cd-56ef-1234567890ab"}}, value: "1234abcd-12ab-34cd-56ef-1234567890ab" }
+- expression: "$join([\"arn:aws(-[a-z]{1,4}){0,2}:kms:[a-z]{2,4}(-[a-z]{1,4})?-[a-z]{1,10}-[0-9]:[0-9]{12}:key\\/\", EncryptionConfiguration.KmsKey])"
+  cases:
+    - { on: {"EncryptionConfiguration": {"KmsKey": "1234abcd-12ab-34cd-56ef-1234567890ab"}}, pattern: "arn:aws(-[a-z]{1,4}){0,2}:kms:[a-z]{2,4}(-[a-z]{1,4})?-[a-z]{1,10}-[0-9]:[0-9]{12}:key/1234abcd-12ab-34cd-56ef-1234567890ab", finds: "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab", misses: "arn:aws:kms:eu-west-1:111122223333:key/other" }
+- expression: "$substringAfter(FunctionName, \":web-function/\")"
+  cases:
+    - { on: {"FunctionName": "arn:aws:lambda:eu-west-1:111122223333:web-function/site"}, value: "site" }
+    - { on: {"FunctionName": "site"}, value: "site" }
+- expression: "$replace(HostedZoneId, /^\\/hostedzone\\//, \"\")"
+  cases:
+    - { on: {"HostedZoneId": "/hostedzone/Z123"}, value: "Z123" }
+    - { on: {"HostedZoneId": "Z123"}, value: "Z123" }
+- expression: "$lowercase($replace(RecordName, /(.*)\\.$/, \"$1\"))"
+  cases:
+    - { on: {"RecordName": "WWW.Example.com."}, value: "www.example.com" }
+- expression: "$uppercase(RecordType)"
+  cases:
+    - { on: {"RecordType": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$split(DnsConfig.NamespaceId, \"/\")[-1]"
+  cases:
+    - { on: {"DnsConfig": {"NamespaceId": "ns-0123456789abcdef"}}, value: "ns-0123456789abcdef" }
+    - { on: {"DnsConfig": {"NamespaceId": "arn:aws:servicediscovery:eu-west-1:111122223333:namespace/ns-0123456789abcdef"}}, value: "ns-0123456789abcdef" }
+- expression: "DnsConfig.NamespaceId"
+  cases:
+    - { on: {"DnsConfig": {"NamespaceId": "ns-0123456789abcdef"}}, value: "ns-0123456789abcdef" }
+- expression: "$split(NamespaceId, \"/\")[-1]"
+  cases:
+    - { on: {"NamespaceId": "ns-0123456789abcdef"}, value: "ns-0123456789abcdef" }
+    - { on: {"NamespaceId": "arn:aws:servicediscovery:eu-west-1:111122223333:namespace/ns-0123456789abcdef"}, value: "ns-0123456789abcdef" }
+- expression: "NamespaceId"
+  cases:
+    - { on: {"NamespaceId": "ns-0123456789abcdef"}, value: "ns-0123456789abcdef" }
+- expression: "Queue"
+  cases:
+    - { on: {"Queue": "jobs"}, value: "jobs" }
+- expression: "$join([\"arn:aws[-a-z]*:mediaconvert:[a-z0-9-]+:[0-9]{12}:queues/\", Queue])"
+  cases:
+    - { on: {"Queue": "jobs"}, pattern: "arn:aws[-a-z]*:mediaconvert:[a-z0-9-]+:[0-9]{12}:queues/jobs", finds: "arn:aws:mediaconvert:eu-west-1:111122223333:queues/jobs", misses: "arn:aws:mediaconvert:eu-west-1:111122223333:queues/other" }
+- expression: "Durability = 'default' ? 'disabled' : Durability"
+  cases:
+    - { on: {"Durability": "default"}, value: "disabled" }
+    - { on: {"Durability": "sync"}, value: "sync" }
+- expression: "Field"
+  cases:
+    - { on: {"Field": "host"}, value: "host" }
+- expression: "(Field = \"host\" ? \"instanceId\" : ($lowercase(Field) in [\"cpu\", \"memory\", \"gpu\"] ? $uppercase(Field) : Field))"
+  cases:
+    - { on: {"Field": "host"}, value: "instanceId" }
+    - { on: {"Field": "cpu"}, value: "CPU" }
+    - { on: {"Field": "attribute:zone"}, value: "attribute:zone" }
+- expression: "'https://' & $substringAfter($substringAfter('/' & $lowercase($substringBefore($substringAfter($substringBefore($substringBefore($substringBefore($substringAfter(ProviderEndpoint, '://'), '/'), '?'), '#'), '@'), ':')), '/api.'), '/')"
+  cases:
+    - { on: {"ProviderEndpoint": "https://API.Example.com:443/path"}, value: "https://example.com" }
+    - { on: {"ProviderEndpoint": "https://git.example.com/"}, value: "https://git.example.com" }
+- expression: "\".*\""
+  cases:
+    - { on: {"Value": "${emr.clusterId}"}, pattern: ".*", finds: "j-1ABC", misses: "two\nlines" }
+- expression: "$uppercase(NamespaceType)"
+  cases:
+    - { on: {"NamespaceType": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$uppercase(Packaging)"
+  cases:
+    - { on: {"Packaging": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$uppercase(Type)"
+  cases:
+    - { on: {"Type": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$uppercase(BatchReportMode)"
+  cases:
+    - { on: {"BatchReportMode": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$join([\"arn:.*[:]\", EncryptionKey])"
+  cases:
+    - { on: {"EncryptionKey": "alias/builds"}, pattern: "arn:.*[:]alias/builds", finds: "arn:aws:kms:eu-west-1:111122223333:alias/builds", misses: "arn:aws:kms:eu-west-1:111122223333:other" }
+- expression: "$uppercase(ImagePullCredentialsType)"
+  cases:
+    - { on: {"ImagePullCredentialsType": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$uppercase(CredentialProvider)"
+  cases:
+    - { on: {"CredentialProvider": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$uppercase(Status)"
+  cases:
+    - { on: {"Status": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }
+- expression: "$uppercase(BuildType)"
+  cases:
+    - { on: {"BuildType": "Ab-9_Cd.E"}, value: "AB-9_CD.E" }
+    - { on: {"Other": "x"}, nothing: true }

@@ -53,8 +53,8 @@ impl Generator<'_> {
         let entries = by_pattern.into_iter().flatten().filter_map(|(pattern, schema)| {
             Some((candidates::from_pattern(pattern, 3, entropy), self.value_at(schema, "Value", entropy, depth + 1)?))
         });
-        let scalar_string = std::iter::once((Vec::new(), Value::from("value")));
-        entries.chain(scalar_string).find_map(|(mut keys, value)| {
+        let fallback = std::iter::once((Vec::new(), Value::from("value")));
+        entries.chain(fallback).find_map(|(mut keys, value)| {
             keys.push("Key".to_owned());
             keys.into_iter().find_map(|key| {
                 let generated = Value::Object(Map::from_iter([(key, value.clone())]));

@@ -105,6 +105,7 @@ fn common(schema: &Value) -> Value {
         Value::Object(fields) => fields
             .iter()
             .filter(|(name, value)| !(["pattern", "format"].contains(&name.as_str()) && value.is_string()))
+            .filter(|(name, _)| *name != "enumCaseInsensitive")
             .map(|(name, value)| (name.clone(), common(value)))
             .collect(),
         Value::Array(items) => items.iter().map(common).collect(),

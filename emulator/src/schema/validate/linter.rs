@@ -44,6 +44,15 @@ mod tests {
     use crate::schema::validate::Validator;
 
     #[test]
+    fn case_insensitive_enums_select_conditional_branches() {
+        let schema = json!({"if": {"properties": {"Type": {"enumCaseInsensitive": ["unmanaged"]}}}, "then": {"required": ["Role"]}});
+        let (resource, patterns) = (ResourceType::new("A::B::C".to_owned(), schema), Patterns::default());
+        let validator = Validator::new(&resource, &patterns);
+        assert!(validator.model(&json!({"Type": "MANAGED"})).is_ok());
+        assert!(validator.model(&json!({"Type": "UNMANAGED"})).is_err());
+    }
+
+    #[test]
     fn linter_keywords_are_enforced_on_demand() {
         let schema = json!({
             "requiredXor": ["A", "B"],

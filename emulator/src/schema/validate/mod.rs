@@ -32,11 +32,13 @@ pub(crate) struct Validator<'t> {
     patterns: &'t Patterns,
     /// Whether required read-only properties may be absent.
     exempts_read_only: bool,
+    /// Whether this is the subschema of `if` or `not`, where ignoring a keyword would reject valid models.
+    is_condition: bool,
 }
 
 impl<'t> Validator<'t> {
     pub(crate) fn new(resource: &'t ResourceType, patterns: &'t Patterns) -> Validator<'t> {
-        Validator { resource, patterns, exempts_read_only: true }
+        Validator { resource, patterns, exempts_read_only: true, is_condition: false }
     }
 
     /// Validates a model, returning the AWS error message on failure.
@@ -106,6 +108,12 @@ impl<'t> Validator<'t> {
         if keywords.get("enum").is_some_and(|allowed| !one_of(allowed)) {
             violations.keyword(location, "enum");
         }
+        if self.is_condition
+            && let (Some(allowed), Some(text)) = (keywords.get("enumCaseInsensitive"), value.as_str())
+            && !json::strings(Some(allowed)).any(|member| member.eq_ignore_ascii_case(text))
+        {
+            violations.keyword(location, "enumCaseInsensitive");
+        }
         if keywords.get("const").is_some_and(|only| !json::equal(only, value)) {
             violations.keyword(location, "const");
         }
@@ -157,13 +165,15 @@ impl<'t> Validator<'t> {
             }
             violations.append(failures);
         }
+        let as_condition = Validator { is_condition: true, ..*self };
         if let Some(excluded) = keywords.get("not")
-            && self.is_valid(excluded, value, location, indirections + 1)
+            && as_condition.is_valid(excluded, value, location, indirections + 1)
         {
             violations.keyword(location, "not");
         }
         if let Some(condition) = keywords.get("if") {
-            let branch = if self.is_valid(condition, value, location, indirections + 1) { "then" } else { "else" };
+            let branch =
+                if as_condition.is_valid(condition, value, location, indirections + 1) { "then" } else { "else" };
             if let Some(branch) = keywords.get(branch) {
                 self.check(branch, value, location, indirections + 1, violations);
             }

@@ -113,6 +113,11 @@ impl Validator<'_> {
                 violations.add(location, format_args!("array items are not unique"));
             }
         }
+        if let Some(schema) = keywords.get("contains")
+            && !items.iter().any(|item| self.accepts(schema, item))
+        {
+            violations.add(location, format_args!("expected at least one array item to match 'contains' schema"));
+        }
         match keywords.get("items") {
             Some(Value::Array(each)) => {
                 for (index, (schema, item)) in each.iter().zip(items).enumerate() {

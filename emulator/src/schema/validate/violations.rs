@@ -36,7 +36,7 @@ impl std::fmt::Display for Location {
 }
 
 /// Maps message fragments to schema keywords, for metrics.
-const KEYWORD_BY_MESSAGE: [(&str, &str); 16] = [
+const KEYWORD_BY_MESSAGE: [(&str, &str); 17] = [
     ("expected type: ", "type"),
     ("required key [", "required"),
     ("extraneous key [", "additionalProperties"),
@@ -45,6 +45,7 @@ const KEYWORD_BY_MESSAGE: [(&str, &str); 16] = [
     ("expected minimum item count: ", "minItems"),
     ("expected maximum item count: ", "maxItems"),
     ("array items are not unique", "uniqueItems"),
+    ("expected at least one array item", "contains"),
     ("minimum size: ", "minProperties"),
     ("maximum size: ", "maxProperties"),
     ("property [", "dependencies"),
