@@ -17,3 +17,8 @@ arns: # the service authorization reference
   ReceiptFilter: "arn:{partition}:ses:{region}:{account}:receipt-filter/{ReceiptFilterName}"
   ReceiptRuleSet: "arn:{partition}:ses:{region}:{account}:receipt-rule-set/{ReceiptRuleSetName}"
   Template: "arn:{partition}:ses:{region}:{account}:template/{TemplateName}"
+types:
+  MailManagerRuleSet:
+    reason: "The schema of AWS::SES::ConfigurationSet requires this format of a reference."
+    values:
+      /properties/RuleSetId: "rs-{lower:24}"

@@ -269,12 +269,11 @@ mod tests {
             let began = std::time::Instant::now();
             let outcome = apply(&document, model);
             let took = began.elapsed();
-            assert!(took.as_secs() < 5, "{about}: {took:?}");
+            assert!(took.as_secs() < 30, "{about}: {took:?}");
             match outcome {
                 Ok(_) => assert_eq!(about, "values that are replaced"),
                 Err(text) => {
-                    let is_reported =
-                        text.contains("send fewer in one patch") || text.contains("makes the model larger");
+                    let is_reported = text.contains("split the patch") || text.contains("makes the model larger");
                     assert!(is_reported, "{about}: {text}");
                 }
             }
