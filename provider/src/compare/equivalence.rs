@@ -6,6 +6,7 @@ use value::Value;
 
 use super::input_context::At;
 use super::{Against, Comparison, Secrecy, arn, document, hints, policy, scalars};
+use crate::model::convert::{Select, value_to_cfn};
 use crate::model::marks::Rule;
 use crate::model::place::Place;
 
@@ -39,6 +40,9 @@ impl Comparison {
         if self.against.is_live()
             && (self.is_normalized_scalar(first, second, place, at) || self.is_same_document(first, second, place, at))
         {
+            return true;
+        }
+        if place.accepts_cfn_names() && is_sent_alike(first, second, place) {
             return true;
         }
         if place.may_hold_policy() && policy::equivalent(first, second) == Some(true) {
@@ -99,6 +103,12 @@ impl Comparison {
     fn hint_counts(&self, hint: EqualityHint) -> bool {
         hint != EqualityHint::ArnOrId || self.arns
     }
+}
+
+/// Whether both values convert to the same CloudFormation JSON.
+fn is_sent_alike(first: &Value, second: &Value, place: Place) -> bool {
+    let sent = |value| value_to_cfn(value, place, Select::All).ok().flatten();
+    sent(first).is_some_and(|first| sent(second) == Some(first))
 }
 
 /// Whether `first` is a KMS alias that could refer to the key `second`.

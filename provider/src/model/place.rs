@@ -197,6 +197,12 @@ impl Place {
         self.marks.hint() == Some(EqualityHint::JsonDocument)
             || self.marks.rewrite().is_some()
             || self.may_hold_policy()
+            || self.accepts_cfn_names()
+    }
+
+    /// Whether this is an untyped value that also has a typed arm, so that keys may be CloudFormation or SDK names.
+    pub(crate) fn accepts_cfn_names(self) -> bool {
+        matches!(self.ty, Type::Union(arms) if matches!(arms.iter().next(), Some(Type::Any)))
     }
 
     /// Whether a value here may be a policy document, judging by its hint or by the name of a free-form property.

@@ -23,6 +23,10 @@ pub(super) fn next(resource: Resource, operation: Operation, class: ErrorClass, 
     if access_denied::in_message(class, message) {
         return access_denied::caller_or_role(resource, operation);
     }
+    let if_retired = match operation {
+        Operation::Read | Operation::Delete => "; if AWS has retired the type, run `pulumi state delete`",
+        Operation::Create | Operation::Update | Operation::List => "",
+    };
     match class {
         ErrorClass::AccessDenied => access_denied::next_step(resource, operation, message),
         ErrorClass::AlreadyExists => {
@@ -104,11 +108,11 @@ pub(super) fn next(resource: Resource, operation: Operation, class: ErrorClass, 
         ErrorClass::Throttling => "retry later, or reduce concurrency with `--parallel`".to_owned(),
         ErrorClass::TypeNotFound => format!(
             "{cfn_type} is not available in this region, or is a third-party type that is not activated; \
-             {ANOTHER_REGION}, or activate the type"
+             {ANOTHER_REGION}, or activate the type{if_retired}"
         ),
         ErrorClass::Unreadable => format!("{CHECK_ENDPOINT}; if so, {REPORT_BUG}"),
         ErrorClass::UnsupportedAction => format!(
-            "Cloud Control cannot {} {cfn_type}; use a provider that calls the service's own API",
+            "Cloud Control cannot {} {cfn_type}; use a provider that calls the service's own API{if_retired}",
             verb(operation)
         ),
         ErrorClass::Validation => validation(resource, operation, message),

@@ -194,12 +194,16 @@ fn other_operations() {
             delete(&service("TypeNotFoundException")),
             Some(
                 "AWS::Test::Thing is not available in this region, or is a third-party type that is not \
-                 activated; use another region, or activate the type",
+                 activated; use another region, or activate the type; \
+                 if AWS has retired the type, run `pulumi state delete`",
             ),
         ),
         (
             delete(&service("UnsupportedActionException")),
-            Some("Cloud Control cannot delete AWS::Test::Thing; use a provider that calls the service's own API"),
+            Some(
+                "Cloud Control cannot delete AWS::Test::Thing; use a provider that calls the service's own API; \
+                 if AWS has retired the type, run `pulumi state delete`",
+            ),
         ),
         (
             delete(&service("ServiceLimitExceeded")),
