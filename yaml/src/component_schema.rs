@@ -15,10 +15,14 @@ pub(crate) fn emit(plugin: &Program) -> Json {
         "name": text(plugin.name.as_ref()),
         "description": text(plugin.description.as_ref()),
         "namespace": text(plugin.namespace.as_ref()),
-        "version": plugin.version.as_ref().map_or("0.0.0", |version| &version.text),
+        "version": version(plugin),
         "language": Json::from_iter(SDK_LANGUAGES.map(|language| (language, json!({"respectSchemaVersion": true})))),
         "resources": Json::from_iter(resources),
     })
+}
+
+pub(crate) fn version(plugin: &Program) -> &str {
+    plugin.version.as_ref().map_or("0.0.0", |version| &version.text)
 }
 
 pub(crate) fn token(plugin: &Program, component: &Component) -> String {
@@ -59,7 +63,7 @@ fn input(config: &Config) -> Json {
     if config.secret {
         spec["secret"] = true.into();
     }
-    // A schema can only have defaults of primitive types. The others are applied when the component is constructed.
+    // A schema can only have defaults of primitive types. All defaults are applied when the component is constructed.
     if let Some(ExprKind::Literal(default)) = config.default.as_ref().map(|default| &default.kind)
         && let (ConfigType::String, Value::String(_))
         | (ConfigType::Number | ConfigType::Integer, Value::Number(_))

@@ -8,7 +8,7 @@ pub(crate) struct Settings {
     pub lenient_types: bool,
     /// File functions may read outside the project.
     pub allow_any_path: bool,
-    /// As in the reference host: no schema defaults, no conversions, untyped config, exponents in strings.
+    /// As in the reference host: no conversions, untyped config, exponents in strings.
     pub legacy_values: bool,
     /// The engine sends IDs in place of resource references.
     pub disable_resource_references: bool,

@@ -172,8 +172,7 @@ pub(super) fn missing_properties(
     is_present: impl Fn(&str) -> bool,
     span: Span,
 ) -> Option<Diagnostic> {
-    let required =
-        object.schema.properties.iter().filter(|(_, it)| it.required && it.default.is_none() && it.constant.is_none());
+    let required = object.schema.properties.iter().filter(|(_, it)| it.required && it.constant.is_none());
     let missing: Vec<_> = required.map(|(name, _)| name.as_str()).filter(|name| !is_present(name)).collect();
     (!missing.is_empty()).then(|| {
         error(span, format!("missing required properties of `{}`", object.token))

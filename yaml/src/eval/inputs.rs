@@ -1,8 +1,7 @@
-//! Prepares values for the engine: schema defaults, conversions, and marks in their wire form.
+//! Prepares values for the engine: conversions, and marks in their wire form.
 
 use std::collections::BTreeSet;
 
-use value::json::from_json;
 use value::{Map, Value};
 
 use super::effects::{Outcome, Properties};
@@ -66,17 +65,15 @@ impl Evaluator<'_> {
         Ok(fields.into_iter().map(|(key, value)| (key, marks.clone().apply(value))).collect())
     }
 
-    /// Adds schema defaults and converts scalars, at every depth.
+    /// Converts scalars to the schema's types, at every depth.
+    ///
+    /// Schema defaults are not added: the reference host omits them, so they would be a diff after switching hosts.
     pub(super) fn conform_object(&self, fields: &mut Map, ty: &ObjectType) {
         if self.ctx.deployment.settings.legacy_values {
             return;
         }
-        for (name, property) in &ty.schema.properties {
-            if let Some(value) = fields.get_mut(name) {
-                self.conform(value, &self.ctx.packages.property_type(ty, name).unwrap_or(Ty::Any));
-            } else if let Some(default) = &property.default {
-                fields.insert(name.clone(), from_json(default));
-            }
+        for (name, value) in fields {
+            self.conform(value, &self.ctx.packages.property_type(ty, name).unwrap_or(Ty::Any));
         }
     }
 

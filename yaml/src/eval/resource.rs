@@ -82,10 +82,7 @@ impl Evaluator<'_> {
 
     async fn resource_inputs(&self, resource: &Resource, ty: &ResourceType) -> Outcome<Map> {
         let mut inputs = self.properties(resource.properties.as_ref(), &ty.inputs).await?;
-        // Providers apply their own defaults. Sending them would update every provider that the reference host created.
-        if resource.get_id.is_none() && !ty.is_provider() {
-            self.conform_object(&mut inputs, &ty.inputs);
-        }
+        self.conform_object(&mut inputs, &ty.inputs);
         for (name, value) in &mut inputs {
             if !value.is_null() && ty.inputs.schema.properties.get(name).is_some_and(|property| property.secret) {
                 *value = Value::secret(std::mem::take(value));

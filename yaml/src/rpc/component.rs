@@ -51,7 +51,7 @@ impl ComponentProvider {
             diagnostics.recover(Project::load_plugin(Path::new(&launch.info.program_directory), &diagnostics));
         let plugin = project.filter(|_| !diagnostics.has_errors()).ok_or_else(|| diagnostics.render_errors())?.program;
         let schema = component_schema::emit(&plugin).to_string().into();
-        Ok(Self { launch, version: plugin.version.map(|version| version.text).unwrap_or_default(), schema })
+        Ok(Self { launch, version: component_schema::version(&plugin).to_owned(), schema })
     }
 }
 
