@@ -10,7 +10,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from statistics import median
 
-from harness import HOST, REFERENCE, Stack, emulator, progress, server
+from harness import HOST, PROVIDER, REFERENCE, Stack, emulator, progress, server
 
 
 def write_program(project: Path, resources: int) -> None:
@@ -47,7 +47,7 @@ def preview_seconds(stack: Stack) -> float:
 
 
 def host_usage(stack: Stack, host: Path, resources: int) -> dict[str, float]:
-    """Returns the CPU seconds and peak mebibytes of the host during a preview."""
+    """Returns the CPU seconds and peak mebibytes of the host and its child processes during a preview."""
     write_program(stack.project, resources)
     with tempfile.TemporaryDirectory() as work:
         log, wrapper = Path(work, "usage"), Path(work, HOST)
@@ -85,9 +85,14 @@ def main() -> None:
         time_row("start", [[start_seconds(host) for host in hosts] for _ in range(31)])
         label = f"unchanged preview, 100 resources (reference with {'the Go' if arguments.peer else 'our'} provider)"
         time_row(label, [[preview_seconds(stack) for stack in stacks] for _ in range(arguments.runs)])
-        usages = [host_usage(stack, host, 100) for stack, host in zip(stacks, hosts)]
-        row("host peak memory, 100 resources", "MiB", *(usage["memory"] for usage in usages))
-        row("host CPU, 100 resources", "ms", *(1000 * usage["cpu"] for usage in usages))
+        our_usage = host_usage(stacks[0], ours, 100)
+        for name, provider in (("the Go", arguments.peer), ("our", ours)):
+            if provider:
+                stacks[1].use(PROVIDER, provider)
+                usage = host_usage(stacks[1], REFERENCE, 100)
+                label = f"100 resources (reference with {name} provider)"
+                row(f"host peak memory, {label}", "MiB", our_usage["memory"], usage["memory"])
+                row(f"host CPU, {label}", "ms", 1000 * our_usage["cpu"], 1000 * usage["cpu"])
         stacks[0].pulumi("stack", "init", "empty")
         for resources in (200, 600, 2000):
             cpu = host_usage(stacks[0], ours, resources)["cpu"]
