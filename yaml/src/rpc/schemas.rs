@@ -60,7 +60,7 @@ impl SchemaSource for Loader<'_> {
                 value,
             }),
         };
-        let channel = channel(&self.address);
+        let channel = channel(self.address);
         let schema = worker::wait(async { get_schema(channel?, loader::loader_server::SERVICE_NAME, request).await });
         schema.map_err(|status| status.message().to_owned())
     }
