@@ -70,6 +70,10 @@ impl Evaluator {
                 }
             }
             Shape::Items(items) => {
+                if let Some(wanted) = node.node("contains") {
+                    let best = items.iter().map(|item| self.fit(item, wanted, depth + 1)).max();
+                    fit = fit.min(best.unwrap_or(Validity::No));
+                }
                 for (index, item) in items.iter().enumerate() {
                     if let Some(below) = node.element(index).filter(|_| fit != Validity::No) {
                         fit = fit.min(self.fit(item, below, depth + 1));
