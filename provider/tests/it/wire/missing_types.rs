@@ -93,14 +93,14 @@ async fn c51_three_reasons_why_a_type_is_missing() {
     );
     // (c) Cloud Control does not have it.
     assert_eq!(
-        missing("aws-native:codebuild:Project").await,
-        "resource type aws-native:codebuild:Project not found: Cloud Control does not support \
-         AWS::CodeBuild::Project (no create, read, delete handler); use aws:codebuild:Project from the aws \
-         provider"
+        missing("aws-native:appmesh:Mesh").await,
+        "resource type aws-native:appmesh:Mesh not found: Cloud Control does not support AWS::AppMesh::Mesh according \
+         to this build's schemas (no create, read, delete handler); use aws:appmesh:Mesh from the aws provider"
     );
     assert_eq!(
-        missing("aws-native:dax:Cluster").await,
-        "resource type aws-native:dax:Cluster not found: Cloud Control does not support AWS::DAX::Cluster (no \
-         create, read, delete handler); use a provider that calls the service's own API"
+        missing("aws-native:sdc:Deployment").await,
+        "resource type aws-native:sdc:Deployment not found: Cloud Control does not support AMZN::SDC::Deployment \
+         according to this build's schemas (no create, read, delete handler); use a provider that calls the \
+         service's own API"
     );
 }
