@@ -46,13 +46,11 @@ const REVIEWED: &[(NameForm, &[&str])] = &[
         &["AWS::Omics::AnnotationStore", "AWS::Omics::VariantStore"],
     ),
     (NameForm { lower_case: false, separator: Separator::Nothing }, &["AWS::SageMaker::PartnerApp"]),
-    // These use the default format. Empty and single-character patterns are uninformative, the user must supply a
+    // These use the default format. Single-character patterns are uninformative, the user must supply a
     // location's `custom-` prefix, and name-limits.yaml records that the other services accept dashes.
     (
         NameForm { lower_case: false, separator: Separator::Dash },
         &[
-            "AWS::Batch::ConsumableResource",
-            "AWS::Batch::SchedulingPolicy",
             "AWS::GameLift::Location",
             "AWS::RDS::DBProxy",
             "AWS::RDS::DBProxyEndpoint",
