@@ -43,10 +43,11 @@ pub fn alphabet(pattern: &str) -> Option<NameConstraints> {
 }
 
 fn parse_pattern(pattern: &str) -> Option<Hir> {
+    let pattern = without_lookarounds(pattern)?;
     if pattern.len() > MAX_BYTES || ["&&", "--", "~~"].iter().any(|operator| pattern.contains(operator)) {
         return None; // Class operators in regex-syntax, but literals in JSON Schema.
     }
-    parse(&without_lookarounds(pattern)?).ok()
+    parse(&pattern).ok()
 }
 
 /// Whether the expression is a repeated character class, optionally preceded by a class for the first character.
@@ -223,6 +224,7 @@ mod tests {
         check("^[a-z]{1}(?:-?[a-z0-9])*$", (false, true, false));
         check("^[^A-Z]*$", (false, true, true));
         check("^\\w+$", (true, false, true));
+        check("^(?!xn--)[a-z.-]+$", (false, true, false));
         check("^(?!A-)x_y$", (false, false, true));
 
         #[track_caller]
