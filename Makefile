@@ -23,7 +23,7 @@ demo: pulumi generate ## Fresh machine to finished story: one stack with the rea
 	@$(TARGET)/debug/demo $(if $(PROFILE),--profile "$(PROFILE)") --seed $(or $(SEED),4)
 
 .PHONY: test
-test: pulumi generate ## Everything that must pass
+test: pulumi generate $(GRPC_PYTHON) ## Everything that must pass
 	$(CARGO) test --workspace
 	$(CARGO) test -p generated --features $(TYPED) --lib --test types
 
@@ -56,6 +56,24 @@ emulator-fuzz: generate ## Every kind of input of the local Cloud Control made u
 kill: pulumi generate ## Kill the provider and the engine COUNT times (210) during creates, updates and deletes; SEED=N for other points
 	@$(BUILD) --bins
 	@$(TARGET)/debug/kill --count $(or $(COUNT),210) --seed $(or $(SEED),1)
+
+.PHONY: demo-ubx demo-lumi
+demo-ubx: pulumi generate ## Compile, plan, apply and destroy a stack through the UbxPlugin server
+	@$(BUILD) --bins
+	@$(TARGET)/debug/services $@
+
+demo-lumi: pulumi generate ## Run a resource's lifecycle through the lumirpc service
+	@$(BUILD) --bins
+	@$(TARGET)/debug/services $@
+
+.PHONY: kill-ubx
+kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client at COUNT (20) points of Apply; SEED=N for other points
+	@$(BUILD) --bins
+	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test it after_a_killed_client -- --nocapture
+
+.PHONY: bench-ubx
+bench-ubx: build pulumi ## Compare Compile and Apply of COUNT (1000) resources with the plain engine
+	@$(CARGO) run $(QUIET) --release -p tests --bin services -- $@ --count $(or $(COUNT),1000)
 
 .PHONY: interop
 interop: pulumi generate ## Hand stacks from the published provider in PEER=FOLDER to this one and back; RECORD=1 writes down what `test` begins with

@@ -4,7 +4,7 @@ use std::error::Error;
 use std::path::Path;
 
 /// Every file that is the root of a generated package; imports follow.
-const FILES: [&str; 7] = [
+const FILES: [&str; 9] = [
     "pulumi/provider.proto",
     "pulumi/engine.proto",
     "pulumi/errors.proto",
@@ -12,6 +12,8 @@ const FILES: [&str; 7] = [
     "pulumi/loader.proto",
     "google/rpc/status.proto",
     "grpc/health/v1/health.proto",
+    "lumi/provider.proto",
+    "ubx/plugin.proto",
 ];
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -19,5 +21,11 @@ fn main() -> Result<(), Box<dyn Error>> {
     let descriptors = protox::compile(FILES.map(|file| Path::new("proto").join(file)), ["proto"])?;
     // `Bytes` instead of `Vec<u8>`: fields are slices of the received message, and responses are handed over uncopied.
     tonic_prost_build::configure().bytes(".").emit_rerun_if_changed(false).compile_fds(descriptors)?;
+    #[allow(clippy::disallowed_methods, reason = "Cargo passes the output folder in the environment")]
+    let path = Path::new(&std::env::var("OUT_DIR")?).join("ubx.bin");
+    std::fs::write(
+        path,
+        protox::Compiler::new(["proto"])?.open_file("ubx/plugin.proto")?.encode_file_descriptor_set(),
+    )?;
     Ok(())
 }

@@ -8,6 +8,8 @@ use tonic::transport::{Channel, Endpoint};
 use crate::pulumirpc::engine_client;
 use crate::pulumirpc::{LogRequest, LogSeverity};
 
+mod lumi;
+
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A best-effort client for the engine's log service.
@@ -16,6 +18,8 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 #[derive(Debug, Clone, Default)]
 pub struct EngineClient {
     engine: Arc<RwLock<Option<Arc<Engine>>>>,
+    /// Whether the engine serves `lumirpc.Engine` instead of `pulumirpc.Engine`.
+    is_lumi: bool,
 }
 
 /// The channel is created lazily because it needs a Tokio runtime.
@@ -58,6 +62,9 @@ impl EngineClient {
         let Some(channel) = self.current().and_then(|engine| engine.channel()) else {
             return;
         };
+        if self.is_lumi {
+            return lumi::log(channel, severity, message).await;
+        }
         let request = LogRequest {
             severity: severity.into(),
             message: message.to_owned(),

@@ -3,6 +3,7 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | [`pulumirpc`], [`loader`] | the messages and services of plugins and the engine, generated from `proto/` |
+//! | [`lumirpc`], [`ubx`] | the 2017 provider contract and the UbxPlugin service, also generated |
 //! | [`codec`] | property value encoding |
 //! | [`plugin`] | plugin startup and shutdown |
 //! | [`engine`] | logging through the engine |
@@ -31,6 +32,21 @@ pub mod pulumirpc {
 #[allow(missing_docs, clippy::all, reason = "generated code; the comments are in the proto files")]
 pub mod loader {
     tonic::include_proto!("codegen");
+}
+
+/// The provider contract of 2017. Its `Struct` fields are bytes, as in [`pulumirpc`].
+#[allow(missing_docs, clippy::all, reason = "generated code; the comments are in the proto files")]
+pub mod lumirpc {
+    tonic::include_proto!("lumirpc");
+}
+
+/// The UbxPlugin service, which has no protobuf package.
+#[allow(missing_docs, clippy::all, reason = "generated code; the comments are in the proto files")]
+pub mod ubx {
+    tonic::include_proto!("_");
+
+    /// The encoded descriptors, for gRPC reflection.
+    pub const FILE_DESCRIPTOR_SET: &[u8] = tonic::include_file_descriptor_set!("ubx");
 }
 
 #[allow(missing_docs, clippy::all, reason = "generated code; the comments are in the proto files")]

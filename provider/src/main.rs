@@ -20,7 +20,10 @@ static RUN: OnceLock<(InFlight, Option<String>)> = OnceLock::new();
 
 fn main() -> ExitCode {
     install_panic_hook();
-    let code = plugin::main(PROGRAM, start);
+    let code = match provider::rpc::lumi::arguments(std::env::args_os()) {
+        Some(arguments) => plugin::main_with_arguments(PROGRAM, arguments, |plugin| build(plugin).into_lumi_service()),
+        None => plugin::main(PROGRAM, start),
+    };
     finish_run();
     code
 }
@@ -39,6 +42,12 @@ fn finish_run() {
 /// The service with the embedded tables. Nothing is read, connected or allocated in size here: the port is announced
 /// after this.
 fn start(plugin: Plugin) -> impl GrpcService {
+    let provider = build(plugin);
+    let schema = provider.schema_source();
+    WithSchema::new(plugin::resource_provider(provider), schema)
+}
+
+fn build(plugin: Plugin) -> Provider {
     provider::process::log::install(plugin.arguments.verbosity);
     let catalog = Catalog { resource: generated::resource, package_schema: generated::PACKAGE_SCHEMA_ZST };
     let knowledge = Knowledge {
@@ -57,8 +66,7 @@ fn start(plugin: Plugin) -> impl GrpcService {
             tracing::warn!("{words}");
         }
     });
-    let schema = provider.schema_source();
-    WithSchema::new(plugin::resource_provider(provider), schema)
+    provider
 }
 
 /// The schema of a type. That a part of the program is damaged is no reason to refuse what it is not needed for.

@@ -130,7 +130,7 @@ impl Provider {
 
     /// Opens the create journal for this program, backend, region and endpoint.
     async fn open_journal(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> Journal {
-        let folder = journal::location::folder(&self.variables);
+        let folder = journal::location::folder(&self.variables).filter(|_| self.uses_journal);
         let configured = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
         let place = Place {
             // The engine starts plugins in the program's directory. Handshake reports the plugin's own directory.

@@ -34,6 +34,7 @@ pub mod functions;
 mod inflight;
 mod knowledge;
 mod list;
+pub mod lumi;
 mod notices;
 mod record;
 mod resource;
@@ -64,6 +65,7 @@ pub struct Provider {
     once: Arc<Once>,
     resource_by_cfn_type: fn(&str) -> Option<Resource>,
     list_sessions: Sessions,
+    uses_journal: bool,
     provenance: Provenance,
 }
 
@@ -86,6 +88,7 @@ impl Provider {
             once: Arc::default(),
             resource_by_cfn_type: |_| None,
             list_sessions: Sessions::default(),
+            uses_journal: true,
             provenance: Provenance::default(),
         }
     }

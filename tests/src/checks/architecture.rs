@@ -12,6 +12,7 @@ pub const ALLOWED: &[(&str, &[&str])] = &[
     ("protocol", &["value"]),
     ("provider", &["cfn", "generated", "metadata", "protocol", "value"]),
     ("tests", &["cfn", "codegen", "emulator", "generated", "metadata", "protocol", "provider", "value"]),
+    ("ubx", &["package-schema", "protocol", "value"]),
     ("value", &[]),
 ];
 
@@ -23,4 +24,4 @@ pub const IMPURE_DEPENDENCIES: &[&str] =
     &["axum", "prost", "prost-types", "reqwest", "tokio", "tonic", "tonic-prost", "ureq"];
 
 /// The only folders whose sources may name protobuf types.
-pub const WIRE_FOLDERS: &[&str] = &["protocol/", "provider/src/rpc/", "tests/"];
+pub const WIRE_FOLDERS: &[&str] = &["protocol/", "provider/src/rpc/", "tests/", "ubx/src/rpc/"];

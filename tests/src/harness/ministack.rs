@@ -45,6 +45,7 @@ impl Ministack {
         // ministack cannot bind port 0. If this port gets taken meanwhile, its stderr shows that.
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
         let process = command
+            .env("BIND_HOST", "127.0.0.1")
             .env("GATEWAY_PORT", port.to_string())
             .current_dir(folder.path())
             .stdout(Stdio::null())

@@ -68,7 +68,7 @@ impl Sandbox {
 
     /// Creates the directories and the environment.
     #[allow(clippy::disallowed_methods, reason = "inherits PATH")]
-    fn empty(endpoint: &str) -> Result<Self> {
+    pub fn empty(endpoint: &str) -> Result<Self> {
         let folder = tempfile::Builder::new().prefix("aws-native-").tempdir().context("creating a temporary folder")?;
         let tools = [link_yaml_host(folder.path())?, binaries::tools()?];
         let inherited = std::env::var_os("PATH").unwrap_or_default();
@@ -130,10 +130,16 @@ impl Sandbox {
 
     /// The CLI with its environment, ready to be started.
     pub fn command(&self, arguments: &[&str]) -> Result<Command> {
-        let mut command = Command::new(binaries::tools()?.join("pulumi"));
+        let mut command = self.process(&binaries::tools()?.join("pulumi"))?;
+        command.args(["--non-interactive", "--color", "never"]).args(arguments);
+        Ok(command)
+    }
+
+    /// Any executable with the sandbox's environment, in the program folder.
+    pub fn process(&self, executable: &Path) -> Result<Command> {
+        std::fs::create_dir_all(self.program())?;
+        let mut command = Command::new(executable);
         command
-            .args(["--non-interactive", "--color", "never"])
-            .args(arguments)
             .current_dir(self.program())
             .env_remove("AWS_PROFILE")
             .env_remove("AWS_SESSION_TOKEN")

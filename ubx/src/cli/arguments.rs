@@ -1,0 +1,86 @@
+//! The command line.
+
+use std::path::PathBuf;
+
+use clap::{Args, Parser, Subcommand};
+
+use crate::rpc::ProtoPackage;
+
+/// The UbxPlugin server for Pulumi, and a client for it. Without a command, it serves on a free port.
+#[derive(Parser)]
+#[command(name = "ubx-pulumi", version)]
+pub(super) struct Arguments {
+    #[command(subcommand)]
+    pub command: Option<Command>,
+    /// The server's folder for artifacts and local state
+    #[arg(long, global = true, env = "UBX_STORE", default_value = ".ubx", value_name = "FOLDER")]
+    pub store: PathBuf,
+    /// The protobuf package of the service, such as ubx.v1
+    #[arg(long, global = true, env = "UBX_PROTO_PACKAGE", default_value = "", value_name = "NAME")]
+    pub proto_package: ProtoPackage,
+}
+
+#[derive(Subcommand)]
+pub(super) enum Command {
+    /// Serve on 127.0.0.1 and print the address
+    Serve {
+        /// The port; 0 selects a free one
+        #[arg(long, default_value_t = 0)]
+        port: u16,
+    },
+    #[command(flatten)]
+    Call(Call),
+    /// Print the JSON schema of the IR
+    Schema,
+}
+
+#[derive(Subcommand)]
+pub(super) enum Call {
+    /// Validate an IR file and print the URI of its artifact
+    Compile(Stack),
+    /// Show the changes that applying an IR file would make
+    Plan(Targeted),
+    /// Deploy an IR file or artifact
+    Apply(Targeted),
+    /// Delete all resources of the stack of an IR file or artifact
+    Destroy(Stack),
+}
+
+#[derive(Args)]
+pub(super) struct Targeted {
+    #[command(flatten)]
+    pub stack: Stack,
+    /// Change only this resource; repeatable
+    #[arg(long = "target", value_name = "NAME|URN")]
+    pub targets: Vec<String>,
+}
+
+#[derive(Args)]
+pub(super) struct Stack {
+    /// The IR file; apply and destroy also accept an artifact URI
+    pub source: String,
+    /// The server to call; without it, one runs inside this process
+    #[arg(long, env = "UBX_SERVER", value_name = "HOST:PORT")]
+    pub server: Option<String>,
+    /// Override the IR's stack name
+    #[arg(long = "stack")]
+    pub name: Option<String>,
+    /// Override the IR's backend
+    #[arg(long, value_name = "URI")]
+    pub backend: Option<String>,
+    /// The version of the IR format
+    #[arg(long, default_value = crate::ir::VERSIONS[0], value_name = "VERSION")]
+    pub ir_schema_version: String,
+    /// Print the result, or each event, as a line of JSON
+    #[arg(long)]
+    pub json: bool,
+}
+
+impl Call {
+    pub(super) fn stack(&self) -> &Stack {
+        match self {
+            Self::Compile(stack) | Self::Destroy(stack) => stack,
+            Self::Plan(targeted) | Self::Apply(targeted) => &targeted.stack,
+        }
+    }
+}

@@ -1,0 +1,177 @@
+//! Checks values against declared types and package schemas.
+//!
+//! This pass also normalizes property names, marks the properties that a schema declares secret, and formats numbers and
+//! booleans where a string is expected. Unions, enum values and the contents of variables are left to the provider.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use package_schema::{NamedType, Object, Package, Property, Type};
+use serde_json::Value as Json;
+use value::Segment;
+
+use super::scope::{Declaration, Scope, Source, duplicate};
+use crate::error::{Error, Result};
+use crate::ir::ValueType;
+use crate::program::{Expr, NodeId, Program};
+
+struct Checker<'a> {
+    scope: &'a Scope<'a>,
+    /// The types of the nodes checked so far.
+    variables: Vec<ValueType>,
+}
+
+pub(super) fn check(program: &mut Program, scope: &Scope<'_>) -> Result<()> {
+    let mut checker = Checker { scope, variables: vec![ValueType::Any; program.nodes.len()] };
+    for &id in &program.order {
+        checker.variables[id] = checker.node(&mut program.nodes[id].value, &scope.declarations[id])?;
+    }
+    program.outputs.iter_mut().try_for_each(|(name, value)| checker.infer(value, &format!("outputs.{name}")).map(drop))
+}
+
+impl Checker<'_> {
+    fn node(&self, value: &mut Expr, Declaration { location, source, .. }: &Declaration<'_>) -> Result<ValueType> {
+        match (source, value) {
+            (Source::Input(input), value) => return self.expect(value, input.value_type, location),
+            (Source::Resource(_, ty), Expr::Object(props)) => {
+                self.object(props, &ty.schema.inputs, ty.package, &format!("{location}.props"))?;
+            }
+            // A provider without configuration takes even its required settings from the environment.
+            (Source::Provider(_, ty), Expr::Object(config)) if !config.is_empty() => {
+                self.object(config, &ty.schema.inputs, ty.package, &format!("{location}.config"))?;
+            }
+            (_, value) => return self.infer(value, location),
+        }
+        Ok(ValueType::Map)
+    }
+
+    fn object(&self, entries: &mut BTreeMap<String, Expr>, object: &Object, package: &Package, at: &str) -> Result<()> {
+        for (key, mut value) in std::mem::take(entries) {
+            let (name, property) = property(object, &key, at)?;
+            let at = format!("{at}.{key}");
+            if matches!(value, Expr::Scalar(Json::Null)) {
+                continue;
+            }
+            self.value(&mut value, &property.ty, package, &at)?;
+            if property.secret {
+                value.wrap(Expr::Secret);
+            }
+            if entries.insert(name.clone(), value).is_some() {
+                return Err(duplicate(&at));
+            }
+        }
+        for (name, property) in object.properties.iter().filter(|(_, property)| property.required) {
+            if !entries.contains_key(name) {
+                let implied = property.constant.as_ref().or(property.default.as_ref());
+                let missing = || Error::invalid(at, format!("missing required property {name:?}; add it"));
+                entries.insert(name.clone(), Expr::Scalar(implied.ok_or_else(missing)?.clone()));
+            }
+        }
+        Ok(())
+    }
+
+    fn value(&self, value: &mut Expr, ty: &Type, package: &Package, at: &str) -> Result<()> {
+        match (value, ty, definition(ty, package)?.as_deref()) {
+            (Expr::Secret(inner), ..) => self.value(inner, ty, package, at),
+            (Expr::Object(entries), _, Some(NamedType::Object(object))) => self.object(entries, object, package, at),
+            (Expr::Object(entries), Type::Map(ty), _) => {
+                entries.iter_mut().try_for_each(|(key, value)| self.value(value, ty, package, &format!("{at}.{key}")))
+            }
+            (Expr::List(items), Type::Array(ty), _) => {
+                let mut items = items.iter_mut().enumerate();
+                items.try_for_each(|(index, item)| self.value(item, ty, package, &format!("{at}[{index}]")))
+            }
+            (value, _, named) => self.expect(value, value_type(ty, named), at).map(drop),
+        }
+    }
+
+    /// Returns the value's type after any conversion.
+    fn expect(&self, value: &mut Expr, expected: ValueType, at: &str) -> Result<ValueType> {
+        match (expected, self.infer(value, at)?) {
+            (ValueType::Any, known) | (known, ValueType::Any) => Ok(known),
+            (ValueType::String, ValueType::Number | ValueType::Bool) => {
+                value.wrap(Expr::Format);
+                Ok(expected)
+            }
+            (_, found) if found == expected => Ok(expected),
+            (_, found) => Err(Error::invalid(at, format!("expected a {expected:?}, found a {found:?}").to_lowercase())),
+        }
+    }
+
+    fn infer(&self, value: &mut Expr, at: &str) -> Result<ValueType> {
+        let expect_each = |items: &mut [Expr], ty| {
+            let mut items = items.iter_mut().enumerate();
+            items.try_for_each(|(index, item)| self.expect(item, ty, &format!("{at}[{index}]")).map(drop))
+        };
+        match value {
+            Expr::Scalar(Json::String(_)) | Expr::Format(_) => Ok(ValueType::String),
+            Expr::Scalar(Json::Number(_)) => Ok(ValueType::Number),
+            Expr::Scalar(Json::Bool(_)) => Ok(ValueType::Bool),
+            Expr::Scalar(_) | Expr::Encrypted(_) => Ok(ValueType::Any),
+            Expr::List(items) => expect_each(items, ValueType::Any).and(Ok(ValueType::List)),
+            Expr::Concat(parts) => expect_each(parts, ValueType::String).and(Ok(ValueType::String)),
+            Expr::Object(entries) => {
+                entries.iter_mut().try_for_each(|(key, value)| self.infer(value, &format!("{at}.{key}")).map(drop))?;
+                Ok(ValueType::Map)
+            }
+            Expr::Variable(id) => Ok(self.variables[*id]),
+            Expr::Attribute(id, path) => self.attribute(*id, path, at),
+            Expr::Secret(inner) => self.infer(inner, at),
+        }
+    }
+
+    fn attribute(&self, id: NodeId, path: &mut [Segment], at: &str) -> Result<ValueType> {
+        let (Source::Resource(_, resource), [Segment::Key(first), rest @ ..]) =
+            (&self.scope.declarations[id].source, path)
+        else {
+            return Err(Error::invalid(at, "expected `attr` to start with a property name, such as `id`"));
+        };
+        let select = |object: &Object, key: &mut String| -> Result<Type> {
+            let (name, property) = property(object, key, at)?;
+            key.clone_from(name);
+            Ok(property.ty.clone())
+        };
+        let mut ty =
+            if first == "id" || first == "urn" { Type::String } else { select(&resource.schema.outputs, first)? };
+        for segment in rest {
+            ty = match (definition(&ty, resource.package)?.as_deref(), ty, segment) {
+                (Some(NamedType::Object(object)), _, Segment::Key(key)) => select(object, key)?,
+                (_, Type::Map(element), Segment::Key(_)) | (_, Type::Array(element), Segment::Index(_)) => *element,
+                (named, ty, _) if value_type(&ty, named) == ValueType::Any => Type::Any,
+                _ => {
+                    return Err(Error::invalid(at, format!("{first:?} has no such element; check the path in `attr`")));
+                }
+            };
+        }
+        Ok(value_type(&ty, definition(&ty, resource.package)?.as_deref()))
+    }
+}
+
+/// Finds a property by its name in camelCase or snake_case.
+fn property<'a>(object: &'a Object, key: &str, at: &str) -> Result<(&'a String, &'a Property)> {
+    let by_snake_case = || {
+        let joined = key.replace('_', "");
+        object.properties.iter().find(|(name, _)| name.eq_ignore_ascii_case(&joined))
+    };
+    let found = object.properties.get_key_value(key).or_else(by_snake_case);
+    found.ok_or_else(|| Error::unknown(at, "property", key, object.names()))
+}
+
+fn definition(ty: &Type, package: &Package) -> Result<Option<Arc<NamedType>>> {
+    match ty {
+        Type::Named(reference) if reference.package.is_none() => Ok(package.types.get(&reference.token)?),
+        _ => Ok(None),
+    }
+}
+
+fn value_type(ty: &Type, definition: Option<&NamedType>) -> ValueType {
+    match (ty, definition) {
+        (_, Some(NamedType::Enum { base, .. })) => value_type(base, None),
+        (Type::Map(_), _) | (_, Some(NamedType::Object(_))) => ValueType::Map,
+        (Type::Array(_), _) => ValueType::List,
+        (Type::String, _) => ValueType::String,
+        (Type::Integer | Type::Number, _) => ValueType::Number,
+        (Type::Boolean, _) => ValueType::Bool,
+        _ => ValueType::Any,
+    }
+}

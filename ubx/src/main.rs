@@ -1,0 +1,5 @@
+//! `ubx-pulumi`: the UbxPlugin server and its command-line client.
+
+fn main() -> std::process::ExitCode {
+    ubx::cli::main()
+}

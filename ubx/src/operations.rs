@@ -1,0 +1,115 @@
+//! Compile, Plan, Apply and Destroy, independent of gRPC.
+
+use std::path::Path;
+use std::time::Instant;
+
+use tokio::task::block_in_place;
+use tokio_util::sync::CancellationToken;
+
+use crate::artifact::{Artifact, SECRETS_FILE};
+use crate::compile::{self, Packages};
+use crate::engine::{Action, Engine};
+use crate::error::{Error, Result};
+use crate::ir::Ir;
+use crate::report::plan::Plan;
+use crate::report::progress::{Event, Progress};
+use crate::store::{Store, encryption};
+use crate::{backend, emit, environment};
+
+/// The stack that a request names. Empty fields default to those of the IR or artifact.
+#[derive(Clone)]
+pub(crate) struct StackMeta {
+    pub name: String,
+    pub backend_uri: String,
+}
+
+/// The input of Compile and Plan.
+pub(crate) struct Source {
+    pub stack_dir: String,
+    pub meta: StackMeta,
+    pub ir_json: Vec<u8>,
+    pub ir_schema_version: String,
+}
+
+/// The input of Apply and Destroy.
+pub(crate) struct Deployment {
+    pub action: Action,
+    pub artifact_uri: String,
+    pub meta: StackMeta,
+    pub targets: Vec<String>,
+}
+
+/// Compiles the parsed IR of `source` without storing the result.
+pub(crate) fn build(store: &Store, source: &Source, ir: &Ir, packages: &Packages) -> Result<Artifact> {
+    let stack = compile::stack_name(ir, &source.meta.name)?;
+    backend::reject_parent_segments("stack_dir", &source.stack_dir)?;
+    let configured = ir.backend.as_ref().map(|backend| backend::from_ir(backend, Path::new(&source.stack_dir)));
+    let backend = backend::select(&source.meta.backend_uri, configured.transpose()?.flatten())?;
+    let program = compile::compile(ir, packages)?;
+    let mut artifact = emit::emit(&program, ir.runtime, stack, backend);
+    if !program.secrets.is_empty() {
+        let secrets = serde_json::json!(program.secrets).to_string();
+        let encrypted = encryption::encrypt(&environment::passphrase()?, &store.salt()?, secrets.into());
+        artifact.files.insert(SECRETS_FILE.to_owned(), encrypted);
+    }
+    Ok(artifact)
+}
+
+/// Previews an artifact and returns the summary.
+pub(crate) async fn plan(
+    store: &Store,
+    artifact: &Artifact,
+    targets: &[String],
+    cancel: &CancellationToken,
+) -> Result<String> {
+    let targets = artifact.manifest.target_urns(targets)?;
+    let engine = open(store, artifact, "", cancel).await?;
+    let mut plan = Plan::default();
+    engine.run(Action::Preview, &targets, &mut |event| plan.record(event)).await?;
+    Ok(plan.to_string())
+}
+
+/// Runs Apply or Destroy. The last event is the summary, which is sent after the stack is unlocked.
+pub(crate) async fn deploy(
+    store: &Store,
+    request: &Deployment,
+    cancel: &CancellationToken,
+    send: impl Fn(Event) + Sync,
+) {
+    let start = Instant::now();
+    let now_ms = || i64::try_from(start.elapsed().as_millis()).unwrap_or(i64::MAX);
+    let mut progress = Progress::default();
+    let run = async {
+        send(Event::phase("prepare", "verifying the artifact and locking the stack"));
+        let artifact = block_in_place(|| load(store, request))?;
+        let targets = artifact.manifest.target_urns(&request.targets)?;
+        let engine = open(store, &artifact, &request.meta.backend_uri, cancel).await?;
+        let phase = if request.action == Action::Destroy { "destroy" } else { "apply" };
+        send(Event::phase(phase, format!("stack {} in {}", artifact.manifest.stack, engine.workspace.backend)));
+        let mut sink = |event| progress.record(event, now_ms()).into_iter().for_each(&send);
+        engine.run(request.action, &targets, &mut sink).await
+    };
+    let error = run.await.err().map(|error| error.to_string());
+    progress.finish(error, now_ms()).into_iter().for_each(send);
+}
+
+fn load(store: &Store, request: &Deployment) -> Result<Artifact> {
+    let artifact = store.load(&request.artifact_uri)?;
+    let (requested, compiled) = (&request.meta.name, &artifact.manifest.stack);
+    if !requested.is_empty() && requested != compiled {
+        let reason = format!("the artifact belongs to stack {compiled:?}; compile the IR for {requested:?} first");
+        return Err(Error::invalid("meta.name", reason));
+    }
+    Ok(artifact)
+}
+
+async fn open<'a>(
+    store: &'a Store,
+    artifact: &'a Artifact,
+    backend_uri: &str,
+    cancel: &'a CancellationToken,
+) -> Result<Engine<'a>> {
+    let backend = backend::select(backend_uri, artifact.manifest.backend.clone())?;
+    let backend = backend.map_or_else(|| store.default_backend(), Ok)?;
+    Ok(Engine { artifact, workspace: store.workspace(artifact, backend, cancel).await?, cancel })
+}

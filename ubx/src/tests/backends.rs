@@ -1,0 +1,50 @@
+use std::path::Path;
+
+use serde_json::{Value as Json, json};
+
+use super::assert_error;
+use crate::backend::{from_ir, select};
+use crate::error::Result;
+
+fn url(backend: Json) -> Result<Option<String>> {
+    from_ir(&serde_json::from_value(backend).unwrap(), Path::new("/stacks/dev"))
+}
+
+#[test]
+fn ir_backends_map_to_engine_urls() {
+    assert_eq!(url(json!({"type": "local"})).unwrap(), None);
+    for (backend, expected) in [
+        (json!({"type": "file", "path": "my state"}), "file:///stacks/dev/my state"),
+        (json!({"type": "s3", "bucket": "b", "key": "a/b?c", "region": "r&x"}), "s3://b/a/b%3Fc?region=r%26x"),
+        (json!({"type": "gs", "bucket": "b"}), "gs://b"),
+        (
+            json!({"type": "azblob", "container": "c", "key": "k", "storage_account": "a"}),
+            "azblob://c/k?storage_account=a",
+        ),
+    ] {
+        assert_eq!(url(backend).unwrap().unwrap(), expected);
+    }
+}
+
+#[test]
+fn request_overrides_the_backend_but_keeps_options_for_the_same_location() {
+    let configured = "s3://b/k?region=r";
+    for (requested, expected) in [("", configured), ("s3://b/k", configured), ("gs://other", "gs://other")] {
+        assert_eq!(select(requested, Some(configured.to_owned())).unwrap().unwrap(), expected);
+    }
+}
+
+#[test]
+fn escaping_paths_and_credentials_are_rejected() {
+    assert_error(url(json!({"type": "file", "path": "../x"})), "backend.path: the path contains `..`");
+    assert_error(url(json!({"type": "gs", "bucket": "b", "key": "a/../x"})), "backend.key: the path contains `..`");
+    assert_error(url(json!({"type": "s3", "bucket": "b/k"})), "put any path in `key`");
+    for (uri, expected) in [
+        ("file:///a/%2e%2e/b", "contains `..`"),
+        ("--help", "expected file:///FOLDER"),
+        ("s3://user:hunter@b", "contains credentials"),
+        ("azblob://c?sig=hunter", r#"unknown option "sig""#),
+    ] {
+        assert_error(select(uri, None), expected);
+    }
+}
