@@ -147,6 +147,10 @@ rules:
     reason: There is one entry per log type.
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-elasticache-replicationgroup.html
   - names:
+      - AWS::ElasticLoadBalancingV2::Listener/TargetGroups
+    reason: Traffic is divided by weight.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-elasticloadbalancingv2-listener.html
+  - names:
       - AWS::IoT::ThingType/SearchableAttributes
     reason: Every attribute is indexed.
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-iot-thingtype.html

@@ -165,8 +165,8 @@ impl<'a> Walk<'a> {
         visited
     }
 
-    /// Resolves references and splits unions. Cyclic and dangling references are ignored. Nodes with `allOf`, or with
-    /// both `anyOf` and `oneOf`, are ambiguous and dropped.
+    /// Resolves references and splits unions. Cyclic and dangling references are ignored. Untyped nodes with `allOf`,
+    /// and nodes with both `anyOf` and `oneOf`, are ambiguous and dropped.
     fn expand<'n>(
         &mut self,
         node: Cow<'n, Node>,
@@ -205,7 +205,9 @@ impl<'a> Walk<'a> {
                 }
             };
         }
-        if !node.all_of.is_empty() || (!node.any_of.is_empty() && !node.one_of.is_empty()) {
+        // Next to a type, `allOf` only adds constraints.
+        let is_composed = !node.all_of.is_empty() && node.completed_types().is_empty();
+        if is_composed || (!node.any_of.is_empty() && !node.one_of.is_empty()) {
             return Ok(());
         }
         if !node.is_union() {

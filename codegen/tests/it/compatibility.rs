@@ -101,6 +101,13 @@ fn u08_constraint_edits_preserve_types() {
 }
 
 #[test]
+fn u08_conditions_preserve_unordered_lists() {
+    let mut door = object(json!({"Keys": {"type": "array", "insertionOrder": false, "items": string()}}));
+    door["allOf"] = json!([{"if": {"required": ["Keys"]}, "then": {"properties": {"Keys": {"minItems": 1}}}}]);
+    assert_eq!(run([defined("Gate", &door)]).resources[0].unordered, ["door/keys"]);
+}
+
+#[test]
 fn u08_moved_definitions_preserve_type_names() {
     for node in [strings(&["a"]), object(json!({"Lock": arm("A"), "Mode": strings(&["a"])}))] {
         assert_preserved(defined("Gate", &node), Some(defined("Hatch", &node)));

@@ -31,15 +31,21 @@ fn invariant_5_conversion_round_trips_for_every_type() {
 
 #[test]
 fn converted_properties_use_schema_names() {
+    let package = zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap();
+    let package: serde_json::Value = serde_json::from_slice(&package).unwrap();
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     for resource in generated::resources() {
         let schema: serde_json::Value =
             serde_json::from_str(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
         let names: HashSet<&str> = names(&schema).collect();
-        let props = resource.object_types().iter().flat_map(|object| object.properties().iter());
-        for property in resource.properties().iter().chain(props) {
-            let name = property.cfn_name();
-            assert!(names.contains(name), "{}: the schema has no property {name}", resource.token());
+        let nested =
+            resource.object_types().iter().map(|object| (&package["types"][object.token()], object.properties()));
+        for (spec, properties) in nested.chain([(&package["resources"][resource.token()], resource.properties())]) {
+            for property in properties.iter() {
+                let name = property.cfn_name();
+                let is_retired = spec["properties"][property.name()]["deprecationMessage"].is_string();
+                assert!(names.contains(name) || is_retired, "{}: the schema has no property {name}", resource.token());
+            }
         }
     }
 }

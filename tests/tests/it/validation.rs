@@ -9,26 +9,33 @@ use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
 /// Types whose example violates the schema, as listed in `report/examples.json`.
-const BROKEN: [&str; 5] = [
+const BROKEN: [&str; 6] = [
     "aws-native:billingconductor:BillingGroup",
     "aws-native:codepipeline:Pipeline",
     "aws-native:evidently:Experiment",
+    // Not in the report: the example is valid until auto-naming adds a name, which `templateDefinition` excludes.
+    "aws-native:iam:WorkloadIdentityTemplate",
     "aws-native:lambda:ResourcePolicy",
     "aws-native:msk:Replicator",
 ];
 
 /// Types whose example violates a cfn-lint rule that the example generator ignores: `enumCaseInsensitive` or a
 /// condition.
-const LINTED: [&str; 11] = [
+const LINTED: [&str; 16] = [
     "aws-native:amazonmq:Configuration",
     "aws-native:batch:ComputeEnvironment",
     "aws-native:batch:JobDefinition",
     "aws-native:batch:QuotaShare",
     "aws-native:batch:ServiceEnvironment",
     "aws-native:cognito:UserPoolDomain",
+    "aws-native:ec2:ClientVpnEndpoint",
+    "aws-native:ec2:FlowLog",
     "aws-native:ec2:IpamPool",
+    "aws-native:ec2:NatGateway",
     "aws-native:ec2:TrafficMirrorFilterRule",
     "aws-native:elasticloadbalancing:LoadBalancer",
+    "aws-native:elasticloadbalancingv2:Listener",
+    "aws-native:elasticloadbalancingv2:ListenerRule",
     "aws-native:route53resolver:ResolverEndpoint",
     "aws-native:route53resolver:ResolverRule",
 ];
