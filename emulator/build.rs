@@ -1,30 +1,14 @@
-//! Embeds the compact resource schemas when `make generate` has written them, and the data files about services.
-//!
-//! Without the schemas the crate builds with a warning, and the emulator then requires `--schemas`.
+//! Embeds the per-service data files.
 
 use std::path::Path;
 
-#[allow(clippy::print_stdout, clippy::disallowed_methods, reason = "this is how a build script speaks to cargo")]
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let bundle = Path::new(env!("CARGO_MANIFEST_DIR")).join("../generated/resource-schemas.zst");
-    println!("cargo::rerun-if-changed=build.rs");
-    println!("cargo::rerun-if-changed={}", bundle.display());
-    let value = if bundle.is_file() {
-        format!("Some(include_bytes!({:?}))", bundle.display().to_string())
-    } else {
-        println!(
-            "cargo::warning=no resource schemas to embed: run `make generate`; until then the emulator needs --schemas"
-        );
-        "None".to_owned()
-    };
-    let text = format!("/// The resource schemas this build carries.\nstatic EMBEDDED: Option<&[u8]> = {value};\n");
-    std::fs::write(Path::new(&std::env::var("OUT_DIR")?).join("embedded.rs"), text)?;
     embed("services", "SERVICES", "The data files about services: namespace and text.")?;
     embed("forms", "FORMS", "The data files about forms of values: namespace and text.")
 }
 
 /// Writes a table of the YAML files in a folder of `data/`, sorted by name: namespace and text.
-#[allow(clippy::print_stdout, clippy::disallowed_methods, reason = "this is how a build script speaks to cargo")]
+#[allow(clippy::print_stdout, clippy::disallowed_methods, reason = "Cargo's interface to build scripts")]
 fn embed(folder: &str, table: &str, about: &str) -> Result<(), Box<dyn std::error::Error>> {
     let target = Path::new(&std::env::var("OUT_DIR")?).join(format!("{folder}.rs"));
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("data").join(folder);

@@ -1,25 +1,96 @@
-//! Fails with a hint if the generator has not run yet.
+//! Locates the output of `make generate`. If there is none, as under `cargo install --git`, runs the generator into
+//! `OUT_DIR`, so that a build never writes to the source tree.
+#![allow(clippy::print_stdout, clippy::disallowed_methods, reason = "Cargo's interface to build scripts")]
 
-use std::path::Path;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs, io};
 
-/// Generated files that `src/lib.rs` includes.
-const OUTPUTS: [&str; 6] = [
-    "src/index.rs",
-    "src/regions.rs",
-    "src/services/mod.rs",
-    "src/types/mod.rs",
-    "schema.json.zst",
-    "resource-schemas.zst",
+/// The generated modules and their declarations.
+const MODULES: [(&str, &str); 4] = [
+    ("src/index.rs", "mod index;"),
+    ("src/regions.rs", "mod regions;"),
+    ("src/services/mod.rs", "pub mod services;"),
+    ("src/types/mod.rs", TYPES),
 ];
+const TYPES: &str = r#"#[cfg(feature = "typed")]
+#[allow(
+    ambiguous_glob_reexports, missing_docs, unexpected_cfgs, unused_imports, clippy::all, rustdoc::all,
+    reason = "names and descriptions come from schemas, which may repeat a type name or add a service without a feature"
+)]
+pub mod types;"#;
+const DATA_FILES: [&str; 2] = ["schema.json.zst", "resource-schemas.zst"];
 
-#[allow(clippy::print_stdout, reason = "cargo reads directives from stdout")]
 fn main() {
-    println!("cargo::rerun-if-changed=build.rs");
-    let missing: Vec<&str> = OUTPUTS.into_iter().filter(|path| !Path::new(path).exists()).collect();
-    for path in OUTPUTS {
-        println!("cargo::rerun-if-changed={path}");
+    if let Err(error) = run() {
+        error.to_string().lines().for_each(|line| println!("cargo::error={line}"));
     }
-    if !missing.is_empty() {
-        println!("cargo::error=the generator's output is missing ({}): run `make generate`", missing.join(", "));
+}
+
+fn run() -> Result<(), Box<dyn Error>> {
+    let package = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
+    let out_dir = PathBuf::from(env::var("OUT_DIR")?);
+    let outputs = || MODULES.into_iter().map(|(path, _)| path).chain(DATA_FILES);
+
+    let generated = if outputs().all(|path| package.join(path).is_file()) {
+        outputs().for_each(watch);
+        package
+    } else {
+        // `src` changes when `make generate` first runs. Watching a missing file would rerun this script on every build.
+        ["src", "../cf-schemas", "../cfn", "../codegen", "../metadata"].into_iter().for_each(watch);
+        println!("cargo::rerun-if-env-changed=PLUGIN_DOWNLOAD_URL");
+        generate(&package.join(".."), &out_dir)?
+    };
+
+    // `#[path]` takes only a literal, so the declarations are written here.
+    let declarations =
+        MODULES.map(|(path, declaration)| format!("#[path = {:?}]\n{declaration}\n", generated.join(path)));
+    fs::write(out_dir.join("modules.rs"), declarations.concat())?;
+    println!("cargo::rustc-env=GENERATED_DIR={}", generated.display());
+    Ok(())
+}
+
+fn watch(path: &str) {
+    println!("cargo::rerun-if-changed={path}");
+}
+
+/// Builds the generator, runs it on a copy of its inputs and returns its output directory.
+///
+/// A build dependency on `codegen` would be simpler, but every checkout would then compile the generator twice.
+fn generate(workspace: &Path, out_dir: &Path) -> Result<PathBuf, Box<dyn Error>> {
+    let (root, target, generated) = (out_dir.join("inputs"), out_dir.join("target"), out_dir.join("generated"));
+    if root.exists() {
+        fs::remove_dir_all(&root)?;
     }
+    copy_dir(&workspace.join("cf-schemas"), &root.join("cf-schemas"))?;
+
+    let output = Command::new(env::var("CARGO")?)
+        .current_dir(workspace)
+        .args(["run", "--quiet", "--locked", "--package", "codegen", "--target", &env::var("HOST")?, "--", "generate"])
+        .args(["--root".as_ref(), root.as_os_str(), "--out".as_ref(), generated.as_os_str()])
+        // The outer build holds the lock on its directories, and its flags may be for another target.
+        .envs([("CARGO_TARGET_DIR", &target), ("CARGO_BUILD_BUILD_DIR", &target)])
+        .envs([("CARGO_PROFILE_DEV_OPT_LEVEL", "0"), ("CARGO_INCREMENTAL", "0"), ("CARGO_ENCODED_RUSTFLAGS", "")])
+        .env_remove("RUSTC_WORKSPACE_WRAPPER")
+        .output()?;
+    if !output.status.success() {
+        let cause = String::from_utf8_lossy(&output.stderr);
+        return Err(format!("failed to generate code from the pinned CloudFormation schemas:\n{cause}").into());
+    }
+    Ok(generated)
+}
+
+fn copy_dir(from: &Path, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(from)? {
+        let entry = entry?;
+        let (source, target) = (entry.path(), to.join(entry.file_name()));
+        if source.is_dir() {
+            copy_dir(&source, &target)?;
+        } else {
+            fs::copy(source, target)?;
+        }
+    }
+    Ok(())
 }

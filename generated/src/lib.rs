@@ -1,38 +1,23 @@
-//! Generator output: runtime metadata, the Pulumi package schema and the CloudFormation schemas.
+//! Generator output: runtime metadata, the Pulumi package schema and the CloudFormation resource schemas.
 //!
-//! This file, `typed/`, `build.rs` and `Cargo.toml` (except its features) are hand-written. `make generate` writes the
-//! rest, which is not checked in. Startup does no parsing or allocation: [`metadata::view`] reads records in place.
+//! Only this file, `typed/`, `build.rs` and `Cargo.toml` (except its feature list) are hand-written. Nothing is parsed,
+//! allocated or relocated at start: [`metadata::view`] reads the records in place.
 //!
 //! Enable a service's feature to get its resources as structs in `types`.
 
-#[rustfmt::skip] // Output, already formatted.
-mod index;
-#[rustfmt::skip] // Output, already formatted.
-mod regions;
-#[rustfmt::skip] // Output, already formatted.
-pub mod services;
+include!(concat!(env!("OUT_DIR"), "/modules.rs"));
 #[cfg(feature = "typed")]
 pub mod typed;
-#[cfg(feature = "typed")]
-#[rustfmt::skip] // Output, already formatted.
-#[allow(
-    ambiguous_glob_reexports,
-    missing_docs,
-    unexpected_cfgs,
-    unused_imports,
-    clippy::all,
-    rustdoc::all,
-    reason = "names and docs come from the schemas, type names can repeat, and other schema sources can add services"
-)]
-pub mod types;
 
 use metadata::view::Resource;
 
-/// The Pulumi package schema without `version`, as JSON in one zstd frame whose header includes the content size.
-pub static PACKAGE_SCHEMA_ZST: &[u8] = include_bytes!("../schema.json.zst");
+/// The Pulumi package schema without `version`, as one zstd frame whose header has the content size.
+pub static PACKAGE_SCHEMA_ZST: &[u8] = include_bytes!(concat!(env!("GENERATED_DIR"), "/schema.json.zst"));
 
-/// The CloudFormation schemas, including types without handlers, in the `cfn::bundle` format.
-pub static RESOURCE_SCHEMAS_ZST: &[u8] = include_bytes!("../resource-schemas.zst");
+/// The CloudFormation schemas without descriptions, including types that lack handlers.
+///
+/// `cfn::bundle` reads one type at a time; `zstd -dc` prints one schema per line.
+pub static RESOURCE_SCHEMAS_ZST: &[u8] = include_bytes!(concat!(env!("GENERATED_DIR"), "/resource-schemas.zst"));
 
 /// The resource type with this Pulumi token, for example `aws-native:s3:Bucket`.
 #[must_use]
@@ -51,19 +36,19 @@ pub fn resources() -> impl ExactSizeIterator<Item = Resource> + DoubleEndedItera
     index::RECORDS.iter().map(|record| Resource::from(*record))
 }
 
-/// All known regions, sorted.
+/// The regions with availability data, in ascending order.
 #[must_use]
 pub fn regions() -> &'static [&'static str] {
     regions::REGIONS.names()
 }
 
-/// Whether the type is available in the region, or `None` if there is no data for either.
+/// Whether the region offers the type. `None` when the region or the type is newer than the availability data.
 #[must_use]
 pub fn is_offered_in(resource: Resource, region: &str) -> Option<bool> {
     regions::REGIONS.is_offered(position(resource)?, region)
 }
 
-/// The regions that offer the type, in ascending order; `None` when nothing is known.
+/// The regions that offer the type, in ascending order; `None` if there is no data.
 #[must_use]
 pub fn regions_offering(resource: Resource) -> Option<impl Iterator<Item = &'static str> + Clone> {
     regions::REGIONS.offering(position(resource)?)

@@ -11,8 +11,6 @@ use serde::Deserialize;
 use super::library::SchemaSource;
 use crate::error::EmulatorError;
 
-include!(concat!(env!("OUT_DIR"), "/embedded.rs"));
-
 /// The maximum size of a schema file, far above that of any published schema.
 const FILE_LIMIT: u64 = 16 << 20;
 
@@ -41,10 +39,7 @@ impl Root {
     pub(super) fn read(source: &SchemaSource) -> Result<Root, EmulatorError> {
         let mut root = Root { name: name(source), ..Root::default() };
         match source {
-            SchemaSource::Embedded => {
-                let bundle = EMBEDDED.ok_or(EmulatorError::NoSchemas)?;
-                root.add_bundle(Cow::Borrowed(bundle))?;
-            }
+            SchemaSource::Embedded => root.add_bundle(Cow::Borrowed(generated::RESOURCE_SCHEMAS_ZST))?,
             SchemaSource::Texts(strings) => {
                 for (index, text) in strings.iter().enumerate() {
                     root.add(&format!("#{index}"), text.clone())?;
