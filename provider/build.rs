@@ -1,8 +1,9 @@
-//! Compiles the provider's tables in `cf-schemas/semantics/` to Rust constants, so that it needs no YAML parser.
+//! Compiles the provider's tables in `cf-schemas/semantics/` to Rust constants, and records the git commit.
 #![allow(clippy::disallowed_methods, reason = "a build script reads Cargo's environment")]
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::process::Command;
 
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -37,10 +38,28 @@ struct Dependent {
 }
 
 fn main() {
+    record_commit();
     let results = [compile("replacement", emit_replacement), compile("stable-outputs", emit_stable_outputs)];
     for error in results.into_iter().filter_map(Result::err) {
         error.to_string().lines().for_each(|line| println!("cargo::error={line}"));
     }
+}
+
+/// Sets `GIT_COMMIT` for `--version`. Development builds update it only when the sources change, so that a commit
+/// alone does not recompile the crate.
+fn record_commit() {
+    println!("cargo::rerun-if-changed=src");
+    if std::env::var("PROFILE").is_ok_and(|profile| profile == "release")
+        && let Some(reflog) = rev_parse(&["--git-path", "logs/HEAD"])
+    {
+        println!("cargo::rerun-if-changed={reflog}");
+    }
+    println!("cargo::rustc-env=GIT_COMMIT={}", rev_parse(&["--short", "HEAD"]).as_deref().unwrap_or("unknown"));
+}
+
+fn rev_parse(arguments: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(["--git-dir=../.git", "rev-parse"]).args(arguments).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
 fn compile<T: DeserializeOwned>(name: &str, emit: fn(&T) -> Vec<String>) -> Result<()> {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs shellcheck, ruff and mypy on every script that scripts/lint-exempt.txt does not list.
+# Runs shellcheck, ruff and mypy on every script that scripts/lint-exempt.txt does not list, then actionlint and go vet.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 command -v shellcheck >/dev/null || { echo "lint: shellcheck not found; install it with your package manager" >&2; exit 1; }
@@ -13,3 +13,8 @@ venv=${CARGO_TARGET_DIR:-target}/lint
 files '*.sh' .ci/run | xargs shellcheck
 files '*.py' | xargs "$venv/bin/ruff" check --no-cache
 files '*.py' ':!tests/' | xargs "$venv/bin/mypy" --strict --config-file scripts/mypy.ini --cache-dir "$venv/cache"
+
+# The flags of the tools' own builds, so that both share compiled packages.
+export CGO_ENABLED=0
+go run -trimpath github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
+for tool in check-clients check-examples gen-sdk; do go -C "tools/$tool" vet -trimpath .; done

@@ -15,10 +15,13 @@
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
 //! | `functions`, `resources` | Invoke; the two hand-written resources |
 //! | `rpc` | the gRPC service |
+//! | `cli` | the commands that people run |
 //! | `released` | aliases for the public paths of the first release |
 
 pub mod aws;
 pub mod change;
+#[doc(hidden)]
+pub mod cli;
 pub mod compare;
 pub mod config;
 pub mod diagnostics;

@@ -1,4 +1,4 @@
-//! `pulumi-resource-aws-native`: the provider as the plugin process that the Pulumi engine starts.
+//! `pulumi-resource-aws-native`: the plugin process that the Pulumi engine starts, and its commands.
 
 use std::process::ExitCode;
 use std::sync::OnceLock;
@@ -7,18 +7,23 @@ use cfn::bundle::Bundle;
 use protocol::engine::EngineClient;
 use protocol::plugin::{self, GrpcService, Plugin};
 use protocol::schema::WithSchema;
+use provider::cli::{self, Embedded, PROGRAM};
 use provider::rpc::{Catalog, InFlight, Knowledge, Provider, install_panic_hook};
 
-/// Property values are many small allocations, which this one makes in less than half the system's instructions.
+/// Property values need many small allocations; mimalloc takes less than half the instructions of the system allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
-const PROGRAM: &str = "pulumi-resource-aws-native";
 
 /// The operations of this process and the engine's address, for [`finish_run`].
 static RUN: OnceLock<(InFlight, Option<String>)> = OnceLock::new();
 
 fn main() -> ExitCode {
+    if std::env::args_os().nth(1).is_some_and(|argument| cli::is_command(&argument)) {
+        return cli::main(Embedded {
+            package_schema: generated::PACKAGE_SCHEMA_ZST,
+            resource_by_cfn_type: generated::resource_by_cfn,
+        });
+    }
     install_panic_hook();
     let code = match provider::rpc::lumi::arguments(std::env::args_os()) {
         Some(arguments) => plugin::main_with_arguments(PROGRAM, arguments, |plugin| build(plugin).into_lumi_service()),
@@ -39,8 +44,7 @@ fn finish_run() {
     }
 }
 
-/// The service with the embedded tables. Nothing is read, connected or allocated in size here: the port is announced
-/// after this.
+/// Builds the service. The port is announced afterwards, so this must not do I/O or decode the embedded data.
 fn start(plugin: Plugin) -> impl GrpcService {
     let provider = build(plugin);
     let schema = provider.schema_source();
@@ -62,14 +66,14 @@ fn build(plugin: Plugin) -> Provider {
     let shutdown = plugin.shutdown;
     tokio::spawn(async move {
         shutdown.cancelled().await;
-        for words in inflight.last_words() {
-            tracing::warn!("{words}");
+        for message in inflight.last_words() {
+            tracing::warn!("{message}");
         }
     });
     provider
 }
 
-/// The schema of a type. That a part of the program is damaged is no reason to refuse what it is not needed for.
+/// The CloudFormation schema of a type. A corrupt bundle only disables the checks that need it.
 fn resource_schema(type_name: &str) -> Option<String> {
     Bundle::open(generated::RESOURCE_SCHEMAS_ZST).ok()?.read(type_name).ok()?
 }

@@ -12,7 +12,7 @@ const PAGE: &str = "docs/user/errors.md";
 const MIN_FRAGMENT_LENGTH: usize = 12;
 
 /// Sources whose literals are not error messages of the provider.
-const EXEMPT_SOURCES: &[&str] = &["aws/cloud_control/message_patterns.rs"];
+const EXEMPT_SOURCES: &[&str] = &["aws/cloud_control/message_patterns.rs", "aws/identity/resolve/describe.rs", "cli"];
 
 /// Literals that need no entry.
 const EXEMPT: &[&str] = &[

@@ -52,7 +52,7 @@ impl Resolver<'_> {
     }
 
     /// Keys or a web identity from the environment, unless the selected profile takes precedence.
-    fn environment_source(&self, warnings: &mut Vec<String>) -> Option<Source> {
+    pub(super) fn environment_source(&self, warnings: &mut Vec<String>) -> Option<Source> {
         match &self.selection {
             Some((PROFILE_SETTING, _)) => None,
             Some((PROFILE_VARIABLE, name)) => {

@@ -12,6 +12,7 @@ pub(super) use ini::decode;
 pub(super) use proxy::Proxies;
 
 mod chain;
+mod describe;
 mod endpoints;
 mod ini;
 mod profiles;

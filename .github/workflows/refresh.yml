@@ -1,0 +1,55 @@
+name: Refresh schemas
+
+on:
+  schedule:
+    - cron: "17 5 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: write
+  pull-requests: write
+
+concurrency: refresh-schemas
+
+jobs:
+  refresh:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: tools/pulumi-cli/go.mod
+          cache-dependency-path: tools/*/go.sum
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - name: Move the pins
+        id: refresh
+        run: |
+          make generate SCHEMAS=latest
+          if git diff --quiet cf-schemas/lock.json; then exit 0; fi
+          # The report starts with the breaking changes, and a pull request's body has a size limit.
+          head -c 60000 generated/report/changes.md > "$RUNNER_TEMP/changes.md"
+          make accept
+          echo changed=true >> "$GITHUB_OUTPUT"
+      - name: Test
+        id: test
+        if: steps.refresh.outputs.changed
+        continue-on-error: true
+        run: .ci/run
+      - name: Open a pull request, as a draft if tests failed
+        if: steps.refresh.outputs.changed
+        env:
+          GH_TOKEN: ${{ github.token }}
+          DRAFT: ${{ steps.test.outcome != 'success' }}
+        run: |
+          title="Refresh schemas to cfn-lint $(jq --raw-output .version cf-schemas/lock.json)"
+          git switch --create "refresh-schemas-$GITHUB_RUN_ID"
+          git add --all
+          git -c user.name='github-actions[bot]' -c user.email='github-actions[bot]@users.noreply.github.com' commit --message "$title"
+          gh auth setup-git
+          git push --set-upstream origin HEAD
+          gh pr create --title "$title" --body-file "$RUNNER_TEMP/changes.md" --draft="$DRAFT"

@@ -1,0 +1,83 @@
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+  # A manual run on a branch builds the archives without publishing them.
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+env:
+  # The engine expands ${VERSION}.
+  PLUGIN_DOWNLOAD_URL: ${{ vars.PLUGIN_DOWNLOAD_URL || format('{0}/{1}/releases/download/v${{VERSION}}', github.server_url, github.repository) }}
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    env:
+      PLUGIN_DOWNLOAD_URL: ""
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: tools/pulumi-cli/go.mod
+          cache-dependency-path: tools/*/go.sum
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - run: .ci/run
+      - run: make check-git-install
+
+  build:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest Ubuntu images give the lowest glibc requirement.
+        runner: [ubuntu-22.04, ubuntu-22.04-arm, macos-15-intel, macos-15, windows-2025, windows-11-arm]
+    runs-on: ${{ matrix.runner }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - name: Run the steps of `make dist`, as Windows has no make
+        run: |
+          cargo run --locked --package codegen -- generate --strict
+          cargo build --locked --release --workspace --exclude tests --bins
+          python scripts/dist.py target/release dist
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.runner }}
+          path: dist
+
+  publish:
+    if: github.ref_type == 'tag'
+    needs: [test, build]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          path: platforms
+      - name: Merge the platforms' files and verify checksums and version
+        run: |
+          mkdir dist
+          cp platforms/*/*.tar.gz platforms/ubuntu-22.04/schema.json dist
+          sort --unique platforms/*/SHA256SUMS > dist/SHA256SUMS
+          (cd dist && sha256sum --check SHA256SUMS)
+          test "v$(jq --raw-output .version dist/schema.json)" = "$GITHUB_REF_NAME"
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --generate-notes dist/*
+        env:
+          GH_TOKEN: ${{ github.token }}

@@ -1,0 +1,30 @@
+//! Describes the selected credential source for `doctor`, without any of its values.
+
+use super::Resolver;
+use crate::aws::identity::sources::Source;
+use crate::config::{Configuration, Credentials};
+
+impl Resolver<'_> {
+    /// The source, where it is defined, and the roles that are assumed with it.
+    pub(crate) fn describe_credentials(&self, configuration: &Configuration) -> String {
+        let Ok(chain) = self.chain(&configuration.credentials, &mut Vec::new()) else { return "none".to_owned() };
+        let origin = match (&configuration.credentials, self.profile()) {
+            (Credentials::Static { .. } | Credentials::WebIdentity(_), _) => "the provider configuration".to_owned(),
+            (_, Some(profile)) if self.environment_source(&mut Vec::new()).is_none() => self.describe(profile),
+            _ => "the environment".to_owned(),
+        };
+        let source = match chain.source {
+            Source::Keys(_) => format!("access keys from {origin}"),
+            Source::WebIdentity(_) => format!("web identity from {origin}"),
+            Source::Sso(_) => format!("SSO session from {origin}"),
+            Source::Login(_) => format!("`aws login` session from {origin}"),
+            Source::Process(_) => format!("credential_process from {origin}"),
+            Source::Container(_) => "container endpoint".to_owned(),
+            Source::Instance(_) => "EC2 instance metadata".to_owned(),
+            Source::Role(role) => role.role_arn,
+            Source::Invalid(_) => "none".to_owned(),
+        };
+        let roles = chain.roles.iter().chain(&configuration.assume_roles);
+        roles.fold(source, |description, role| format!("{description}, then {}", role.role_arn))
+    }
+}

@@ -1,0 +1,113 @@
+//! The `doctor` command. It resolves settings as Configure does and sends only read-only requests.
+
+use std::collections::BTreeMap;
+use std::io::Write;
+use std::sync::{Arc, OnceLock};
+
+use anyhow::{Result, bail, ensure};
+use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
+
+use super::plugin_cache::is_this_provider;
+use super::plugin_lookup::{self, Candidate};
+use super::project::{self, Project};
+use super::{PROGRAM, variable};
+use crate::aws::identity::{self, Resolver, Session};
+use crate::config::{self, Configuration, Connection};
+
+/// Prints each check as it finishes and remembers whether any failed.
+struct Report<W> {
+    out: W,
+    has_errors: bool,
+}
+
+impl<W: Write> Report<W> {
+    fn line(&mut self, label: &str, message: &str) {
+        // A closed pipe must not change the exit status.
+        let _ = writeln!(self.out, "{label:<12} {message}");
+    }
+
+    fn check(&mut self, label: &str, result: Result<String>) {
+        if let Some(message) = self.require(label, result) {
+            self.line(label, &message);
+        }
+    }
+
+    /// Returns the value, or reports the error.
+    fn require<T>(&mut self, label: &str, result: Result<T>) -> Option<T> {
+        self.has_errors |= result.is_err();
+        result.map_err(|error| self.line(label, &format!("FAILED: {error:#}"))).ok()
+    }
+}
+
+pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
+    let mut report = Report { out, has_errors: false };
+    report.line("version", &super::version());
+    let project = report.require("project", Project::find()).flatten();
+    if let Some(candidates) = report.require("plugin", plugin_lookup::candidates(project.as_ref())) {
+        if candidates.is_empty() {
+            report.line(
+                "plugin",
+                &format!("none; the engine downloads the Go provider unless you run `{PROGRAM} install`"),
+            );
+        }
+        candidates.iter().for_each(|candidate| report.check("plugin", describe_plugin(candidate)));
+    }
+
+    let settings = match (&project, stack) {
+        (None, None) => None,
+        _ => report.require("stack", project::stack_settings(stack)),
+    };
+    report
+        .line("settings", if settings.is_some() { "stack configuration and environment" } else { "environment only" });
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let result = runtime.block_on(check_aws(&settings.unwrap_or_default(), &mut report));
+    report.require("settings", result);
+    ensure!(!report.has_errors, "some checks failed");
+    Ok(())
+}
+
+fn describe_plugin(Candidate { binary, version, origin }: &Candidate) -> Result<String> {
+    let provider = if is_this_provider(binary)? { "this provider" } else { "another provider" };
+    Ok(format!("{}: {provider}, from {origin} ({})", version.as_deref().unwrap_or("any version"), binary.display()))
+}
+
+async fn check_aws(settings: &BTreeMap<String, String>, report: &mut Report<impl Write>) -> Result<()> {
+    let no_args = value::Map::default();
+    let configuration = Configuration { max_attempts: Some(1), ..config::read(&no_args, settings, &variable)? };
+    let connection = Connection::read(&no_args, settings)?;
+    let mut warnings = Vec::new();
+    let session = identity::connect_with(&configuration, &connection, &variable, &mut warnings)?;
+    warnings.iter().for_each(|warning| report.line("warning", warning));
+
+    report.line("region", &session.region);
+    report.line("credentials", &Resolver::load(&connection, &variable).describe_credentials(&configuration));
+    report.check("account", check_account(&session, &configuration).await);
+    report.check("endpoint", check_endpoint(&session).await);
+    Ok(())
+}
+
+async fn check_account(session: &Session, configuration: &Configuration) -> Result<String> {
+    let account = session.account().await?;
+    configuration.guard.admit(account)?;
+    Ok(session.known_caller().map_or_else(|| account.to_owned(), |caller| format!("{account} ({caller})")))
+}
+
+/// Any Cloud Control response counts as reachable, because deployments do not need permission for this call.
+async fn check_endpoint(session: &Session) -> Result<String> {
+    let url = Arc::new(OnceLock::new());
+    let resolved = Arc::clone(&url);
+    let request = session.cloud_control.list_resource_requests().max_results(1).customize();
+    let result =
+        request.mutate_request(move |request| drop(resolved.set(config::shown_url(request.uri())))).send().await;
+    let Some(url) = url.get() else { bail!("no request was sent; check the credentials and the endpoint URL") };
+    match result {
+        Ok(_) => Ok(format!("{url} is reachable")),
+        Err(error) => match (error.code(), error.raw_response()) {
+            (Some(code), _) => Ok(format!("{url} is reachable (ListResourceRequests returned {code})")),
+            (None, Some(response)) => bail!("{url} is not Cloud Control (HTTP {}); check the URL", response.status()),
+            (None, None) => {
+                bail!("{}; check the URL and proxy settings", identity::http::describe_transport_error(&error))
+            }
+        },
+    }
+}

@@ -1,0 +1,120 @@
+//! Commands that people run on the plugin binary: `install`, `uninstall`, `doctor` and `schema`.
+
+use std::ffi::OsStr;
+use std::io::{self, Write};
+use std::process::ExitCode;
+
+use anyhow::Result;
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use semver::Version;
+
+use crate::rpc::VERSION;
+
+mod doctor;
+mod install;
+mod plugin_cache;
+mod plugin_lookup;
+mod project;
+mod schema;
+
+/// The name by which the engine finds the plugin.
+pub const PROGRAM: &str = "pulumi-resource-aws-native";
+
+/// Data that the binary embeds.
+#[derive(Debug, Clone, Copy)]
+pub struct Embedded {
+    /// The package schema, compressed with zstd.
+    pub package_schema: &'static [u8],
+    /// Finds a resource by its CloudFormation type name.
+    pub resource_by_cfn_type: fn(&str) -> Option<metadata::view::Resource>,
+}
+
+/// A Pulumi provider for AWS, written in Rust, that replaces the Go provider behind the aws-native SDKs.
+///
+/// The Pulumi engine starts this binary as a plugin. To use it with a published SDK, run `install --as SDK_VERSION`.
+#[derive(Debug, Parser)]
+#[command(name = PROGRAM, max_term_width = 100)]
+struct Cli {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    /// Copy this binary into Pulumi's plugin cache, keeping a backup of the Go plugin
+    Install {
+        /// Serve programs that request this SDK version, such as 1.84.0; repeatable [default: this binary's version]
+        #[arg(long = "as", value_name = "VERSION", value_parser = parse_version)]
+        versions: Vec<Version>,
+    },
+    /// Remove this provider from the plugin cache and restore the Go plugin
+    Uninstall {
+        /// The version to restore; repeatable [default: all]
+        #[arg(long = "as", value_name = "VERSION", value_parser = parse_version)]
+        versions: Vec<Version>,
+    },
+    /// Show which plugin the engine would load, and check credentials, account, region and endpoint
+    Doctor {
+        /// The stack whose aws-native settings apply [default: the current project's selected stack]
+        #[arg(long, short)]
+        stack: Option<String>,
+    },
+    /// Print the package schema, or one entry of it, as JSON
+    Schema {
+        /// A resource, function or type, such as aws-native:s3:Bucket or AWS::S3::Bucket
+        token: Option<String>,
+    },
+}
+
+/// Whether the first argument selects a command. The engine passes only logging flags and a `host:port` address.
+#[must_use]
+pub fn is_command(argument: &OsStr) -> bool {
+    argument.to_str().is_some_and(|argument| {
+        matches!(argument, "-h" | "--help" | "-V" | "--version")
+            || (!argument.is_empty() && argument.bytes().all(|byte| byte.is_ascii_alphabetic()))
+    })
+}
+
+/// Runs the command given by the process's arguments.
+#[must_use]
+pub fn main(embedded: Embedded) -> ExitCode {
+    let plugin_usage = format!("As a plugin:\n{}", protocol::plugin::arguments::usage(PROGRAM));
+    let matches = Cli::command().version(&*version().leak()).after_long_help(plugin_usage).get_matches();
+    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+    let out = &mut io::stdout().lock();
+    let result = match cli.command {
+        Command::Install { versions } => install::install(versions, out),
+        Command::Uninstall { versions } => install::uninstall(versions, out),
+        Command::Doctor { stack } => doctor::run(stack.as_deref(), out),
+        Command::Schema { token } => schema::print(embedded, token.as_deref(), out),
+    };
+    match result {
+        Err(error) if !is_broken_pipe(&error) => {
+            let _ = writeln!(io::stderr(), "error: {error:#}");
+            ExitCode::FAILURE
+        }
+        _ => ExitCode::SUCCESS,
+    }
+}
+
+fn is_broken_pipe(error: &anyhow::Error) -> bool {
+    error.downcast_ref::<io::Error>().is_some_and(|error| error.kind() == io::ErrorKind::BrokenPipe)
+}
+
+fn version() -> String {
+    let lock: serde_json::Value =
+        serde_json::from_str(include_str!("../../../cf-schemas/lock.json")).unwrap_or_default();
+    let [package, pin] = ["package", "version"].map(|key| lock[key].as_str().unwrap_or("unknown"));
+    format!("{VERSION} (commit {}, schema pin {package} {pin})", env!("GIT_COMMIT"))
+}
+
+fn parse_version(version: &str) -> Result<Version, &'static str> {
+    Version::parse(version.trim().trim_start_matches('v'))
+        .map_err(|_| "expected a full version such as 1.84.0; `pulumi about` lists the project's SDK versions")
+}
+
+/// Reads an environment variable; an empty one counts as unset.
+#[allow(clippy::disallowed_methods, reason = "the edge of the program")]
+fn variable(name: &str) -> Option<String> {
+    std::env::var(name).ok().filter(|value| !value.is_empty())
+}

@@ -1,0 +1,81 @@
+#!/usr/bin/env bash
+# usage: check-install.sh archive DIST_DIR | git [CARGO_INSTALL_FLAGS]
+# Installs the provider and the emulator outside the checkout, as a user would, and deploys examples/python on the
+# published SDK with an empty Pulumi home. `git` installs the last commit, not the working tree.
+set -euo pipefail
+repository=$(cd "$(dirname "$0")/.." && pwd)
+work=$(mktemp -d)
+trap 'jobs -p | xargs -r kill; rm -rf "$work"' EXIT
+mkdir "$work/bin" "$work/state" "$work/program"
+provider=$work/bin/pulumi-resource-aws-native
+
+unset "${!AWS_@}" "${!PULUMI_@}"
+export PATH=$repository/bin/tools:$PATH PULUMI_HOME=$work/home PULUMI_BACKEND_URL=file://$work/state
+export PULUMI_CONFIG_PASSPHRASE=test PULUMI_SKIP_UPDATE_CHECK=true PULUMI_IGNORE_AMBIENT_PLUGINS=true
+export AWS_REGION=eu-west-1 AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_CONFIG_FILE=/dev/null
+
+# Prints the URL that a server announces in the log file $1.
+server_url() {
+  for _ in {1..300}; do
+    if grep -m 1 -soE 'http://127\.0\.0\.1:[0-9]+' "$1"; then return; fi
+    sleep 0.1
+  done
+  echo "check-install: the server did not start: $(cat "$1")" >&2
+  return 1
+}
+
+install_from_archives() {
+  (cd "$1" && shasum --algorithm 256 --check SHA256SUMS)
+  for archive in "$1"/*.tar.gz; do tar -xzf "$archive" -C "$work/bin"; done
+  grep -q '^aws-sdk-cloudcontrol ' "$work/bin/THIRD-PARTY-NOTICES.txt"
+}
+
+# Deploys a program that makes the engine download the plugin from the archives in $1.
+deploy_with_download_url() {
+  local url version
+  python3 -u -m http.server 0 --bind 127.0.0.1 --directory "$1" >"$work/http.log" 2>&1 &
+  url=$(server_url "$work/http.log")
+  version=$("$provider" --version | cut -d ' ' -f 2)
+  mkdir "$work/download" "$work/host"
+  cp "$work/bin/pulumi-language-yaml" "$work/host"
+  cat >"$work/download/Pulumi.yaml" <<YAML
+name: download
+runtime: yaml
+plugins:
+  languages: [{name: yaml, path: ../host}]
+resources:
+  queue:
+    type: aws-native:sqs:Queue
+    options: {version: $version, pluginDownloadURL: "$url"}
+YAML
+  pulumi --cwd "$work/download" --non-interactive stack init dev
+  pulumi --cwd "$work/download" --non-interactive up --yes --skip-preview
+  cmp "$provider" "$PULUMI_HOME/plugins/resource-aws-native-v$version/pulumi-resource-aws-native"
+}
+
+deploy_with_published_sdk() (
+  export PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true
+  cd "$work/program"
+  cp "$repository"/examples/python/{Pulumi.yaml,main.py,requirements.txt} .
+  python3 -m venv venv
+  venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt
+  "$provider" install --as "$(sed -n 's/^pulumi[-_]aws[-_]native==//p' requirements.txt)"
+  venv/bin/python main.py up
+  pulumi stack output queueUrl --stack dev | grep /orders-
+  "$provider" doctor --stack dev
+  venv/bin/python main.py destroy
+  "$provider" uninstall
+)
+
+case ${1:-} in
+  archive) install_from_archives "${2:?check-install: name the directory that make dist wrote}" ;;
+  git) cargo install --locked --root "$work" --git "file://$repository" "${@:2}" provider emulator ;;
+  *) echo "usage: check-install.sh archive DIST_DIR | git [CARGO_INSTALL_FLAGS]" >&2; exit 2 ;;
+esac
+
+"$work/bin/cloudcontrol-emulator" --port 0 >"$work/emulator.log" 2>&1 &
+AWS_ENDPOINT_URL=$(server_url "$work/emulator.log")
+export AWS_ENDPOINT_URL
+deploy_with_published_sdk
+if [ "$1" = archive ]; then deploy_with_download_url "$2"; fi
+echo "check-install: passed"

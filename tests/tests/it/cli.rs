@@ -1,0 +1,212 @@
+//! The commands of the provider binary, and the release archives.
+
+use std::fs;
+use std::path::PathBuf;
+use std::process::Command;
+
+use serde_json::Value as Json;
+use tests::harness::binaries::{built, repository};
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
+
+const PLUGIN: &str = "pulumi-resource-aws-native";
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+const PROGRAM: &str = "name: pinned
+runtime: yaml
+resources:
+  queue: {type: 'aws-native:sqs:Queue', options: {version: 1.84.0}}
+outputs:
+  account:
+    fn::invoke: {function: 'aws-native:index:getAccountId', options: {version: 1.84.0}, return: accountId}
+";
+
+/// A project that requests version 1.84.0, with an empty plugin cache.
+struct Project {
+    sandbox: Sandbox,
+    cloud: Cloud,
+}
+
+impl Project {
+    fn new() -> Self {
+        let cloud = Cloud::start().unwrap();
+        let sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
+        fs::remove_dir_all(sandbox.home().join("plugins")).unwrap();
+        Self { sandbox, cloud }
+    }
+
+    #[track_caller]
+    fn run(&self, arguments: &[&str], exit_code: i32) -> String {
+        let pulumi = self.sandbox.command(&[]).unwrap();
+        let variables = pulumi.get_envs().filter_map(|(name, value)| Some((name, value?)));
+        output(provider(arguments).env_clear().envs(variables).current_dir(self.sandbox.program()), exit_code)
+    }
+
+    fn write_to_home(&self, path: &str, contents: &str) -> PathBuf {
+        let path = self.sandbox.home().join(path);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(&path, contents).unwrap();
+        path
+    }
+
+    fn install_other_plugin(&self, contents: &str) -> PathBuf {
+        self.write_to_home(&format!("plugins/resource-aws-native-v1.84.0/{PLUGIN}"), contents)
+    }
+
+    fn assert_deploys(&self) {
+        self.sandbox.up().unwrap();
+        assert_eq!(crate::support::stack_outputs(&self.sandbox)["account"], "123456789012");
+        assert_eq!(self.cloud.resources("AWS::SQS::Queue").unwrap().len(), 1);
+    }
+}
+
+fn provider(arguments: &[&str]) -> Command {
+    let mut command = Command::new(built(PLUGIN).unwrap());
+    command.args(arguments);
+    command
+}
+
+#[track_caller]
+fn output(command: &mut Command, exit_code: i32) -> String {
+    let output = command.output().unwrap();
+    let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert_eq!(output.status.code(), Some(exit_code), "{printed}");
+    printed
+}
+
+#[track_caller]
+fn assert_contains(printed: &str, expected: &[&str]) {
+    for expected in expected {
+        assert!(printed.contains(expected), "expected {expected:?} in:\n{printed}");
+    }
+}
+
+#[test]
+fn u19_version_and_help_identify_the_binary() {
+    let lock: Json = serde_json::from_slice(&fs::read(repository().join("cf-schemas/lock.json")).unwrap()).unwrap();
+    let pin = format!("cfn-lint {}", lock["version"].as_str().unwrap());
+    assert_contains(&output(&mut provider(&["--version"]), 0), &[VERSION, "commit ", &pin]);
+    assert_contains(
+        &output(&mut provider(&["--help"]), 0),
+        &["Pulumi provider for AWS", "install --as", "-logtostderr"],
+    );
+    assert_contains(&output(&mut provider(&["docter"]), 2), &["'doctor'"]);
+}
+
+#[test]
+fn u12_version_is_outside_the_range_of_the_go_provider() {
+    assert!(env!("CARGO_PKG_VERSION_PATCH").parse::<u32>().unwrap() >= 1000);
+}
+
+#[test]
+fn schema_prints_the_package_or_one_entry() {
+    let schema = |arguments: &[&str]| serde_json::from_str::<Json>(&output(&mut provider(arguments), 0)).unwrap();
+    let package = schema(&["schema"]);
+    assert_eq!(package["version"], VERSION);
+    for name in ["aws-native:sqs:Queue", "sqs:Queue", "AWS::SQS::Queue"] {
+        assert_eq!(schema(&["schema", name]), package["resources"]["aws-native:sqs:Queue"]);
+    }
+    assert_eq!(schema(&["schema", "sqs:getQueue"]), package["functions"]["aws-native:sqs:getQueue"]);
+    assert_contains(&output(&mut provider(&["schema", "AWS::S3::Buckt"]), 1), &["did you mean `aws-native:s3:Bucket`"]);
+}
+
+#[test]
+fn u12_install_switches_a_project_and_uninstall_restores_the_go_plugin() {
+    let project = Project::new();
+    let binary = project.install_other_plugin("the Go plugin");
+    let cached_schema = project.write_to_home("schemas/aws-native-1.84.0.json", "{}");
+    assert_contains(&project.run(&["doctor"], 0), &["1.84.0: another provider, from the plugin cache"]);
+
+    // A second installation must not back up this provider over the Go plugin.
+    for version in ["1.84.0", "v1.84.0"] {
+        assert_contains(&project.run(&["install", "--as", version], 0), &["Kept the previous plugin"]);
+    }
+    assert!(!cached_schema.exists());
+    project.run(&["install"], 0);
+    assert_contains(&project.run(&["doctor"], 0), &["1.84.0: this provider", &format!("{VERSION}: this provider")]);
+    project.assert_deploys();
+
+    assert_contains(&project.run(&["uninstall"], 0), &["Restored", &format!("Removed aws-native {VERSION}")]);
+    assert_contains(&project.run(&["uninstall", "--as", "1.84.0"], 1), &["not this provider"]);
+    assert_eq!(fs::read_to_string(binary).unwrap(), "the Go plugin");
+    assert!(!cached_schema.exists());
+}
+
+#[test]
+fn install_rejects_bad_versions_and_never_overwrites_a_backup() {
+    let project = Project::new();
+    for version in ["1.84", "latest", "../../x"] {
+        assert_contains(&project.run(&["install", "--as", version], 2), &["expected a full version"]);
+    }
+    project.install_other_plugin("first");
+    project.run(&["install", "--as", "1.84.0"], 0);
+    let binary = project.install_other_plugin("second");
+    assert_contains(&project.run(&["install", "--as", "1.84.0"], 1), &["already holds a different plugin"]);
+    assert_eq!(fs::read_to_string(binary.with_extension("original")).unwrap(), "first");
+    assert_eq!(fs::read_to_string(binary).unwrap(), "second");
+}
+
+#[test]
+fn install_replaces_an_interrupted_download() {
+    let project = Project::new();
+    let binary = project.install_other_plugin("truncated");
+    let marker = project.write_to_home("plugins/resource-aws-native-v1.84.0.partial", "");
+    project.run(&["install", "--as", "1.84.0"], 0);
+    assert!(!marker.exists());
+    project.run(&["uninstall"], 0);
+    assert!(!binary.exists());
+}
+
+#[test]
+fn u11_project_plugin_serves_resources_and_functions_of_any_version() {
+    let project = Project::new();
+    project.install_other_plugin("the Go plugin");
+    let directory = built(PLUGIN).unwrap().with_file_name("");
+    let program = format!("\u{feff}{PROGRAM}plugins:\n  providers: [{{name: aws-native, path: {directory:?}}}]\n");
+    project.sandbox.write_program(&program.replace('\n', "\r\n")).unwrap();
+    let report = project.run(&["doctor"], 0);
+    assert_contains(&report, &["any version: this provider, from the project file"]);
+    assert!(!report.contains("plugin cache"), "{report}");
+    project.assert_deploys();
+}
+
+#[test]
+fn uninstall_warns_of_a_plugin_on_path() {
+    let mut project = Project::new();
+    project.sandbox.set_env("PATH", built(PLUGIN).unwrap().parent().unwrap().to_str().unwrap());
+    project.sandbox.set_env("PULUMI_IGNORE_AMBIENT_PLUGINS", "false");
+    assert_contains(&project.run(&["uninstall"], 0), &["because it is on PATH"]);
+}
+
+#[test]
+fn doctor_applies_stack_settings_and_prints_no_secret() {
+    let project = Project::new();
+    let endpoint = format!("{}/ is reachable", project.cloud.url());
+    assert_contains(&project.run(&["doctor"], 0), &["eu-west-1", "access keys from the environment", &endpoint]);
+
+    project.sandbox.configure("aws-native:region", "us-west-2", false).unwrap();
+    project.sandbox.configure("aws-native:accessKey", "hidden-access-key", true).unwrap();
+    project.sandbox.configure("aws-native:secretKey", "hidden-secret-key", true).unwrap();
+    let report = project.run(&["doctor", "--stack", "dev"], 0);
+    assert_contains(&report, &["us-west-2", "access keys from the provider configuration", "123456789012"]);
+    assert!(!report.contains("hidden"), "{report}");
+}
+
+#[test]
+fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
+    let mut project = Project::new();
+    assert_contains(&project.run(&["doctor", "--stack", "missing"], 1), &["stack        FAILED", "environment only"]);
+
+    let closed = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+    project.sandbox.set_env("AWS_ENDPOINT_URL_CLOUDCONTROL", &format!("http://user:hidden@{closed}"));
+    let report = project.run(&["doctor"], 1);
+    assert_contains(&report, &["endpoint     FAILED", &closed.to_string()]);
+    assert!(!report.contains("hidden"), "{report}");
+}
+
+#[test]
+fn release_archives_deploy_the_published_sdk_and_serve_a_download_url() {
+    let dist = tempfile::tempdir().unwrap();
+    let script = |name: &str| Command::new(repository().join("scripts").join(name));
+    output(script("dist.py").arg(built(PLUGIN).unwrap().parent().unwrap()).arg(dist.path()), 0);
+    assert_contains(&output(script("check-install.sh").arg("archive").arg(dist.path()), 0), &["check-install: passed"]);
+}
