@@ -20,3 +20,10 @@ pub mod trace {
     pub use crate::lower::trace::*;
     pub use crate::package::rules;
 }
+
+#[doc(hidden)]
+impl inventory::Inventory {
+    pub fn texts(&self) -> std::collections::BTreeMap<String, String> {
+        self.to_files()
+    }
+}

@@ -60,13 +60,13 @@ fn build(plugin: Plugin) -> Provider {
         regions: |resource| generated::regions_offering(resource).map(Iterator::collect),
     };
     let provider = Provider::new(catalog, plugin.engine, &plugin.shutdown, variable)
-        .knowing(knowledge)
+        .with_knowledge(knowledge)
         .with_cfn_type_index(generated::resource_by_cfn);
     let (inflight, _) = RUN.get_or_init(|| (provider.inflight(), plugin.arguments.engine));
     let shutdown = plugin.shutdown;
     tokio::spawn(async move {
         shutdown.cancelled().await;
-        for message in inflight.last_words() {
+        for message in inflight.shutdown_warnings() {
             tracing::warn!("{message}");
         }
     });

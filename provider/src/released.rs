@@ -9,7 +9,7 @@ pub use crate::process::log;
 pub mod advice {
     pub use crate::aws::cloud_control::status::{code, for_class as code_of};
     pub use crate::diagnostics::hints::CHECK_NETWORK;
-    pub use crate::lifecycle::advice::{unpatchable_properties as demanded_and_hidden, *};
+    pub use crate::lifecycle::advice::{to_failure as refused, unpatchable_properties as demanded_and_hidden, *};
 
     pub mod interrupted {
         pub use crate::lifecycle::advice::interrupted::{
@@ -31,7 +31,7 @@ pub mod baseline {
 }
 
 pub mod checkpoint {
-    pub use crate::state::checkpoint::*;
+    pub use crate::state::checkpoint::{collapse_secrets as heal, collapse_secrets_in as heal_members, *};
     pub use crate::state_keys::{IMPORTED, INPUTS};
 }
 
@@ -40,6 +40,10 @@ pub mod cloud {
 
     pub mod answer {
         pub use crate::aws::cloud_control::classify::{ErrorClass as Answer, *};
+    }
+
+    pub mod tap {
+        pub use crate::aws::cloud_control::tap::{record_message as said, *};
     }
 
     pub mod failure {
@@ -92,6 +96,13 @@ pub mod identity {
 pub mod journal {
     pub use crate::aws::journal::{location as place, *};
 
+    pub mod decide {
+        pub use crate::aws::journal::decide::{
+            abandoned_warning as forsaken, different_inputs_error as made_before, other_provider_warning as of_another,
+            resumed_status as picked_up, unresumable_warning as left_behind, waiting_status as waited_for, *,
+        };
+    }
+
     pub mod names {
         pub use crate::aws::journal::names::NameTracker as Draw;
     }
@@ -122,4 +133,81 @@ pub mod subject {
 
 pub mod validate {
     pub use crate::inputs::validate::{NamePattern as Characters, *};
+}
+
+#[doc(hidden)]
+impl journal::Journal {
+    pub fn picks_up(&self, urn: &str) -> bool {
+        self.can_resume(urn)
+    }
+
+    pub fn of_another(&self, urn: &str) -> Option<journal::Entry> {
+        self.entry_of_other_provider(urn)
+    }
+
+    pub fn is_of_another(&self, entry: &journal::Entry) -> bool {
+        self.is_from_other_provider(entry)
+    }
+
+    pub fn settle_answered(&self) {
+        self.settle_delivered();
+    }
+
+    pub fn saw(&self, urn: &str) {
+        self.infer_stack(urn);
+    }
+
+    pub fn forsaken(&self) -> Vec<journal::Entry> {
+        self.abandoned()
+    }
+
+    pub fn was_picked_up(&self, urn: &str, identifier: &str) -> bool {
+        self.was_resumed(urn, identifier)
+    }
+}
+
+#[doc(hidden)]
+impl journal::Entry {
+    pub fn is_of_another(&self, provider: Option<&str>) -> bool {
+        self.is_from_other_provider(provider)
+    }
+}
+
+#[doc(hidden)]
+impl cloud::event::Event {
+    pub fn under_way(request_token: &str) -> Self {
+        Self::in_progress(request_token)
+    }
+}
+
+#[doc(hidden)]
+impl<A: cloud::api::Api> cloud::client::Client<A> {
+    pub fn saying_once(self, once: std::sync::Arc<cloud::notices::Once>) -> Self {
+        self.with_warning_filter(once)
+    }
+}
+
+#[doc(hidden)]
+impl equality::rewrites::Rewrites<'_> {
+    pub fn budget_has_ended(&self) -> bool {
+        self.is_budget_exhausted()
+    }
+
+    pub fn refuses_constants(&self) -> bool {
+        self.rejects_constants()
+    }
+}
+
+#[doc(hidden)]
+impl crate::rpc::InFlight {
+    pub fn last_words(&self) -> Vec<String> {
+        self.shutdown_warnings()
+    }
+}
+
+#[doc(hidden)]
+impl crate::rpc::Provider {
+    pub fn knowing(self, knowledge: crate::rpc::Knowledge) -> Self {
+        self.with_knowledge(knowledge)
+    }
 }

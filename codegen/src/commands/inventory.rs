@@ -23,7 +23,7 @@ pub fn read(folder: &Path) -> Result<Option<Inventory>> {
 
 /// Whether the folder holds exactly `inventory`. This is cheaper than parsing it.
 pub fn matches(folder: &Path, inventory: &Inventory) -> Result<bool> {
-    Ok(read_files(folder)?.is_some_and(|files| files == inventory.texts()))
+    Ok(read_files(folder)?.is_some_and(|files| files == inventory.to_files()))
 }
 
 /// Whether the folder has at least one module.
@@ -33,7 +33,7 @@ pub fn exists(folder: &Path) -> Result<bool> {
 
 /// The files of an inventory, relative to the checkout.
 pub fn files(inventory: &Inventory) -> Vec<OutputFile> {
-    let files = inventory.texts().into_iter();
+    let files = inventory.to_files().into_iter();
     files.map(|(name, text)| OutputFile::new(format!("{INVENTORY}/{name}.{EXTENSION}"), text)).collect()
 }
 

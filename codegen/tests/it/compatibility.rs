@@ -66,7 +66,7 @@ fn defined(name: &str, node: &Value) -> Value {
 fn assert_preserved(old: Value, new: Option<Value>) -> Output {
     let released = release(old);
     let refreshed = refresh(&released, new.clone());
-    assert_eq!(Inventory::of(&refreshed).texts()["zoo"], Inventory::of(&released).texts()["zoo"], "{new:?}");
+    assert_eq!(Inventory::of(&refreshed).to_files()["zoo"], Inventory::of(&released).to_files()["zoo"], "{new:?}");
     refreshed
 }
 

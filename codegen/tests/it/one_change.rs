@@ -83,7 +83,7 @@ fn a_changed_property_changes_its_own_resource_alone() {
         }
 
         let (old, new) = (Inventory::of(&before), Inventory::of(&after));
-        let lines = differing(&old.texts(), &new.texts(), |line| !line.starts_with('\t'));
+        let lines = differing(&old.to_files(), &new.to_files(), |line| !line.starts_with('\t'));
         assert!(matches!(lines.as_slice(), [(file, block)] if file == "zoo" && named(block)), "{lines:?}");
 
         let lock = |output: &Output, facts: &Inventory| {

@@ -79,7 +79,7 @@ impl Comparison {
 
     /// Whether the input is known to be unchanged, so that the live value need not be derivable from it.
     fn is_unchanged(&self, at: At<'_>) -> bool {
-        self.against.is_live() && at.first.rules().is_some_and(|(transforms, _)| !transforms.refuses_constants())
+        self.against.is_live() && at.first.rules().is_some_and(|(transforms, _)| !transforms.rejects_constants())
     }
 
     /// Whether the property transform maps one value to the other.
@@ -89,7 +89,7 @@ impl Comparison {
             return false;
         }
         // The hint respects version component boundaries; the transform's pattern does not.
-        if transforms.refuses_constants() && place.marks.hint() == Some(EqualityHint::VersionPrefix) {
+        if transforms.rejects_constants() && place.marks.hint() == Some(EqualityHint::VersionPrefix) {
             return false;
         }
         match self.against {

@@ -27,7 +27,7 @@ pub(super) async fn read(resource: Resource, id: &str, context: &Context<'_>) ->
     let operation =
         Operation { urn: "", type_name: resource.cfn_type(), deadline: lifecycle::DEFAULT_DEADLINE, secrets: None };
     let model = context.cloud.read(&operation, id).await;
-    let model = model.map_err(|error| advice::refused(&error, advice::read(resource, id, &error)))?;
+    let model = model.map_err(|error| advice::to_failure(&error, advice::read(resource, id, &error)))?;
     let outputs = model.map(|model| convert::from_cfn(&model, resource.properties()));
     outputs.transpose().map_err(|error| lifecycle::unconvertible(resource, &error))
 }

@@ -53,7 +53,7 @@ pub async fn create<C: CloudControl>(
         },
         Err(CreateFailure::Nothing(error)) => {
             let text = advice::create(resource, &urn, &properties, &error);
-            Err(advice::refused(&error, format!("creating resource: {text}")))
+            Err(advice::to_failure(&error, format!("creating resource: {text}")))
         }
         Err(CreateFailure::Partial { identifier, model, error }) => {
             let text = advice::partly_created(resource, &urn, &properties, &error);

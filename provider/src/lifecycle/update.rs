@@ -149,7 +149,7 @@ pub async fn update<C: CloudControl>(
                     last_write.store(resource_type, &mut properties);
                     Err(Failure::InitFailed { id: request.id.clone(), properties, inputs: old, message })
                 }
-                None => Err(advice::refused(&error, message)),
+                None => Err(advice::to_failure(&error, message)),
             }
         }
     }
@@ -177,7 +177,7 @@ fn not_found(resource: Resource, id: &str) -> Failure {
 
 fn read_failure(resource: Resource, id: &str, error: &CloudError) -> Failure {
     let text = advice::read(resource, id, error);
-    advice::refused(error, format!("updating resource: {text}"))
+    advice::to_failure(error, format!("updating resource: {text}"))
 }
 
 fn patch_failure(resource: Resource, patch_error: &PatchError) -> Failure {

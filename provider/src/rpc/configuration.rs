@@ -76,7 +76,7 @@ impl Provider {
         }
         if let Some(configured) = self.configured.get() {
             configured.cloud.replacements.begin_run(provider.as_deref());
-            configured.journal.saw(request.urn.as_deref().unwrap_or_default());
+            configured.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
         }
         Ok(pb::ConfigureResponse {
             accept_secrets: true,
@@ -121,7 +121,7 @@ impl Provider {
         let tags = configuration.settings.ignore_tags.leaked();
         let journal = Arc::new(self.open_journal(&configuration, &session.region, provider).await);
         self.inflight.set_journal(journal.clone());
-        let cloud = cloud.with_journal(journal.clone()).saying_once(self.once.clone());
+        let cloud = cloud.with_journal(journal.clone()).with_warning_filter(self.once.clone());
         let cloud =
             cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.resource_by_cfn_type);
         let services = Services::new(&session, &configuration, connection.s3_use_path_style);

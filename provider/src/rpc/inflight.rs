@@ -48,10 +48,10 @@ impl InFlight {
     }
 
     /// Returns a shutdown warning for each running operation, with its request token, identifier and next step.
-    pub fn last_words(&self) -> Vec<String> {
+    pub fn shutdown_warnings(&self) -> Vec<String> {
         let list = self.lock();
-        let resumes = |urn: &str| list.journal.as_ref().is_some_and(|journal| journal.picks_up(urn));
-        list.running.values().map(|running| running.last_words(resumes(&running.urn))).collect()
+        let resumes = |urn: &str| list.journal.as_ref().is_some_and(|journal| journal.can_resume(urn));
+        list.running.values().map(|running| running.shutdown_warning(resumes(&running.urn))).collect()
     }
 
     /// Ends the run in the journal. The first call warns about resources that the state may lack: on stderr, and through the
@@ -101,7 +101,7 @@ impl Running {
         format!("{} of {}", self.method, self.urn)
     }
 
-    fn last_words(&self, resumes: bool) -> String {
+    fn shutdown_warning(&self, resumes: bool) -> String {
         let named = |what: &str, value: &Option<String>| {
             value.as_ref().map(|value| format!("{what} {value}")).into_iter().collect::<Vec<_>>()
         };
@@ -138,7 +138,7 @@ mod tests {
         drop(first);
         assert_eq!(inflight.names(), ["Delete of b"]);
         drop(second);
-        assert!(inflight.names().is_empty() && inflight.last_words().is_empty());
+        assert!(inflight.names().is_empty() && inflight.shutdown_warnings().is_empty());
     }
 
     #[test]
@@ -148,7 +148,7 @@ mod tests {
         let _update = inflight.enter("Update", "urn:b");
         let _read = inflight.enter("Read", "urn:b");
         assert_eq!(
-            inflight.last_words(),
+            inflight.shutdown_warnings(),
             [
                 "Create of urn:a was interrupted; check the outcome with `aws cloudcontrol \
                  list-resource-requests`; if the resource exists but is not in the state, run `pulumi import`",
@@ -162,18 +162,20 @@ mod tests {
         inflight.observe("urn:c", Some("r-3"), Some("c"));
         // A later event may omit fields.
         inflight.observe("urn:a", None, Some("a"));
-        let words = inflight.last_words();
+        let warnings = inflight.shutdown_warnings();
         assert_eq!(
-            words[0],
+            warnings[0],
             "Create of urn:a was interrupted: request token r-1, identifier a; check the outcome with `aws \
              cloudcontrol get-resource-request-status --request-token r-1`; if the resource exists but is not in \
              the state, run `pulumi import`"
         );
-        assert!(words[1].starts_with("Update of urn:b was interrupted: request token r-2, identifier b; run `pulumi"));
-        assert_eq!(words[2], "Read of urn:b was interrupted; run the command again");
+        assert!(
+            warnings[1].starts_with("Update of urn:b was interrupted: request token r-2, identifier b; run `pulumi")
+        );
+        assert_eq!(warnings[2], "Read of urn:b was interrupted; run the command again");
         // A disabled or unwritable journal cannot resume the create.
         inflight.set_journal(Arc::new(Journal::off()));
-        assert_eq!(inflight.last_words(), words);
+        assert_eq!(inflight.shutdown_warnings(), warnings);
         let home = tempfile::tempdir().unwrap_or_else(|error| unreachable!("{error}"));
         let journal = |folder: &str| {
             let journal = Journal::open(Some(home.path().join(folder)), &Place::default(), crate::process::clock::now);
@@ -182,10 +184,10 @@ mod tests {
         };
         assert!(std::fs::write(home.path().join("file"), "").is_ok());
         inflight.set_journal(journal("file"));
-        assert_eq!(inflight.last_words(), words);
+        assert_eq!(inflight.shutdown_warnings(), warnings);
         inflight.set_journal(journal("folder"));
         assert_eq!(
-            inflight.last_words()[0],
+            inflight.shutdown_warnings()[0],
             "Create of urn:a was interrupted: request token r-1, identifier a; run the command again; the \
              provider will resume the request"
         );

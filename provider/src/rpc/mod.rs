@@ -95,7 +95,7 @@ impl Provider {
 
     /// Adds resource schemas and region availability.
     #[must_use]
-    pub fn knowing(self, knowledge: Knowledge) -> Self {
+    pub fn with_knowledge(self, knowledge: Knowledge) -> Self {
         Self { knowledge, schemas: Schemas::new(knowledge.schema), ..self }
     }
 
@@ -141,7 +141,7 @@ impl Provider {
     /// Shows warnings on a resource, as one message: each message waits for the engine. Cancel ends the wait.
     async fn warn(&self, urn: &str, warnings: &[String]) {
         let Some(text) = merge(warnings) else { return };
-        tap::said("warning", &text);
+        tap::record_message("warning", &text);
         tokio::select! {
             biased;
             () = self.engine.warning(urn, &text) => {}

@@ -20,13 +20,13 @@ impl Notices for EngineNotices {
     ) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
         match kind {
             NoticeKind::Status => {
-                tap::said("info status", text);
+                tap::record_message("info status", text);
                 Box::pin(self.0.status(urn, text))
             }
             // Not captured: the RPC log already has the request that this message describes.
             NoticeKind::Debug => Box::pin(self.0.debug(urn, text)),
             NoticeKind::Warning => {
-                tap::said("warning", text);
+                tap::record_message("warning", text);
                 Box::pin(self.0.warning(urn, text))
             }
         }

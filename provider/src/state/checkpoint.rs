@@ -1,6 +1,6 @@
 //! The input checkpoint: the last operation's inputs, stored as a secret in the outputs.
 //!
-//! The format is the Go provider's, so each provider can read the other's state. [`heal`], [`canonical`] and
+//! The format is the Go provider's, so each provider can read the other's state. [`collapse_secrets`], [`canonical`] and
 //! [`canonical_inputs`] normalize state written by older versions.
 
 use std::borrow::Cow;
@@ -40,19 +40,19 @@ pub fn put(state: &mut Map, inputs: Map) {
 /// Collapses nested secret wrappers at any depth.
 ///
 /// Old providers added a wrapper on every refresh. The codec limits the recursion to [`value::MAX_DEPTH`].
-pub fn heal(value: &mut Value) {
+pub fn collapse_secrets(value: &mut Value) {
     if let Value::Secret(inner) = value
         && inner.is_secret()
     {
         let inner = std::mem::take(&mut **inner);
         *value = Value::secret(inner.into_unsecret());
     }
-    value.each_child_mut(heal);
+    value.each_child_mut(collapse_secrets);
 }
 
-/// Applies [`heal`] to every property.
-pub fn heal_members(members: &mut Map) {
-    members.values_mut().for_each(heal);
+/// Applies [`collapse_secrets`] to every property.
+pub fn collapse_secrets_in(members: &mut Map) {
+    members.values_mut().for_each(collapse_secrets);
 }
 
 /// Normalizes stored outputs at any depth, and their checkpoint with [`canonical_inputs`].
@@ -259,7 +259,7 @@ mod tests {
         let deep = (0..400).fold(Value::object([("TOKEN", "t".into())]), |value, _| layer(value));
         let bytes = encode_value(&deep, EncodeOptions::KEEP);
         let mut state = decode_value(&bytes, DecodeOptions::KEEP).expect("fewer layers than the codec refuses");
-        heal(&mut state);
+        collapse_secrets(&mut state);
         assert_eq!(state, Value::secret(Value::object([("TOKEN", "t".into())])));
     }
 
@@ -267,7 +267,7 @@ mod tests {
     fn c02_nested_secret_wrappers_are_collapsed() {
         let deep = (0..4).fold(Value::from("t"), |value, _| Value::Secret(Box::new(value)));
         let mut state = Value::object([("env", Value::Secret(Box::new(Value::object([("TOKEN", deep)]))))]);
-        heal(&mut state);
+        collapse_secrets(&mut state);
         assert_eq!(state, Value::object([("env", Value::secret(Value::object([("TOKEN", Value::secret("t"))])))]));
     }
 }

@@ -31,7 +31,7 @@ pub fn outputs(resource_type: impl Into<ResourceType>, model: &Json, inputs: &Ma
 /// Like [`outputs`], for an already converted model.
 pub fn outputs_of(resource_type: impl Into<ResourceType>, mut live: Map, mut inputs: Map) -> Map {
     let object = Object::of(resource_type);
-    checkpoint::heal_members(&mut inputs);
+    checkpoint::collapse_secrets_in(&mut inputs);
     write_only::carry(&inputs, &mut live, object);
     secrets::mark(&inputs, &mut live, object);
     checkpoint::put(&mut live, inputs);

@@ -44,7 +44,7 @@ pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map,
     // Inputs do not change in a refresh, so constant results cannot hide a change.
     let transforms = Transforms::of(resource_type, inputs, Constants::Allowed);
     let refreshed = members(inputs, Object::of(resource_type), InputPath::root(&transforms), observed);
-    Refreshed { inputs: refreshed, unreadable: transforms.unreadable(), rules_ended: transforms.budget_has_ended() }
+    Refreshed { inputs: refreshed, unreadable: transforms.unreadable(), rules_ended: transforms.is_budget_exhausted() }
 }
 
 fn members<'a>(inputs: &Map, object: Object, at: InputPath<'_>, observed: impl Fn(&str) -> Observed<'a>) -> Map {

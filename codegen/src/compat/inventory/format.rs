@@ -45,7 +45,7 @@ pub struct InventoryError {
 
 impl Inventory {
     /// Serializes the inventory by file stem: one file per module, and [`LEFT_OUT`].
-    pub fn texts(&self) -> BTreeMap<String, String> {
+    pub fn to_files(&self) -> BTreeMap<String, String> {
         let mut files: BTreeMap<&str, String> = BTreeMap::new();
         for token in &self.functions {
             let _ = writeln!(text_of(&mut files, token), "function\t{}", escape(own_name(token)));
@@ -372,7 +372,7 @@ mod tests {
 
     #[test]
     fn one_block_per_token() {
-        let files = example().texts();
+        let files = example().to_files();
         let modules: Vec<&str> = files.keys().map(String::as_str).collect();
         assert_eq!(modules, ["_left-out", "index", "s3"]);
         let expected = "resource\tBucket\tAWS::S3::Bucket\tgetBucket\tbucketName|rules/*/id\n\
@@ -395,7 +395,7 @@ mod tests {
 
     #[test]
     fn inventory_round_trips() {
-        let files = example().texts();
+        let files = example().to_files();
         let read = Inventory::parse(files.iter().map(|(module, text)| (module.as_str(), text.as_str())));
         assert_eq!(read, Ok(example()));
     }

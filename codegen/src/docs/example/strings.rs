@@ -183,7 +183,7 @@ impl<'n> Rules<'n> {
     /// Samples the pattern deterministically.
     fn sampled(&self) -> Vec<String> {
         let samples = |pattern: &str| {
-            cfn::pattern::texts(pattern, self.min_length, |attempt| {
+            cfn::pattern::samples(pattern, self.min_length, |attempt| {
                 let mut turn = attempt;
                 move |limit: usize| {
                     turn += 1;

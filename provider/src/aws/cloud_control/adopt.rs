@@ -165,7 +165,7 @@ mod tests {
 
     #[test]
     fn nothing_is_adopted_twice() {
-        let wait_for = |token: &str| Adoption::WaitFor { event: Box::new(Event::under_way(token)) };
+        let wait_for = |token: &str| Adoption::WaitFor { event: Box::new(Event::in_progress(token)) };
         let follow = |token: &str| Adoption::Follow { request_token: token.to_owned() };
         for (adoption, followed, waited_for, expected) in [
             (follow("r-1"), None, None, true),

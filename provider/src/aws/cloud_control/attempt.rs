@@ -82,7 +82,7 @@ impl<A: Api> Client<A> {
         }
         let mut sent = std::pin::pin!(async {
             match &submission.adopted {
-                Some(request_token) => Ok(Event::under_way(request_token)),
+                Some(request_token) => Ok(Event::in_progress(request_token)),
                 None => self.api.submit(operation.type_name, mutation, &submission.client_token).await,
             }
         });
@@ -217,7 +217,7 @@ impl<A: Api> Client<A> {
                 awaiter.observe(event);
             }
         };
-        let cancels = interrupt == Interrupt::Canceled && !(unproven && self.journal.picks_up(watch.operation.urn));
+        let cancels = interrupt == Interrupt::Canceled && !(unproven && self.journal.can_resume(watch.operation.urn));
         tokio::join!(poll, self.stop(watch.operation, cancels.then_some(token.as_str()), CANCEL_GRACE));
     }
 

@@ -91,7 +91,7 @@ impl<A: Api> Client<A> {
 
     /// Shares the process's set of warnings that were already shown.
     #[must_use]
-    pub fn saying_once(self, once: Arc<Once>) -> Self {
+    pub fn with_warning_filter(self, once: Arc<Once>) -> Self {
         Self { once, ..self }
     }
 

@@ -51,7 +51,7 @@ impl<A: Api> Client<A> {
 
     /// The warning for a resource that a create of this run returned, and that the state therefore still needs.
     fn reason_to_retain(&self, operation: &Operation<'_>, identifier: &str) -> Option<String> {
-        if self.journal.was_picked_up(operation.urn, identifier) {
+        if self.journal.was_resumed(operation.urn, identifier) {
             return Some(format!(
                 "{identifier} was not replaced or deleted: this run recovered it from an interrupted create; run \
                  the command again to replace it"

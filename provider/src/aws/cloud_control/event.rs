@@ -99,7 +99,7 @@ impl Event {
     }
 
     /// Creates an in-progress event for a request token.
-    pub fn under_way(request_token: &str) -> Self {
+    pub fn in_progress(request_token: &str) -> Self {
         Self { request_token: Some(request_token.to_owned()), ..Self::new(Status::InProgress) }
     }
 }

@@ -87,7 +87,7 @@ impl<A: Api> Client<A> {
             self.journal.end(operation.urn, Outcome::Open);
             let text = "received nil identifier while awaiting completion";
             let mut error = context.other(CloudErrorKind::Malformed, text);
-            error.kept = self.journal.picks_up(operation.urn);
+            error.kept = self.journal.can_resume(operation.urn);
             return Ok(Err(CreateFailure::Nothing(error)));
         };
         context.identifier = Some(&identifier);
@@ -144,7 +144,7 @@ impl<A: Api> Client<A> {
             (CreateFailure::Nothing(_), RequestState::Unknown) => Outcome::Open,
         };
         if let (CreateFailure::Nothing(error), Outcome::Open) = (&mut failure, outcome) {
-            error.kept = self.journal.picks_up(operation.urn);
+            error.kept = self.journal.can_resume(operation.urn);
         }
         self.journal.end(operation.urn, outcome);
         Ok(failure)
@@ -152,8 +152,8 @@ impl<A: Api> Client<A> {
 
     /// Looks up an interrupted create, and warns about one that cannot be resumed.
     async fn unfinished(&self, operation: &Operation<'_>, document: &str, deadline: Instant) -> EarlierCreate {
-        if let Some(entry) = self.journal.of_another(operation.urn) {
-            self.warn(operation.urn, &decide::of_another(&entry)).await;
+        if let Some(entry) = self.journal.entry_of_other_provider(operation.urn) {
+            self.warn(operation.urn, &decide::other_provider_warning(&entry)).await;
         }
         let entry = self.journal.unfinished(operation.urn);
         let account = self.location.account.as_deref();
@@ -161,10 +161,10 @@ impl<A: Api> Client<A> {
             Resume::Fresh => EarlierCreate::Nothing,
             Resume::SameRequest(entry) => {
                 let deadline = Instant::now() + BEST_EFFORT_TIMEOUT;
-                self.show_status(operation, deadline, &decide::picked_up(&entry)).await;
+                self.show_status(operation, deadline, &decide::resumed_status(&entry)).await;
                 EarlierCreate::Same(entry)
             }
-            Resume::OtherInputs(entry) => match self.made_before(operation, &entry, deadline).await {
+            Resume::OtherInputs(entry) => match self.created_earlier(operation, &entry, deadline).await {
                 Ok(failure) => EarlierCreate::Other(failure),
                 Err(event) => {
                     self.warn_about_earlier_create(operation, &entry, event).await;
@@ -180,7 +180,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Awaits an earlier create with different inputs. If it left no provable resource, the error holds its last event.
-    async fn made_before(
+    async fn created_earlier(
         &self,
         operation: &Operation<'_>,
         entry: &Entry,
@@ -192,7 +192,7 @@ impl<A: Api> Client<A> {
             Some(_) => Ok(()),
             None => {
                 let deadline = self.request_deadline(operation, Handler::Create, deadline);
-                self.show_status(operation, deadline, &decide::waited_for(entry)).await;
+                self.show_status(operation, deadline, &decide::waiting_status(entry)).await;
                 self.wait(&mut awaiter, deadline, None).await.map(|_| ())
             }
         };
@@ -203,13 +203,13 @@ impl<A: Api> Client<A> {
         if let Err(interrupt) = result {
             let mut error = interrupted(&context, interrupt, started.elapsed(), Some(event.status.name()));
             error.accepted = true;
-            error.kept = self.journal.picks_up(operation.urn);
+            error.kept = self.journal.can_resume(operation.urn);
             return Ok(CreateFailure::Nothing(error));
         }
         if let Some(identifier) = identifier.filter(|_| event.status == Status::Success)
             && let Ok(Some(model)) = self.read_once(operation, identifier).await
         {
-            let mut error = context.other(CloudErrorKind::MadeBefore, decide::made_before(entry));
+            let mut error = context.other(CloudErrorKind::MadeBefore, decide::different_inputs_error(entry));
             error.accepted = true;
             self.journal.note(operation.urn, None, Some(identifier));
             self.journal.end(operation.urn, Outcome::Made { picked_up: true });
@@ -242,6 +242,6 @@ impl<A: Api> Client<A> {
             None if is_over => return,
             None => false,
         };
-        self.warn(operation.urn, &decide::left_behind(entry, identifier.as_deref(), exists)).await;
+        self.warn(operation.urn, &decide::unresumable_warning(entry, identifier.as_deref(), exists)).await;
     }
 }

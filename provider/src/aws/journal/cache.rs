@@ -65,7 +65,9 @@ impl Cache {
     /// Returns the URN, qualified by the provider ID if the entry belongs to another provider resource.
     pub(super) fn key(&self, entry: &Entry) -> String {
         match &entry.provider {
-            Some(theirs) if entry.is_of_another(self.provider.as_deref()) => format!("{}\n{theirs}", entry.urn),
+            Some(theirs) if entry.is_from_other_provider(self.provider.as_deref()) => {
+                format!("{}\n{theirs}", entry.urn)
+            }
             _ => entry.urn.clone(),
         }
     }

@@ -31,18 +31,18 @@ pub fn resume(entry: Option<Entry>, type_name: &str, account: Option<&str>, desi
 }
 
 /// Returns the status line for a resumed create.
-pub fn picked_up(entry: &Entry) -> String {
+pub fn resumed_status(entry: &Entry) -> String {
     let token = entry.request_token.as_ref().map(|token| format!(" (request token {token})")).unwrap_or_default();
     format!("resuming a create that was interrupted at {}{token}", time(entry.began))
 }
 
 /// Returns the status line for awaiting a create with different inputs.
-pub fn waited_for(entry: &Entry) -> String {
+pub fn waiting_status(entry: &Entry) -> String {
     format!("waiting for a create that was interrupted at {} ({})", time(entry.began), request(entry))
 }
 
 /// Returns the error for a resource that an interrupted run created with different inputs.
-pub fn made_before(entry: &Entry) -> String {
+pub fn different_inputs_error(entry: &Entry) -> String {
     format!(
         "a run that was interrupted at {} created this resource with different inputs; it is now in the state",
         time(entry.began)
@@ -50,7 +50,7 @@ pub fn made_before(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create that this run did not resume.
-pub fn forsaken(entry: &Entry) -> String {
+pub fn abandoned_warning(entry: &Entry) -> String {
     let request = request(entry);
     let identifier_clause =
         entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
@@ -63,7 +63,7 @@ pub fn forsaken(entry: &Entry) -> String {
 }
 
 /// The warning about a resource that an earlier run created, when this run created its URN again and never referred to it.
-pub(super) fn unrecorded(entry: &Entry) -> String {
+pub(super) fn unrecorded_warning(entry: &Entry) -> String {
     format!(
         "an earlier run created {} as {} at {} ({}), and this run was asked to create it again; if the state \
          does not list that resource, for example because it could not be saved, import it or delete it in AWS",
@@ -75,7 +75,7 @@ pub(super) fn unrecorded(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create of another provider resource.
-pub fn of_another(entry: &Entry) -> String {
+pub fn other_provider_warning(entry: &Entry) -> String {
     let request = request(entry);
     let identifier_clause =
         entry.identifier.as_ref().map(|identifier| format!(", identifier {identifier}")).unwrap_or_default();
@@ -89,7 +89,7 @@ pub fn of_another(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create that cannot be resumed. `exists` is whether a read found it.
-pub fn left_behind(entry: &Entry, identifier: Option<&str>, exists: bool) -> String {
+pub fn unresumable_warning(entry: &Entry, identifier: Option<&str>, exists: bool) -> String {
     let request = request(entry);
     let summary = format!(
         "an earlier create of this resource with different inputs was interrupted at {}: {request}",
@@ -160,31 +160,31 @@ mod tests {
     #[test]
     fn messages_name_the_request() {
         let reported = Entry { request_token: Some("r-1".to_owned()), ..entry() };
-        assert_eq!(picked_up(&entry()), "resuming a create that was interrupted at 1970-01-12T13:46:40Z");
+        assert_eq!(resumed_status(&entry()), "resuming a create that was interrupted at 1970-01-12T13:46:40Z");
         assert_eq!(
-            picked_up(&reported),
+            resumed_status(&reported),
             "resuming a create that was interrupted at 1970-01-12T13:46:40Z (request token r-1)"
         );
         assert_eq!(
-            left_behind(&reported, Some("q-1"), true),
+            unresumable_warning(&reported, Some("q-1"), true),
             "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: \
              request token r-1, identifier q-1, which exists; run `pulumi import aws-native:sqs:Queue q 'q-1'` \
              to keep it, or delete it in AWS"
         );
         assert_eq!(
-            left_behind(&entry(), None, false),
+            unresumable_warning(&entry(), None, false),
             "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: \
              client token t; its outcome is unknown; check it with `aws cloudcontrol list-resource-requests`"
         );
         assert_eq!(
-            forsaken(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
+            abandoned_warning(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
             "creating urn:pulumi:dev::p::aws-native:sqs:Queue::q was interrupted at 1970-01-12T13:46:40Z: \
              request token r-1, identifier q-1; the next run that creates it will resume the request; if the \
              program no longer declares it, check in AWS and delete it if that request created it"
         );
-        assert!(forsaken(&entry()).contains("Z: client token t; the next run"));
+        assert!(abandoned_warning(&entry()).contains("Z: client token t; the next run"));
         assert_eq!(
-            of_another(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
+            other_provider_warning(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
             "creating urn:pulumi:dev::p::aws-native:sqs:Queue::q was interrupted at 1970-01-12T13:46:40Z under \
              another provider resource: request token r-1, identifier q-1; it is not resumed because it may \
              belong to a stack of the same name in another backend; if it belongs to this stack, check in AWS \
@@ -192,7 +192,7 @@ mod tests {
         );
         let odd = Entry { urn: "nonsense".to_owned(), began: u64::MAX, ..reported };
         assert_eq!(
-            left_behind(&odd, Some("q"), false),
+            unresumable_warning(&odd, Some("q"), false),
             "an earlier create of this resource with different inputs was interrupted at an unknown time: \
              request token r-1, identifier q, which may exist; run `pulumi import` to keep it, or delete it in \
              AWS"

@@ -67,7 +67,7 @@ impl Entry {
     }
 
     /// Whether another provider resource, and so presumably another stack, started it.
-    pub fn is_of_another(&self, provider: Option<&str>) -> bool {
+    pub fn is_from_other_provider(&self, provider: Option<&str>) -> bool {
         self.provider.as_deref().zip(provider).is_some_and(|(theirs, ours)| theirs != ours)
     }
 
@@ -220,7 +220,7 @@ mod tests {
             (None, None, false),
         ] {
             let entry = Entry { provider: theirs.map(str::to_owned), ..entry() };
-            assert_eq!(entry.is_of_another(ours), another, "{theirs:?} {ours:?}");
+            assert_eq!(entry.is_from_other_provider(ours), another, "{theirs:?} {ours:?}");
         }
     }
 

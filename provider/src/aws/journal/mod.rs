@@ -88,7 +88,7 @@ impl Journal {
     }
 
     /// Whether the next process could resume the create of `urn`: the journal is enabled and its write did not fail.
-    pub fn picks_up(&self, urn: &str) -> bool {
+    pub fn can_resume(&self, urn: &str) -> bool {
         self.cache().is_some_and(|cache| cache.entries.get(urn).is_none_or(|tracked| tracked.written))
     }
 
@@ -101,16 +101,18 @@ impl Journal {
 
     /// Returns an interrupted create of `urn` under another provider resource. It may belong to another stack with the
     /// same name, so it is never resumed.
-    pub fn of_another(&self, urn: &str) -> Option<Entry> {
+    pub fn entry_of_other_provider(&self, urn: &str) -> Option<Entry> {
         let cache = self.cache()?;
         let ours = cache.provider.as_deref();
         let mut entries = cache.entries.values().map(|tracked| &tracked.entry);
-        entries.find(|entry| entry.urn == urn && entry.is_of_another(ours) && !entry.is_stale(self.now())).cloned()
+        entries
+            .find(|entry| entry.urn == urn && entry.is_from_other_provider(ours) && !entry.is_stale(self.now()))
+            .cloned()
     }
 
     /// Whether another provider resource started `entry`.
-    pub fn is_of_another(&self, entry: &Entry) -> bool {
-        self.cache().is_some_and(|cache| entry.is_of_another(cache.provider.as_deref()))
+    pub fn is_from_other_provider(&self, entry: &Entry) -> bool {
+        self.cache().is_some_and(|cache| entry.is_from_other_provider(cache.provider.as_deref()))
     }
 
     /// The generated name that an unfinished creation of `urn` has for `property`.
@@ -187,7 +189,7 @@ impl Journal {
 
     /// Removes the entry of a resource whose identifier the engine has sent, which proves that the state has it.
     pub fn settle(&self, urn: &str, identifier: &str) {
-        self.saw(urn);
+        self.infer_stack(urn);
         self.confirm(urn, identifier);
         let Some(mut cache) = self.cache() else { return };
         if cache.entries.get(urn).is_some_and(|tracked| tracked.entry.identifier.as_deref() == Some(identifier)) {
@@ -203,7 +205,7 @@ impl Journal {
     }
 
     /// Marks the creations whose results the engine has received, so that no later run resumes them.
-    pub fn settle_answered(&self) {
+    pub fn settle_delivered(&self) {
         let Some(mut cache) = self.cache() else { return };
         let time = self.time(&mut cache);
         let (answered, open) =
@@ -226,14 +228,18 @@ impl Journal {
         let reported = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();
         drop(cache);
-        self.settle_answered();
-        let forsaken = if reported { Vec::new() } else { self.forsaken() };
+        self.settle_delivered();
+        let forsaken = if reported { Vec::new() } else { self.abandoned() };
         // Another provider of this run may be resuming its own creations, so those are only logged.
-        let (foreign, own): (Vec<_>, Vec<_>) = forsaken.iter().partition(|entry| self.is_of_another(entry));
+        let (foreign, own): (Vec<_>, Vec<_>) = forsaken.iter().partition(|entry| self.is_from_other_provider(entry));
         for entry in foreign {
-            tracing::warn!("{}", decide::of_another(entry));
+            tracing::warn!("{}", decide::other_provider_warning(entry));
         }
-        unrecorded.iter().map(decide::unrecorded).chain(own.into_iter().map(decide::forsaken)).collect()
+        unrecorded
+            .iter()
+            .map(decide::unrecorded_warning)
+            .chain(own.into_iter().map(decide::abandoned_warning))
+            .collect()
     }
 
     /// Starts a run for another engine with this provider ID. The previous engine may not have saved its state.
@@ -248,7 +254,7 @@ impl Journal {
     }
 
     /// Infers this process's stack from a URN.
-    pub fn saw(&self, urn: &str) {
+    pub fn infer_stack(&self, urn: &str) {
         let Some(mut cache) = self.cache() else { return };
         if cache.stack.is_none() {
             cache.stack = stack(urn).map(str::to_owned);
@@ -256,7 +262,7 @@ impl Journal {
     }
 
     /// Returns this stack's interrupted creates that were not resumed. The program may have removed or renamed them.
-    pub fn forsaken(&self) -> Vec<Entry> {
+    pub fn abandoned(&self) -> Vec<Entry> {
         let Some(cache) = self.cache() else { return Vec::new() };
         let of_stack =
             |tracked: &&Tracked| cache.stack.is_some() && stack(&tracked.entry.urn) == cache.stack.as_deref();
@@ -265,7 +271,7 @@ impl Journal {
     }
 
     /// Whether this process obtained `identifier` by resuming an earlier process's create.
-    pub fn was_picked_up(&self, urn: &str, identifier: &str) -> bool {
+    pub fn was_resumed(&self, urn: &str, identifier: &str) -> bool {
         self.cache().is_some_and(|cache| cache.resumed.get(urn).is_some_and(|tracked| tracked == identifier))
     }
 

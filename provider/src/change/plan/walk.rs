@@ -47,7 +47,7 @@ pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &M
     let mut plan = walk.plan;
     plan.unreadable.extend(of_old.unreadable());
     plan.unreadable.extend(of_new.unreadable());
-    plan.rules_ended = of_new.budget_has_ended();
+    plan.rules_ended = of_new.is_budget_exhausted();
     plan
 }
 

@@ -85,12 +85,12 @@ impl<'a> Transforms<'a> {
     }
 
     /// Whether a rule was skipped because the [`budget`] was exhausted.
-    pub fn budget_has_ended(&self) -> bool {
+    pub fn is_budget_exhausted(&self) -> bool {
         self.budget.has_ended()
     }
 
     /// Whether results must depend on the value.
-    pub fn refuses_constants(&self) -> bool {
+    pub fn rejects_constants(&self) -> bool {
         self.constants == Constants::Refused
     }
 

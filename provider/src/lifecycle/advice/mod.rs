@@ -26,7 +26,7 @@ pub(crate) use access_denied::actions as iam_actions;
 use interrupted::{CHECK_REQUESTS, REFRESH_FIRST, RESUME, RETRY};
 
 /// Returns a failure with this message and the error's gRPC code.
-pub fn refused(error: &CloudError, message: String) -> Failure {
+pub fn to_failure(error: &CloudError, message: String) -> Failure {
     Failure::Refused { code: code(error), message }
 }
 

@@ -66,7 +66,7 @@ impl Cursor {
         let Query { resource, model } = &self.query;
         let in_context = |problem: &str| format!("listing {} ({}): {problem}", resource.token(), resource.cfn_type());
         let page = cloud.list(resource.cfn_type(), model.as_deref(), self.next_token.as_deref(), page_size).await;
-        let page = page.map_err(|error| advice::refused(&error, in_context(&advice::list(*resource, &error))))?;
+        let page = page.map_err(|error| advice::to_failure(&error, in_context(&advice::list(*resource, &error))))?;
         if page.next_token.is_some() && page.next_token == self.next_token {
             let message = in_context("AWS returned the same page token twice; restart the listing");
             return Err(Failure::Refused { code: Code::Aborted, message });

@@ -101,7 +101,7 @@ async fn c97_canceled_create_reports_how_to_resume() {
     assert_eq!(server.count("createresource"), 1);
     assert_eq!(server.count("cancelresourcerequest"), 1);
     assert_eq!(server.count("getresourcerequeststatus"), polls, "polling must stop");
-    assert!(provider.inflight().last_words().is_empty());
+    assert!(provider.inflight().shutdown_warnings().is_empty());
     // No new operation starts.
     let late = provider.create(create()).await.unwrap_err();
     assert!(late.message().contains("operation CREATE was canceled before it started"), "{}", late.message());

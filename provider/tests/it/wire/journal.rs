@@ -187,7 +187,7 @@ async fn entry_persists_while_the_resource_may_exist() {
         harness.calls();
         assert_eq!(is_kept(folder.path()), kept, "{script:?}");
         // Every run ends with Cancel. Completed creates stay on file but are not resumed.
-        harness.journal().settle_answered();
+        harness.journal().settle_delivered();
         let reported = script.contains("get") && !script.contains("...");
         assert_eq!(is_kept(folder.path()), kept && !reported, "{script:?}");
         drop(harness);
@@ -201,7 +201,7 @@ async fn abandoned_create_is_reported() {
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
     let forsaken =
-        |harness: &Harness| harness.journal().forsaken().into_iter().map(|entry| entry.urn).collect::<Vec<_>>();
+        |harness: &Harness| harness.journal().abandoned().into_iter().map(|entry| entry.urn).collect::<Vec<_>>();
     // Another resource of the stack (it was renamed), and another stack.
     for (urn, named) in [
         ("urn:pulumi:dev::p::aws-native:sqs:Queue::r", true),
@@ -211,14 +211,14 @@ async fn abandoned_create_is_reported() {
     ] {
         let harness = Harness::with_journal("", folder.path());
         assert!(forsaken(&harness).is_empty());
-        harness.journal().saw(urn);
-        harness.journal().settle_answered();
+        harness.journal().infer_stack(urn);
+        harness.journal().settle_delivered();
         assert_eq!(forsaken(&harness), if named { vec![URN] } else { vec![] }, "{urn}");
     }
     // A repeated create claims the entry, whatever its outcome.
     for script in ["create SUCCESS@q-1\nget {}", "create IN_PROGRESS@q-1\nstatus !AccessDeniedException\nget {}"] {
         let harness = Harness::with_journal(script, folder.path());
-        harness.journal().saw(URN);
+        harness.journal().infer_stack(URN);
         create(&harness, &desired()).await;
         assert!(forsaken(&harness).is_empty());
     }

@@ -51,7 +51,7 @@ async fn c51_three_reasons_why_a_type_is_missing() {
     };
     let catalog = Catalog { resource: find, package_schema: b"" };
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
-    let provider = provider.knowing(knowledge);
+    let provider = provider.with_knowledge(knowledge);
     let args = json!({
         "region": "us-east-2", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true",
         "endpoints": { "cloudcontrol": server.url },

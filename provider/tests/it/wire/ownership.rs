@@ -180,7 +180,7 @@ async fn next_run_resolves_ownership_of_an_explicit_name() {
         }
         let tokens = harness.client_tokens();
         // The engine's Cancel, and the end of the process.
-        harness.journal().settle_answered();
+        harness.journal().settle_delivered();
         drop(harness);
 
         let next = Harness::with_journal(response, folder.path());

@@ -72,7 +72,7 @@ async fn delete_reports_progress() {
 #[tokio::test(start_paused = true)]
 async fn type_warning_is_issued_once_per_process() {
     let once = std::sync::Arc::default();
-    let harnesses = [(); 2].map(|()| Harness::new("", 25).saying_once(&once));
+    let harnesses = [(); 2].map(|()| Harness::new("", 25).with_warning_filter(&once));
     for harness in &harnesses {
         harness.client.warn_once(URN, "a").await;
         harness.client.warn_once(URN, "a").await;

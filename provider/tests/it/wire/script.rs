@@ -75,8 +75,8 @@ impl Harness {
     }
 
     /// Shares the set of warnings that are only issued once.
-    pub fn saying_once(mut self, once: &Arc<Once>) -> Self {
-        self.client = self.client.saying_once(once.clone());
+    pub fn with_warning_filter(mut self, once: &Arc<Once>) -> Self {
+        self.client = self.client.with_warning_filter(once.clone());
         self
     }
 
@@ -250,7 +250,7 @@ fn request_in_progress(text: &str) -> Event {
         type_name: Some("AWS::SQS::Queue".to_owned()),
         operation: Some(operation.to_owned()),
         identifier: Some(identifier.to_owned()),
-        ..Event::under_way(token)
+        ..Event::in_progress(token)
     }
 }
 

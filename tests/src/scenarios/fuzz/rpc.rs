@@ -37,7 +37,7 @@ fn harness() -> Option<&'static Harness> {
                 Endpoint::start(Reply::Says(200, "application/x-amz-json-1.0", SUCCESS_RESPONSE.to_owned())).ok()?;
             let catalog = Catalog { resource: thing::find, package_schema: b"" };
             let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None);
-            let provider = provider.knowing(Knowledge { schema: thing::schema, ..Knowledge::NONE });
+            let provider = provider.with_knowledge(Knowledge { schema: thing::schema, ..Knowledge::NONE });
             let args = json!({
                 "defaultTags": {"tags": {"env": "dev", "owner": "us"}},
                 "ignoreTags": {"keys": ["owner"], "keyPrefixes": ["cost:"]},

@@ -34,7 +34,7 @@ impl World {
         let alternate = Emulator::builder().seed(2).start().await.unwrap();
         let catalog = Catalog { resource: generated::resource, package_schema: generated::PACKAGE_SCHEMA_ZST };
         let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
-            .knowing(Knowledge { schema, ..Knowledge::NONE });
+            .with_knowledge(Knowledge { schema, ..Knowledge::NONE });
         let url = cloud.url();
         let args = structure(&json!({
             "region": "us-east-1", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true",

@@ -47,7 +47,7 @@ pub async fn observing<T>(observed: Observed, future: impl Future<Output = T>) -
 }
 
 /// Captures a message to the engine.
-pub fn said(severity: &str, text: &str) {
+pub fn record_message(severity: &str, text: &str) {
     let _ = OBSERVED.try_with(|observed| observed.with(|seen| seen.said.push((severity.to_owned(), text.to_owned()))));
 }
 
@@ -179,7 +179,7 @@ mod tests {
         }
 
         async fn requests(&self) -> Result<Vec<Event>, RequestError> {
-            Ok(vec![Event::under_way("r")])
+            Ok(vec![Event::in_progress("r")])
         }
 
         async fn get(&self, _: &str, _: &str) -> Result<String, RequestError> {
@@ -208,7 +208,7 @@ mod tests {
             let _ = cloud.get("A::B::C", "i").await;
             let _ = tokio::time::timeout(Duration::ZERO, cloud.status("r")).await;
             let _ = cloud.cancel("r").await;
-            said("info status", "hello");
+            record_message("info status", "hello");
         })
         .await;
         let seen = observed.seen();
@@ -241,7 +241,7 @@ mod tests {
 
     #[tokio::test]
     async fn nothing_is_captured_outside_a_scope() {
-        said("info", "not captured");
+        record_message("info", "not captured");
         assert!(Tapped(Always).get("A::B::C", "i").await.is_ok());
     }
 }

@@ -20,7 +20,7 @@ async fn unwritable_journal_does_not_promise_resumption() {
             Err(CreateFailure::Nothing(error)) => assert_eq!(error.kept, kept, "{folder:?}"),
             other => panic!("{other:?}"),
         }
-        assert_eq!(harness.journal().picks_up(URN), kept);
+        assert_eq!(harness.journal().can_resume(URN), kept);
     }
 }
 
@@ -91,7 +91,7 @@ async fn two_processes_do_not_lose_each_others_entries() {
     assert_eq!(orphan.client_tokens(), next.client_tokens());
     // After a successful run, the orphaned process's file must not revive the entry.
     next.journal().settle(URN, "q-1");
-    next.journal().settle_answered();
+    next.journal().settle_delivered();
     assert!(!is_kept(folder.path()));
     drop(next);
     assert!(!is_kept(folder.path()));
@@ -129,16 +129,16 @@ async fn same_named_stacks_do_not_share_entries() {
             "{reported:?}"
         );
         // The entry is reported, but not as resumable by this stack.
-        let entry = other.journal().of_another(URN).unwrap();
-        assert!(other.journal().is_of_another(&entry) && other.journal().unfinished(URN).is_none());
+        let entry = other.journal().entry_of_other_provider(URN).unwrap();
+        assert!(other.journal().is_from_other_provider(&entry) && other.journal().unfinished(URN).is_none());
         // The first stack's entry survives the other's success and shutdown.
         other.journal().settle(URN, "q-1");
-        other.journal().settle_answered();
+        other.journal().settle_delivered();
         drop(other);
         let again = Harness::of_stack("create SUCCESS@q-1\nget {}", folder.path(), theirs);
         assert_eq!(create(&again, &desired()).await, "created q-1");
         assert_eq!(again.client_tokens(), [token]);
-        again.journal().settle_answered();
+        again.journal().settle_delivered();
         for identifier in ["q-1", "q-2"] {
             again.journal().settle(URN, identifier);
         }

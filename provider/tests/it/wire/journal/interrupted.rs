@@ -17,7 +17,7 @@ async fn interrupted_create_is_resumed() {
         cancellation.cancel();
     });
     assert!(create(&harness, &desired()).await.contains("was canceled while it was running"));
-    harness.journal().settle_answered();
+    harness.journal().settle_delivered();
     let next = Harness::with_journal("create CANCEL_IN_PROGRESS\nstatus SUCCESS@q-1\nget {}", folder.path());
     assert_eq!(create(&next, &desired()).await, "created q-1");
     assert_eq!(next.client_tokens(), harness.client_tokens());
@@ -41,7 +41,7 @@ async fn interrupted_create_stays_resumable_until_found() {
             });
         }
         assert_eq!(create(&harness, &desired()).await, "partial q-1", "{script:?}");
-        harness.journal().settle_answered();
+        harness.journal().settle_delivered();
         harness.calls();
         drop(harness.client);
         let next = Harness::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS@q-1\nget {}", folder.path());

@@ -200,7 +200,7 @@ impl Harness {
         tokio::spawn(serve(listener, EngineServer::new(engine.clone()), stop.clone()));
         let catalog = Catalog { resource: find, package_schema: b"" };
         let provider = Provider::new(catalog, client, &CancellationToken::new(), variable);
-        let provider = provider.knowing(Knowledge { schema, ..Knowledge::NONE });
+        let provider = provider.with_knowledge(Knowledge { schema, ..Knowledge::NONE });
         provider.configure(configure(&server.url, json!({}))).await.unwrap();
         Self { provider, script, engine, lines, folder, responses: String::new(), server, _engine: stop, _log: log }
     }
