@@ -26,7 +26,8 @@ provide() {
   command -v go >/dev/null || { echo "tools: neither $name nor Go found; install one of them" >&2; exit 1; }
   rm -f "$out/$name"
   echo "tools: building $name $version from its Go module (a few minutes, once)"
-  (cd "tools/$dir" && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w -X $variable=$version" -o "$out/$name" "$package")
+  (cd "tools/$dir" && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w -X $variable=$version" -o "$out/$name" "$package") 2>&1 |
+    sed '/^go: downloading /d' >&2
   echo "$version" >"$out/.$name.version"
 }
 

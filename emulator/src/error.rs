@@ -8,7 +8,7 @@ use serde::Serialize;
 /// An error from starting or stopping an emulator.
 #[derive(Debug, thiserror::Error)]
 pub enum EmulatorError {
-    /// The build has no embedded schemas and no other source was given.
+    /// Not returned: every build embeds schemas. The variant is part of the released API.
     #[error("this build has no embedded resource schemas: run `make generate` and rebuild, or pass --schemas DIR|ZIP")]
     NoSchemas,
     /// A schema directory, archive or bundle could not be read.

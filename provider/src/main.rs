@@ -26,7 +26,9 @@ fn main() -> ExitCode {
     }
     install_panic_hook();
     let code = match provider::rpc::lumi::arguments(std::env::args_os()) {
-        Some(arguments) => plugin::main_with_arguments(PROGRAM, arguments, |plugin| build(plugin).into_lumi_service()),
+        Some(arguments) => {
+            plugin::main_with_arguments(PROGRAM, arguments, |plugin| new_provider(plugin).into_lumi_service())
+        }
         None => plugin::main(PROGRAM, start),
     };
     finish_run();
@@ -46,12 +48,12 @@ fn finish_run() {
 
 /// Builds the service. The port is announced afterwards, so this must not do I/O or decode the embedded data.
 fn start(plugin: Plugin) -> impl GrpcService {
-    let provider = build(plugin);
+    let provider = new_provider(plugin);
     let schema = provider.schema_source();
     WithSchema::new(plugin::resource_provider(provider), schema)
 }
 
-fn build(plugin: Plugin) -> Provider {
+fn new_provider(plugin: Plugin) -> Provider {
     provider::process::log::install(plugin.arguments.verbosity);
     let catalog = Catalog { resource: generated::resource, package_schema: generated::PACKAGE_SCHEMA_ZST };
     let knowledge = Knowledge {

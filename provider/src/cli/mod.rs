@@ -78,7 +78,10 @@ pub fn is_command(argument: &OsStr) -> bool {
 /// Runs the command given by the process's arguments.
 #[must_use]
 pub fn main(embedded: Embedded) -> ExitCode {
-    let plugin_usage = format!("As a plugin:\n{}", protocol::plugin::arguments::usage(PROGRAM));
+    let plugin_usage = format!(
+        "As a plugin (with --lumi, for the 2017 lumirpc protocol):\n{}",
+        protocol::plugin::arguments::usage(PROGRAM)
+    );
     let matches = Cli::command().version(&*version().leak()).after_long_help(plugin_usage).get_matches();
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     let out = &mut io::stdout().lock();

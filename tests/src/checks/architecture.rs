@@ -1,27 +1,27 @@
-//! Which crate of this workspace may depend on which, and which crates must stay free of I/O and protobuf.
-//!
-//! The table is the one in ARCHITECTURE.md; `tests/it/architecture.rs` holds `cargo metadata` against it.
+//! The dependency rules of ARCHITECTURE.md, which `tests/it/architecture.rs` enforces.
 
-/// Crate and the workspace crates that its ordinary dependencies may name.
+/// Each crate and the workspace crates that it may depend on, apart from dev-dependencies.
 pub const ALLOWED: &[(&str, &[&str])] = &[
     ("cfn", &[]),
     ("codegen", &["cfn", "metadata"]),
-    ("emulator", &["cfn"]),
+    ("emulator", &["cfn", "generated"]),
     ("generated", &["metadata"]),
     ("metadata", &[]),
+    ("package-schema", &[]),
     ("protocol", &["value"]),
     ("provider", &["cfn", "generated", "metadata", "protocol", "value"]),
     ("tests", &["cfn", "codegen", "emulator", "generated", "metadata", "protocol", "provider", "value"]),
     ("ubx", &["package-schema", "protocol", "value"]),
     ("value", &[]),
+    ("yaml", &["package-schema", "protocol", "value"]),
 ];
 
-/// Crates that take values and give values: no runtime, no sockets, no protobuf.
-pub const PURE: &[&str] = &["cfn", "metadata", "value"];
+/// Crates without I/O, an async runtime or protobuf.
+pub const PURE: &[&str] = &["cfn", "metadata", "package-schema", "value"];
 
-/// Third-party crates that do I/O or carry wire types, so no pure crate may name them.
+/// Third-party crates that do I/O or carry wire types, so no pure crate may use them.
 pub const IMPURE_DEPENDENCIES: &[&str] =
     &["axum", "prost", "prost-types", "reqwest", "tokio", "tonic", "tonic-prost", "ureq"];
 
 /// The only folders whose sources may name protobuf types.
-pub const WIRE_FOLDERS: &[&str] = &["protocol/", "provider/src/rpc/", "tests/", "ubx/src/rpc/"];
+pub const WIRE_FOLDERS: &[&str] = &["protocol/", "provider/src/rpc/", "tests/", "ubx/src/rpc/", "yaml/src/rpc/"];

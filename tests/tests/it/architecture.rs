@@ -28,7 +28,7 @@ fn packages() -> Vec<(String, Vec<(String, bool)>)> {
 fn crates_depend_only_on_what_the_table_allows() {
     for (name, dependencies) in packages() {
         let (_, allowed) = ALLOWED.iter().find(|(known, _)| *known == name).unwrap_or_else(|| {
-            panic!("crate {name} is not in tests/src/architecture.rs; add it there and to ARCHITECTURE.md")
+            panic!("crate {name} is not in tests/src/checks/architecture.rs; add it there and to ARCHITECTURE.md")
         });
         for (dependency, ordinary) in dependencies {
             let ours = ALLOWED.iter().any(|(known, _)| *known == dependency);
@@ -41,7 +41,7 @@ fn crates_depend_only_on_what_the_table_allows() {
 }
 
 #[test]
-fn provider_and_emulator_never_meet_not_even_in_tests() {
+fn provider_and_emulator_are_independent_even_in_tests() {
     for (name, dependencies) in packages() {
         let forbidden = match name.as_str() {
             "provider" => "emulator",
@@ -49,12 +49,15 @@ fn provider_and_emulator_never_meet_not_even_in_tests() {
             "codegen" => "generated",
             _ => continue,
         };
-        assert!(dependencies.iter().all(|(dependency, _)| dependency != forbidden), "{name} must not know {forbidden}");
+        assert!(
+            dependencies.iter().all(|(dependency, _)| dependency != forbidden),
+            "{name} must not depend on {forbidden}"
+        );
     }
 }
 
 #[test]
-fn pure_crates_name_no_runtime_and_no_wire_types() {
+fn pure_crates_have_no_runtime_or_protobuf_dependency() {
     for (name, dependencies) in packages() {
         if PURE.contains(&name.as_str()) {
             for (dependency, ordinary) in dependencies {
@@ -100,9 +103,9 @@ fn collect(folder: &Path, sources: &mut Vec<std::path::PathBuf>) {
 }
 
 #[test]
-fn every_program_that_a_verb_runs_is_there() {
+fn binaries_of_make_targets_exist() {
     let makefile = std::fs::read_to_string(repository().join("Makefile")).unwrap();
-    let names: Vec<&str> = ["-p tests --bin ", "@$(TARGET)/debug/"]
+    let names: Vec<&str> = ["-p tests --bin ", "@$(TARGET)/debug/", "@$(TARGET)/release/"]
         .into_iter()
         .flat_map(|prefix| makefile.split(prefix).skip(1))
         .map(|rest| rest.split_whitespace().next().unwrap_or_default())
