@@ -68,7 +68,11 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
 
 fn describe_plugin(Candidate { binary, version, origin }: &Candidate) -> Result<String> {
     let provider = if is_this_provider(binary)? { "this provider" } else { "another provider" };
-    Ok(format!("{}: {provider}, from {origin} ({})", version.as_deref().unwrap_or("any version"), binary.display()))
+    Ok(format!(
+        "for programs that request {}: {provider}, from {origin} ({})",
+        version.as_deref().unwrap_or("any version"),
+        binary.display()
+    ))
 }
 
 async fn check_aws(settings: &BTreeMap<String, String>, report: &mut Report<impl Write>) -> Result<()> {

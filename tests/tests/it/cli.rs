@@ -166,6 +166,7 @@ fn u11_project_plugin_serves_resources_and_functions_of_any_version() {
     let report = project.run(&["doctor"], 0);
     assert_contains(&report, &["any version: this provider, from the project file"]);
     assert!(!report.contains("plugin cache"), "{report}");
+    output(Command::new(built("pulumi-language-yaml").unwrap()).arg("check").arg(project.sandbox.program()), 0);
     project.assert_deploys();
 }
 

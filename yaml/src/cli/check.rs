@@ -76,7 +76,7 @@ fn check_project(arguments: &Arguments, settings: Settings, diagnostics: &Diagno
         directory.pop();
     }
     let project = Project::load(&directory, None, diagnostics)?;
-    let schemas = LocalSchemas::new(&arguments.schema)?;
+    let schemas = LocalSchemas::new(root, manifest.as_ref(), &arguments.schema)?;
     let packages = Packages::new(&schemas, &project.packages);
     let check_body = |body, inputs| check(&Graph::build(body, &inputs, diagnostics), &packages, settings, diagnostics);
 

@@ -13,28 +13,33 @@ use crate::packages::SchemaSource;
 use crate::packages::descriptor::Descriptor;
 use crate::project::plugins;
 use crate::rpc::schemas;
+use crate::syntax::Node;
 
-pub(super) struct LocalSchemas {
+pub(super) struct LocalSchemas<'a> {
+    root: &'a Path,
+    manifest: Option<&'a Node>,
     /// The `--schema` files by package name.
     files: HashMap<String, Bytes>,
 }
 
-impl LocalSchemas {
-    pub fn new(paths: &[PathBuf]) -> Result<Self> {
+impl<'a> LocalSchemas<'a> {
+    pub fn new(root: &'a Path, manifest: Option<&'a Node>, paths: &[PathBuf]) -> Result<Self> {
         let read = |path: &PathBuf| {
             read_schema(path).map_err(|cause| error(None, format!("failed to read {}: {cause}", path.display())))
         };
-        Ok(Self { files: paths.iter().map(read).collect::<Result<_>>()? })
+        Ok(Self { root, manifest, files: paths.iter().map(read).collect::<Result<_>>()? })
     }
 }
 
-impl SchemaSource for LocalSchemas {
+impl SchemaSource for LocalSchemas<'_> {
     fn schema(&self, descriptor: &Descriptor) -> Result<Bytes, String> {
         if let Some(schema) = self.files.get(descriptor.name()) {
             return Ok(schema.clone());
         }
-        let executable =
-            plugins::find(descriptor).ok_or("its plugin is not installed, and no `--schema` file has it")?;
+        let declared = self.manifest.and_then(|manifest| plugins::find_in_project(self.root, manifest, descriptor));
+        let executable = declared
+            .or_else(|| plugins::find(descriptor))
+            .ok_or("its plugin is not installed, and no `--schema` file has it")?;
         schemas::from_plugin(executable, descriptor.parameter().cloned())
     }
 }

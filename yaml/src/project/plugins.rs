@@ -9,7 +9,7 @@ use semver::Version;
 use super::files::{list_directory, read_source};
 use crate::diagnostic::Diagnostics;
 use crate::packages::descriptor::Descriptor;
-use crate::syntax::reader;
+use crate::syntax::{Node, NodeKind, reader};
 
 /// Variables that change the engine's search.
 const OVERRIDES: [&str; 3] =
@@ -24,12 +24,28 @@ pub(crate) fn uses_default_search(root: &Path) -> bool {
             .is_ok_and(|node| node.get("plugins").and_then(|it| it.get("providers")).or(node.get("packages")).is_none())
 }
 
+/// Searches `plugins.providers` of the project in `root`, which the engine prefers to [`find`].
+pub(crate) fn find_in_project(root: &Path, manifest: &Node, descriptor: &Descriptor) -> Option<PathBuf> {
+    let NodeKind::List(providers) = &manifest.get("plugins")?.get("providers")?.kind else { return None };
+    providers.iter().find_map(|provider| {
+        let field = |key| provider.get(key)?.string().ok();
+        let versions = field("version").zip(descriptor.pin.version.as_deref());
+        let matches =
+            field("name")? == descriptor.plugin && versions.is_none_or(|(declared, pinned)| declared == pinned);
+        Some(root.join(field("path").filter(|_| matches)?).join(executable_name(descriptor)))
+    })
+}
+
+fn executable_name(descriptor: &Descriptor) -> String {
+    format!("pulumi-resource-{}{}", descriptor.plugin, env::consts::EXE_SUFFIX)
+}
+
 /// Searches on PATH, then in the plugin cache.
 pub(crate) fn find(descriptor: &Descriptor) -> Option<PathBuf> {
     if descriptor.plugin.contains(['/', '\\']) {
         return None;
     }
-    let file = format!("pulumi-resource-{}{}", descriptor.plugin, env::consts::EXE_SUFFIX);
+    let file = executable_name(descriptor);
     let home = env::var_os("PULUMI_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".pulumi")));
     let cached = home.and_then(|home| cached_plugin(&home.join("plugins"), descriptor));
     let cached = cached.filter(|directory| !directory.with_added_extension("partial").exists());

@@ -28,7 +28,7 @@ pub(crate) fn read(source: &Source, diagnostics: &Diagnostics) -> Result<Node> {
         block_scalar_eof_without_line_feed: true,
     };
     let parser = Parser::new_from_str_with_options(&source.text, options);
-    let mut reader = Reader { source, parser, anchors: HashMap::new(), nodes: 0, deepest: 0 };
+    let mut reader = Reader { source, diagnostics, parser, anchors: HashMap::new(), nodes: 0, deepest: 0 };
     let root = reader.node(0)?.filter(|root| !matches!(root.kind, NodeKind::Null));
     let root =
         root.ok_or_else(|| error(source.span(0, 0), "the file is empty").help("write `{}` for an empty program"))?;
@@ -42,6 +42,7 @@ pub(crate) fn read(source: &Source, diagnostics: &Diagnostics) -> Result<Node> {
 
 struct Reader<'a> {
     source: &'a Source,
+    diagnostics: &'a Diagnostics,
     parser: Parser<'a, StrInput<'a>>,
     anchors: HashMap<usize, Anchor>,
     nodes: usize,
@@ -62,6 +63,11 @@ impl<'a> Reader<'a> {
         let (event, mut span) = self.event()?;
         if !event.is_node() {
             return Ok(None);
+        }
+        if event.tag().is_some_and(|tag| tag.core_suffix().is_none()) {
+            let help =
+                "instead of `!Ref`, `!GetAtt` or `!Sub`, write `${name.property}`; quote a string that starts with `!`";
+            self.diagnostics.report(warning(span, "the YAML tag before this value is ignored").help(help));
         }
         let anchor_id = event.anchor_id();
         let nodes_before = self.nodes;

@@ -54,3 +54,10 @@ fn missing_program_and_compiler_are_errors() {
         &["does not run compilers"],
     );
 }
+
+#[test]
+fn cloudformation_tags_cause_a_warning() {
+    let (passed, output) = check(&[("Pulumi.yaml", "outputs: {a: !Ref b, c: !!str 1}")], &["--strict", "--short"]);
+    assert_eq!((passed, output.lines().count()), (false, 1), "{output}");
+    assert_contains(&output, &["tag before this value is ignored"]);
+}
