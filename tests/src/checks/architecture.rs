@@ -24,4 +24,4 @@ pub const IMPURE_DEPENDENCIES: &[&str] =
     &["axum", "prost", "prost-types", "reqwest", "tokio", "tonic", "tonic-prost", "ureq"];
 
 /// The only folders whose sources may name protobuf types.
-pub const WIRE_FOLDERS: &[&str] = &["protocol/", "provider/src/rpc/", "tests/", "ubx/src/rpc/", "yaml/src/rpc/"];
+pub const WIRE_FOLDERS: &[&str] = &["protocol/", "provider/src/rpc/", "tests/", "ubx/src/rpc/", "yaml/src/rpc"];

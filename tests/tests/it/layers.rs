@@ -45,7 +45,7 @@ impl Imports {
                     ([.., "mod", name], TokenTree::Group(body)) => {
                         self.scan(body.stream(), &module.join(name), depth + 1)
                     }
-                    ([.., "mod", name], _) => self.scan_file(&module.join(name), depth + 1),
+                    ([.., "mod", name], _) if words[index] == ";" => self.scan_file(&module.join(name), depth + 1),
                     (_, TokenTree::Group(group)) => self.scan(group.stream(), module, depth),
                     _ => {}
                 }
