@@ -46,6 +46,8 @@ impl Imports {
                         self.scan(body.stream(), &module.join(name), depth + 1)
                     }
                     ([.., "mod", name], _) if words[index] == ";" => self.scan_file(&module.join(name), depth + 1),
+                    // Quoted code belongs to the generated crate.
+                    ([.., "quote", "!"], _) => {}
                     (_, TokenTree::Group(group)) => self.scan(group.stream(), module, depth),
                     _ => {}
                 }
@@ -72,7 +74,8 @@ fn modules_import_only_from_lower_layers() {
         let source = repository().join(name).join("src");
         let lib = fs::read_to_string(source.join("lib.rs")).unwrap();
         let layers = layers(&lib);
-        let declared = lib.lines().filter_map(|line| line.split_once("mod ")?.1.strip_suffix(';'));
+        let without_tests = lib.replace("#[cfg(test)]\nmod ", "");
+        let declared = without_tests.lines().filter_map(|line| line.split_once("mod ")?.1.strip_suffix(';'));
         let unlisted = declared.filter(|module| *module != "released" && !layers.contains(module));
         violations.extend(unlisted.map(|module| format!("the table in {name}/src/lib.rs lacks `{module}`")));
 

@@ -1,9 +1,8 @@
 //! Expected failures.
 
 /// Type, message prefix (`*` matches anything) and reason. An unused row fails the test.
-pub const KNOWN: [[&str; 3]; 13] = [
+pub const KNOWN: [[&str; 3]; 12] = [
     ["AWS::ApiGatewayV2::Route", "check: ", "the package has a list where the schema has an object with `items`"],
-    ["AWS::AutoScaling::AutoScalingGroup", "check: ", "the package has a list where the schema also accepts a string"],
     ["AWS::MediaPackage::Asset", "check: ", "required properties are read-only"],
     ["AWS::CloudWatch::View", "create: ", "no generated name fits the pattern: it begins with `view.`"],
     ["AWS::IoTManagedIntegrations::ManagedThing", "create: ", "no generated name fits the pattern: letters alone"],
