@@ -47,7 +47,7 @@ impl Imports {
                     }
                     ([.., "mod", name], _) if words[index] == ";" => self.scan_file(&module.join(name), depth + 1),
                     // Quoted code belongs to the generated crate.
-                    ([.., "quote", "!"], _) => {}
+                    ([.., "quote" | "parse_quote", "!"], _) => {}
                     (_, TokenTree::Group(group)) => self.scan(group.stream(), module, depth),
                     _ => {}
                 }
