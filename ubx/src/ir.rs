@@ -208,7 +208,10 @@ impl Ir {
         serde_json::from_slice(json.strip_prefix("\u{feff}".as_bytes()).unwrap_or(json)).map_err(|error| {
             let reason = match error.is_data() {
                 true => shape_error(&error),
-                false => format!("{error}; send UTF-8 JSON whose values have at most {MAX_DEPTH} levels"),
+                false if error.to_string().starts_with("recursion limit") => {
+                    format!("{error}; values may have at most {MAX_DEPTH} levels")
+                }
+                false => format!("{error}; send UTF-8 JSON"),
             };
             Error::invalid("ir_json", reason)
         })

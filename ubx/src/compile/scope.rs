@@ -127,7 +127,11 @@ pub(super) fn package_name(written: &str) -> &str {
 fn package<'a>(packages: &'a Packages, written: &str, location: &str) -> Result<&'a Package> {
     let name = package_name(written);
     packages.get(name).map(Arc::as_ref).ok_or_else(|| {
-        let hint = "check the spelling, or install its plugin with `pulumi plugin install resource`";
+        let hint = match name {
+            // `pulumi plugin install` would download the Go provider.
+            "aws-native" => "install its plugin with `pulumi-resource-aws-native install`",
+            _ => "check the spelling, or install its plugin with `pulumi plugin install resource`",
+        };
         Error::invalid(location, format!("unknown package {name:?}; {hint}"))
     })
 }
