@@ -12,6 +12,8 @@ const MAX_INSTRUCTIONS: usize = 1 << 18;
 const MAX_WORK: usize = 8_000_000;
 /// Maximum number of memoized (instruction, position) pairs.
 const MAX_STATES: usize = 1 << 26;
+/// Up to this size, clearing a bit set costs less than hashing.
+const MAX_NESTED_DENSE_STATES: usize = 1 << 14;
 /// Single-character repetitions up to this count are unrolled.
 const MAX_UNROLL: usize = 4;
 
@@ -239,12 +241,12 @@ impl Matcher<'_> {
                 Inst::WordBoundary(is_wanted) if self.is_boundary(at) == *is_wanted => branches.push((inst - 1, at)),
                 Inst::Start | Inst::End | Inst::AbsoluteEnd | Inst::WordBoundary(_) => {}
                 Inst::Atomic { begin, next } => {
-                    let found = self.run(*begin, at, &mut Visited::Sparse(HashSet::new()), None)?;
+                    let found = self.run(*begin, at, &mut self.nested_visited(), None)?;
                     branches.extend(found.map(|end| (*next, end)));
                 }
                 Inst::Look { begin, next, is_ahead, is_negated } => {
                     let is_found = if *is_ahead {
-                        self.run(*begin, at, &mut Visited::Sparse(HashSet::new()), None)?.is_some()
+                        self.run(*begin, at, &mut self.nested_visited(), None)?.is_some()
                     } else {
                         self.matches_behind(*begin, at)?
                     };
@@ -257,9 +259,17 @@ impl Matcher<'_> {
         Some(None)
     }
 
+    /// Returns an empty set for a lookaround or an atomic group, which can run once per position.
+    fn nested_visited(&self) -> Visited {
+        match self.insts.len() * (self.text.len() + 1) {
+            states @ ..=MAX_NESTED_DENSE_STATES => Visited::Dense(vec![0; states / 64 + 1]),
+            _ => Visited::Sparse(HashSet::new()),
+        }
+    }
+
     /// Evaluates a lookbehind.
     fn matches_behind(&mut self, begin: usize, at: usize) -> Option<bool> {
-        let mut visited = Visited::Sparse(HashSet::new());
+        let mut visited = self.nested_visited();
         for start in (0..=at).rev() {
             if self.run(begin, start, &mut visited, Some(at))?.is_some() {
                 return Some(true);

@@ -22,9 +22,12 @@ pub fn pair(
     budget: &Cell<usize>,
     eq: impl Fn(usize, usize) -> bool,
 ) -> Vec<Option<usize>> {
+    let known = |item: &&Value| !item.contains_unknown();
+    if let ([one], [other]) = (first, second) {
+        return vec![(known(one) && known(other) && eq(0, 0)).then_some(0)];
+    }
     let mut partners = vec![None; first.len()];
     let mut free: HashMap<u64, Vec<usize>> = HashMap::with_capacity(second.len());
-    let known = |item: &&Value| !item.contains_unknown();
     for (index, item) in second.iter().enumerate().rev().filter(|(_, item)| known(item)) {
         free.entry(hash(item)).or_default().push(index);
     }

@@ -144,7 +144,7 @@ impl Provider {
         tap::record_message("warning", &text);
         tokio::select! {
             biased;
-            () = self.engine.warning(urn, &text) => {}
+            () = Box::pin(self.engine.warning(urn, &text)) => {}
             () = self.operations.cancelled() => {}
         }
     }

@@ -23,7 +23,8 @@ impl Provider {
         handler: impl FnOnce(Q) -> F,
     ) -> Result<Response<R>, Status> {
         let line = self.recorder.line(method, &request);
-        around(line, catch_panic(method, about, handler(request)), R::to_json).await.map(Response::new)
+        // Each wrapper would otherwise reserve room for several copies of the handler's future.
+        around(line, catch_panic(method, about, Box::pin(handler(request))), R::to_json).await.map(Response::new)
     }
 }
 

@@ -72,6 +72,11 @@ impl Cache {
         }
     }
 
+    /// Returns the entries whose [`Cache::key`] is `urn`, qualified or not.
+    pub(super) fn entries_of(&self, urn: &str) -> impl Iterator<Item = &Entry> {
+        self.entries.range(urn.to_owned()..format!("{urn}\n{}", char::MAX)).map(|(_, tracked)| &tracked.entry)
+    }
+
     /// Loads the scanned lines, and moves those of exited processes into this process's file.
     pub(super) fn take_over(&mut self, found: Scan, now: u64) {
         let Scan { exited, running, abandoned } = found;

@@ -104,7 +104,7 @@ impl Journal {
     pub fn entry_of_other_provider(&self, urn: &str) -> Option<Entry> {
         let cache = self.cache()?;
         let ours = cache.provider.as_deref();
-        let mut entries = cache.entries.values().map(|tracked| &tracked.entry);
+        let mut entries = cache.entries_of(urn);
         entries
             .find(|entry| entry.urn == urn && entry.is_from_other_provider(ours) && !entry.is_stale(self.now()))
             .cloned()

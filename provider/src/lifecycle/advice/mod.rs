@@ -228,9 +228,9 @@ pub fn unsettled_update(resource: Resource, plan: &Plan, urn: &Urn, error: &Clou
 /// Control may reject every update.
 pub fn unpatchable_properties(resource: Resource) -> Vec<&'static str> {
     let object = Object::of(resource);
-    let properties = resource.properties().iter().filter(|property| {
+    let properties = resource.properties().iter().filter(|property| property.required()).filter(|property| {
         let place = object.place(*property);
-        property.required() && place.hidden() && place.marks.covered(Mark::CreateOnly)
+        place.hidden() && place.marks.covered(Mark::CreateOnly)
     });
     properties.map(metadata::view::Property::name).collect()
 }
