@@ -4,4 +4,5 @@ pub mod cloud_control;
 pub mod identity;
 pub mod journal;
 pub(crate) mod partition;
+pub(crate) mod rate_limit;
 pub(crate) mod services;

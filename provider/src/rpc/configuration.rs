@@ -124,6 +124,7 @@ impl Provider {
         let cloud = cloud.with_journal(journal.clone()).with_warning_filter(self.once.clone());
         let cloud =
             cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.resource_by_cfn_type);
+        let cloud = cloud.with_rate_limiter(session.rate_limiter.clone());
         let services = Services::new(&session, &configuration, connection.s3_use_path_style);
         Ok(Configured { configuration, connection, cloud, session, services, tags, journal })
     }

@@ -1,5 +1,6 @@
 //! Runs one attempt of an operation: journals, submits, polls and cancels a single request.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep, sleep_until, timeout};
@@ -15,9 +16,10 @@ use super::notices::NoticeKind;
 use super::outcome::{Interrupt, OperationFailure, RequestState, interrupted};
 use super::ownership::{Claim, ReportedResource, is_longer_form};
 use super::progress::Progress;
-use super::{CloudControl as _, Operation, model};
+use super::{CloudControl as _, Operation, backoff, model};
 use crate::aws::journal::Entry;
 use crate::aws::journal::entry::next_token;
+use crate::aws::rate_limit;
 
 /// How long to wait for a pending submission after cancellation, so that its resource is not orphaned.
 const SUBMIT_GRACE: Duration = Duration::from_millis(400);
@@ -69,11 +71,15 @@ impl<A: Api> Client<A> {
         earlier: &mut Vec<ReportedResource>,
     ) -> Result<Event, OperationFailure> {
         let context = self.context(operation, mutation.name(), mutation.identifier());
-        if self.cancellation.is_cancelled() {
-            return Err(OperationFailure {
-                state: RequestState::Rejected,
-                ..OperationFailure::without_event(context.not_started())
-            });
+        if let Err(interrupt) = self.interruptible(deadline, self.rate_limiter.acquire(mutation.call())).await {
+            let error = match interrupt {
+                Interrupt::Canceled => context.not_started(),
+                Interrupt::DeadlinePassed => context.other(
+                    CloudErrorKind::NotStarted,
+                    format!("operation {} timed out waiting for the AWS rate limit", context.operation),
+                ),
+            };
+            return Err(OperationFailure { state: RequestState::Rejected, ..OperationFailure::without_event(error) });
         }
         if let Mutation::Create { desired } = mutation
             && submission.adopted.is_none()
@@ -252,8 +258,10 @@ impl<A: Api> Client<A> {
         watch: Option<&Watch<'_>>,
     ) -> Result<End, Interrupt> {
         let mut progress = Progress::default();
+        let (waits, started) = (self.waits.clone(), Instant::now());
         loop {
-            let after = match awaiter.next((self.jitter)()) {
+            let max_delay = backoff::max_poll_delay(started.elapsed(), Arc::strong_count(&waits) - 1);
+            let after = match awaiter.next_within((self.jitter)(), max_delay) {
                 Step::Done(end) => return Ok(end),
                 Step::Poll { after } => after,
             };
@@ -267,11 +275,12 @@ impl<A: Api> Client<A> {
                     // A slow engine must not delay polling.
                     tokio::select! {
                         biased;
-                        () = pause.as_mut() => return,
+                        () = pause.as_mut() => {}
                         () = self.notices.show(NoticeKind::Status, watch.operation.urn, line) => {}
                     }
                 }
                 pause.await;
+                self.rate_limiter.acquire(rate_limit::POLL).await;
             };
             self.interruptible(deadline, pause).await?;
             let Some(token) = awaiter.last().request_token.clone() else { return Ok(End::NoToken) };

@@ -112,6 +112,11 @@ impl Awaiter {
 
     /// Returns the next step. `jitter`, in 0..1, scales the delay after a failed poll.
     pub fn next(&mut self, jitter: f64) -> Step {
+        self.next_within(jitter, Duration::MAX)
+    }
+
+    /// Like [`Self::next`], with a limit on the delay after a successful poll without RetryAfter.
+    pub(super) fn next_within(&mut self, jitter: f64, max_delay: Duration) -> Step {
         let waiting = match End::of(&self.last.status) {
             None => true,
             // Only a status call reports why a hook failed.
@@ -126,6 +131,9 @@ impl Awaiter {
         }
         let after = match (self.failures, waiting) {
             (0, false) => Duration::ZERO,
+            (0, true) if self.last.retry_after.is_none_or(|delay| delay.is_zero()) => {
+                backoff::poll_delay(self.polls, None).min(max_delay)
+            }
             (0, true) => backoff::poll_delay(self.polls, self.last.retry_after),
             (failures, _) => backoff::retry_delay(failures, jitter, None),
         };

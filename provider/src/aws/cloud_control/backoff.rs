@@ -7,12 +7,23 @@ const MAX_RETRY_AFTER: Duration = Duration::from_secs(60);
 /// Prevents busy polling when RetryAfter is imminent.
 const MIN_RETRY_AFTER: Duration = Duration::from_millis(50);
 
+const MIN_POLL_DELAY: Duration = Duration::from_millis(500);
+/// The share of each concurrent wait in the poll delay. Ten polls per second are a third of AWS's usual limit.
+const POLL_DELAY_PER_WAIT: Duration = Duration::from_millis(100);
+
 /// Returns the delay before the zero-based poll `index`: RetryAfter, or 0.5 s growing by half up to 5 s.
 pub fn poll_delay(index: u32, retry_after: Option<Duration>) -> Duration {
     if let Some(requested) = retry_after.filter(|requested| !requested.is_zero()) {
         return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);
     }
-    Duration::from_secs_f64((0.5 * 1.5f64.powi(index.min(16).cast_signed())).min(5.0))
+    Duration::from_secs_f64((MIN_POLL_DELAY.as_secs_f64() * 1.5f64.powi(index.min(16).cast_signed())).min(5.0))
+}
+
+/// Limits [`poll_delay`] to an eighth of the time `waited`, so that little time is lost after the operation ends. With
+/// many concurrent `waits` the limit is higher, because more polls would be throttled.
+pub(super) fn max_poll_delay(waited: Duration, waits: usize) -> Duration {
+    let shared = POLL_DELAY_PER_WAIT.saturating_mul(waits.try_into().unwrap_or(u32::MAX));
+    (waited / 8).max(shared).max(MIN_POLL_DELAY)
 }
 
 /// Returns the delay after the one-based failure `attempt`: RetryAfter, or `jitter` (in 0..1) times 2, 4, 8 and 16 s,
@@ -41,6 +52,12 @@ mod tests {
         assert_eq!(poll_delay(0, Some(Duration::ZERO)), Duration::from_millis(500));
         assert_eq!(poll_delay(0, Some(Duration::MAX)), Duration::from_secs(60));
         assert_eq!(poll_delay(0, Some(Duration::from_micros(1))), Duration::from_millis(50));
+    }
+
+    #[test]
+    fn poll_limit_grows_with_the_wait_and_the_load() {
+        let limit = |seconds, waits| max_poll_delay(Duration::from_secs(seconds), waits).as_millis();
+        assert_eq!([limit(0, 1), limit(4, 5), limit(24, 1), limit(0, 50)], [500, 500, 3000, 5000]);
     }
 
     #[test]

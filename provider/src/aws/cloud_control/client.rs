@@ -22,6 +22,7 @@ use super::read_back::{ReadBackError, malformed};
 use super::replacement::Replacements;
 use super::{CloudControl, Created, Model, Operation, model};
 use crate::aws::journal::Journal;
+use crate::aws::rate_limit::{self, RateLimiter};
 
 /// The timeout of optional calls, such as a read after a failure or a cancellation after the deadline.
 pub(super) const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -39,6 +40,9 @@ pub struct Client<A> {
     pub(super) jitter: fn() -> f64,
     pub(super) journal: Arc<Journal>,
     pub(super) verify_deletes: bool,
+    pub(super) rate_limiter: RateLimiter,
+    /// Each wait holds a clone, so that the reference count gives the number of requests being polled.
+    pub(super) waits: Arc<()>,
     once: Arc<Once>,
     pub(super) new_roles: NewRoles,
     pub(crate) replacements: Replacements,
@@ -63,6 +67,8 @@ impl<A: Api> Client<A> {
             jitter: random_jitter,
             journal: Arc::new(Journal::off()),
             verify_deletes: false,
+            rate_limiter: RateLimiter::default(),
+            waits: Arc::default(),
             once: Arc::default(),
             new_roles: NewRoles::default(),
             replacements: Replacements::default(),
@@ -93,6 +99,11 @@ impl<A: Api> Client<A> {
     #[must_use]
     pub fn with_warning_filter(self, once: Arc<Once>) -> Self {
         Self { once, ..self }
+    }
+
+    /// Sets the limiter that observes the responses of the API.
+    pub(crate) fn with_rate_limiter(self, rate_limiter: RateLimiter) -> Self {
+        Self { rate_limiter, ..self }
     }
 
     /// Sets the journal for creates.
@@ -200,7 +211,11 @@ impl<A: Api> CloudControl for Client<A> {
         let started = Instant::now();
         let context = self.context(operation, "READ", Some(identifier));
         let deadline = started + operation.deadline.min(MAX_DEADLINE);
-        match self.interruptible(deadline, self.api.describe(operation.type_name, identifier)).await {
+        let read = async {
+            self.rate_limiter.acquire(rate_limit::READ).await;
+            self.api.describe(operation.type_name, identifier).await
+        };
+        match self.interruptible(deadline, read).await {
             Ok(Ok((primary, text))) => {
                 let model = model::parse(&text).map_err(|reason| malformed(&context, &reason))?;
                 Ok(Some(Created { identifier: primary.unwrap_or_else(|| identifier.to_owned()), model }))

@@ -10,6 +10,7 @@ use super::error::{CloudError, CloudErrorKind};
 use super::failure::Context;
 use super::outcome::read_interrupted;
 use super::{Model, Operation, backoff, model};
+use crate::aws::rate_limit;
 
 /// The time allowed for the read even if the operation's deadline is nearer.
 const MIN_READ_TIMEOUT: Duration = Duration::from_secs(30);
@@ -23,6 +24,8 @@ impl<A: Api> Client<A> {
         deadline: Instant,
     ) -> Result<Model, ReadBackError> {
         let identifier = context.identifier.unwrap_or_default();
+        // The write has succeeded, so its read goes ahead even if the deadline passes in the queue.
+        let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
         let started = Instant::now();
         let deadline = deadline.max(started + MIN_READ_TIMEOUT);
         let mut pauses = backoff::READ_WINDOW.iter();

@@ -18,6 +18,7 @@ use aws_types::origin::Origin;
 use aws_types::region::Region;
 use tokio::sync::OnceCell;
 
+use crate::aws::rate_limit::RateLimiter;
 use crate::config::{self, Configuration, Connection, Environment};
 
 use account::Caller;
@@ -58,6 +59,8 @@ pub struct Session {
     pub region: String,
     /// The Cloud Control client.
     pub cloud_control: aws_sdk_cloudcontrol::Client,
+    /// Observes the responses of `cloud_control`.
+    pub(crate) rate_limiter: RateLimiter,
     /// The settings and credentials that all service clients share.
     pub(crate) sdk_config: SdkConfig,
     pub(crate) urls: ServiceUrls,
@@ -93,9 +96,11 @@ pub(crate) fn connect_with(
     };
     let transport = Transport::new(trust, Proxies::from_environment(environment));
     let shared = chain.install(base_config(configuration, &resolver, &region, &transport), configuration, &transport);
+    let rate_limiter = RateLimiter::default();
     Ok(Session {
         region,
-        cloud_control: cloud_control_client(&shared, configuration),
+        cloud_control: cloud_control_client(&shared, configuration, rate_limiter.clone()),
+        rate_limiter,
         sts: sts_client(&shared, configuration),
         sdk_config: shared,
         urls: resolver.service_urls(&configuration.endpoints),
@@ -146,8 +151,7 @@ fn service_config(shared: &SdkConfig, configuration: &Configuration, service: &s
     }
 }
 
-/// Uses standard mode. Adaptive mode slows the whole client: one throttled request was measured to delay all others by
-/// 20 s.
+/// Uses standard mode, because [`RateLimiter`] takes the place of adaptive mode.
 fn retry_config(configuration: &Configuration) -> RetryConfig {
     RetryConfig::standard().with_max_attempts(configuration.attempts()).with_max_backoff(MAX_BACKOFF)
 }
@@ -165,10 +169,15 @@ pub(crate) fn token_bucket(configuration: &Configuration) -> TokenBucket {
     }
 }
 
-fn cloud_control_client(shared: &SdkConfig, configuration: &Configuration) -> aws_sdk_cloudcontrol::Client {
+fn cloud_control_client(
+    shared: &SdkConfig,
+    configuration: &Configuration,
+    rate_limiter: RateLimiter,
+) -> aws_sdk_cloudcontrol::Client {
     let retries = retry::RetryPolicy::new(configuration);
     let builder = aws_sdk_cloudcontrol::config::Builder::from(&service_config(shared, configuration, "cloudcontrol"))
         .interceptor(user_agent::UserAgent)
+        .interceptor(rate_limiter)
         .interceptor(retries.clone())
         .retry_classifier(retries)
         .retry_partition(

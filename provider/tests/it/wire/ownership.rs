@@ -104,7 +104,7 @@ async fn run_interrupted(script: &str, cancel: bool) -> (String, String) {
 async fn interrupted_create_does_not_own_an_explicit_name() {
     let pending = |name: &str| {
         let last_poll = if name.ends_with("orders") { "status PENDING\n" } else { "" };
-        format!("create PENDING@{name}\nstatus PENDING\nstatus PENDING\n{last_poll}cancel ok\n")
+        format!("create PENDING@{name}\nstatus PENDING\nstatus PENDING+2\n{last_poll}cancel ok\n")
     };
     let exists = "note: orders exists, but it is not added to the state because this operation may not have created it";
     let may = "note: orders may exist, but it is not added to the state because this operation may not have created it";

@@ -52,7 +52,7 @@ async fn c18_custom_timeout_covers_the_whole_operation() {
         harness.calls();
     }
     for (script, expected) in [
-        ("delete IN_PROGRESS\nstatus IN_PROGRESS\nstatus IN_PROGRESS\ncancel ok", "(last status IN_PROGRESS)"),
+        ("delete IN_PROGRESS\nstatus IN_PROGRESS\nstatus IN_PROGRESS+2\ncancel ok", "(last status IN_PROGRESS)"),
         ("delete ...", "(no response yet)"),
         ("delete IN_PROGRESS\nstatus FAILED/Throttling+60#no\nget {}", "failed with \"Throttling\": no"),
     ] {

@@ -205,19 +205,19 @@ async fn attempts_are_counted() {
 
 #[tokio::test(start_paused = true)]
 async fn c45_completion_is_detected_promptly() {
-    // Completion at 4 s is detected before 5.5 s.
+    // Completion at 4 s is detected before 4.5 s.
     let harness = Harness::new(
-        "create IN_PROGRESS@a\nstatus IN_PROGRESS\nstatus IN_PROGRESS\nstatus IN_PROGRESS\nstatus SUCCESS\nget {}",
+        &format!("create IN_PROGRESS@a\n{}status SUCCESS\nget {{}}", "status IN_PROGRESS\n".repeat(7)),
         25,
     );
     assert_eq!(create(&harness, HOUR).await, "created a {}");
-    assert!((4.0..5.5).contains(&harness.seconds()), "took {} s", harness.seconds());
+    assert!((4.0..4.5).contains(&harness.seconds()), "took {} s", harness.seconds());
 }
 
 #[tokio::test(start_paused = true)]
 async fn c18_a_deadline_ends_the_wait_and_cancels_the_request() {
     let harness = Harness::new(
-        "create IN_PROGRESS@q-1\nstatus IN_PROGRESS\nstatus IN_PROGRESS\ncancel ok\nget !AccessDeniedException",
+        "create IN_PROGRESS@q-1\nstatus IN_PROGRESS\nstatus IN_PROGRESS+2\ncancel ok\nget !AccessDeniedException",
         25,
     );
     assert_eq!(
@@ -362,5 +362,28 @@ async fn failure_reports_whether_a_resource_may_remain() {
         };
         assert_eq!(error.accepted, expected, "script {script:?}: {error}");
         harness.calls();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn queued_create_is_not_sent_after_cancel_or_timeout() {
+    /// The requests that the rate limiter admits at once.
+    const BURST: usize = 21;
+    for (cancels, expected) in
+        [(true, "was canceled before it started"), (false, "timed out waiting for the AWS rate limit")]
+    {
+        let harness = Harness::new(&"create SUCCESS@q\nget {}\n".repeat(BURST), 25);
+        for _ in 0..BURST {
+            assert_eq!(create(&harness, HOUR).await, "created q {}");
+        }
+        let cancel = async {
+            tokio::time::sleep(Duration::from_millis(1)).await;
+            if cancels {
+                harness.cancellation.cancel();
+            }
+        };
+        let (result, ()) = tokio::join!(create(&harness, Duration::from_millis(3)), cancel);
+        assert_eq!(result, format!("nothing: operation CREATE {expected}"));
+        assert_eq!(harness.client_tokens().len(), BURST);
     }
 }
