@@ -219,9 +219,9 @@ emulator-fuzz: generate ## Fuzz every kind of input [SECONDS=120]
 ##@ Benchmarks; PEER is a directory with the Go provider's binaries
 
 .PHONY: bench
-bench: build ## Measure the provider and the generator [PEER=DIR]
-	@$(BUILD) --release --bin bench
-	@$(TARGET)/release/bench $(if $(PEER),--peer "$(PEER)")
+bench: build pulumi ## Measure the provider, the generator and Pulumi commands [PEER=DIR] [ONLY=PARTS] [CHART=FILE]
+	@$(BUILD) --release --bin bench --bin null-provider
+	@$(TARGET)/release/bench $(if $(PEER),--peer "$(abspath $(PEER))") $(if $(ONLY),--only "$(ONLY)") $(if $(CHART),--chart "$(CHART)")
 
 .PHONY: scale
 scale: build pulumi ## Measure many concurrent resources [COUNT=1000] [PEER=DIR] [PROFILE=realistic|FILE]

@@ -134,7 +134,7 @@ fn descends_from(pid: u32, ancestor: u32) -> bool {
 }
 
 /// The fields of `/proc/PID/stat` after the name, starting with state and parent.
-pub(crate) fn stat(pid: u32) -> Option<Vec<String>> {
+fn stat(pid: u32) -> Option<Vec<String>> {
     let text = std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
     let (_, rest) = text.rsplit_once(')')?;
     Some(rest.split_whitespace().map(str::to_owned).collect())

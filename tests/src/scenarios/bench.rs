@@ -1,10 +1,15 @@
 //! Black-box benchmarks of a provider and a generator.
 //!
-//! Results are medians. Our binaries and the Go ones run alternately, so ratios are robust to noise.
+//! Our binaries and the Go ones run alternately, so ratios are robust to noise.
 
+pub mod commands;
 pub mod generator;
+pub(crate) mod programs;
 pub mod provider;
+pub mod report;
 pub mod table;
+pub mod throughput;
+pub(crate) mod usage;
 
 use std::path::Path;
 
@@ -35,7 +40,12 @@ pub fn median(mut values: Vec<f64>) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use super::median;
+    use super::{cpu_nanoseconds, median};
+
+    #[test]
+    fn missing_process_has_no_cpu_time() {
+        assert_eq!(cpu_nanoseconds(u32::MAX), 0);
+    }
 
     #[test]
     fn median_is_the_middle() {

@@ -1,21 +1,15 @@
 //! Measures provider CPU and memory while the engine creates, updates and destroys a large stack. Requires Linux.
 
-use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::PathBuf;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 
 use crate::harness::cloud::Cloud;
-use crate::harness::engine::{Engine, plugins, stat};
 use crate::harness::sandbox::Sandbox;
-use crate::scenarios::bench::memory_kib;
-
-/// Usage after a process's last sample is not counted.
-const SAMPLE_INTERVAL: Duration = Duration::from_millis(10);
+use crate::scenarios::bench::programs::independent as program;
+pub use crate::scenarios::bench::usage::Cost;
+use crate::scenarios::bench::usage::{run, skip_checkpoints};
 
 /// A provider to measure.
 #[derive(Debug, Clone)]
@@ -24,17 +18,6 @@ pub struct Side {
     pub version: String,
     /// The plugin's executable.
     pub binary: PathBuf,
-}
-
-/// The resource usage of one command.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct Cost {
-    /// Wall-clock seconds.
-    pub wall: f64,
-    /// User and system time of all plugin processes of the engine, in seconds.
-    pub cpu: f64,
-    /// The largest resident size that any plugin process had, in MiB.
-    pub peak: f64,
 }
 
 /// The costs of `up`, of `up` with a change of every resource, and of `destroy`.
@@ -46,9 +29,7 @@ pub fn measure(side: &Side, count: usize, profile: &str, seed: u64) -> Result<Co
     let cloud = Cloud::start_with(profile, seed)?;
     let mut sandbox = Sandbox::of_text(&program(count, "first"), cloud.url())?;
     sandbox.use_plugin(&side.version, &side.binary)?;
-    // Otherwise checkpoint writes would dominate the measurement.
-    sandbox.set_env("PULUMI_EXPERIMENTAL", "true");
-    sandbox.set_env("PULUMI_SKIP_CHECKPOINTS", "true");
+    skip_checkpoints(&mut sandbox);
     let up = ["up", "--yes", "--skip-preview", "--suppress-progress", "--parallel", "256"];
     let created = run(&sandbox, &up)?;
     ensure_count(&sandbox, &cloud, count)?;
@@ -69,74 +50,6 @@ fn ensure_count(sandbox: &Sandbox, cloud: &Cloud, count: usize) -> Result<()> {
     let (state, live) = (sandbox.state()?.len(), cloud.all_resources()?.len());
     ensure!((state, live) == (count, count), "the state has {state}, the cloud {live} of {count} resources");
     Ok(())
-}
-
-fn run(sandbox: &Sandbox, arguments: &[&str]) -> Result<Cost> {
-    let begin = Instant::now();
-    let engine = Engine::start(sandbox, arguments)?;
-    let done = Arc::new(AtomicBool::new(false));
-    let (pid, flag) = (engine.id(), Arc::clone(&done));
-    let observer = std::thread::spawn(move || observe(pid, &flag));
-    let output = engine.wait()?;
-    done.store(true, Ordering::SeqCst);
-    let wall = begin.elapsed().as_secs_f64();
-    ensure!(output.ok, "pulumi {} failed:\n{}", arguments.join(" "), output.all());
-    let (cpu, peak) = observer.join().unwrap_or_default();
-    ensure!(cpu > 0.0, "no plugin CPU time was measured; this requires Linux's /proc");
-    Ok(Cost { wall, cpu, peak })
-}
-
-/// Samples the engine's plugins until `done`, and returns CPU seconds and peak MiB.
-fn observe(engine: u32, done: &AtomicBool) -> (f64, f64) {
-    let mut seen: BTreeMap<u32, (f64, u64)> = BTreeMap::new();
-    let mut samples = 0_usize;
-    while !done.load(Ordering::SeqCst) {
-        // Scanning for new processes is expensive, so do it less often.
-        if samples.is_multiple_of(20) {
-            for pid in plugins(engine) {
-                seen.entry(pid).or_default();
-            }
-        }
-        samples += 1;
-        for (pid, (cpu, peak)) in &mut seen {
-            *cpu = cpu.max(cpu_seconds(*pid));
-            *peak = memory_kib(*pid, "VmHWM").max(*peak);
-        }
-        std::thread::park_timeout(SAMPLE_INTERVAL);
-    }
-    let cpu = seen.values().map(|(cpu, _)| cpu).sum();
-    let peak = seen.values().map(|(_, peak)| *peak).max().unwrap_or_default();
-    (cpu, peak as f64 / 1024.0)
-}
-
-/// User and system time, including exited threads. Returns 0 if the process is gone.
-fn cpu_seconds(pid: u32) -> f64 {
-    let fields = stat(pid).unwrap_or_default();
-    let ticks = |index: usize| fields.get(index).and_then(|field| field.parse::<f64>().ok()).unwrap_or_default();
-    // Linux counts these ticks in hundredths of a second.
-    (ticks(11) + ticks(12)) / 100.0
-}
-
-/// Generates a program with `count` independent resources of four types.
-fn program(count: usize, version: &str) -> String {
-    let mut text = "name: scale\nruntime: yaml\nresources:\n".to_owned();
-    for number in 0..count {
-        let (token, properties) = match number % 4 {
-            0 => {
-                let tags = format!("tags: [{{ key: version, value: {version} }}]");
-                ("logs:LogGroup", format!("logGroupName: group-{number}, retentionInDays: 7, {tags}"))
-            }
-            1 => ("sqs:Queue", format!("visibilityTimeout: 30, tags: [{{ key: version, value: {version} }}]")),
-            2 => ("ssm:Parameter", format!("name: /scale/{number}, type: String, value: {version}")),
-            _ => {
-                let policy = "assumeRolePolicyDocument: { Version: '2012-10-17', Statement: [] }";
-                ("iam:Role", format!("description: {version}, {policy}"))
-            }
-        };
-        // Writing to a string cannot fail.
-        let _ = write!(text, "  r{number}:\n    type: aws-native:{token}\n    properties: {{ {properties} }}\n");
-    }
-    text
 }
 
 /// One line for each command, this provider first; with ratios when there are two.
@@ -172,7 +85,7 @@ pub fn table(count: usize, sides: &[Costs]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Cost, cpu_seconds, program, table};
+    use super::{Cost, program, table};
 
     #[test]
     fn program_has_the_requested_size() {
@@ -184,10 +97,5 @@ mod tests {
         let costs = |cpu| ["create", "update", "destroy"].map(|name| (name, Cost { wall: 1.0, cpu, peak: 2.0 }));
         assert!(table(4, &[costs(1.0), costs(4.0)]).contains("0.250"));
         assert!(!table(4, &[costs(1.0)]).contains("ratio"));
-    }
-
-    #[test]
-    fn missing_process_has_no_cpu_time() {
-        assert!(cpu_seconds(u32::MAX).abs() < f64::EPSILON);
     }
 }

@@ -113,6 +113,7 @@ fn binaries_of_make_targets_exist() {
         .collect();
     assert!(names.contains(&"demo"), "{names:?}");
     for name in names {
-        assert!(repository().join(format!("tests/src/bin/{name}.rs")).is_file(), "tests/src/bin/{name}.rs is missing");
+        let path = repository().join("tests/src/bin").join(name);
+        assert!(path.with_extension("rs").is_file() || path.join("main.rs").is_file(), "{name} has no source");
     }
 }

@@ -1,6 +1,8 @@
-//! A hundred resources at once through the real engine; `make scale COUNT=1000` measures more.
+//! Small runs of `make scale` and `make bench`.
 
 use tests::harness::binaries::built;
+use tests::scenarios::bench::commands::Scenario;
+use tests::scenarios::bench::{report, throughput};
 use tests::scenarios::scale::{Side, measure, table};
 
 #[test]
@@ -8,5 +10,25 @@ fn a_hundred_resources_at_once_are_created_changed_and_destroyed() {
     let binary = built("pulumi-resource-aws-native").unwrap();
     let side = Side { version: env!("CARGO_PKG_VERSION").to_owned(), binary };
     let costs = measure(&side, 100, "test", 1).unwrap();
+    assert!(costs.iter().all(|(_, cost)| cost.cpu > 0.0 && cost.peak > 0.0));
     eprintln!("{}", table(100, &[costs]));
+}
+
+#[test]
+fn rate_limited_refresh_reads_each_resource_once_and_is_rarely_throttled() {
+    let providers = [built("pulumi-resource-aws-native").unwrap()];
+    let rows = Scenario::RateLimit(200).compare(&built("null-provider").unwrap(), &providers).unwrap();
+    let (run, table) = (&rows[0].providers[0], report::table(&rows));
+    assert_eq!(run.requests - run.throttled, 200, "{table}");
+    // At most the requests in flight when the burst runs out.
+    assert!(run.throttled <= 64, "{table}");
+    assert!(report::chart(&rows).contains(">refresh, 200 under a rate limit<"));
+}
+
+#[tokio::test]
+async fn throughput_benchmark_drives_both_providers() {
+    for name in ["pulumi-resource-aws-native", "null-provider"] {
+        let usage = throughput::measure(&built(name).unwrap(), 70).await.unwrap();
+        assert!(usage.create > 0.0 && usage.lifecycle > usage.create, "{name}: {usage:?}");
+    }
 }

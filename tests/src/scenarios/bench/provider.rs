@@ -12,7 +12,7 @@ use crate::harness::provider::{Process, structure};
 
 /// A provider under measurement.
 pub struct Provider {
-    process: Process,
+    pub(super) process: Process,
     /// Milliseconds from exec to the first RPC response.
     pub first_rpc_ms: f64,
 }
@@ -20,8 +20,12 @@ pub struct Provider {
 impl Provider {
     /// Starts `binary` with no engine and fake credentials, and waits for its first response.
     pub async fn start(binary: &Path) -> Result<Self> {
+        Self::start_with(binary, &[]).await
+    }
+
+    pub(super) async fn start_with(binary: &Path, environment: &[(&str, &str)]) -> Result<Self> {
         let started = Instant::now();
-        let process = Process::start(binary, &[], &[]).await?;
+        let process = Process::start(binary, &[], environment).await?;
         Ok(Self { process, first_rpc_ms: started.elapsed().as_secs_f64() * 1e3 })
     }
 
@@ -40,7 +44,10 @@ impl Provider {
 
     /// Configures against an endpoint that is never called.
     pub async fn configure(&mut self) -> Result<()> {
-        let endpoint = crate::harness::endpoint::closed_url()?;
+        self.configure_for(&crate::harness::endpoint::closed_url()?).await
+    }
+
+    pub(super) async fn configure_for(&mut self, endpoint: &str) -> Result<()> {
         let endpoints = json!({"cloudcontrol": endpoint, "sts": endpoint, "ssm": endpoint}).to_string();
         let settings = json!({"region": "us-east-1", "skipCredentialsValidation": "true", "accessKey": "test",
             "secretKey": "test", "endpoints": endpoints});

@@ -1,0 +1,47 @@
+//! Compares the generators on the same schemas.
+
+use std::path::Path;
+
+use anyhow::Result;
+use tests::harness::binaries::{built, repository};
+use tests::scenarios::bench::generator::{Run, printed, run};
+use tests::scenarios::bench::median;
+use tests::scenarios::bench::table::{Row, render};
+
+const GENERATOR: &str = "pulumi-gen-aws-native";
+const GO_ARGUMENTS: [&str; 7] =
+    ["--schema-folder", "aws-cloudformation-schema", "--version", "1.84.0", "--metadata-folder", "meta", "schema"];
+
+/// Returns the table of results, followed by the times of our generator's stages.
+pub(crate) fn report(peer: Option<&Path>) -> Result<String> {
+    crate::progress("the generator");
+    let (generator, root, folder) = (built(GENERATOR)?, repository(), tempfile::tempdir()?);
+    let out = folder.path().join("out").display().to_string();
+    let source = peer.map(|peer| peer.join("src/aws-cloudformation-schema").display().to_string());
+    // The Go generator has no documentation to read.
+    let mut arguments = vec!["generate", "--without-docs", "--out", &out];
+    arguments.extend(source.iter().flat_map(|source| ["--source", source]));
+    let with = |flags: &[&'static str]| [&arguments, flags].concat();
+
+    let [mut full, mut unchanged, mut untyped, mut go] = <[Vec<Run>; 4]>::default();
+    for _ in 0..3 {
+        full.push(run(&generator, &arguments, &root)?);
+        unchanged.push(run(&generator, &arguments, &root)?);
+        std::fs::remove_dir_all(&out)?;
+        // The Go generator emits no typed modules.
+        untyped.push(run(&generator, &with(&["--without-types"]), &root)?);
+        std::fs::remove_dir_all(&out)?;
+        go.extend(peer.map(|peer| run(&peer.join(GENERATOR), &GO_ARGUMENTS, &peer.join("src"))).transpose()?);
+    }
+    let row = |what, ours: &[Run], target: Option<f64>, metric: fn(&Run) -> f64| {
+        let of = |runs: &[Run]| median(runs.iter().map(metric).collect());
+        Row { what, ours: of(ours), peer: peer.and(target).map(|_| of(&go)), target }
+    };
+    let table = render(&[
+        row("generator (s)", &full, Some(1.0 / 3.0), |run| run.seconds),
+        row("generator without typed modules (s)", &untyped, Some(1.0 / 3.0), |run| run.seconds),
+        row("generator, nothing changed (s)", &unchanged, None, |run| run.seconds),
+        row("generator, peak memory (MiB)", &full, Some(0.5), |run| run.mebibytes),
+    ]);
+    Ok(format!("{table}\nStages of our generator:\n{}", printed(&generator, &with(&["--timings"]), &root)?))
+}

@@ -1,0 +1,97 @@
+//! Compares provider processes over gRPC. Each function takes our binary, followed by the Go provider's if there is one.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::Result;
+use tests::scenarios::bench::median;
+use tests::scenarios::bench::provider::Provider;
+use tests::scenarios::bench::table::Row;
+use tests::scenarios::bench::throughput::measure;
+
+use crate::progress;
+
+pub(crate) async fn start(providers: &[PathBuf], runs: usize) -> Result<Vec<Row>> {
+    progress("start-up");
+    let metrics = [
+        ("exec to first RPC (ms)", Some(1.0 / 30.0)),
+        ("idle resident memory (MiB)", Some(0.125)),
+        ("GetSchema (ms per MB)", Some(0.5)),
+        ("package schema (MB)", None),
+        ("resident memory after GetSchema (MiB)", None),
+        ("provider binary (MiB)", Some(0.25)),
+    ];
+    let results = medians(providers, runs, async |binary| {
+        let mut provider = Provider::start(binary).await?;
+        let idle = provider.resident_mib();
+        let (milliseconds, megabytes) = provider.schema().await?;
+        let size = std::fs::metadata(binary)?.len() as f64 / f64::from(1 << 20);
+        Ok([provider.first_rpc_ms, idle, milliseconds / megabytes, megabytes, provider.resident_mib(), size])
+    })
+    .await?;
+    Ok(rows(&metrics, &results[0], results.get(1)))
+}
+
+pub(crate) async fn calls(null_provider: &Path, providers: &[PathBuf], runs: usize, calls: u32) -> Result<Vec<Row>> {
+    progress("Check and Diff");
+    let results = medians(&[&[null_provider.to_owned()], providers].concat(), runs, async |binary| {
+        let mut provider = Provider::start(binary).await?;
+        provider.configure().await?;
+        Ok(<[f64; 2]>::from(provider.check_and_diff(calls).await?))
+    })
+    .await?;
+    let metrics = [("Check, CPU per call (µs)", Some(0.125)), ("Diff, CPU per call (µs)", Some(0.125))];
+    let floors = [("Check, gRPC alone (µs)", None), ("Diff, gRPC alone (µs)", None)];
+    Ok([rows(&metrics, &results[1], results.get(2)), rows(&floors, &results[0], results.get(2))].concat())
+}
+
+pub(crate) async fn throughput(null_provider: &Path, providers: &[PathBuf]) -> Result<Vec<Row>> {
+    progress("1,000 and 10,000 resources over gRPC");
+    let results = medians(&[&[null_provider.to_owned()], providers].concat(), 3, async |binary| {
+        measure(binary, 1000).await.map(|usage| [usage.create, usage.lifecycle, usage.peak])
+    })
+    .await?;
+    let metrics = [
+        ("1,000 creates, CPU (s)", Some(0.2)),
+        ("1,000 lifecycles, CPU (s)", None),
+        ("1,000 lifecycles, peak memory (MiB)", Some(0.25)),
+    ];
+    let (large, [_, small, _]) = (measure(&providers[0], 10_000).await?, results[1]);
+    let scaling =
+        [("10,000 lifecycles, CPU (multiple of 1,000)", None), ("10,000 lifecycles, peak memory (MiB)", None)];
+    Ok([
+        rows(&[("1,000 creates, gRPC and SDK alone (s)", None)], &results[0], results.get(2)),
+        rows(&metrics, &results[1], results.get(2)),
+        rows(&scaling, &[large.lifecycle / small, large.peak], None),
+    ]
+    .concat())
+}
+
+/// Measures the binaries in turn, `runs` times, and returns the median of each metric for each binary.
+async fn medians<const N: usize>(
+    binaries: &[PathBuf],
+    runs: usize,
+    measure: impl AsyncFn(&Path) -> Result<[f64; N]>,
+) -> Result<Vec<[f64; N]>> {
+    let mut samples = vec![Vec::new(); binaries.len()];
+    for _ in 0..runs {
+        for (binary, samples) in binaries.iter().zip(&mut samples) {
+            samples
+                .push(measure(binary).await.map_err(|error| error.context(format!("measuring {}", binary.display())))?);
+        }
+    }
+    Ok(samples
+        .iter()
+        .map(|runs| std::array::from_fn(|metric| median(runs.iter().map(|run| run[metric]).collect())))
+        .collect())
+}
+
+/// `metrics` has the name and target of each leading value.
+fn rows<const N: usize>(metrics: &[(&'static str, Option<f64>)], ours: &[f64; N], peer: Option<&[f64; N]>) -> Vec<Row> {
+    let row = |(index, &(what, target)): (usize, _)| Row {
+        what,
+        ours: ours[index],
+        peer: peer.map(|peer| peer[index]),
+        target,
+    };
+    metrics.iter().enumerate().map(row).collect()
+}

@@ -1,0 +1,155 @@
+//! Benchmarks whole Pulumi commands in the real engine, against the emulator.
+
+use std::path::Path;
+
+use anyhow::{Result, ensure};
+use serde_json::{Value as Json, json};
+
+use super::programs;
+use super::usage::{self, Cost};
+use crate::harness::cloud::Cloud;
+use crate::harness::sandbox::Sandbox;
+
+/// The engine's default on a machine with 16 cores.
+const PARALLEL: &str = "64";
+/// The limit of the emulator's realistic profile, in requests per second.
+const RATE: f64 = 30.0;
+const BURST: f64 = 60.0;
+
+/// A stack and the commands to measure on it. Each variant has the number of resources.
+#[derive(Debug, Clone, Copy)]
+pub enum Scenario {
+    /// `preview`, `up`, `refresh` and `destroy` of independent resources, whose handlers take no time.
+    Lifecycle(usize),
+    /// `refresh` under a request rate limit.
+    RateLimit(usize),
+    /// `up` of a dependency chain with realistic handler durations.
+    Chain(usize),
+    /// The same without RetryAfter, so that the provider chooses when to poll.
+    ChainWithoutRetryAfter(usize),
+    /// `up` with ten explicit providers.
+    Providers(usize),
+}
+
+/// The results of one command.
+#[derive(Debug, Clone)]
+pub struct Comparison {
+    /// The command and its stack.
+    pub name: String,
+    /// The seconds that the engine and AWS need, whatever the provider does.
+    pub floor: f64,
+    /// The measurement of each provider.
+    pub providers: Vec<Measurement>,
+}
+
+/// One run of a command.
+#[derive(Debug, Clone, Default)]
+pub struct Measurement {
+    /// Time and memory.
+    pub cost: Cost,
+    /// Cloud Control requests, including retries.
+    pub requests: usize,
+    /// The requests that were throttled.
+    pub throttled: usize,
+    command: &'static str,
+    /// The total duration of the stack's operations so far.
+    handler_seconds: f64,
+}
+
+impl Scenario {
+    /// Runs the scenario with each of `providers`, and with the `null-provider` binary for the engine's share of the floor.
+    pub fn compare(self, null_provider: &Path, providers: &[impl AsRef<Path>]) -> Result<Vec<Comparison>> {
+        let engine = self.run(null_provider, false)?;
+        let runs: Vec<_> = providers.iter().map(|binary| self.run(binary.as_ref(), true)).collect::<Result<_>>()?;
+        let compare = |(step, engine): (usize, &Measurement)| {
+            let providers: Vec<_> = runs.iter().map(|run| run[step].clone()).collect();
+            let handler_seconds = providers.first().map_or(0.0, |run| run.handler_seconds);
+            let floor = match self {
+                Self::Lifecycle(_) | Self::Providers(_) => engine.cost.wall,
+                // The engine works while requests wait.
+                Self::RateLimit(count) => engine.cost.wall.max((count as f64 - BURST) / RATE),
+                Self::Chain(_) | Self::ChainWithoutRetryAfter(_) => engine.cost.wall + handler_seconds,
+            };
+            Comparison { name: format!("{}, {self}", engine.command), floor, providers }
+        };
+        Ok(engine.iter().enumerate().map(compare).collect())
+    }
+
+    fn run(self, provider: &Path, calls_aws: bool) -> Result<Vec<Measurement>> {
+        let (count, program, profile) = match self {
+            Self::Lifecycle(count) | Self::RateLimit(count) => {
+                (count, programs::independent(count, "first"), json!({}))
+            }
+            Self::Providers(count) => (count, programs::with_providers(count), json!({})),
+            Self::Chain(count) => (count, programs::chain(count), json!({"extends": "realistic"})),
+            Self::ChainWithoutRetryAfter(count) => {
+                (count, programs::chain(count), json!({"extends": "realistic", "switches": {"retry-after": "off"}}))
+            }
+        };
+        let stack = Stack::new(provider, &program, &profile)?;
+        let live = if calls_aws { count } else { 0 };
+        let commands: &[_] = match self {
+            Self::Lifecycle(_) => &[("preview", 0), ("up", live), ("refresh", live), ("destroy", 0)],
+            Self::RateLimit(_) => {
+                stack.measure("up", live)?;
+                stack.cloud.rule(&json!({"then": {"throttle": {"rate": RATE, "burst": BURST}}}))?;
+                &[("refresh", live)]
+            }
+            Self::Chain(_) | Self::ChainWithoutRetryAfter(_) | Self::Providers(_) => &[("up", live)],
+        };
+        commands.iter().map(|(command, live)| stack.measure(command, *live)).collect()
+    }
+}
+
+impl std::fmt::Display for Scenario {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Lifecycle(count) => write!(formatter, "{count} resources"),
+            Self::RateLimit(count) => write!(formatter, "{count} under a rate limit"),
+            Self::Chain(count) => write!(formatter, "chain of {count}"),
+            Self::ChainWithoutRetryAfter(count) => write!(formatter, "chain of {count}, no RetryAfter"),
+            Self::Providers(count) => write!(formatter, "{count} on {} providers", programs::REGIONS.len()),
+        }
+    }
+}
+
+struct Stack {
+    cloud: Cloud,
+    sandbox: Sandbox,
+}
+
+impl Stack {
+    fn new(provider: &Path, program: &str, profile: &Json) -> Result<Self> {
+        let file = tempfile::NamedTempFile::with_suffix(".yaml")?;
+        std::fs::write(&file, profile.to_string())?;
+        let cloud = Cloud::start_with(&file.path().to_string_lossy(), 1)?;
+        let mut sandbox = Sandbox::of_text(&programs::independent(1, "first"), cloud.url())?;
+        sandbox.use_plugin(env!("CARGO_PKG_VERSION"), provider)?;
+        usage::skip_checkpoints(&mut sandbox);
+        // Fills the engine's schema cache, as any earlier command on a user's machine has.
+        sandbox.succeed(&["preview"])?;
+        sandbox.write_program(program)?;
+        Ok(Self { cloud, sandbox })
+    }
+
+    /// Runs `command`, after which the emulator must have `live` resources.
+    fn measure(&self, command: &'static str, live: usize) -> Result<Measurement> {
+        let mut arguments = vec![command, "--suppress-progress", "--parallel", PARALLEL];
+        if command != "preview" {
+            arguments.extend(["--yes", "--skip-preview"]);
+        }
+        self.cloud.clear_log()?;
+        let cost = usage::run(&self.sandbox, &arguments)?;
+        let found = self.cloud.all_resources()?.len();
+        ensure!(found == live, "expected {live} resources after pulumi {command}, found {found}");
+        let requests = self.cloud.requests()?;
+        let duration = |request: &Json| Some(request["event"]["EventTime"].as_f64()? - request["accepted"].as_f64()?);
+        Ok(Measurement {
+            cost,
+            requests: requests.len(),
+            throttled: requests.iter().filter(|request| request.is_refused).count(),
+            command,
+            handler_seconds: self.cloud.accepted()?.iter().filter_map(duration).sum(),
+        })
+    }
+}
