@@ -13,7 +13,7 @@ TYPED := dynamodb,iam,logs,s3,sqs
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
 BINARIES := pulumi-resource-aws-native pulumi-language-yaml cloudcontrol-emulator pulumi-gen-aws-native ubx-pulumi
-GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
+GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 
 ##@ Users
 
@@ -31,6 +31,11 @@ demo: ## Deploy, update and destroy a stack on the emulator [PROFILE=realistic|c
 	@$(BUILD) $(addprefix --bin ,demo pulumi-resource-aws-native pulumi-language-yaml cloudcontrol-emulator)
 	@echo "[4/4] Running the demo"
 	@$(TARGET)/debug/demo $(if $(PROFILE),--profile "$(PROFILE)") --seed $(or $(SEED),4)
+
+.PHONY: demo-package
+demo-package: pulumi generate ## Build a typed package from a third-party schema and deploy it on the emulator
+	@$(BUILD) --bins
+	@$(TARGET)/debug/services $@
 
 .PHONY: demo-ubx
 demo-ubx: pulumi generate ## Compile, plan, apply and destroy a stack through the UbxPlugin server
@@ -54,8 +59,8 @@ install: build pulumi ## Install the plugin into the Pulumi home
 	@scripts/install.sh
 
 .PHONY: sdk
-sdk: generate ## Generate SDKs into sdk/ [SDK=python|nodejs|go|all]
-	@scripts/sdk.sh "$(or $(SDK),all)"
+sdk: generate ## Generate SDKs into sdk/ [SDK=python|nodejs|go|all] [SERVICES=s3,lambda,iam]
+	@SDK_SERVICES="$(SERVICES)" SDK_ADD="$(ADD)" scripts/sdk.sh "$(or $(SDK),all)"
 
 .PHONY: pulumi
 pulumi: ## Put the Pulumi CLI into bin/tools, from PATH or built from source
@@ -69,6 +74,7 @@ tools: ## Do the same for the CLI and the reference YAML host
 
 .PHONY: test
 test: pulumi generate $(GRPC_PYTHON) ## Run the test suite
+	@scripts/tools.sh gen-sdk
 	$(CARGO) test --workspace --no-fail-fast
 	$(CARGO) test -p generated --features $(TYPED) --lib --test types
 
@@ -80,7 +86,7 @@ lint: generate ## Check formatting and run the linters
 	$(CARGO) clippy -p generated --features $(TYPED) --all-targets -- -D warnings
 
 .PHONY: generate
-generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|ZIP|DIR] [REGIONS=a,b] [STRICT=1]
+generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [ADD=PATH] [REGIONS=a,b] [STRICT=1]
 	@$(CARGO) fetch --quiet --target host-tuple
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@$(TARGET)/debug/pulumi-gen-aws-native generate $(GENERATE_FLAGS)

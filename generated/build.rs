@@ -38,7 +38,7 @@ fn run() -> Result<(), Box<dyn Error>> {
         package
     } else {
         // `src` changes when `make generate` first runs. Watching a missing file would rerun this script on every build.
-        ["src", "../cf-schemas", "../cfn", "../codegen", "../metadata"].into_iter().for_each(watch);
+        ["src", "../cf-schemas", "../cfn", "../codegen", "../lowering", "../metadata"].into_iter().for_each(watch);
         println!("cargo::rerun-if-env-changed=PLUGIN_DOWNLOAD_URL");
         generate(&package.join(".."), &out_dir)?
     };

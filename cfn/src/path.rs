@@ -115,10 +115,14 @@ impl fmt::Display for PropertyPath {
     }
 }
 
-/// The SDK name of a top-level property. `Id` becomes `awsId`, because Pulumi reserves `id`.
+/// The SDK name of a top-level property. `Id` and `Urn` get the prefix `aws`, because Pulumi reserves their names.
 pub fn top_level_sdk_name(cfn_name: &str) -> String {
     let name = to_sdk(cfn_name);
-    if name == "id" { "awsId".to_owned() } else { name }
+    match name.as_str() {
+        "id" => "awsId".to_owned(),
+        "urn" => "awsUrn".to_owned(),
+        _ => name,
+    }
 }
 
 /// Removes a leading `/properties/`.
@@ -156,6 +160,7 @@ mod tests {
                 "encryptionConfiguration.KeyArn",
             ),
             ("/properties/Id", "awsId", "id"),
+            ("/properties/URN", "awsUrn", "urn"),
             ("/properties/Device/Id", "device/id", "device/id"),
             ("properties/MaximumDuration", "maximumDuration", "properties/maximumDuration"),
             ("#/properties/Name", "name", "#/properties/name"),

@@ -12,12 +12,14 @@ mod pointers;
 mod primitives;
 mod read;
 mod root;
+mod type_configuration;
 
 pub use document::document;
 pub use faults::{Fault, faults};
 pub use node::{AdditionalProperties, Constraints, JsonType, Node, TypeList};
 pub use node_map::NodeMap;
 pub use root::{Handler, Handlers, ReplacementStrategy, ResourceSchema, Tagging};
+pub use type_configuration::is_type_configuration;
 
 /// Maximum nesting depth. AWS schemas reach 13.
 pub const MAX_DEPTH: usize = 100;

@@ -68,7 +68,7 @@ enum Command {
         input: InputArgs,
         /// Move the pins to this cfn-lint version and to the newest documentation
         #[arg(long, value_name = "latest|VERSION")]
-        #[arg(conflicts_with_all = ["source", "region", "supported", "without_docs", "without_lock", "out"])]
+        #[arg(conflicts_with_all = ["source", "add", "region", "supported", "without_docs", "without_lock", "out"])]
         schemas: Option<Version>,
         #[command(flatten)]
         options: generate::Options,
@@ -90,6 +90,9 @@ enum Command {
     Export {
         /// The document to print
         what: Export,
+        /// Limit the package schema to these services, for a slim SDK
+        #[arg(long, value_name = "s3,iam,...", value_delimiter = ',')]
+        services: Vec<String>,
         #[command(flatten)]
         input: InputArgs,
         /// Write to this file instead
@@ -142,10 +145,13 @@ enum Command {
 /// Options that select the generator's inputs.
 #[derive(Debug, Default, Args)]
 struct InputArgs {
-    /// Schema source [default: the pinned package]: `aws` for AWS's current archives, or a folder or zip archive,
+    /// Schema source [default: the pinned package]: `aws` for AWS's current archives, or a file, folder or zip archive,
     /// optionally as REGION=PATH. Repeatable; earlier sources take precedence
     #[arg(long, value_name = "aws|PATH")]
     source: Vec<PathBuf>,
+    /// Add a file, folder or zip archive of schemas to the pinned ones, replacing any of the same type. Repeatable
+    #[arg(long, value_name = "PATH", conflicts_with = "source")]
+    add: Vec<PathBuf>,
     /// Regions for `--source aws`, in order of precedence [default: us-east-1]
     #[arg(long, value_name = "REGION", value_delimiter = ',')]
     region: Vec<String>,
@@ -186,7 +192,7 @@ impl InputArgs {
 
     /// Whether the run covers exactly the pinned schemas.
     fn is_pinned_package(&self) -> bool {
-        self.source.is_empty() && self.region.is_empty() && self.supported.is_none()
+        self.source.is_empty() && self.add.is_empty() && self.region.is_empty() && self.supported.is_none()
     }
 
     fn is_default(&self) -> bool {
@@ -196,6 +202,7 @@ impl InputArgs {
     /// Formats the options as command-line arguments.
     fn as_arguments(&self) -> String {
         let sources = self.source.iter().map(|source| format!(" --source {}", source.display()));
+        let sources = sources.chain(self.add.iter().map(|path| format!(" --add {}", path.display())));
         let regions = self.region.iter().map(|region| format!(" --region {region}"));
         let supported = self.supported.iter().map(|list| format!(" --supported {}", list.display()));
         let without_docs = self.without_docs.then(|| " --without-docs".to_owned());
@@ -240,8 +247,8 @@ impl Cli {
                 generate::accept(&workspace, &console, &InputArgs { publish, ..InputArgs::default() })
             }
             Command::Check { input, out } => check::check(&workspace, &console, &input, out.as_deref()),
-            Command::Export { what, input, output } => {
-                export::export(&workspace, &console, &input, what, output.as_deref())
+            Command::Export { what, services, input, output } => {
+                export::export(&workspace, &console, &input, what, &services, output.as_deref())
             }
             Command::Report { against, input, json, output, fail_on } => {
                 let (against, output) = (against.as_deref(), output.as_deref());

@@ -1,6 +1,6 @@
 //! Explains how a name or type was derived.
 //!
-//! Explanations come from [`crate::lower::trace`] and the finished package; no rule is evaluated again.
+//! Explanations come from [`lowering::lower::trace`] and the finished package; no rule is evaluated again.
 
 mod corrections;
 mod marks;
@@ -10,12 +10,12 @@ mod text;
 pub use marks::Mark;
 pub use subject::{ExplainError, known_names};
 
-use crate::generate::Output;
-use crate::generate::inventory::type_notation;
-use crate::lower::trace::{ResourceTrace, Step};
-use crate::package::rules::{Described, Rule};
-use crate::package::{EnumType, ObjectType, TypeDefinition, TypeSpec};
-use crate::source::overlay::Overlays;
+use lowering::generate::Output;
+use lowering::generate::inventory::type_notation;
+use lowering::lower::trace::{ResourceTrace, Step};
+use lowering::package::rules::{Described, Rule};
+use lowering::package::{EnumType, ObjectType, TypeDefinition, TypeSpec};
+use lowering::source::overlay::Overlays;
 use serde::Serialize;
 use subject::Subject;
 

@@ -3,11 +3,11 @@
 use schemars::{JsonSchema, SchemaGenerator, generate::SchemaSettings};
 
 use crate::fetch::lock::Lock;
-use crate::source::overlay::Overlay;
-use crate::source::semantics::equality::EqualityRule;
-use crate::source::semantics::name_limits::NameLimit;
-use crate::source::semantics::sets::SetRules;
-use crate::source::yaml::Located;
+use lowering::source::overlay::Overlay;
+use lowering::source::semantics::equality::EqualityRule;
+use lowering::source::semantics::name_limits::NameLimit;
+use lowering::source::semantics::sets::SetRules;
+use lowering::source::yaml::Located;
 
 /// Returns each schema's file name and contents.
 #[must_use]

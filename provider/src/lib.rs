@@ -14,6 +14,7 @@
 //! | `aws` | credentials, service clients and the create journal |
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
 //! | `functions`, `resources` | Invoke; the two hand-written resources |
+//! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `rpc` | the gRPC service |
 //! | `cli` | the commands that people run |
 //! | `released` | aliases for the public paths of the first release |
@@ -29,6 +30,7 @@ mod functions;
 pub mod inputs;
 pub mod lifecycle;
 pub mod model;
+mod packages;
 pub mod process;
 mod released;
 mod resources;

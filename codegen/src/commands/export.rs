@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use codegen::compat::digest;
+use codegen::package::slim::select_services;
 
 use super::console::Console;
 use super::workspace::Workspace;
@@ -14,8 +15,10 @@ pub fn export(
     console: &Console,
     input: &InputArgs,
     what: Export,
+    services: &[String],
     file: Option<&Path>,
 ) -> Result<()> {
+    ensure!(services.is_empty() || matches!(what, Export::Schema), "--services applies only to `export schema`");
     let run = pipeline::run(workspace, console, input, pipeline::Keep { runtime: true, ..pipeline::Keep::default() })?;
     let package = || serde_json::to_value(&run.output.package).context("failed to serialize the package schema");
     let metadata = || codegen::metadata_json(&run.output).context("failed to serialize the metadata");
@@ -29,6 +32,9 @@ pub fn export(
         }
         Export::TokenDigests => digest::tokens::write(&digest::tokens::digests(&package()?)),
     };
+    if !services.is_empty() {
+        text = String::from_utf8(select_services(text.as_bytes(), services)?)?;
+    }
     if !text.ends_with('\n') {
         text.push('\n');
     }

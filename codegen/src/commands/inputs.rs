@@ -21,6 +21,9 @@ pub fn list(workspace: &Workspace, input: &InputArgs) -> Result<Option<Paths>> {
     files.extend(list_folder(&workspace.semantics_folder())?);
     files.push(workspace.names());
     files.extend(input.supported.clone());
+    for path in &input.add {
+        files.extend(source::files_read(path)?);
+    }
     match Selection::of(input, workspace)? {
         Selection::Pinned => {
             let download = workspace.download();

@@ -129,8 +129,13 @@ fn run_stages(
 ) -> Result<Run> {
     let selection = Selection::of(args, workspace)?;
     let pinned = workspace.download();
-    let sources = match &selection {
-        Selection::Pinned => vec![files(pinned.display().to_string(), &pinned)?],
+    let sources: Vec<Files> = match &selection {
+        Selection::Pinned => args
+            .add
+            .iter()
+            .chain([&pinned])
+            .map(|path| files(path.display().to_string(), path))
+            .collect::<Result<_>>()?,
         Selection::Named { places, .. } => {
             places.iter().map(|place| files(place.to_string(), &place.path)).collect::<Result<_>>()?
         }
@@ -148,7 +153,7 @@ fn run_stages(
         schemas.stale_overlays.extend(overlays.check_types(|name| schemas.documents.contains_key(name)).err());
         // Overlays can only be repaired once the new schemas are in place, so they may fail until those are accepted.
         let is_accepted = accepted::behavior(&workspace.inventory())?.is_some_and(|old| old.schemas() == version);
-        if is_accepted && !schemas.stale_overlays.is_empty() {
+        if is_accepted && args.add.is_empty() && !schemas.stale_overlays.is_empty() {
             return Err(schemas.stale_overlays.swap_remove(0).into());
         }
     }
@@ -159,7 +164,7 @@ fn run_stages(
             Availability::from_regions(regions.filter_map(|(region, types)| Some((region?, types))).collect())
         }
     };
-    let merge = schemas.merge.is_of_several().then(|| schemas.merge.report());
+    let merge = (schemas.merge.is_of_several() && !selection.is_pinned()).then(|| schemas.merge.report());
     let prefix = if selection.is_pinned() { "warning: overlay not applied" } else { "not needed for this source" };
     let mut remarks: Vec<String> = schemas.stale_overlays.iter().map(|error| format!("{prefix}: {error}")).collect();
     remarks.extend(merge.as_ref().map(|merge| {

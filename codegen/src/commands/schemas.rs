@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result};
-use cfn::schema::document;
+use cfn::schema::{document, is_type_configuration};
 use cfn::{TypeName, bundle};
 use codegen::fetch::source::SchemaFile;
 use codegen::source::merge::Merge;
@@ -71,6 +71,9 @@ impl Schemas {
             }
         };
         self.bytes += bytes.len();
+        if is_type_configuration(&file.name, &bytes) {
+            return Ok(());
+        }
         let (mut document, repeated) = match document(&bytes) {
             Ok(read) => read,
             Err(error) => {

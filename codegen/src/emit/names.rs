@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use metadata::model;
 
 use super::EmitError;
-use crate::package::rust_names::rust_names;
+use lowering::package::rust_names::rust_names;
 
 /// A resource and its Rust path.
 #[derive(Debug, Clone)]

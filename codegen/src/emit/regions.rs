@@ -7,7 +7,7 @@ use syn::parse_quote;
 use super::names::Entry;
 use super::services::rust_file;
 use super::{EmitError, OutputFile};
-use crate::source::availability::Availability;
+use lowering::source::availability::Availability;
 
 /// Emits `src/regions.rs`, in record order.
 ///

@@ -5,13 +5,13 @@ use std::fmt::Write as _;
 use serde::Serialize;
 
 use super::{EmitError, OutputFile};
-use crate::compat::changes::{Changes, Review};
-use crate::docs::coverage::Coverage;
-use crate::generate::report::Report;
-use crate::source::merge::MergeReport;
-use crate::source::skip::Skip;
+use lowering::compat::changes::{Changes, Review};
+use lowering::docs::coverage::Coverage;
+use lowering::generate::report::Report;
+use lowering::source::merge::MergeReport;
+use lowering::source::skip::Skip;
 
-pub use crate::source::skip::name;
+pub use lowering::source::skip::name;
 
 /// An entry of `skips.json`.
 #[derive(Serialize)]
@@ -187,7 +187,7 @@ mod tests {
     #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
     use super::*;
-    use crate::source::skip::SkipReason;
+    use lowering::source::skip::SkipReason;
 
     #[test]
     fn report_lists_every_skip() {

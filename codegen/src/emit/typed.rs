@@ -18,7 +18,7 @@ use super::names::Entry;
 use super::services::{add_item, rust_file, rust_text};
 use super::work_queue::WorkQueue;
 use super::{EmitError, OutputFile};
-use crate::package::Package;
+use lowering::package::Package;
 
 /// The entries of a service.
 pub(super) type Service<'e> = &'e [Entry<'e>];

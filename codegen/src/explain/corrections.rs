@@ -1,8 +1,8 @@
 //! Finds the overlay operations that affect an explanation.
 
 use super::{ExplainedCorrection, Explanation};
-use crate::source::overlay::{Correction, Overlays};
 use json_patch::PatchOperation;
+use lowering::source::overlay::{Correction, Overlays};
 use serde_json::Value;
 
 pub(super) fn of(explanation: &Explanation, overlays: &Overlays) -> Vec<ExplainedCorrection> {

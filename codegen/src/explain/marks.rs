@@ -1,8 +1,8 @@
 //! Explains a property's flags.
 
-use crate::generate::Output;
-use crate::lower::trace::{Member, PathList, ResourceTrace, Step};
-use crate::package::{PropertySpec, TypeDefinition};
+use lowering::generate::Output;
+use lowering::lower::trace::{Member, PathList, ResourceTrace, Step};
+use lowering::package::{PropertySpec, TypeDefinition};
 use serde::Serialize;
 
 /// A flag of a property and the reason for its value.
@@ -71,7 +71,7 @@ impl Lists<'_> {
     /// Returns the text and pointer of the list's entry for this property.
     fn entry(&self, list: PathList) -> Option<(&str, String)> {
         let leads_here = |place: &(Option<_>, String)| {
-            let (token, name): &(Option<crate::package::Token>, String) = place;
+            let (token, name): &(Option<lowering::package::Token>, String) = place;
             token.as_deref() == self.owner && name == self.name
         };
         let mut entries = self.trace.paths.iter().filter(|path| path.list == list);

@@ -1,11 +1,11 @@
 //! Resolves an `explain` query.
 
 use super::definition;
-use crate::generate::Output;
-use crate::lower::trace::ResourceTrace;
-use crate::package::{EnumType, ObjectType, Properties, TypeDefinition, TypeSpec};
-use crate::source::skip::name;
 use cfn::naming::to_cfn;
+use lowering::generate::Output;
+use lowering::lower::trace::ResourceTrace;
+use lowering::package::{EnumType, ObjectType, Properties, TypeDefinition, TypeSpec};
+use lowering::source::skip::name;
 use std::collections::BTreeSet;
 
 /// The item to explain.
@@ -247,7 +247,7 @@ fn walk<'o>(
 /// SDK name, CloudFormation name and type of every property of a nested type or of a resource.
 fn members(output: &Output, resource: Option<&ResourceTrace>, owner: Option<&str>) -> Vec<(String, String, TypeSpec)> {
     let collect = |properties: &Properties, cfn_name: &dyn Fn(&str) -> Option<String>| {
-        let one = |(name, spec): (&String, &crate::package::PropertySpec)| {
+        let one = |(name, spec): (&String, &lowering::package::PropertySpec)| {
             (name.clone(), cfn_name(name).unwrap_or_else(|| to_cfn(name)), spec.ty.clone())
         };
         properties.iter().map(one).collect()

@@ -1,7 +1,7 @@
 //! Formats an explanation for the terminal.
 
 use super::{ExplainedStep, Explanation};
-use crate::package::rules::Described;
+use lowering::package::rules::Described;
 use std::fmt;
 
 impl fmt::Display for Explanation {

@@ -18,7 +18,7 @@ use super::FetchError;
 use super::contents::hash;
 use super::download::lock_folder;
 use super::source::open_archive;
-use crate::source::availability::is_region_name;
+use lowering::source::availability::is_region_name;
 
 /// The default region, which gets most types first.
 pub const DEFAULT_REGION: &str = "us-east-1";

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use crate::source::availability::is_region_name;
+use lowering::source::availability::is_region_name;
 
 /// The keyword for AWS's archives. A folder of that name is written `./aws`.
 pub const AWS: &str = "aws";

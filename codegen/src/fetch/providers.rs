@@ -7,7 +7,7 @@ use std::path::Path;
 use serde::de::IgnoredAny;
 
 use super::FetchError;
-use crate::source::availability::{Availability, is_region_name};
+use lowering::source::availability::{Availability, is_region_name};
 
 /// Reads the files of the folder `providers` in `folder`.
 ///

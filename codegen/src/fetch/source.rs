@@ -62,7 +62,7 @@ impl SchemaFile {
 }
 
 /// Lists the `*.json` files directly in a folder or anywhere in a zip archive, sorted by name. If there is a
-/// `resources` or `…/schemas/resources` folder, only its files are listed.
+/// `resources` or `…/schemas/resources` folder, only its files are listed. A `*.json` file lists itself.
 ///
 /// # Errors
 ///
@@ -71,7 +71,10 @@ pub fn schema_files(source: &Path) -> Result<Vec<SchemaFile>, FetchError> {
     let metadata = fs::metadata(source).map_err(FetchError::file("read", source))?;
     let mut files = match metadata.is_dir() {
         true => in_folder(source)?,
-        false => in_archive(source)?,
+        false => match json_file(source.to_owned()) {
+            Some(file) => vec![file],
+            None => in_archive(source)?,
+        },
     };
     if files.is_empty() {
         return Err(FetchError::Empty { path: source.to_owned() });
@@ -97,13 +100,14 @@ fn in_folder(folder: &Path) -> Result<Vec<SchemaFile>, FetchError> {
     let folder = if resources.is_dir() { &resources } else { folder };
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).map_err(FetchError::file("list", folder))? {
-        let path = entry.map_err(FetchError::file("list", folder))?.path();
-        if path.extension().is_some_and(|extension| extension == "json") {
-            let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-            files.push(SchemaFile { name, content: Content::InFile(path) });
-        }
+        files.extend(json_file(entry.map_err(FetchError::file("list", folder))?.path()));
     }
     Ok(files)
+}
+
+fn json_file(path: PathBuf) -> Option<SchemaFile> {
+    let name = path.file_name()?.to_string_lossy().into_owned();
+    (path.extension()? == "json").then_some(SchemaFile { name, content: Content::InFile(path) })
 }
 
 fn in_archive(path: &Path) -> Result<Vec<SchemaFile>, FetchError> {

@@ -136,7 +136,6 @@ fn unusable_source_preserves_outputs() {
         ("cut.zip", "error: cut.zip: not a readable zip archive ("),
         ("none.zip", "error: none.zip: there is no *.json file in it; specify a folder or a zip archive of resource"),
         ("empty", "error: empty: there is no *.json file in it; specify a folder or a zip archive of resource"),
-        ("schemas/a.json", "error: schemas/a.json: not a readable zip archive ("),
         ("absent", "error: absent: cannot read: No such file or directory"),
     ] {
         let (success, error) = generate(checkout.path(), source);

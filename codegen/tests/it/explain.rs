@@ -352,7 +352,7 @@ naming rules
 
 type derivation
   #/definitions/Rule/properties/VPCId → string
-    one-type: the only type that the schema names (codegen/src/lower/types.rs)
+    one-type: the only type that the schema names (lowering/src/lower/types.rs)
 
 marks
   required                        yes  listed in required of the object  (#/definitions/Rule/required/0)

@@ -97,3 +97,30 @@ fn conflicting_options_are_rejected() {
         "\"nowhere\" is not a region name, such as us-east-1",
     );
 }
+
+#[test]
+fn u14_vendor_types_are_added_to_the_pinned_ones() {
+    let checkout = checkout();
+    checkout::pin(
+        checkout.path(),
+        &[("a.json", &schema("AWS::IAM::User", "Name")), ("b.json", &schema("AWS::Some::Thing", "Name"))],
+    );
+    let add = |file: &str, content: &str| write(&checkout.path().join("vendor").join(file), content.as_bytes());
+    add("user.json", &schema("Datadog::IAM::User", "Name"));
+    add("user-configuration.json", r#"{"typeName": "Datadog::IAM::User", "properties": {}}"#);
+    let users = |arguments: &[&str]| {
+        let (success, output, error) = run(checkout.path(), &[&["export", "schema"], arguments].concat());
+        assert!(success && !error.contains("skipped"), "{error}");
+        let package: Value = serde_json::from_str(&output).unwrap();
+        Vec::from_iter(
+            package["resources"].as_object().unwrap().keys().filter(|token| token.contains(":User")).cloned(),
+        )
+    };
+    assert_eq!(users(&["--add", "vendor"]), ["aws-native:datadogiam:User", "aws-native:iam:User"]);
+    assert_eq!(users(&["--add", "vendor", "--services", "datadogiam"]), ["aws-native:datadogiam:User"]);
+    assert_eq!(users(&["--source", "vendor/user.json"]), ["aws-native:datadogiam:User"]);
+
+    add("thing.json", &schema("AWS::Some::Thing", "Newer"));
+    let (_, shown, error) = run(checkout.path(), &["show", "AWS::Some::Thing", "--add", "vendor"]);
+    assert!(shown.contains("newer"), "{shown}{error}");
+}

@@ -135,6 +135,9 @@ impl Root {
     }
 
     fn add_bytes(&mut self, file: &str, bytes: Vec<u8>) -> Result<(), EmulatorError> {
+        if cfn::schema::is_type_configuration(file, &bytes) {
+            return Ok(());
+        }
         match String::from_utf8(bytes) {
             Ok(text) => self.add(file, text),
             Err(error) => {

@@ -63,6 +63,9 @@ enum Command {
     Schema {
         /// A resource, function or type, such as aws-native:s3:Bucket or AWS::S3::Bucket
         token: Option<String>,
+        /// Include only these services, for a slim SDK
+        #[arg(long, value_name = "s3,iam,...", value_delimiter = ',', conflicts_with = "token")]
+        services: Vec<String>,
     },
 }
 
@@ -89,7 +92,7 @@ pub fn main(embedded: Embedded) -> ExitCode {
         Command::Install { versions } => install::install(versions, out),
         Command::Uninstall { versions } => install::uninstall(versions, out),
         Command::Doctor { stack } => doctor::run(stack.as_deref(), out),
-        Command::Schema { token } => schema::print(embedded, token.as_deref(), out),
+        Command::Schema { token, services } => schema::print(embedded, token.as_deref(), &services, out),
     };
     match result {
         Err(error) if !is_broken_pipe(&error) => {

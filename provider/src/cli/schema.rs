@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::io::Write;
 
 use anyhow::{Context, Result, anyhow};
+use lowering::package::slim::select_services;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
@@ -20,8 +21,8 @@ struct Package<'a> {
     types: Entries<'a>,
 }
 
-/// Prints the whole package schema with its version, or the entry that `name` selects.
-pub(super) fn print(embedded: Embedded, name: Option<&str>, out: &mut impl Write) -> Result<()> {
+/// Prints the package schema with its version, limited to any `services`, or the entry that `name` selects.
+pub(super) fn print(embedded: Embedded, name: Option<&str>, services: &[String], out: &mut impl Write) -> Result<()> {
     let json =
         zstd::decode_all(embedded.package_schema).context("the embedded schema is corrupt; reinstall the plugin")?;
     let output = if let Some(name) = name {
@@ -29,6 +30,7 @@ pub(super) fn print(embedded: Embedded, name: Option<&str>, out: &mut impl Write
         let entry: serde_json::Value = serde_json::from_str(find(&serde_json::from_slice(&json)?, token)?.get())?;
         serde_json::to_string_pretty(&entry)?
     } else {
+        let json = if services.is_empty() { json } else { select_services(&json, services)? };
         let version = serde_json::value::to_raw_value(VERSION)?;
         let mut package: Entries<'_> = serde_json::from_slice(&json)?;
         package.insert("version", &version);

@@ -33,6 +33,7 @@ mod diff;
 mod endpoints;
 mod error;
 mod formats;
+pub(crate) mod inherit;
 pub mod keys;
 mod parse;
 pub(crate) mod region;

@@ -1,10 +1,13 @@
 //! Resolves resource tokens to their implementations.
 
+use std::sync::Arc;
+
 use metadata::view::Resource;
 use tonic::Status;
 
 use super::{Provider, VERSION};
 use crate::diagnostics::unsupported_types;
+use crate::inputs::validate::Schema;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 use crate::resources::custom;
@@ -31,7 +34,7 @@ impl Provider {
     /// Resolves a resource token. `noun` starts the `NotFound` message, whose capitalization follows the Go provider.
     pub(super) fn kind(&self, token: &str, noun: &str) -> Result<Kind, Status> {
         let tags = self.configured.get().map_or(TagRules::AWS, |configured| configured.tags);
-        match ((self.catalog.resource)(token), token) {
+        match (self.resource(token), token) {
             (Some(resource), _) => Ok(Kind::Standard(ResourceType { resource, tags })),
             (None, extension::TOKEN) => Ok(Kind::Extension(Extension { tags, embedded_schema: self.knowledge.schema })),
             (None, custom::TOKEN) => Ok(Kind::Custom),
@@ -39,15 +42,49 @@ impl Provider {
                 Some(unsupported) => {
                     Status::not_found(format!("{noun} type {token} not found: {}", unsupported.advice()))
                 }
-                None => unknown_token(&format!("{noun} type"), token),
+                None => self.unknown_token(&format!("{noun} type"), token),
             }),
         }
     }
-}
 
-pub(super) fn unknown_token(noun: &str, token: &str) -> Status {
-    Status::not_found(format!(
-        "{noun} {token} not found in version {VERSION} of the aws-native plugin; check the spelling, or use the \
-         plugin version that matches the SDK"
-    ))
+    /// Finds a type of the built-in package or of a parameterized one by its token.
+    pub(super) fn resource(&self, token: &str) -> Option<Resource> {
+        (self.catalog.resource)(token).or_else(|| Some(self.packages.find_type(token)?.resource))
+    }
+
+    /// Returns a lookup by CloudFormation type name, which prefers a parameterized package's version of a type.
+    pub(super) fn cfn_type_index(&self) -> impl Fn(&str) -> Option<Resource> + Send + Sync + use<> {
+        let (packages, built_in) = (self.packages.clone(), self.resource_by_cfn_type);
+        move |name| packages.find_type(name).map(|ty| ty.resource).or_else(|| built_in(name))
+    }
+
+    /// Returns a type's CloudFormation schema as JSON.
+    pub(super) fn resource_schema(&self, resource: Resource) -> Option<String> {
+        match self.packages.find_type(resource.token()) {
+            Some(ty) => Some(ty.json.clone()),
+            None => (self.knowledge.schema)(resource.cfn_type()),
+        }
+    }
+
+    /// Returns a type's CloudFormation schema, parsed for Check.
+    pub(super) fn validator(&self, resource: Resource) -> Option<Arc<Schema>> {
+        match self.packages.find_type(resource.token()) {
+            Some(ty) => ty.validator(),
+            None => self.schemas.get(resource.cfn_type()),
+        }
+    }
+
+    pub(super) fn unknown_token(&self, noun: &str, token: &str) -> Status {
+        Status::not_found(match token.split_once(':').and_then(|(name, _)| self.packages.get(name)) {
+            Some(package) => format!(
+                "{noun} {token} not found in version {} of its package; check the spelling, or run \
+                 `pulumi package add` again with the type's schema",
+                package.version
+            ),
+            None => format!(
+                "{noun} {token} not found in version {VERSION} of the aws-native plugin; check the spelling, or use \
+                 the plugin version that matches the SDK"
+            ),
+        })
+    }
 }

@@ -55,7 +55,7 @@ impl Provider {
 
     fn check_against_schema(&self, resource_type: ResourceType, check: CheckRequest) -> Result<CheckResult, Failure> {
         let configured = self.configured.get();
-        let schema = self.schemas.get(resource_type.cfn_type());
+        let schema = self.validator(*resource_type);
         let region = configured.as_ref().map(|configured| configured.session.region.as_str());
         let offered_in = self.knowledge.elsewhere(*resource_type, region);
         let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });

@@ -17,14 +17,14 @@ use crate::config::{self, Configuration, Connection, region};
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
-        let news =
-            decode::field(&request.news, decode::CONFIGURATION, "checkConfig failed because of malformed inputs")?;
+        let inputs = self.with_inherited_settings(&request.urn, &request.news)?;
+        let news = decode::field(&inputs, decode::CONFIGURATION, "checkConfig failed because of malformed inputs")?;
         let failures: Vec<_> = config::check::failures(&news).into_iter().map(check_failure).collect();
         let mut warnings = config::warnings(&news);
         warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
         self.warn(&request.urn, &warnings).await;
         // Return the inputs unchanged, to preserve settings that this version does not know.
-        let inputs = failures.is_empty().then(|| request.news.clone().unwrap_or_default());
+        let inputs = failures.is_empty().then(|| inputs.unwrap_or_default());
         Ok(pb::CheckResponse { inputs, failures })
     }
 
@@ -49,7 +49,9 @@ impl Provider {
         &self,
         request: pb::ConfigureRequest,
     ) -> Result<pb::ConfigureResponse, Status> {
-        let args = decode::field(&request.args, decode::ARGUMENTS, "malformed provider configuration")?;
+        // `pulumi import` discards the result of CheckConfig.
+        let args = self.with_inherited_settings(request.urn.as_deref().unwrap_or_default(), &request.args)?;
+        let args = decode::field(&args, decode::ARGUMENTS, "malformed provider configuration")?;
         #[allow(deprecated)] // older engines send nothing else
         let variables = request.variables.iter().map(|(key, text)| (key.clone(), text.clone())).collect();
         let configuration =
@@ -122,8 +124,7 @@ impl Provider {
         let journal = Arc::new(self.open_journal(&configuration, &session.region, provider).await);
         self.inflight.set_journal(journal.clone());
         let cloud = cloud.with_journal(journal.clone()).with_warning_filter(self.once.clone());
-        let cloud =
-            cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.resource_by_cfn_type);
+        let cloud = cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.cfn_type_index());
         let cloud = cloud.with_rate_limiter(session.rate_limiter.clone());
         let services = Services::new(&session, &configuration, connection.s3_use_path_style);
         Ok(Configured { configuration, connection, cloud, session, services, tags, journal })

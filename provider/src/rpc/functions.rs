@@ -4,14 +4,14 @@ use metadata::view::Resource;
 use protocol::codec::{EncodeOptions, encode};
 use tonic::Status;
 
-use super::{Provider, catalog, decode, pb, status};
+use super::{Provider, decode, pb, status};
 use crate::functions::{Context, Function};
 
 impl Provider {
     pub(super) async fn invoke_function(&self, request: pb::InvokeRequest) -> Result<pb::InvokeResponse, Status> {
         let configured = self.configured()?;
-        let function = Function::find(&request.tok, self.catalog.resource);
-        let function = function.ok_or_else(|| catalog::unknown_token("function", &request.tok))?;
+        let function = Function::find(&request.tok, |token| self.resource(token));
+        let function = function.ok_or_else(|| self.unknown_token("function", &request.tok))?;
         let arguments = decode::field(&request.args, decode::INPUTS, "malformed arguments")?;
         let context = Context {
             session: &configured.session,

@@ -26,7 +26,8 @@ impl Provider {
             return Ok(vec![Response::Computed(list_response::Computed {})]);
         }
         let request = ListRequest {
-            query: Query::new(resource_type.resource, inputs, self.knowledge.schema).map_err(failed)?,
+            query: Query::new(resource_type.resource, inputs, |_| self.resource_schema(*resource_type))
+                .map_err(failed)?,
             limit,
             page_size,
             continuation_token: Some(request.continuation_token.clone()).filter(|token| !token.is_empty()),

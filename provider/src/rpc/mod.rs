@@ -17,6 +17,7 @@ use crate::inputs::validate::Schemas;
 use crate::lifecycle::list::Sessions;
 use crate::lifecycle::provenance::Provenance;
 use crate::model::requests::{Code, Failure};
+use crate::packages::Packages;
 
 pub use catalog::Catalog;
 pub use catch_panic::install_panic_hook;
@@ -36,6 +37,7 @@ mod knowledge;
 mod list;
 pub mod lumi;
 mod notices;
+mod parameterize;
 mod record;
 mod resource;
 pub mod schema;
@@ -51,6 +53,7 @@ pub type ReadVariable = fn(&str) -> Option<String>;
 /// The provider of one process.
 pub struct Provider {
     catalog: Catalog,
+    packages: Packages,
     engine: EngineClient,
     /// Whether the engine supports `refresh_before_update`.
     engine_reads_first: AtomicBool,
@@ -76,6 +79,7 @@ impl Provider {
     pub fn new(catalog: Catalog, engine: EngineClient, shutdown: &CancellationToken, variables: ReadVariable) -> Self {
         Self {
             catalog,
+            packages: Packages::default(),
             engine,
             engine_reads_first: AtomicBool::new(false),
             operations: shutdown.child_token(),
@@ -115,9 +119,13 @@ impl Provider {
         &self,
     ) -> impl Fn(pb::GetSchemaRequest) -> Result<protocol::schema::SchemaText, Status> + Send + Sync + use<> {
         let (recorder, schema) = (self.recorder.clone(), self.catalog.package_schema);
+        let packages = self.packages.clone();
         move |request| {
             let line = recorder.line("GetSchema", &request);
-            let result = schema::open(schema, &request);
+            let result = schema::of_package(&packages, &request).and_then(|json| match json {
+                Some(json) => Ok(protocol::schema::SchemaText::new(json.len(), std::io::Cursor::new(json))),
+                None => schema::open(schema, &request),
+            });
             line.into_iter().for_each(|mut line| line.end(&result, |_| serde_json::json!({"schema": "(streamed)"})));
             result
         }

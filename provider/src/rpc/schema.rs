@@ -1,10 +1,12 @@
-//! GetSchema: the embedded package schema, decompressed while it is sent.
+//! GetSchema: the embedded package schema, decompressed while it is sent, or that of a parameterized package.
 
 use std::io::Read as _;
 
 use protocol::pulumirpc::GetSchemaRequest;
 use protocol::schema::SchemaText;
 use tonic::Status;
+
+use crate::packages::Packages;
 
 /// Opens the package schema in `frame` (one zstd frame with the size of its content) for the request.
 ///
@@ -24,14 +26,29 @@ pub(super) fn read(frame: &'static [u8], request: &GetSchemaRequest) -> Result<b
     Ok(text.into())
 }
 
+/// Returns the schema of the requested package, by default the latest, or `None` before any Parameterize.
+pub(super) fn of_package(packages: &Packages, request: &GetSchemaRequest) -> Result<Option<String>, Status> {
+    let Some(latest) = packages.latest() else { return Ok(None) };
+    check_version(request)?;
+    let name = &request.subpackage_name;
+    let package = if name.is_empty() { Some(latest) } else { packages.get(name) };
+    let not_loaded = || Status::not_found(format!("package {name:?} is not loaded; call Parameterize first"));
+    Ok(Some(package.ok_or_else(not_loaded)?.schema()))
+}
+
+fn check_version(request: &GetSchemaRequest) -> Result<(), Status> {
+    match request.version {
+        0 => Ok(()),
+        version => Err(Status::invalid_argument(format!("unsupported schema version {version}"))),
+    }
+}
+
 const DAMAGED: &str = "failure loading schema: the embedded schema is corrupt; reinstall the plugin";
 
 type Decoder = zstd::stream::read::Decoder<'static, &'static [u8]>;
 
 fn decoder(frame: &'static [u8], request: &GetSchemaRequest) -> Result<(usize, Decoder), Status> {
-    if request.version != 0 {
-        return Err(Status::invalid_argument(format!("unsupported schema version {}", request.version)));
-    }
+    check_version(request)?;
     let length = zstd::zstd_safe::get_frame_content_size(frame).ok().flatten();
     let length = length.and_then(|length| usize::try_from(length).ok()).ok_or_else(|| Status::internal(DAMAGED))?;
     let decoder = Decoder::with_buffer(frame).map_err(|_| Status::internal(DAMAGED))?;

@@ -68,7 +68,10 @@ impl ResourceProvider for Provider {
         request: Request<pb::GetSchemaRequest>,
     ) -> Result<Response<pb::GetSchemaResponse>, Status> {
         let handler = async |request: pb::GetSchemaRequest| {
-            let schema = schema::read(self.catalog.package_schema, &request)?;
+            let schema = match schema::of_package(&self.packages, &request)? {
+                Some(json) => json.into(),
+                None => schema::read(self.catalog.package_schema, &request)?,
+            };
             Ok(pb::GetSchemaResponse { schema })
         };
         self.handle("GetSchema", "", request.into_inner(), handler).await
@@ -180,8 +183,7 @@ impl ResourceProvider for Provider {
         &self,
         request: Request<pb::ParameterizeRequest>,
     ) -> Result<Response<pb::ParameterizeResponse>, Status> {
-        let handler = async |_| Err(Status::unimplemented("Parameterize: the aws-native provider has no sub-packages"));
-        self.handle("Parameterize", "", request.into_inner(), handler).await
+        self.handle("Parameterize", "", request.into_inner(), |request| self.load_package(request)).await
     }
 
     async fn get_mapping(

@@ -1,4 +1,4 @@
-//! `make demo-ubx`, `make demo-lumi` and `make bench-ubx`.
+//! `make demo-package`, `make demo-ubx`, `make demo-lumi` and `make bench-ubx`.
 #![allow(clippy::print_stdout, reason = "this program prints a report")]
 
 use std::path::Path;
@@ -9,9 +9,11 @@ use serde_json::{Value as Json, json};
 use tests::harness::lumi::Lumi;
 use tests::harness::ubx::{IR_FILE, Ubx, example};
 
-/// Runs the UbxPlugin and lumirpc services against the emulator.
+/// Runs a parameterized package and the UbxPlugin and lumirpc services against the emulator.
 #[derive(clap::Parser)]
 enum Arguments {
+    /// Takes a third-party type through its lifecycle.
+    DemoPackage,
     /// Compiles, plans, applies and destroys the example stack.
     DemoUbx,
     /// Runs the lifecycle of a queue.
@@ -26,6 +28,7 @@ enum Arguments {
 
 fn main() -> Result<()> {
     match clap::Parser::parse() {
+        Arguments::DemoPackage => tests::scenarios::package::demo(&mut std::io::stdout()),
         Arguments::DemoUbx => demo_ubx(),
         Arguments::DemoLumi => demo_lumi(),
         Arguments::BenchUbx { count } => bench_ubx(count),

@@ -3,13 +3,14 @@
 /// Each crate and the workspace crates that it may depend on, apart from dev-dependencies.
 pub const ALLOWED: &[(&str, &[&str])] = &[
     ("cfn", &[]),
-    ("codegen", &["cfn", "metadata"]),
+    ("codegen", &["cfn", "lowering", "metadata"]),
     ("emulator", &["cfn", "generated"]),
     ("generated", &["metadata"]),
+    ("lowering", &["cfn", "metadata"]),
     ("metadata", &[]),
     ("package-schema", &[]),
     ("protocol", &["value"]),
-    ("provider", &["cfn", "generated", "metadata", "protocol", "value"]),
+    ("provider", &["cfn", "generated", "lowering", "metadata", "protocol", "value"]),
     ("tests", &["cfn", "codegen", "emulator", "generated", "metadata", "protocol", "provider", "value"]),
     ("ubx", &["package-schema", "protocol", "value"]),
     ("value", &[]),
@@ -17,7 +18,7 @@ pub const ALLOWED: &[(&str, &[&str])] = &[
 ];
 
 /// Crates without I/O, an async runtime or protobuf.
-pub const PURE: &[&str] = &["cfn", "metadata", "package-schema", "value"];
+pub const PURE: &[&str] = &["cfn", "lowering", "metadata", "package-schema", "value"];
 
 /// Third-party crates that do I/O or carry wire types, so no pure crate may use them.
 pub const IMPURE_DEPENDENCIES: &[&str] =

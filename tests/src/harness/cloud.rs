@@ -104,9 +104,19 @@ impl Cloud {
 
     /// Like [`Cloud::start`], with a profile name or file and a seed.
     pub fn start_with(profile: &str, seed: u64) -> Result<Self> {
+        Self::spawn(profile, seed, &[])
+    }
+
+    /// Like [`Cloud::start`], with additional resource schemas.
+    pub fn with_schemas(path: &std::path::Path) -> Result<Self> {
+        Self::spawn("test", 1, &["--schemas", "embedded", "--schemas", &path.to_string_lossy()])
+    }
+
+    fn spawn(profile: &str, seed: u64, flags: &[&str]) -> Result<Self> {
         let mut process = Command::new(binaries::built("cloudcontrol-emulator")?)
             // Tests inspect requests, including write-only values.
             .args(["--port", "0", "--profile", profile, "--seed", &seed.to_string(), "--json", "--show-secrets"])
+            .args(flags)
             .stdout(Stdio::piped())
             .spawn()
             .context("starting the emulator")?;

@@ -49,8 +49,13 @@ impl Sandbox {
 
     /// Like [`Self::new`] for `tests/programs/{program}`, but links the plugin instead of installing it.
     pub fn of_program(program: &str, endpoint: &str) -> Result<Self> {
+        Self::of_folder(&binaries::repository().join("tests/programs").join(program), endpoint)
+    }
+
+    /// Like [`Self::of_program`] for any project folder.
+    pub fn of_folder(folder: &Path, endpoint: &str) -> Result<Self> {
         let sandbox = Self::empty(endpoint)?;
-        copy_folder(&binaries::repository().join("tests/programs").join(program), &sandbox.program())?;
+        copy_folder(folder, &sandbox.program())?;
         sandbox.use_plugin(env!("CARGO_PKG_VERSION"), &binaries::built("pulumi-resource-aws-native")?)?;
         sandbox.succeed(&["stack", "init", "dev"])?;
         Ok(sandbox)

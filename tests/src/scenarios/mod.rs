@@ -6,5 +6,6 @@ pub mod fuzz;
 pub mod interop;
 pub mod kills;
 pub mod load;
+pub mod package;
 pub mod scale;
 pub mod soak;

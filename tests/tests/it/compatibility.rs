@@ -4,7 +4,8 @@ use tests::checks::table::known_tests;
 
 const WEAKNESSES: &str = include_str!("../data/go-provider-weaknesses.tsv");
 const REPORTS: &str = include_str!("../data/field-reports.tsv");
-const TEST_SOURCES: [&str; 7] = ["codegen", "generated/tests", "metadata", "protocol", "provider", "tests", "value"];
+const TEST_SOURCES: [&str; 8] =
+    ["codegen", "generated/tests", "lowering", "metadata", "protocol", "provider", "tests", "value"];
 
 fn rows<const N: usize>(table: &str) -> impl Iterator<Item = [&str; N]> {
     let lines = table.lines().filter(|line| !line.starts_with('#'));

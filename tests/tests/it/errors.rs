@@ -30,15 +30,17 @@ const EXEMPT: &[&str] = &[
     "which may exist",
     "The region where AWS operations will take place. Examples are eu-east-1, eu-west-2, etc.",
     "`pulumi up --replace '{}'`",
-    // Patterns for the errors of Cloud Control and the network.
+    // Patterns for the errors of Cloud Control, the network and the generator.
+    " upstream or with an overlay",
     "' failed to satisfy constraint",
     "invalid peer certificate",
     "missing or invalid",
     "no such path",
     "required key [",
     "tcp connect error",
-    // A hash input and an invariant.
+    // A hash input and invariants.
     "the attempt after ",
+    "the generator has validated the semantics",
     "ring supports the default TLS versions",
 ];
 

@@ -1,4 +1,4 @@
-//! Runs every program in `examples/` in the real engine. The demo's test runs `first-steps`.
+//! Runs every program in `examples/` in the real engine. The demos' tests run `first-steps` and `package`.
 
 use std::process::Command;
 
@@ -58,7 +58,7 @@ fn every_example_has_a_test() {
     let entries = std::fs::read_dir(repository().join("examples")).unwrap().map(Result::unwrap);
     let mut names: Vec<_> = entries.filter(|entry| entry.path().is_dir()).map(|entry| entry.file_name()).collect();
     names.sort();
-    assert_eq!(names, ["first-steps", "network", "python", "serverless-api", "typescript", "ubx"]);
+    assert_eq!(names, ["first-steps", "network", "package", "python", "serverless-api", "typescript", "ubx"]);
 }
 
 #[test]

@@ -26,6 +26,7 @@ mod manual;
 mod ministack;
 mod options;
 mod package_schema;
+mod packages;
 mod published_sdk;
 mod released_paths;
 mod scale;

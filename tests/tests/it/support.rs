@@ -78,9 +78,13 @@ impl Provider {
 
     /// Returns the lifecycle of a resource named `thing`, by its token without the package name.
     pub fn resource(&self, token: &str) -> Lifecycle {
+        self.resource_of("aws-native", token)
+    }
+
+    pub fn resource_of(&self, package: &str, token: &str) -> Lifecycle {
         Lifecycle {
             client: self.client(),
-            urn: format!("urn:pulumi:dev::shop::aws-native:{token}::thing"),
+            urn: format!("urn:pulumi:dev::shop::{package}:{token}::thing"),
             timeout: 0.0,
         }
     }

@@ -12,7 +12,7 @@ use syn::{
 
 use super::names::{OTHER_MEMBER, OTHER_VARIANT};
 use super::plan::{Enum, Item, Module, RustType, Struct, Union};
-use crate::package::text::visible;
+use lowering::package::text::visible;
 
 /// The module of a resource.
 pub(super) fn module(module: &Module<'_>) -> ItemMod {

@@ -5,6 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use cfn::naming::{enum_member, lower_acronyms};
 use heck::{ToSnakeCase, ToUpperCamelCase};
+use lowering::package::rust_names::KEYWORDS;
 
 /// Mixed-case terms that must not be split into words.
 const WORDS: &[(&str, &str)] =
@@ -95,14 +96,6 @@ fn spelled(symbol: char) -> Cow<'static, str> {
         None => Cow::Owned(format!("U{:X}", u32::from(symbol))),
     }
 }
-
-/// Sorted Rust keywords.
-const KEYWORDS: &[&str] = &[
-    "Self", "_", "abstract", "as", "async", "await", "become", "box", "break", "const", "continue", "crate", "do",
-    "dyn", "else", "enum", "extern", "false", "final", "fn", "for", "gen", "if", "impl", "in", "let", "loop", "macro",
-    "match", "mod", "move", "mut", "override", "priv", "pub", "ref", "return", "self", "static", "struct", "super",
-    "trait", "true", "try", "type", "typeof", "unsafe", "unsized", "use", "virtual", "where", "while", "yield",
-];
 
 /// Makes a name valid: replaces an empty one, prefixes a digit with `_`, and appends `suffix` to a keyword.
 fn identifier(name: String, fallback: &str, suffix: &str) -> String {

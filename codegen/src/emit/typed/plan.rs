@@ -7,9 +7,9 @@ use metadata::model::{self, Property, Type};
 use super::cycles;
 use super::marks::Marks;
 use super::names::{self, Scope};
-use crate::compat::widened;
-use crate::docs::UNDESCRIBED;
-use crate::package::{Package, PropertySpec, TypeDefinition, TypeSpec};
+use lowering::compat::widened;
+use lowering::docs::UNDESCRIBED;
+use lowering::package::{Package, PropertySpec, TypeDefinition, TypeSpec};
 
 /// The module of one resource.
 #[derive(Debug)]

@@ -47,7 +47,10 @@ impl Generator<'_> {
         if let Some(ready_state) = allowed.and_then(|allowed| candidates::ready_state(allowed)) {
             return Some(ready_state.clone());
         }
-        if let Some(default) = keyword("default").filter(|default| self.validator.accepts(node, default)) {
+        // An empty default is a placeholder, and could not serve as an identifier.
+        if let Some(default) =
+            keyword("default").filter(|default| *default != "" && self.validator.accepts(node, default))
+        {
             return Some(default.clone());
         }
         for kind in self.kinds(node) {

@@ -48,6 +48,7 @@ fn value_sources_apply_in_priority_order() {
     check("State", json!({"type": "string", "enum": ["CREATING", "ACTIVE"]}), &text("ACTIVE"));
     check("Mode", json!({"type": "string", "enum": ["ON", "OFF"]}), &text("ON"));
     check("Tier", json!({"type": "string", "default": "basic"}), &text("basic"));
+    check("VpcId", json!({"type": "string", "default": ""}), &like("vpc-"));
     check("Code", json!({"type": "string", "pattern": "^c-[0-9]{6}$"}), &like("c-"));
     check("Moment", json!({"type": "string", "format": "date-time"}), &text("2026-01-01T00:00:00.000Z"));
     check("CreatedAt", json!({"type": "string"}), &text("2026-01-01T00:00:00.000Z"));

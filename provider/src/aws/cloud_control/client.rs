@@ -30,6 +30,9 @@ pub(super) const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
 pub(super) const MAX_DEADLINE: Duration = Duration::from_secs(60 * 60 * 24 * 30);
 const NOT_RECORDED: &str = "it is not added to the state because this operation may not have created it";
 
+/// Finds a resource type by its CloudFormation name.
+type TypeIndex = Box<dyn Fn(&str) -> Option<Resource> + Send + Sync>;
+
 /// The client of one configured provider.
 pub struct Client<A> {
     pub(super) api: A,
@@ -46,7 +49,7 @@ pub struct Client<A> {
     once: Arc<Once>,
     pub(super) new_roles: NewRoles,
     pub(crate) replacements: Replacements,
-    pub(super) types: fn(&str) -> Option<Resource>,
+    pub(super) types: TypeIndex,
 }
 
 impl<A: Api> Client<A> {
@@ -72,7 +75,7 @@ impl<A: Api> Client<A> {
             once: Arc::default(),
             new_roles: NewRoles::default(),
             replacements: Replacements::default(),
-            types: |_| None,
+            types: Box::new(|_| None),
         }
     }
 
@@ -84,8 +87,8 @@ impl<A: Api> Client<A> {
 
     /// Sets the lookup of resource types by CloudFormation name, from which handler timeouts are taken.
     #[must_use]
-    pub fn with_types(self, types: fn(&str) -> Option<Resource>) -> Self {
-        Self { types, ..self }
+    pub fn with_types(self, types: impl Fn(&str) -> Option<Resource> + Send + Sync + 'static) -> Self {
+        Self { types: Box::new(types), ..self }
     }
 
     /// Decides whether an unsuccessful create owns the resource that it named.

@@ -24,7 +24,7 @@ impl Query {
     pub(crate) fn new(
         resource: Resource,
         mut inputs: Map,
-        schema: fn(&str) -> Option<String>,
+        schema: impl FnOnce(&str) -> Option<String>,
     ) -> Result<Self, Failure> {
         if resource.handler(Operation::List).is_none() {
             return Err(unsupported(resource.token()));

@@ -142,7 +142,14 @@ impl ToJson for pb::ConstructResponse {
 
 impl ToJson for pb::ParameterizeRequest {
     fn to_json(&self) -> Json {
-        json!({})
+        use pb::parameterize_request::{Parameters, ParametersValue};
+        match &self.parameters {
+            Some(Parameters::Args(arguments)) => json!({"args": {"args": arguments.args}}),
+            Some(Parameters::Value(ParametersValue { name, version, value })) => {
+                json!({"value": Fields::default().text("name", name).text("version", version).bytes("value", value).done()})
+            }
+            None => json!({}),
+        }
     }
 }
 

@@ -1,0 +1,10 @@
+//! Backward compatibility: records the published API and compares a new package with it.
+
+pub mod baseline;
+pub mod behavior;
+pub mod changes;
+pub mod digest;
+pub mod inventory;
+pub mod names;
+mod tsv;
+pub mod widened;

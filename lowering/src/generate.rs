@@ -1,0 +1,350 @@
+//! Converts a set of schemas to the package schema, runtime metadata and a report, without I/O.
+
+pub mod inventory;
+pub(crate) mod metadata_json;
+pub mod report;
+mod widen;
+
+use crate::compat::baseline::Baseline;
+use crate::compat::names::{Claims, NameLock, Resolver};
+use crate::docs::coverage::Coverage;
+use crate::docs::example::values::TooLarge;
+use crate::docs::example::{self, Example};
+use crate::docs::{self, Docs};
+use crate::generate::report::Report;
+use crate::lower::go_metadata::RuntimeResource;
+use crate::lower::resource::{self, Resource};
+use crate::lower::retired;
+use crate::lower::trace::ResourceTrace;
+use crate::package::data::Region;
+use crate::package::header;
+use crate::package::rust_names::rust_names;
+use crate::package::tokens::{Names, is_first_party};
+use crate::package::{Package, Text};
+use crate::source::availability::Availability;
+use crate::source::merge::MergeReport;
+use crate::source::semantics::{Effects, Semantics, Unused};
+use crate::source::skip::{Skip, SkipReason};
+use crate::source::supported::Supported;
+use cfn::schema::{Fault, document, faults};
+use cfn::{ResourceSchema, TypeName};
+use metadata::model;
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// A parsed schema file.
+#[derive(Debug)]
+pub struct Source {
+    /// The file's name, for messages.
+    pub file: String,
+    /// The schema, or why it cannot be read.
+    pub schema: Result<ResourceSchema, SkipReason>,
+    /// Non-fatal problems in the document.
+    pub faults: Vec<Fault>,
+}
+
+impl Source {
+    /// Parses a schema from a JSON value.
+    pub fn from_document(file: impl Into<String>, document: Value) -> Source {
+        let faults = faults(&document);
+        Source { file: file.into(), schema: ResourceSchema::from_value(document).map_err(SkipReason::from), faults }
+    }
+
+    /// Parses a schema from JSON bytes.
+    pub fn from_slice(file: impl Into<String>, text: &[u8]) -> Source {
+        match document(text) {
+            Ok((document, repeated)) => Source::from_document(file, document).with_faults(repeated),
+            Err(error) => Source::unusable(file, error.into()),
+        }
+    }
+
+    /// Prepends `more` to the faults.
+    pub fn with_faults(self, mut more: Vec<Fault>) -> Source {
+        more.extend(self.faults);
+        Source { faults: more, ..self }
+    }
+
+    /// Represents a file that has no usable schema.
+    pub fn unusable(file: impl Into<String>, reason: SkipReason) -> Source {
+        Source { file: file.into(), schema: Err(reason), faults: Vec::new() }
+    }
+}
+
+/// The inputs of [`generate()`].
+#[derive(Debug)]
+pub struct Input {
+    /// The schemas, in any order.
+    pub sources: Vec<Source>,
+    /// Selects the types to generate.
+    pub supported: Supported,
+    /// The regions that have a description.
+    pub regions: Vec<Region>,
+    /// Regional availability. Regions missing from `regions` are added to the region enum.
+    pub availability: Availability,
+    /// Service behavior that the schemas omit.
+    pub semantics: Semantics,
+    /// Differences between sources, if there are several.
+    pub merge: Option<MergeReport>,
+    /// The documentation source, which may be empty.
+    pub docs: Docs,
+    /// Name of the documentation source, for the report.
+    pub docs_source: String,
+    /// Whether to record [`Output::traces`].
+    pub trace: bool,
+    /// Whether to fill [`Output::runtime`].
+    pub runtime: bool,
+    /// Published names and their owners. Without a lock, a new resource can take the name of another resource's type.
+    pub names: Option<NameLock>,
+}
+
+impl Input {
+    /// Creates an input with the static tables and without availability, semantics, documentation or name lock.
+    pub fn new(sources: Vec<Source>) -> Input {
+        Input {
+            sources,
+            supported: Supported::Handlers { extras: crate::package::data::supported_extras() },
+            regions: crate::package::data::regions(),
+            availability: Availability::default(),
+            semantics: Semantics::default(),
+            merge: None,
+            docs: Docs::default(),
+            docs_source: "the schemas alone".to_owned(),
+            trace: false,
+            runtime: true,
+            names: None,
+        }
+    }
+}
+
+/// The result of [`generate()`].
+#[derive(Debug)]
+pub struct Output {
+    /// The package schema.
+    pub package: Package,
+    /// The runtime metadata, sorted by token.
+    pub resources: Vec<model::Resource>,
+    /// Metadata in the Go provider's format, by token. Empty unless [`Input::runtime`] is set.
+    pub runtime: BTreeMap<String, RuntimeResource>,
+    /// Skipped schemas, sorted by type name and file.
+    pub skips: Vec<Skip>,
+    /// Findings for maintainers.
+    pub report: Report,
+    /// The input's regional availability.
+    pub availability: Availability,
+    /// Lowering traces in processing order. Empty unless [`Input::trace`] is set.
+    pub traces: Vec<ResourceTrace>,
+    /// Semantics entries that had no effect, sorted by location.
+    pub unused: Vec<Unused>,
+    /// Owners of each generated type, by token.
+    pub claims: BTreeMap<String, Claims>,
+    /// The input's name lock. [`NameLock::after`] updates it.
+    pub names: Option<NameLock>,
+}
+
+/// Generates the package.
+///
+/// Schemas are processed in type name order, because the last one wins when two resources define the same nested type.
+/// An unusable schema is recorded in [`Output::skips`] and has no other effect.
+pub fn generate(input: Input) -> Output {
+    lower_all(input, &Baseline::default(), is_first_party)
+}
+
+/// Like [`generate()`], but preserves the `baseline` and accepts the inputs of the published SDK.
+///
+/// To preserve whole resources too, add [`Baseline::retired_schemas`] to the sources.
+pub fn generate_compatible(input: Input, baseline: &Baseline) -> Output {
+    let mut output = lower_all(input, baseline, is_first_party);
+    widen::apply(&mut output.package, &mut output.resources);
+    output
+}
+
+/// `shares_types` selects the resources whose nested types a later resource may overwrite, as in the Go provider.
+pub(crate) fn lower_all(input: Input, baseline: &Baseline, shares_types: fn(&TypeName) -> bool) -> Output {
+    let mut run = Run::new(&input);
+    let mut resolver = Resolver::new(input.names.as_ref());
+    let mut sources = input.sources;
+    sources.sort_by(|a, b| (type_name(a), &a.file).cmp(&(type_name(b), &b.file)));
+    let mut siblings = docs::describe::Siblings::default();
+    sources.iter().filter_map(|source| source.schema.as_ref().ok()).for_each(|schema| siblings.add(schema));
+    let mut last: Option<(String, String)> = None;
+    for Source { file, schema, faults } in sources {
+        let mut schema = match schema {
+            Ok(schema) => schema,
+            Err(error) => {
+                run.skip(error.type_name().map(str::to_owned), file, error);
+                continue;
+            }
+        };
+        let name = schema.type_name.to_string();
+        if let Some((_, first)) = last.as_ref().filter(|(last, _)| *last == name) {
+            run.skip(Some(name), file, SkipReason::Duplicate { first: first.clone() });
+            continue;
+        }
+        last = Some((name.clone(), file.clone()));
+        if let Some(reason) = input.supported.skip_reason(&schema) {
+            run.skip(Some(name), file, reason);
+            continue;
+        }
+        if !retired::is_retired_resource(&schema) {
+            docs::describe::describe(&mut schema, &input.docs, &siblings);
+        }
+        let names = resolver.names(&schema.type_name, |names| run.owner_of_name(names).is_some());
+        if let Some(first) = run.owner_of_name(&names) {
+            run.skip(Some(name), file, SkipReason::NameTaken { name: names.token, first });
+            continue;
+        }
+        retired::add_properties(&mut schema, &names.token, baseline);
+        let traced_file = input.trace.then_some(file.as_str());
+        match resource::assemble(&schema, names, &resolver, baseline, &run.package.types, &input.semantics, traced_file)
+        {
+            Ok(mut resource) => {
+                let at = |fault: Fault| format!("{name} ({file}) at {}: {}", fault.pointer, fault.what);
+                resource.findings.warnings.extend(faults.into_iter().map(at));
+                resolver.add_substitutes(std::mem::take(&mut resource.substitutes));
+                if !shares_types(&schema.type_name) {
+                    resolver.add_substitutes(resource.types.keys().cloned());
+                }
+                run.add(resource);
+            }
+            Err(error) => run.skip(Some(name), file, error.into()),
+        }
+    }
+    let output = run.finish(input.availability, &input.docs_source, &input.semantics);
+    Output { names: input.names, ..output }
+}
+
+fn type_name(source: &Source) -> &str {
+    match &source.schema {
+        Ok(schema) => schema.type_name.as_str(),
+        Err(error) => error.type_name().unwrap_or_default(),
+    }
+}
+
+/// Sections appended to a resource's description once all types are known.
+struct DocSections {
+    import: Option<String>,
+    example: Result<Example, TooLarge>,
+}
+
+struct Run {
+    /// By resource token.
+    sections: BTreeMap<String, DocSections>,
+    package: Package,
+    namespaces: BTreeMap<String, String>,
+    resources: Vec<model::Resource>,
+    keeps_runtime: bool,
+    runtime: BTreeMap<String, RuntimeResource>,
+    skips: Vec<Skip>,
+    report: Report,
+    effects: Effects,
+    /// CloudFormation type by generated Rust module and static.
+    rust_names: BTreeMap<(String, String), String>,
+    traces: Vec<ResourceTrace>,
+    claims: BTreeMap<String, Claims>,
+}
+
+impl Run {
+    fn new(input: &Input) -> Run {
+        Run {
+            sections: header::examples()
+                .map(|(token, inputs)| {
+                    (token.to_owned(), DocSections { import: None, example: Ok(Example { inputs, violations: None }) })
+                })
+                .into(),
+            package: header::package(&input.availability.complete(input.regions.clone())),
+            namespaces: BTreeMap::new(),
+            resources: Vec::new(),
+            keeps_runtime: input.runtime,
+            runtime: BTreeMap::new(),
+            skips: Vec::new(),
+            effects: Effects::default(),
+            report: Report {
+                undescribed_regions: input.availability.undescribed(&input.regions),
+                merge: input.merge.clone(),
+                ..Report::default()
+            },
+            rust_names: BTreeMap::new(),
+            traces: Vec::new(),
+            claims: BTreeMap::new(),
+        }
+    }
+
+    /// Returns the built-in token or earlier type that already uses one of `names`.
+    fn owner_of_name(&self, names: &Names) -> Option<String> {
+        let rust_owner = rust_names(&names.token).and_then(|rust_names| self.rust_names.get(&rust_names));
+        let is_resource = self.package.resources.contains_key(&names.token).then_some(&names.token);
+        let is_function = self.package.functions.contains_key(&names.getter).then_some(&names.getter);
+        rust_owner.or(is_resource).or(is_function).cloned()
+    }
+
+    fn skip(&mut self, type_name: Option<String>, file: String, reason: SkipReason) {
+        self.skips.push(Skip { type_name, file, reason });
+    }
+
+    fn add(&mut self, resource: Resource) {
+        self.report.add(&resource);
+        if let Some(rust_names) = rust_names(&resource.names.token) {
+            self.rust_names.insert(rust_names, resource.model.cfn_type.clone());
+        }
+        let Resource { names, import, example, spec, getter, types, model, runtime, findings, claims, trace, .. } =
+            resource;
+        self.traces.extend(trace);
+        for (token, claims) in claims {
+            self.claims.entry(token).or_default().extend(claims);
+        }
+        self.sections.insert(names.token.clone(), DocSections { import, example });
+        self.effects.extend(findings.effects);
+        let types = types.into_iter().map(|(token, registered)| (token, registered.definition));
+        self.package.types.extend(types);
+        if let Some(getter) = getter {
+            self.package.functions.insert(names.getter, getter);
+        }
+        self.namespaces.insert(names.module, names.display_module);
+        self.package.resources.insert(names.token.clone(), spec);
+        if self.keeps_runtime {
+            self.runtime.insert(names.token, runtime);
+        }
+        self.resources.push(model);
+    }
+
+    /// Appends the example and import sections to resource descriptions.
+    fn append_doc_sections(&mut self) {
+        for (token, DocSections { import, example }) in std::mem::take(&mut self.sections) {
+            let example = match example::section(&self.package, &token, example) {
+                Ok((section, example)) => {
+                    self.report.examples.add(token.clone(), example.violations.as_deref());
+                    Some(section)
+                }
+                Err(reason) => {
+                    self.report.examples.without.insert(token.clone(), reason);
+                    None
+                }
+            };
+            let Some(resource) = self.package.resources.get_mut(&token) else { continue };
+            let text = resource.description.take();
+            let parts = [text.as_deref(), example.as_deref(), import.as_deref()];
+            let description = parts.into_iter().flatten().collect::<Vec<_>>().join("\n\n");
+            resource.description = Some(Text::from(description)).filter(|description| !description.is_empty());
+        }
+    }
+
+    fn finish(mut self, availability: Availability, docs_source: &str, semantics: &Semantics) -> Output {
+        self.append_doc_sections();
+        self.package.language = header::language_block(&self.namespaces);
+        self.resources.sort_unstable_by(|a, b| a.token.cmp(&b.token));
+        self.report.count(&self.package, &self.skips);
+        self.report.coverage = Coverage::of(&self.package, docs_source);
+        Output {
+            package: self.package,
+            resources: self.resources,
+            runtime: self.runtime,
+            skips: self.skips,
+            report: self.report,
+            availability,
+            traces: self.traces,
+            unused: semantics.unused(&self.effects),
+            claims: self.claims,
+            names: None,
+        }
+    }
+}

@@ -1,0 +1,12 @@
+//! Generator inputs besides the schemas, and the reasons for skipping a schema.
+//!
+//! These modules parse strings; the command reads the files.
+
+pub mod availability;
+pub(crate) mod error;
+pub mod merge;
+pub mod overlay;
+pub mod semantics;
+pub mod skip;
+pub(crate) mod supported;
+pub mod yaml;

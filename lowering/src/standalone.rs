@@ -1,0 +1,155 @@
+//! Builds a package with its own name from a user's schemas.
+//!
+//! The schemas are lowered like built-in ones, and the tokens are then moved to the new package. There is no name lock,
+//! so the naming rules alone decide the names that stacks record.
+
+use std::collections::BTreeMap;
+
+use metadata::model;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::compat::baseline::Baseline;
+use crate::generate::{Input, Source, lower_all};
+use crate::package::tokens::{PACKAGE, is_identifier};
+use crate::package::{Package, TypeSpec, header};
+use crate::source::semantics::Semantics;
+use crate::source::skip::{Skip, SkipReason};
+
+/// A package with the provider's settings and only the given types.
+#[derive(Debug)]
+pub struct Standalone {
+    name: String,
+    /// Still has the built-in package's name in its tokens.
+    package: Package,
+}
+
+impl Standalone {
+    /// Lowers `sources`, and returns the package and the runtime metadata of its resources.
+    ///
+    /// # Errors
+    ///
+    /// Every schema that cannot become a resource.
+    pub fn lower(
+        name: &str,
+        sources: Vec<Source>,
+        semantics: Semantics,
+    ) -> Result<(Self, Vec<model::Resource>), Vec<Skip>> {
+        let mut skips: Vec<Skip> = sources.iter().filter_map(unmanageable).collect();
+        let input = Input { semantics, runtime: false, ..Input::new(sources) };
+        let output = lower_all(input, &Baseline::default(), |_| false);
+        skips.extend(output.skips);
+        if !skips.is_empty() {
+            return Err(skips);
+        }
+        let standalone = Self { name: name.to_owned(), package: without_built_ins(output.package) };
+        let mut resources = output.resources;
+        for resource in &mut resources {
+            let types = resource.types.iter_mut().map(|object| &mut object.token);
+            let getter = resource.getter.iter_mut().map(|getter| &mut getter.token);
+            types.chain(getter).chain([&mut resource.token]).for_each(|token| *token = standalone.token(token));
+        }
+        Ok((standalone, resources))
+    }
+
+    /// Returns the package schema, without a version.
+    pub fn schema(&self) -> Value {
+        let Package { config, provider, resources, functions, types, language, .. } = &self.package;
+        let mut schema = json!({
+            "name": self.name,
+            "description": "CloudFormation registry types, managed through the AWS Cloud Control API.",
+            "config": config,
+            "provider": provider,
+            "language": {
+                "csharp": {"namespaces": language["csharp"]["namespaces"], "respectSchemaVersion": true},
+                "go": {"respectSchemaVersion": true},
+                "nodejs": language["nodejs"],
+                "python": language["python"],
+            },
+            "resources": self.section(resources),
+            "functions": self.section(functions),
+            "types": self.section(types),
+        });
+        self.move_references(&mut schema);
+        schema
+    }
+
+    fn token(&self, built_in: &str) -> String {
+        built_in.replacen(PACKAGE, &self.name, 1)
+    }
+
+    fn section(&self, entries: &BTreeMap<impl AsRef<str>, impl Serialize>) -> Value {
+        let moved = entries.iter().map(|(built_in, entry)| {
+            let (token, mut entry) = (self.token(built_in.as_ref()), json!(entry));
+            // The example and the import command name the resource.
+            if let Some(Value::String(description)) = entry.get_mut("description") {
+                *description = description.replace(built_in.as_ref(), &token);
+            }
+            (token, entry)
+        });
+        moved.collect()
+    }
+
+    fn move_references(&self, value: &mut Value) {
+        if let Some(Value::String(reference)) = value.get_mut("$ref") {
+            *reference = self.token(reference);
+        }
+        match value {
+            Value::Array(items) => items.iter_mut().for_each(|item| self.move_references(item)),
+            Value::Object(fields) => fields.values_mut().for_each(|field| self.move_references(field)),
+            _ => {}
+        }
+    }
+}
+
+/// Rejects defects that the generator tolerates, but that would fail later without naming the file.
+fn unmanageable(source: &Source) -> Option<Skip> {
+    let schema = source.schema.as_ref().ok().filter(|schema| schema.handlers.is_provisionable())?;
+    let reason = if !is_identifier(schema.type_name.resource()) {
+        "a class name cannot start with a digit; manage this type with ExtensionResource"
+    } else if schema.primary_identifier.is_empty() {
+        "there is no primaryIdentifier; list the properties that identify a resource"
+    } else {
+        return None;
+    };
+    let reason = SkipReason::Unavailable { reason: reason.to_owned() };
+    Some(Skip { type_name: Some(schema.type_name.to_string()), file: source.file.clone(), reason })
+}
+
+/// Removes the hand-written resources and functions, and the Go provider's dangling reference to a region type.
+fn without_built_ins(mut package: Package) -> Package {
+    let built_in = header::package(&[]);
+    package.resources.retain(|token, _| !built_in.resources.contains_key(token));
+    package.functions.retain(|token, _| !built_in.functions.contains_key(token));
+    // The region can also come from the built-in package's configuration.
+    package.config.defaults.clear();
+    for settings in [&mut package.config.variables, &mut package.provider.inputs, &mut package.provider.properties] {
+        if let Some(region) = settings.get_mut("region") {
+            region.ty = TypeSpec::String;
+        }
+    }
+    package
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn resources_do_not_overwrite_each_others_nested_types() {
+        let sources = [("Ant", "Legs"), ("Bee", "Wings")].map(|(resource, option)| {
+            let schema = json!({
+                "typeName": format!("AWS::Zoo::{resource}"),
+                "properties": {"Id": {}, "Options": {"type": "object", "properties": {option: {"type": "integer"}}}},
+                "primaryIdentifier": ["/properties/Id"],
+                "handlers": {"create": {}, "read": {}, "delete": {}},
+            });
+            Source::from_document(resource, schema)
+        });
+        let schema = Standalone::lower("my", sources.into(), Semantics::default()).unwrap().0.schema();
+        for (resource, option) in [("my:zoo:Ant", "legs"), ("my:zoo:Bee", "wings")] {
+            let reference = schema["resources"][resource]["inputProperties"]["options"]["$ref"].as_str().unwrap();
+            assert_eq!(schema.pointer(&reference[1..]).unwrap()["properties"][option]["type"], "integer", "{resource}");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Lowers schemas to a package and holds its resource types.
+
+use std::collections::HashMap;
+use std::sync::{Arc, OnceLock};
+
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use lowering::Source;
+use lowering::package::tokens::PACKAGE;
+use lowering::source::semantics::Semantics;
+use lowering::standalone::Standalone;
+use metadata::view::Resource;
+use serde_json::json;
+
+use super::arguments::validate_identity;
+use super::{Arguments, Document, PackageError, parameter};
+use crate::inputs::validate::Schema;
+use crate::model::dynamic_type;
+
+/// Rules that match by property name also apply to types that this build does not know.
+const SEMANTICS: [(&str, &str); 3] = [
+    ("name-limits.yaml", include_str!("../../../cf-schemas/semantics/name-limits.yaml")),
+    ("sets.yaml", include_str!("../../../cf-schemas/semantics/sets.yaml")),
+    ("equality.yaml", include_str!("../../../cf-schemas/semantics/equality.yaml")),
+];
+
+pub(crate) struct Package {
+    pub name: String,
+    pub version: String,
+    pub(super) types: Vec<Arc<PackageType>>,
+    parameter: Vec<u8>,
+    lowered: Standalone,
+}
+
+/// A resource type of a package.
+pub(crate) struct PackageType {
+    pub resource: Resource,
+    /// The CloudFormation schema.
+    pub json: String,
+    validator: OnceLock<Option<Arc<Schema>>>,
+}
+
+impl Package {
+    pub(crate) fn from_documents(arguments: Arguments, documents: Vec<Document>) -> Result<Self, PackageError> {
+        let (parameter, derived_version) = parameter::encode(&arguments.name, &documents)?;
+        Self::lower(arguments.name, arguments.version.unwrap_or(derived_version), parameter, documents)
+    }
+
+    pub(crate) fn from_parameter(name: String, version: String, parameter: Vec<u8>) -> Result<Self, PackageError> {
+        validate_identity(&name, Some(&version))?;
+        let documents = parameter::decode(&name, &parameter)?;
+        Self::lower(name, version, parameter, documents)
+    }
+
+    fn lower(
+        name: String,
+        version: String,
+        parameter: Vec<u8>,
+        documents: Vec<Document>,
+    ) -> Result<Self, PackageError> {
+        let mut json_by_type: HashMap<String, String> = documents
+            .iter()
+            .filter_map(|Document { json, .. }| {
+                Some((json["typeName"].as_str()?.to_owned(), cfn::bundle::compact(json).ok()?))
+            })
+            .collect();
+        let sources = documents.into_iter().map(|Document { origin, json }| Source::from_document(origin, json));
+        let semantics = Semantics::parse(SEMANTICS).expect("the generator has validated the semantics");
+        let (lowered, models) = Standalone::lower(&name, sources.collect(), semantics)?;
+        let mut types = Vec::new();
+        for model in models {
+            let resource =
+                dynamic_type::intern(&model).map_err(|error| PackageError::schema(&model.cfn_type, error))?;
+            let json = json_by_type.remove(&model.cfn_type).unwrap_or_default();
+            types.push(Arc::new(PackageType { resource, json, validator: OnceLock::new() }));
+        }
+        Ok(Self { name, version, types, parameter, lowered })
+    }
+
+    /// Returns the package schema.
+    pub(crate) fn schema(&self) -> String {
+        let mut schema = self.lowered.schema();
+        schema["version"] = json!(self.version);
+        schema["parameterization"] = json!({
+            "baseProvider": {"name": PACKAGE, "version": env!("CARGO_PKG_VERSION")},
+            "parameter": BASE64_STANDARD.encode(&self.parameter),
+        });
+        // The same variable sets the URL in the built-in package.
+        if let Some(url) = option_env!("PLUGIN_DOWNLOAD_URL").filter(|url| !url.is_empty()) {
+            schema["pluginDownloadURL"] = json!(url);
+        }
+        schema.to_string()
+    }
+}
+
+impl PackageType {
+    /// Returns the schema for Check, which is parsed on first use.
+    pub(crate) fn validator(&self) -> Option<Arc<Schema>> {
+        self.validator.get_or_init(|| Schema::parse(&self.json).map(Arc::new)).clone()
+    }
+}

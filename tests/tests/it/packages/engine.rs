@@ -1,0 +1,88 @@
+//! Runs the example package from YAML in the real engine.
+
+use std::fs;
+
+use serde_json::json;
+use tests::scenarios::package::{ADD, MONITOR, demo, monitor, start};
+
+use crate::support::{assert_destroys, assert_settled};
+
+#[test]
+fn demo_creates_updates_refreshes_imports_and_destroys() {
+    let mut output = Vec::new();
+    demo(&mut output).unwrap();
+    let output = String::from_utf8(output).unwrap();
+    assert!(output.contains("interval: 60") && output.contains("1 imported"), "{output}");
+}
+
+#[test]
+fn only_the_default_provider_inherits_the_stack_settings() {
+    const SECRET: &str = "confidential-owner";
+    let (cloud, mut sandbox) = start().unwrap();
+    let log = sandbox.home().join("rpc.jsonl");
+    sandbox.set_env("PULUMI_AWS_NATIVE_RPC_LOG", log.to_str().unwrap());
+    sandbox.succeed(&ADD).unwrap();
+    let explicit = "resources:
+  vendor: {type: 'pulumi:providers:acme', properties: {region: us-west-2}}
+  blog: {type: 'acme:acmestatus:Monitor', properties: {targetUrl: 'https://a'}, options: {provider: '${vendor}'}}
+";
+    sandbox.edit("resources:\n", explicit).unwrap();
+    sandbox.configure("aws-native:region", "eu-north-1", false).unwrap();
+    sandbox.configure("aws-native:defaultTags", &json!({"tags": {"owner": SECRET}}).to_string(), true).unwrap();
+    let output = sandbox.up().unwrap().all();
+
+    let tags: Vec<_> =
+        cloud.resources(MONITOR).unwrap().iter().filter_map(|(_, model)| model.get("Tags").cloned()).collect();
+    assert_eq!(tags, [json!([{"Key": "owner", "Value": SECRET}])]);
+    for written in [output, sandbox.export().unwrap().to_string()] {
+        assert!(!written.contains(SECRET), "{written}");
+    }
+    let log = fs::read_to_string(log).unwrap();
+    let configurations: Vec<_> = log.lines().filter(|line| line.contains("pulumi:providers:acme")).collect();
+    assert!(!configurations.is_empty() && !configurations.concat().contains(SECRET), "{configurations:#?}");
+    assert_settled(&sandbox);
+
+    sandbox.configure("aws-native:region", "eu-south-1", false).unwrap();
+    let plan = sandbox.preview().unwrap();
+    assert_eq!(["shop", "blog"].map(|name| plan.step("replace", name).is_some()), [true, false], "{plan:?}");
+    // The stored provider keeps its region and ignores settings that are added later.
+    sandbox.configure("aws-native:allowedAccountIds", r#"["999999999999"]"#, false).unwrap();
+    assert_destroys(&sandbox, &cloud);
+}
+
+#[test]
+fn regenerated_package_updates_an_existing_stack_in_place() {
+    let (cloud, sandbox) = start().unwrap();
+    let path = sandbox.program().join("schemas/acme-status-monitor.json");
+    let current = fs::read_to_string(&path).unwrap();
+    fs::write(&path, current.replace("\"Severity\"", "\"Level\"")).unwrap();
+    sandbox.edit("severity: critical", "# severity").unwrap();
+    sandbox.succeed(&ADD).unwrap();
+    sandbox.up().unwrap();
+    let (id, _) = monitor(&cloud).unwrap();
+
+    sandbox.succeed(&[&ADD[..6], &["--type", MONITOR]].concat()).unwrap();
+    sandbox.edit("# severity", "severity: warning").unwrap();
+    sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
+    let (updated_id, model) = monitor(&cloud).unwrap();
+    assert_eq!((updated_id, &model["Alert"]["Severity"]), (id, &json!("warning")));
+    assert_destroys(&sandbox, &cloud);
+}
+
+#[test]
+fn import_command_uses_the_stack_region() {
+    let (cloud, sandbox) = start().unwrap();
+    let id = cloud.create_resource("eu-north-1", MONITOR, &json!({"Name": "a", "TargetURL": "https://a"})).unwrap();
+    sandbox.succeed(&ADD).unwrap();
+    sandbox.configure("aws-native:region", "eu-north-1", false).unwrap();
+    let import = ["import", "--yes", "--skip-preview", "--protect=false", "acme:acmestatus:Monitor", "blog", &id];
+    assert!(sandbox.succeed(&import).unwrap().out.contains("targetUrl: https://a"));
+    assert_destroys(&sandbox, &cloud);
+}
+
+#[test]
+fn package_passes_the_schema_check() {
+    let (_cloud, sandbox) = start().unwrap();
+    let output = sandbox.succeed(&[&["schema", "check"], &ADD[2..]].concat()).unwrap();
+    assert_eq!(output.all().trim(), "");
+}

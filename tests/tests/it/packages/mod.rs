@@ -1,0 +1,5 @@
+//! Packages that Parameterize builds from a user's schemas, and slim SDKs.
+
+mod engine;
+mod parameterize;
+mod sdks;
