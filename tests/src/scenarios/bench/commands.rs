@@ -126,7 +126,7 @@ impl Stack {
         let mut sandbox = Sandbox::of_text(&programs::independent(1, "first"), cloud.url())?;
         sandbox.use_plugin(env!("CARGO_PKG_VERSION"), provider)?;
         usage::skip_checkpoints(&mut sandbox);
-        // Fills the engine's schema cache, as any earlier command on a user's machine has.
+        // Warm up, to exclude the cost of a plugin's first use.
         sandbox.succeed(&["preview"])?;
         sandbox.write_program(program)?;
         Ok(Self { cloud, sandbox })
