@@ -32,6 +32,9 @@ use metadata::model;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
+/// How far descriptions may run ahead of lowering, which frees them.
+const MAX_QUEUED_SCHEMAS: usize = 128;
+
 /// A parsed schema file.
 #[derive(Debug)]
 pub struct Source {
@@ -159,13 +162,35 @@ pub fn generate_compatible(input: Input, baseline: &Baseline) -> Output {
 }
 
 /// `shares_types` selects the resources whose nested types a later resource may overwrite, as in the Go provider.
-pub(crate) fn lower_all(input: Input, baseline: &Baseline, shares_types: fn(&TypeName) -> bool) -> Output {
-    let mut run = Run::new(&input);
-    let mut resolver = Resolver::new(input.names.as_ref());
-    let mut sources = input.sources;
+pub(crate) fn lower_all(mut input: Input, baseline: &Baseline, shares_types: fn(&TypeName) -> bool) -> Output {
+    let mut sources = std::mem::take(&mut input.sources);
     sources.sort_by(|a, b| (type_name(a), &a.file).cmp(&(type_name(b), &b.file)));
     let mut siblings = docs::describe::Siblings::default();
     sources.iter().filter_map(|source| source.schema.as_ref().ok()).for_each(|schema| siblings.add(schema));
+    let describe = |mut source: Source| {
+        if let Some(schema) = source.schema.as_mut().ok().filter(|schema| !retired::is_retired_resource(schema)) {
+            docs::describe::describe(schema, &input.docs, &siblings);
+        }
+        source
+    };
+    // Descriptions are a third of the work, and the only part that does not depend on earlier schemas.
+    let run = std::thread::scope(|scope| {
+        let (sender, described) = std::sync::mpsc::sync_channel(MAX_QUEUED_SCHEMAS);
+        scope.spawn(move || sources.into_iter().map(describe).all(|source| sender.send(source).is_ok()));
+        lower_in_order(described, &input, baseline, shares_types)
+    });
+    let output = run.finish(input.availability, &input.docs_source, &input.semantics);
+    Output { names: input.names, ..output }
+}
+
+fn lower_in_order(
+    sources: impl IntoIterator<Item = Source>,
+    input: &Input,
+    baseline: &Baseline,
+    shares_types: fn(&TypeName) -> bool,
+) -> Run {
+    let mut run = Run::new(input);
+    let mut resolver = Resolver::new(input.names.as_ref());
     let mut last: Option<(String, String)> = None;
     for Source { file, schema, faults } in sources {
         let mut schema = match schema {
@@ -184,9 +209,6 @@ pub(crate) fn lower_all(input: Input, baseline: &Baseline, shares_types: fn(&Typ
         if let Some(reason) = input.supported.skip_reason(&schema) {
             run.skip(Some(name), file, reason);
             continue;
-        }
-        if !retired::is_retired_resource(&schema) {
-            docs::describe::describe(&mut schema, &input.docs, &siblings);
         }
         let names = resolver.names(&schema.type_name, |names| run.owner_of_name(names).is_some());
         if let Some(first) = run.owner_of_name(&names) {
@@ -209,8 +231,7 @@ pub(crate) fn lower_all(input: Input, baseline: &Baseline, shares_types: fn(&Typ
             Err(error) => run.skip(Some(name), file, error.into()),
         }
     }
-    let output = run.finish(input.availability, &input.docs_source, &input.semantics);
-    Output { names: input.names, ..output }
+    run
 }
 
 fn type_name(source: &Source) -> &str {

@@ -106,13 +106,12 @@ fn unpack(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
     zstd::bulk::decompress(bytes, size.min(MAX_SCHEMA_BYTES))
 }
 
-/// Compares a run with the accepted state. Returns `None` if nothing was ever accepted.
-pub fn since_accepted(workspace: &Workspace, run: &Run, after: &Inventory) -> Result<Option<Review>> {
+/// Returns a run's inventory and, unless nothing was ever accepted, its comparison with the accepted state.
+pub fn since_accepted(workspace: &Workspace, run: &Run) -> Result<(Inventory, Option<Review>)> {
     let folder = workspace.inventory();
-    if inventory::matches(&folder, after)? {
-        return review(Base::Inventory, &folder, after, run, after).map(Some);
-    }
-    inventory::read(&folder)?.map(|before| review(Base::Inventory, &folder, &before, run, after)).transpose()
+    let (after, before) = pipeline::join(|| run.inventory(), || inventory::read(&folder));
+    let review = before?.map(|before| review(Base::Inventory, &folder, &before, run, &after)).transpose()?;
+    Ok((after, review))
 }
 
 /// Returns the review of a state that was just accepted.

@@ -24,8 +24,8 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
         accepted::verify(workspace)?;
     }
     let mut run = pipeline::run(workspace, console, input, pipeline::Keep::default())?;
-    let inventory = run.inventory();
-    let changes = report::review(changes::since_accepted(workspace, &run, &inventory)?.as_ref())?;
+    let (inventory, review) = changes::since_accepted(workspace, &run)?;
+    let changes = report::review(review.as_ref())?;
     let mut committed = Vec::new();
     if input.is_default() && out.is_none() {
         committed = accepted::files(workspace, &mut run, &inventory)?;

@@ -157,8 +157,8 @@ impl Job<'_> {
         let (mut names, names_digest) = self.load_names()?;
         let forgotten = names.as_mut().map(|names| names::forget(names, &options.forget_names)).transpose()?;
         let mut run = pipeline::run_timed(workspace, console, input, documentation, names, stages)?;
-        let inventory = stages.stage("inventory and change report", || run.inventory(), |_| 0);
-        let mut review = changes::since_accepted(workspace, &run, &inventory)?;
+        let compare = || changes::since_accepted(workspace, &run);
+        let (inventory, mut review) = stages.stage("inventory and change report", compare, |_| 0)?;
         self.enforce(&run, review.as_ref())?;
 
         let mut summary = Summary::new(&run, dest.folder);

@@ -21,11 +21,6 @@ pub fn read(folder: &Path) -> Result<Option<Inventory>> {
     Ok(Some(inventory))
 }
 
-/// Whether the folder holds exactly `inventory`. This is cheaper than parsing it.
-pub fn matches(folder: &Path, inventory: &Inventory) -> Result<bool> {
-    Ok(read_files(folder)?.is_some_and(|files| files == inventory.to_files()))
-}
-
 /// Whether the folder has at least one module.
 pub fn exists(folder: &Path) -> Result<bool> {
     Ok(read_files(folder)?.is_some_and(|files| files.keys().any(|name| name != LEFT_OUT)))

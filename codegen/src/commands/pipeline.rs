@@ -143,8 +143,10 @@ fn run_stages(
     let (overlays, semantics) = (workspace.overlays()?, workspace.semantics()?);
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
     let load = || schemas::load(sources, &overlays, &bar);
-    let schemas =
-        stages.stage("read and patch schemas", load, |schemas| schemas.as_ref().map_or(0, |schemas| schemas.bytes));
+    let (schemas, baseline) = join(
+        || stages.stage("read and patch schemas", load, |schemas| schemas.as_ref().map_or(0, |schemas| schemas.bytes)),
+        || names.as_ref().map(|lock| baseline::load(workspace, lock)).transpose(),
+    );
     bar.finish_and_clear();
     let mut schemas = schemas?;
     let mut version = String::new();
@@ -188,7 +190,7 @@ fn run_stages(
     if let Some(list) = &args.supported {
         input.supported = supported(list, &schemas.documents, &mut remarks)?;
     }
-    let baseline = input.names.as_ref().map(|lock| baseline::load(workspace, lock)).transpose()?;
+    let baseline = baseline?;
     // A folder, an archive or `--supported` may omit types on purpose.
     let has_all_types = args.supported.is_none() && (selection.is_pinned() || !selection.aws_regions().is_empty());
     let retired = match &baseline {
@@ -211,6 +213,14 @@ fn run_stages(
         Behavior::new(version, &output.resources, &retired).with_getter_outputs(&output.resources, &output.package);
     let failed_overlays = schemas.stale_overlays.len();
     Ok(Run { remarks, output, behavior, documents: schemas.documents, overlays, failed_overlays })
+}
+
+/// Runs `background` on a second thread while `foreground` runs.
+pub fn join<A, B: Send>(foreground: impl FnOnce() -> A, background: impl FnOnce() -> B + Send) -> (A, B) {
+    std::thread::scope(|scope| {
+        let background = scope.spawn(background);
+        (foreground(), background.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+    })
 }
 
 /// Reads the `--supported` list and warns about names without a schema.
@@ -259,6 +269,8 @@ impl Run {
             stages.stage(part, work, |bytes| *bytes);
         });
         busy.finish_and_clear();
+        // Freeing the package takes longer than writing the files.
+        std::thread::spawn(move || drop(output));
         Ok(files?)
     }
 
