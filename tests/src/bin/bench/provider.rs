@@ -1,8 +1,10 @@
 //! Compares provider processes over gRPC. Each function takes our binary, followed by the Go provider's if there is one.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
+use tests::harness::binaries::repository;
 use tests::scenarios::bench::median;
 use tests::scenarios::bench::provider::Provider;
 use tests::scenarios::bench::table::Row;
@@ -28,7 +30,31 @@ pub(crate) async fn start(providers: &[PathBuf], runs: usize) -> Result<Vec<Row>
         Ok([provider.first_rpc_ms, idle, milliseconds / megabytes, megabytes, provider.resident_mib(), size])
     })
     .await?;
-    Ok(rows(&metrics, &results[0], results.get(1)))
+    let schemas = sample_schemas(50)?;
+    let parameterize = async |binary: &Path| Ok([Provider::start(binary).await?.parameterize(schemas.path()).await?]);
+    let package = Row {
+        what: "Parameterize, 50 schemas / Go's start (ms)",
+        ours: medians(&providers[..1], runs, parameterize).await?[0][0],
+        peer: results.get(1).map(|[start, ..]| *start),
+        target: Some(1.0),
+    };
+    Ok([rows(&metrics, &results[0], results.get(1)), vec![package]].concat())
+}
+
+/// Copies `count` pinned schemas, evenly spaced by type name, to a new folder.
+fn sample_schemas(count: usize) -> Result<tempfile::TempDir> {
+    let (folder, mut by_type) = (tempfile::tempdir()?, BTreeMap::new());
+    for file in std::fs::read_dir(repository().join("cf-schemas/download/resources"))? {
+        let path = file?.path();
+        let schema: serde_json::Value = serde_json::from_slice(&std::fs::read(&path)?).unwrap_or_default();
+        if ["create", "read", "delete"].iter().all(|handler| schema["handlers"][handler].is_object()) {
+            by_type.insert(schema["typeName"].to_string(), path);
+        }
+    }
+    for (index, path) in by_type.values().step_by((by_type.len() / count).max(1)).take(count).enumerate() {
+        std::fs::copy(path, folder.path().join(format!("{index}.json")))?;
+    }
+    Ok(folder)
 }
 
 pub(crate) async fn calls(null_provider: &Path, providers: &[PathBuf], runs: usize, calls: u32) -> Result<Vec<Row>> {

@@ -42,6 +42,16 @@ impl Provider {
         Ok((started.elapsed().as_secs_f64() * 1e3, response.schema.len() as f64 / 1e6))
     }
 
+    /// Builds a package from the schemas in `folder`, and returns the milliseconds taken.
+    pub async fn parameterize(&mut self, folder: &Path) -> Result<f64> {
+        use rpc::parameterize_request::{Parameters, ParametersArgs};
+        let args = vec!["--name=bench".to_owned(), folder.display().to_string()];
+        let request = rpc::ParameterizeRequest { parameters: Some(Parameters::Args(ParametersArgs { args })) };
+        let started = Instant::now();
+        self.process.client.parameterize(request).await?;
+        Ok(started.elapsed().as_secs_f64() * 1e3)
+    }
+
     /// Configures against an endpoint that is never called.
     pub async fn configure(&mut self) -> Result<()> {
         self.configure_for(&crate::harness::endpoint::closed_url()?).await
