@@ -9,9 +9,10 @@ use metadata::model::EqualityHint;
 use metadata::view::Type;
 use value::{Map, Value};
 
-use super::element_matching::{Guess, align, inverse, partners};
+use super::element_matching::{Guess, align_at, inverse, partners};
 use super::secrets::secret_if;
-use crate::compare::input_context::InputPath;
+use crate::compare::input_context::{At, InputPath};
+use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden};
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
@@ -40,12 +41,15 @@ pub(crate) struct Adoption {
 impl Adoption {
     pub(crate) fn new(resource_type: ResourceType, imported: &Map, program: &Map) -> Self {
         let object = Object::of(resource_type);
+        let transforms = Transforms::of(resource_type, program, Constants::Refused);
+        let root = InputPath::root(&transforms);
         let mut adoption = Self::default();
         for (name, value) in imported {
             let mut gap = Gap::None;
             match present(program.get(name)) {
                 Some(desired) => {
-                    adoption.inputs.insert(name.clone(), narrow(value, desired, object.member(name).1, &mut gap));
+                    let narrowed = narrow(value, desired, object.member(name).1, root.key(name), &mut gap);
+                    adoption.inputs.insert(name.clone(), narrowed);
                 }
                 None => gap = Gap::Properties,
             }
@@ -56,7 +60,7 @@ impl Adoption {
     }
 }
 
-fn narrow(imported: &Value, desired: &Value, place: Place, gap: &mut Gap) -> Value {
+fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, gap: &mut Gap) -> Value {
     let (actual, plain) = (imported.unsecret(), desired.unsecret());
     let is_document = place.may_hold_policy() || place.marks.hint() == Some(EqualityHint::JsonDocument);
     if is_document || is_another_choice(actual, plain, place) {
@@ -67,7 +71,9 @@ fn narrow(imported: &Value, desired: &Value, place: Place, gap: &mut Gap) -> Val
             let mut members = Map::new();
             for (name, value) in actual {
                 match present(desired.get(name)).zip(shape.part(name)) {
-                    Some((desired, place)) => _ = members.insert(name.clone(), narrow(value, desired, place, gap)),
+                    Some((desired, place)) => {
+                        _ = members.insert(name.clone(), narrow(value, desired, place, path.key(name), gap))
+                    }
                     None if matches!(shape, Shape::Entries(_)) => note_entries(place, gap),
                     None => *gap = Gap::Properties,
                 }
@@ -75,9 +81,9 @@ fn narrow(imported: &Value, desired: &Value, place: Place, gap: &mut Gap) -> Val
             members.into()
         }
         (Value::Array(actual), Value::Array(desired), Shape::Items(element)) => {
-            list(actual, desired, (place, element), gap).into()
+            list(actual, desired, (place, element), path, gap).into()
         }
-        _ if Comparison::live(Hidden::Missing).matches(plain, actual, place) => plain.clone(),
+        _ if Comparison::live(Hidden::Missing).matches_at(plain, actual, place, At::live(path)) => plain.clone(),
         // Letter case and surrounding white space are no reason to replace the resource that the user asked to import.
         (Value::String(actual), Value::String(desired), _)
             if place.is_immutable() && actual.trim().eq_ignore_ascii_case(desired.trim()) =>
@@ -104,13 +110,21 @@ fn is_another_choice(actual: &Value, desired: &Value, place: Place) -> bool {
     }
 }
 
-fn list(actual: &[Value], desired: &[Value], (place, element): (Place, Place), gap: &mut Gap) -> Vec<Value> {
+fn list(
+    actual: &[Value],
+    desired: &[Value],
+    (place, element): (Place, Place),
+    path: InputPath<'_>,
+    gap: &mut Gap,
+) -> Vec<Value> {
     let pairs = match place.tags {
         Some(_) => partners(desired, actual, element, Guess::ByName, InputPath::NOWHERE),
-        None => align(desired, actual, element),
+        None => align_at(desired, actual, element, path),
     };
     let narrowed: Vec<Value> = (actual.iter().zip(inverse(&pairs, actual.len())))
-        .map(|(item, at)| at.map_or_else(|| item.clone(), |at| narrow(item, &desired[at], element, gap)))
+        .map(|(item, at)| {
+            at.map_or_else(|| item.clone(), |at| narrow(item, &desired[at], element, path.index(at), gap))
+        })
         .collect();
     let comparison = Comparison::live(Hidden::Assumed);
     let is_satisfied = (desired.iter().zip(&pairs))

@@ -2,10 +2,12 @@
 //!
 //! Services reorder lists and add properties to elements, so pairing relies on content rather than position.
 
-use std::collections::HashMap;
+use std::cmp::Reverse;
+use std::collections::{HashMap, HashSet};
 
 use metadata::view::{Property, Type};
 use value::Value;
+use value::equality::equal_ignoring_secrets;
 
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::{Comparison, Hidden, Item};
@@ -18,7 +20,7 @@ const KEYS: [&str; 6] = ["key", "Key", "id", "name", "arn", "type"];
 /// Suffixes of properties that may identify an element, such as `indexName`.
 const KEY_SUFFIXES: [&str; 6] = ["name", "identifier", "id", "arn", "key", "region"];
 
-/// Bounds the comparisons of create-only values.
+/// Bounds the pairwise comparisons of elements.
 const MAX_PAIRS: usize = 65_536;
 
 /// The heuristics to use. Each level includes the previous ones.
@@ -73,18 +75,24 @@ pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at
         }
     }
     if guess == Guess::ByIndex {
-        let (own, other) = unpaired(&found, live.len());
-        for index in own.into_iter().filter(|index| other.binary_search(index).is_ok()) {
-            found[index] = Some(index);
-        }
+        pair_by_index(live.len(), &mut found);
     }
     found
 }
 
-/// [`partners`] for two versions of one list. Positions count only if no element was added or removed.
+/// [`partners`] for two versions of one list. Similarity and positions count only if no element was added or removed.
 pub(crate) fn align(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
-    let guess = if first.len() == second.len() { Guess::ByIndex } else { Guess::ByName };
-    partners(first, second, element, guess, InputPath::NOWHERE)
+    align_at(first, second, element, InputPath::NOWHERE)
+}
+
+/// Like [`align`], applying the property transforms of `first`, which is at `at` in the inputs.
+pub(super) fn align_at(first: &[Value], second: &[Value], element: Place, at: InputPath<'_>) -> Vec<Option<usize>> {
+    let mut found = partners(first, second, element, Guess::ByName, at);
+    if first.len() == second.len() {
+        pair_by_similarity(first, second, &mut found);
+        pair_by_index(second.len(), &mut found);
+    }
+    found
 }
 
 /// For each of the `length` elements of the second list, its partner in the first.
@@ -142,6 +150,39 @@ fn pair_by_key(user: &[Value], live: &[Value], name: &str, found: &mut [Option<u
         if let ([own], Some([other])) = (indexes.as_slice(), others.get(key).map(Vec::as_slice)) {
             found[*own] = Some(*other);
         }
+    }
+}
+
+/// Pairs objects that agree in at least half of their properties, best matches first and at the same index in a tie.
+/// This follows elements that have no key through a service that both rewrites and reorders them.
+fn pair_by_similarity(user: &[Value], live: &[Value], found: &mut [Option<usize>]) {
+    let (own, other) = unpaired(found, live.len());
+    if own.len().saturating_mul(other.len()) > MAX_PAIRS {
+        return;
+    }
+    let rank = |(own, other): (usize, usize)| {
+        let (fields, actual) = (user[own].unsecret().as_object()?, live[other].unsecret());
+        let is_equal = |(name, field): &(&String, &Value)| {
+            actual.get(name).is_some_and(|actual| equal_ignoring_secrets(field, actual))
+        };
+        let equal = fields.iter().filter(is_equal).count();
+        (equal > 0 && equal * 2 >= fields.len()).then_some((Reverse(equal), own != other, own, other))
+    };
+    let mut ranked: Vec<_> =
+        own.iter().flat_map(|own| other.iter().map(|other| (*own, *other))).filter_map(rank).collect();
+    ranked.sort_unstable();
+    let mut taken = HashSet::new();
+    for (_, _, own, other) in ranked {
+        if found[own].is_none() && taken.insert(other) {
+            found[own] = Some(other);
+        }
+    }
+}
+
+fn pair_by_index(live_length: usize, found: &mut [Option<usize>]) {
+    let (own, other) = unpaired(found, live_length);
+    for index in own.into_iter().filter(|index| other.binary_search(index).is_ok()) {
+        found[index] = Some(index);
     }
 }
 

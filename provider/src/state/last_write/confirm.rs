@@ -69,12 +69,14 @@ fn value(now: Forms<'_>, before: Before<'_>, place: Place) -> Value {
 
 fn members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Shape) -> Map {
     let mut confirmed = predicted_members(inputs, before.recorded, shape);
+    // Entries that a map had before the program first set it are not drift, like those that a create returns.
+    let is_first_write = before.input.is_none();
     for (name, output) in outputs {
         let (Some(place), before) = (shape.part(name), before.member(name)) else { continue };
         let is_new = || before.live.is_none_or(|old| !is_same(old, output, place));
         let member = match inputs.get(name) {
             Some(input) => value(Forms { input, output }, before, place),
-            None if is_new() || (before.resent && before.input.is_none()) => output.clone(),
+            None if is_first_write || is_new() || (before.resent && before.input.is_none()) => output.clone(),
             None => continue,
         };
         confirmed.insert(name.clone(), member);

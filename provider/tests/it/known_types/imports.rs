@@ -99,3 +99,11 @@ async fn an_imported_alternative_gives_way_to_the_one_in_the_program() {
     let plan = stack.plan(&json!({ "defaultAction": { "block": {} } }));
     assert_eq!(plan, ["Delete defaultAction.allow", "Add defaultAction.block"]);
 }
+
+#[tokio::test]
+async fn imported_elements_are_matched_through_property_transforms() {
+    let live = json!({ "Schema": [{ "Name": "email" }, { "Name": "custom:team" }] });
+    let stack = Stack::imported("cognito:UserPool", &live).await;
+    assert_eq!(stack.plan(&json!({ "schema": [{ "name": "team" }] })), NOTHING);
+    assert_ne!(stack.plan(&json!({ "schema": [{ "name": "other" }] })), NOTHING);
+}

@@ -184,3 +184,26 @@ async fn the_stored_record_keeps_its_format_and_a_damaged_one_hides_nothing() {
         assert_eq!(stack.refresh(&live).await.plan(&program), ["Update schedule.expression"]);
     }
 }
+
+#[tokio::test]
+async fn entries_that_a_map_had_before_the_program_set_it_are_not_drift() {
+    let live = |options: Json| json!({ "AdvancedOptions": options });
+    let mut stack = Stack::created("opensearchservice:Domain", &json!({}), &live(json!({ "default": "0" }))).await;
+    let (program, after) = (json!({ "advancedOptions": { "a": "1" } }), live(json!({ "default": "0", "a": "1" })));
+    stack.update(&program, &after).await;
+    assert_eq!(stack.refresh(&after).await.plan(&program), NOTHING);
+    let drifted = live(json!({ "default": "0", "a": "1", "later": "2" }));
+    assert_eq!(stack.refresh(&drifted).await.plan(&program), ["Delete advancedOptions.later"]);
+}
+
+#[tokio::test]
+async fn elements_that_an_update_returns_rewritten_and_reordered_are_not_drift() {
+    let rule = |cidr| json!({ "cidrIp": cidr, "ipProtocol": "-1", "fromPort": 0, "toPort": 0 });
+    let live_rule = |cidr| json!({ "CidrIp": cidr, "IpProtocol": "-1", "FromPort": -1, "ToPort": -1 });
+    let program = |cidr| json!({ "groupDescription": "d", "securityGroupEgress": [rule(cidr), rule("b")] });
+    let live = |cidr| json!({ "GroupDescription": "d", "SecurityGroupEgress": [live_rule("b"), live_rule(cidr)] });
+    let mut stack = Stack::created("ec2:SecurityGroup", &program("a"), &live("a")).await;
+    stack.update(&program("c"), &live("c")).await;
+    assert_eq!(stack.refresh(&live("c")).await.inputs(), props(program("c")));
+    assert_ne!(stack.refresh(&live("d")).await.plan(&program("c")), NOTHING);
+}
