@@ -138,7 +138,7 @@ impl<A: Api> Client<A> {
                 stop.await;
                 Err(())
             }
-            Claim::Ours | Claim::Unproven => tokio::join!(stop, self.read_once(operation, &reported.identifier)).1,
+            Claim::Ours | Claim::Unproven => tokio::join!(stop, self.read_reported(operation, &reported)).1,
         };
         let (identifier, failed) = (reported.identifier, reported.code.is_some());
         let mut note_untracked = |note: String| {

@@ -6,9 +6,11 @@ use tokio::time::{Instant, sleep};
 
 use super::api::Api;
 use super::client::{BEST_EFFORT_TIMEOUT, Client};
+use super::codes::handler_code;
 use super::error::{CloudError, CloudErrorKind};
 use super::failure::Context;
 use super::outcome::read_interrupted;
+use super::ownership::ReportedResource;
 use super::{Model, Operation, backoff, model};
 use crate::aws::rate_limit;
 
@@ -45,6 +47,21 @@ impl<A: Api> Client<A> {
             if let Err(interrupt) = self.interruptible(deadline, sleep(*pause)).await {
                 return Err(with_read_prefix(read_interrupted(context, interrupt, started.elapsed())).into());
             }
+        }
+    }
+
+    /// Reads the resource of a failed create. After NotStabilized it was created, so one NotFound may be a stale read.
+    pub(super) async fn read_reported(
+        &self,
+        operation: &Operation<'_>,
+        reported: &ReportedResource,
+    ) -> Result<Option<Model>, ()> {
+        let was_created = reported.code.as_deref().map(handler_code) == Some("NotStabilized");
+        let mut pauses = backoff::READ_WINDOW.into_iter();
+        loop {
+            let found = self.read_once(operation, &reported.identifier).await?;
+            let Some(pause) = pauses.next().filter(|_| was_created && found.is_none()) else { return Ok(found) };
+            self.interruptible(Instant::now() + MIN_READ_TIMEOUT, sleep(pause)).await.map_err(drop)?;
         }
     }
 

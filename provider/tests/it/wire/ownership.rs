@@ -51,6 +51,12 @@ async fn failed_create_owns_only_what_it_provably_created() {
             "nothing",
             Some("note: AWS reported the identifier orders, but no such resource exists"),
         ),
+        // NotStabilized proves that the resource was created, so the first NotFound is not final.
+        (
+            "create IN_PROGRESS\nstatus FAILED@orders/NotStabilized#slow\nget !ResourceNotFoundException\nget {}",
+            "partial orders",
+            None,
+        ),
         // An explicit name that first appears in the failure proves nothing.
         (
             "create IN_PROGRESS\nstatus FAILED@orders/InvalidRequest#bad\nget {}",
