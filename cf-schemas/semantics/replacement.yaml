@@ -87,6 +87,7 @@ exclusive:
   AWS::ApiGateway::ApiKey: [Value]
   AWS::AppConfig::HostedConfigurationVersion: [VersionLabel]
   AWS::Batch::JobQueue: []
+  AWS::CloudFormation::ModuleDefaultVersion: [ModuleName]
   AWS::CloudFront::DistributionTenant: [Domains]
   AWS::CloudTrail::Channel: [Source]
   AWS::CodeDeploy::DeploymentGroup: [ECSServices/ServiceName]
@@ -114,4 +115,5 @@ exclusive:
   AWS::Route53::KeySigningKey: [KeyManagementServiceArn]
   AWS::Route53Resolver::ResolverEndpoint: [IpAddresses/Ip, IpAddresses/Ipv6]
   AWS::SSM::PatchBaseline: [PatchGroups]
+  AWS::SecurityHub::SecurityControl: [SecurityControlArn]
   AWS::StepFunctions::StateMachineVersion: [StateMachineRevisionId]

@@ -12,3 +12,8 @@ arns: # the service authorization reference
   KnowledgeBase: "arn:{partition}:bedrock:{region}:{account}:knowledge-base/{KnowledgeBaseId}"
   Prompt: "arn:{partition}:bedrock:{region}:{account}:prompt/{PromptId}"
   Session: "arn:{partition}:bedrock:{region}:{account}:session/{SessionId}"
+types:
+  FlowVersion:
+    reason: "The version number is part of the identifier, so each version of a flow needs its own."
+    values:
+      /properties/Version: "{digits:5}"

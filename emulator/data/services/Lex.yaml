@@ -11,3 +11,7 @@ types:
     values:
       /properties/BotAliasId: "{upper:10}"
       /properties/Arn: "arn:{partition}:lex:{region}:{account}:bot-alias/{BotId}/{BotAliasId}"
+  BotVersion:
+    reason: "The version number is part of the identifier, so each version of a bot needs its own."
+    values:
+      /properties/BotVersion: "{digits:5}"

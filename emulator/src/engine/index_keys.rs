@@ -34,8 +34,7 @@ pub(crate) fn from_model(resource: &ResourceType, model: &Value) -> Result<NewRe
 /// Numbers have several representations, so a list filtered by a number scans every resource.
 pub(crate) fn list_key(resource: &ResourceType, fields: &Map<String, Value>) -> Option<Digest> {
     let required = resource.list_schema()?.get("required")?.as_array()?;
-    let properties = resource.schema.get("properties")?;
-    let names = required.iter().filter_map(Value::as_str).filter(|name| properties.get(*name).is_some());
+    let names = required.iter().filter_map(Value::as_str).filter(|name| resource.is_own_list_input(name));
     let values: Option<Vec<Value>> =
         names.map(|name| fields.get(name).filter(|value| value.is_string() || value.is_boolean()).cloned()).collect();
     let values = values.filter(|values| !values.is_empty())?;

@@ -135,11 +135,9 @@ fn matches_inputs(core: &Core, resource: &ResourceType, filters: &Map<String, Va
     }
     let model = json::stored(&found.model);
     let visible = read::visible(resource, &model);
-    let properties = resource.schema.get("properties");
     let facts = core.service_data.for_type(&resource.name);
     filters.iter().all(|(name, value)| {
-        let is_property = properties.is_some_and(|properties| properties.get(name).is_some());
-        if is_property {
+        if resource.is_own_list_input(name) {
             let shown = if is_required(resource, name) { &model } else { &visible };
             return shown.get(name).is_some_and(|own| json::equal(own, value));
         }

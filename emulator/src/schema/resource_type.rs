@@ -120,6 +120,11 @@ impl ResourceType {
         reference?.as_str()?.strip_prefix("resource-schema.json#/properties/")
     }
 
+    /// Whether a list input stands for the property of the same name. Some handlers take the parent's ARN as `Arn`.
+    pub(crate) fn is_own_list_input(&self, name: &str) -> bool {
+        self.schema["properties"].get(name).is_some() && self.list_input(name).is_none_or(|property| property == name)
+    }
+
     /// Returns the paths of the primary and all additional identifiers.
     pub(crate) fn identifier_paths(&self) -> impl Iterator<Item = &InstancePath> {
         self.primary_identifier.iter().chain(self.additional_identifiers.iter().flatten())

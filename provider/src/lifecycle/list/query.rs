@@ -3,7 +3,8 @@
 use cfn::ResourceSchema;
 use cfn::list_inputs::ListHandlerSchema;
 use metadata::model;
-use metadata::view::{Operation, Resource};
+use metadata::view::{Operation, Resource, Type};
+use serde_json::Value as Json;
 use value::Map;
 
 use crate::inputs::validate::{Given, Validation};
@@ -44,14 +45,36 @@ impl Query {
             reasons.sort_unstable();
             return Err(Failure::invalid_argument(reasons.join("; ")));
         }
-        let model =
+        let mut model =
             convert::to_cfn(&inputs, Object::of(query_type)).map_err(|error| unconvertible(resource, &error))?;
+        for (name, input) in model.as_object_mut().into_iter().flatten() {
+            use_cfn_names(input, resource.properties().get_cfn(name).map_or(Type::Any, |property| property.ty()));
+        }
         Ok(Self { resource, model: (!inputs.is_empty()).then(|| model.to_string()) })
     }
 }
 
 pub(crate) fn unsupported(token: &str) -> Failure {
     Failure::Refused { code: Code::Unimplemented, message: format!("resource type {token} does not support List") }
+}
+
+/// Renames the nested SDK names in an input that is also a property of the resource. Other keys are left for AWS to check.
+fn use_cfn_names(input: &mut Json, ty: Type) {
+    match (input, ty) {
+        (Json::Array(items), Type::Array(element)) => {
+            items.iter_mut().for_each(|item| use_cfn_names(item, element.get()))
+        }
+        (Json::Object(fields), Type::Object(object)) => {
+            for property in object.properties().iter() {
+                if let Some(mut field) = fields.remove(property.name()) {
+                    use_cfn_names(&mut field, property.ty());
+                    fields.insert(property.cfn_name().to_owned(), field);
+                }
+            }
+        }
+        (input, Type::Union(arms)) => arms.iter().for_each(|arm| use_cfn_names(input, arm)),
+        _ => {}
+    }
 }
 
 /// Describes the handler's inputs as a resource type, so that the validation and conversion of resources apply.
