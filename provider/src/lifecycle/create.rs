@@ -57,7 +57,8 @@ pub async fn create<C: CloudControl>(
         }
         Err(CreateFailure::Partial { identifier, model, error }) => {
             let text = advice::partly_created(resource, &urn, &properties, &error);
-            let message = format!("creating resource: {text}");
+            let note = |model| advice::beyond_update::unapplied_create_only(resource, &urn, &properties, model, &error);
+            let message = format!("creating resource: {text}{}", model.as_ref().and_then(note).unwrap_or_default());
             Err(partial(resource_type, identifier, model, properties, reads_first, message))
         }
     }

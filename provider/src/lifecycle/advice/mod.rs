@@ -16,6 +16,7 @@ use crate::model::place::{Object, lookup};
 use crate::model::requests::{Code, Failure};
 
 mod access_denied;
+pub(super) mod beyond_update;
 pub mod interrupted;
 mod mentions;
 mod service_errors;
@@ -180,7 +181,11 @@ fn wrong_id(resource: Resource, id: &str, error: &CloudError) -> Option<String> 
 
 /// Formats the error message of a failed Update.
 pub fn update(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> String {
-    let unpatchable = unpatchable_properties(resource);
+    let mut unpatchable = unpatchable_properties(resource);
+    let missing = beyond_update::missing_write_only(resource, error);
+    if unpatchable.is_empty() {
+        unpatchable.extend(missing.iter().map(String::as_str));
+    }
     let next = match class(error) {
         Some(class)
             if !unpatchable.is_empty()
@@ -205,7 +210,8 @@ pub fn update(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) ->
             general(resource, Operation::Update, error),
             replace(urn)
         ),
-        _ => general(resource, Operation::Update, error),
+        _ => beyond_update::invalid_read_only(resource, plan, urn, error)
+            .unwrap_or_else(|| general(resource, Operation::Update, error)),
     };
     with_next_step(error, &next)
 }

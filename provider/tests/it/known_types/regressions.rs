@@ -1,6 +1,7 @@
 //! Regression tests for reported bugs in specific types: replacement order, warnings and create-only siblings.
 
 use metadata::view::Resource;
+use provider::aws::cloud_control::{CloudError, CloudErrorKind};
 use provider::lifecycle::ChangeKind;
 use serde_json::{Value as Json, json};
 
@@ -148,4 +149,20 @@ fn c38_name_limits_missing_from_schemas_apply() {
     }
     let limited = |resource: &Resource| resource.auto_name().is_some_and(|name| name.max_length > 0);
     assert!(generated::resources().filter(limited).count() >= 100);
+}
+
+#[test]
+fn rejections_that_no_input_can_fix_suggest_a_replacement() {
+    for (violation, expected) in [
+        ("#/SourceParameters/KinesisStreamParameters: required key [StartingPosition] not found", true),
+        ("#/CurrentState: failed validation constraint for keyword [enum]", true),
+        ("#/DesiredState: failed validation constraint for keyword [enum]", false),
+        ("#: required key [RoleArn] not found", false),
+    ] {
+        let kind = CloudErrorKind::Service { code: "ValidationException".to_owned() };
+        let error = CloudError::new(kind, format!("Model validation failed ({violation})"));
+        let urn = crate::known_types::values::urn("thing");
+        let message = provider::lifecycle::advice::update(resource("pipes:Pipe"), &Default::default(), &urn, &error);
+        assert_eq!(message.contains("--replace"), expected, "{message}");
+    }
 }

@@ -62,7 +62,10 @@ async fn c11_unapplied_inputs_of_failed_create_are_planned() {
             });
             let failed = create(bucket(), creation(wanted(), reads_first), &cloud).await;
             let (mut olds, mut old_inputs) = match failed {
-                Err(Failure::InitFailed { properties, inputs, .. }) => (properties, inputs),
+                Err(Failure::InitFailed { properties, inputs, message, .. }) => {
+                    assert!(message.contains("AWS does not return class, which an update cannot set"), "{message}");
+                    (properties, inputs)
+                }
                 other => panic!("{other:?}"),
             };
             assert_eq!(old_inputs, props(wanted()));
