@@ -172,6 +172,16 @@ ministack: pulumi generate ## Deploy a stack to ministack, an independent AWS em
 
 ##@ Stress tests
 
+.PHONY: matrix
+matrix: build ## Run the lifecycle of every type [TYPES=AWS::S3,...] [PERCENT=100] [SEED=N] [PEER=DIR]
+	@$(BUILD) --release --bin matrix
+	@$(TARGET)/release/matrix --types "$(TYPES)" --percent $(or $(PERCENT),100) --seed $(or $(SEED),1) $(if $(PEER),--peer "$(PEER)")
+
+.PHONY: chaos
+chaos: pulumi generate ## Deploy stacks of COUNT types under fault injection [COUNT=40] [SEEDS=1,2,3,4] [PROFILE=FILE]
+	@$(BUILD) --bins
+	@$(TARGET)/debug/chaos $(if $(COUNT),--count $(COUNT)) $(if $(SEEDS),--seeds $(SEEDS)) $(if $(PROFILE),--profile "$(PROFILE)")
+
 .PHONY: fuzz
 fuzz: ## Fuzz the provider [SECONDS=120] [SEED=N] [KEEP=1 saves new inputs]
 	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(if $(KEEP),FUZZ_KEEP=1) $(CARGO) test $(QUIET) -p tests --test fuzz -- --nocapture

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `harness` | starts and drives the Pulumi CLI, the provider, the emulator and stubs |
 //! | `checks` | static checks of sources and traceability tables |
-//! | `scenarios` | the demo, benchmarks, fuzz targets, and kill, soak and migration tests |
+//! | `scenarios` | the demo, benchmarks, fuzz targets, the lifecycle matrix, and chaos, kill, soak and migration tests |
 
 pub mod checks;
 pub mod harness;

@@ -1,6 +1,7 @@
 //! Runs the emulator as a child process and inspects it through its admin API.
 
 use std::io::{BufRead, BufReader};
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
@@ -9,6 +10,7 @@ use serde_json::{Value as Json, json};
 use crate::harness::binaries;
 
 mod admin;
+mod resources;
 
 /// The account that fake credentials belong to.
 pub const ACCOUNT: &str = "123456789012";
@@ -17,6 +19,8 @@ pub const ACCOUNT: &str = "123456789012";
 pub struct Cloud {
     process: Child,
     url: String,
+    /// Reuses connections for the frequent calls in `resources`.
+    agent: ureq::Agent,
 }
 
 /// A Cloud Control call in the emulator's log.
@@ -104,18 +108,21 @@ impl Cloud {
 
     /// Like [`Cloud::start`], with a profile name or file and a seed.
     pub fn start_with(profile: &str, seed: u64) -> Result<Self> {
-        Self::spawn(profile, seed, &[])
+        let flags = ["--profile", profile, "--seed", &seed.to_string()];
+        Self::start_binary(&binaries::built("cloudcontrol-emulator")?, &flags)
     }
 
     /// Like [`Cloud::start`], with additional resource schemas.
-    pub fn with_schemas(path: &std::path::Path) -> Result<Self> {
-        Self::spawn("test", 1, &["--schemas", "embedded", "--schemas", &path.to_string_lossy()])
+    pub fn with_schemas(path: &Path) -> Result<Self> {
+        let flags = ["--profile", "test", "--seed", "1", "--schemas", "embedded", "--schemas", &path.to_string_lossy()];
+        Self::start_binary(&binaries::built("cloudcontrol-emulator")?, &flags)
     }
 
-    fn spawn(profile: &str, seed: u64, flags: &[&str]) -> Result<Self> {
-        let mut process = Command::new(binaries::built("cloudcontrol-emulator")?)
+    /// Starts the given emulator executable with additional flags.
+    pub fn start_binary(binary: &Path, flags: &[&str]) -> Result<Self> {
+        let mut process = Command::new(binary)
             // Tests inspect requests, including write-only values.
-            .args(["--port", "0", "--profile", profile, "--seed", &seed.to_string(), "--json", "--show-secrets"])
+            .args(["--port", "0", "--json", "--show-secrets"])
             .args(flags)
             .stdout(Stdio::piped())
             .spawn()
@@ -126,7 +133,7 @@ impl Cloud {
         let ready: Json =
             serde_json::from_str(&line).with_context(|| format!("expected the emulator's address, got {line:?}"))?;
         let url = ready["url"].as_str().context("the emulator printed no address")?.to_owned();
-        Ok(Self { process, url })
+        Ok(Self { process, url, agent: resources::agent() })
     }
 
     /// `http://127.0.0.1:PORT`.
@@ -157,12 +164,6 @@ impl Cloud {
     pub fn clear_log(&self) -> Result<()> {
         ureq::delete(format!("{}/_emu/log", self.url)).call()?;
         Ok(())
-    }
-
-    /// The live resources of one type: identifier and model.
-    pub fn resources(&self, type_name: &str) -> Result<Vec<(String, Json)>> {
-        let matching = self.all_resources()?.into_iter().filter(|(name, ..)| name == type_name);
-        Ok(matching.map(|(_, identifier, model)| (identifier, model)).collect())
     }
 
     /// Modifies a resource out of band.

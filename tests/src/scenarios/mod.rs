@@ -1,11 +1,14 @@
 //! End-to-end scenarios and benchmarks, shared by the tests and the binaries in `bin/`.
 
 pub mod bench;
+pub mod chaos;
 pub mod demo;
 pub mod fuzz;
 pub mod interop;
 pub mod kills;
 pub mod load;
+pub mod matrix;
+mod models;
 pub mod package;
 pub mod scale;
 pub mod soak;

@@ -1,9 +1,9 @@
 //! Admin API calls for resources, fault rules and snapshots.
 
-use anyhow::{Context, Result, ensure};
-use serde_json::{Value as Json, json};
+use anyhow::{Context, Result};
+use serde_json::Value as Json;
 
-use super::{ACCOUNT, Cloud, text};
+use super::{Cloud, text};
 
 impl Cloud {
     /// All live resources: type, identifier and model.
@@ -23,20 +23,6 @@ impl Cloud {
     pub(super) fn admin_list(&self, route: &str, key: &str) -> Result<Vec<Json>> {
         let body: Json = ureq::get(format!("{}/_emu/{route}", self.url)).call()?.body_mut().read_json()?;
         body.as_array().or_else(|| body[key].as_array()).cloned().with_context(|| format!("expected a list of {key}"))
-    }
-
-    /// Creates a resource out of band and returns its identifier.
-    pub fn create_resource(&self, region: &str, type_name: &str, model: &Json) -> Result<String> {
-        let body = json!({"account": ACCOUNT, "region": region, "type": type_name, "model": model});
-        let mut response = ureq::post(format!("{}/_emu/resources", self.url))
-            .config()
-            .http_status_as_error(false)
-            .build()
-            .send_json(body)?;
-        let status = response.status();
-        let created: Json = response.body_mut().read_json()?;
-        ensure!(status.is_success(), "the emulator rejected the resource: {status} {created}");
-        Ok(text(&created["identifier"]))
     }
 
     /// Adds a fault injection rule and returns its ID.

@@ -6,7 +6,7 @@
 
 mod foreign;
 mod lifetime;
-mod oracle;
+pub(super) mod oracle;
 pub mod point;
 pub mod tally;
 mod trap;

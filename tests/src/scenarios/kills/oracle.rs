@@ -111,25 +111,14 @@ impl Request {
     }
 }
 
-/// The resource types in `programs/kills`.
-const TYPES: [(&str, &str); 8] = [
-    ("aws-native:s3:Bucket", "AWS::S3::Bucket"),
-    ("aws-native:sqs:Queue", "AWS::SQS::Queue"),
-    ("aws-native:dynamodb:Table", "AWS::DynamoDB::Table"),
-    ("aws-native:iam:Role", "AWS::IAM::Role"),
-    ("aws-native:ec2:Vpc", "AWS::EC2::VPC"),
-    ("aws-native:apigateway:RestApi", "AWS::ApiGateway::RestApi"),
-    ("aws-native:apigateway:Resource", "AWS::ApiGateway::Resource"),
-    ("aws-native:ssm:Parameter", "AWS::SSM::Parameter"),
-];
-
 /// Types with an explicit name in the program, which must never be duplicated.
 pub const EXPLICITLY_NAMED: [&str; 3] = ["AWS::S3::Bucket", "AWS::DynamoDB::Table", "AWS::SSM::Parameter"];
 
-pub const RESOURCES: usize = TYPES.len();
+/// The number of resources in `programs/kills`.
+pub const RESOURCES: usize = 8;
 
 fn cloud_type(token: &str) -> Option<String> {
-    TYPES.iter().find(|(known, _)| *known == token).map(|(_, name)| (*name).to_owned())
+    generated::resource(token).map(|resource| resource.cfn_type().to_owned())
 }
 
 #[cfg(test)]

@@ -2,18 +2,17 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::sync::LazyLock;
 
+use anyhow::{Context, Result};
 use metadata::view::Resource;
 use serde::Deserialize;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
+use crate::harness::binaries::repository;
+
 /// No rule has more cases than this.
 const MAX_VARIANTS: usize = 8;
-
-/// Test values by transform expression.
-type Cases = BTreeMap<String, Vec<Json>>;
 
 #[derive(Deserialize)]
 struct Transform {
@@ -44,31 +43,31 @@ struct Normalize {
     to: Json,
 }
 
-/// The inputs of the transform vectors.
-static CASES: LazyLock<Cases> = LazyLock::new(|| {
-    let transforms: Vec<Transform> = read("vectors/transforms.yaml");
-    let objects = |row: Transform| (plain(&row.expression), row.cases.into_iter().map(|case| case.on).collect());
-    transforms.into_iter().map(objects).collect()
-});
-
-/// The emulator's normalization rules, by type.
-static FORMS: LazyLock<BTreeMap<String, Vec<Normalize>>> = LazyLock::new(|| {
-    let folder = root().join("../emulator/data/forms");
-    let files = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
-    let all = files.flat_map(|file| {
-        let forms: Forms = read(file.to_str().unwrap());
-        let namespace = forms.namespace;
-        forms.types.into_iter().map(move |(name, forms)| (format!("AWS::{namespace}::{name}"), forms.normalize))
-    });
-    all.collect()
-});
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+/// The sources of values that the service rewrites.
+pub struct Rewrites {
+    /// The inputs of the transform vectors, by expression.
+    cases: BTreeMap<String, Vec<Json>>,
+    /// The emulator's normalization rules, by type.
+    forms: BTreeMap<String, Vec<Normalize>>,
 }
 
-fn read<T: serde::de::DeserializeOwned>(file: &str) -> T {
-    codegen::yaml::read(file, &std::fs::read_to_string(root().join(file)).unwrap()).unwrap()
+impl Rewrites {
+    pub fn load() -> Result<Self> {
+        let transforms: Vec<Transform> = read(&repository().join("tests/vectors/transforms.yaml"))?;
+        let inputs = |row: Transform| (plain(&row.expression), row.cases.into_iter().map(|case| case.on).collect());
+        let mut forms = BTreeMap::new();
+        for file in std::fs::read_dir(repository().join("emulator/data/forms"))? {
+            let Forms { namespace, types } = read(&file?.path())?;
+            forms.extend(types.into_iter().map(|(name, forms)| (format!("AWS::{namespace}::{name}"), forms.normalize)));
+        }
+        Ok(Self { cases: transforms.into_iter().map(inputs).collect(), forms })
+    }
+}
+
+fn read<T: serde::de::DeserializeOwned>(path: &Path) -> Result<T> {
+    let options = serde_saphyr::options! { strict_booleans: true };
+    serde_saphyr::from_str_with_options(&std::fs::read_to_string(path)?, options)
+        .with_context(|| format!("reading {}", path.display()))
 }
 
 fn plain(expression: &str) -> String {
@@ -76,17 +75,17 @@ fn plain(expression: &str) -> String {
 }
 
 /// Returns one variant of `program` per case of the rule with the most cases.
-pub fn variants_of(resource: Resource, program: &Map) -> Vec<Map> {
+pub fn variants_of(rewrites: &Rewrites, resource: Resource, program: &Map) -> Vec<Map> {
     let mut found: Vec<(Vec<String>, Vec<Value>)> = Vec::new();
     for (path, expression) in resource.property_transforms() {
         let cases = provider::compare::transforms::split::alternatives(expression);
-        let cases = cases.iter().filter_map(|alternative| CASES.get(&plain(&alternative.text))).flatten();
+        let cases = cases.iter().filter_map(|alternative| rewrites.cases.get(&plain(&alternative.text))).flatten();
         let steps: Vec<String> = path.split('/').map(str::to_owned).collect();
         let name = steps.iter().rfind(|step| *step != "*").cloned().unwrap_or_default();
-        let values = cases.filter_map(|object| field(object, &cfn_name(&name))).map(value::json::from_json);
+        let values = cases.filter_map(|object| field(object, &name.to_lowercase())).map(value::json::from_json);
         found.push((steps.clone(), values.collect()));
     }
-    for Normalize { path, to } in FORMS.get(resource.cfn_type()).into_iter().flatten() {
+    for Normalize { path, to } in rewrites.forms.get(resource.cfn_type()).into_iter().flatten() {
         let mut steps = path.trim_start_matches("/properties/").split('/').map(str::to_owned).collect::<Vec<_>>();
         let Some(property) = resource.properties().get_cfn(&steps[0]) else { continue };
         steps[0] = property.name().to_owned();
@@ -119,10 +118,6 @@ fn forms(to: &Json) -> Vec<Value> {
         _ => &[],
     };
     strings.iter().map(|text| Value::from(*text)).collect()
-}
-
-fn cfn_name(name: &str) -> String {
-    name.to_lowercase()
 }
 
 /// Finds a property at any depth, ignoring case.

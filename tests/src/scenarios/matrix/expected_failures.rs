@@ -1,0 +1,101 @@
+//! The types that do not pass, with reasons. A listed type that passes, or fails differently, fails the matrix.
+
+use super::report::Step;
+
+pub struct ExpectedFailure {
+    pub types: &'static [&'static str],
+    step: Step,
+    /// A part of the error message.
+    message: &'static str,
+    pub reason: &'static str,
+}
+
+pub const ALL: &[ExpectedFailure] = &[
+    ExpectedFailure {
+        types: &[
+            "AWS::CloudWatch::View",
+            "AWS::IoTManagedIntegrations::ManagedThing",
+            "AWS::S3Express::AccessPoint",
+            "AWS::S3Express::DirectoryBucket",
+        ],
+        step: Step::Create,
+        message: "Name: failed validation constraint for keyword [pattern]",
+        reason: "the name must be explicit, because it needs a prefix, a zone suffix or letters only",
+    },
+    ExpectedFailure {
+        types: &["AWS::IAM::WorkloadIdentityTemplate"],
+        step: Step::Create,
+        message: "extraneous key [Name]",
+        reason: "templateDefinition excludes the generated name",
+    },
+    ExpectedFailure {
+        types: &["AWS::ApiGatewayV2::Route"],
+        step: Step::Create,
+        message: "requestParameters: expected an array",
+        reason: "the published SDK type of requestParameters is a list, but the schema requires an object",
+    },
+    ExpectedFailure {
+        types: &["AWS::MediaPackage::Asset"],
+        step: Step::Create,
+        message: "missing required property egressEndpoints",
+        reason: "the required properties of egressEndpoints are read-only",
+    },
+    ExpectedFailure {
+        types: &["AWS::SageMaker::ExperimentTrialComponent"],
+        step: Step::Create,
+        message: "does not support CREATE",
+        reason: "the type is in published SDKs but has no handlers",
+    },
+    ExpectedFailure {
+        types: &["AWS::SNS::TopicPolicy"],
+        step: Step::Getter,
+        message: "does not support READ",
+        reason: "the getter is in published SDKs, but the type has no read handler",
+    },
+    ExpectedFailure {
+        types: &["AWS::CloudWatch::MetricStream", "AWS::ElasticLoadBalancingV2::TargetGroup"],
+        step: Step::Update,
+        message: "subschema matches",
+        reason: "a default that the emulator filled in excludes the new inputs, and a patch preserves defaults",
+    },
+    ExpectedFailure {
+        types: &["AWS::Route53::RecordSet"],
+        step: Step::Update,
+        message: "Invalid patch update: the identifier",
+        reason: "the schema declares parts of the identifier updatable, but an update cannot change the ID",
+    },
+    ExpectedFailure {
+        types: &["AWS::EC2::Volume", "AWS::RDS::DBCluster", "AWS::RDS::DBInstance"],
+        step: Step::Adopt,
+        message: "kmsKeyId",
+        reason: "a KMS alias cannot be matched to the key that the service returns",
+    },
+    ExpectedFailure {
+        types: &["AWS::EC2::EIP"],
+        step: Step::Adopt,
+        message: "Update of domain",
+        reason: "the service returns the domain vpc for any input",
+    },
+    ExpectedFailure {
+        types: &["AWS::ElastiCache::CacheCluster"],
+        step: Step::Adopt,
+        message: "Update of engineVersion",
+        reason: "the service truncates the engine version",
+    },
+    ExpectedFailure {
+        types: &["AWS::CloudFront::PublicKey"],
+        step: Step::Adopt,
+        message: "Update of publicKeyConfig.encodedKey",
+        reason: "the service appends a newline to the key",
+    },
+];
+
+pub fn find(type_name: &str) -> Option<&'static ExpectedFailure> {
+    ALL.iter().find(|expected| expected.types.contains(&type_name))
+}
+
+impl ExpectedFailure {
+    pub fn matches(&self, step: Step, message: &str) -> bool {
+        step == self.step && message.contains(self.message)
+    }
+}

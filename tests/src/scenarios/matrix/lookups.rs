@@ -1,0 +1,74 @@
+//! The steps that find an existing resource: its getter function and List.
+
+use anyhow::{Context, Result, ensure};
+use cfn::bundle::Bundle;
+use cfn::naming::to_sdk;
+use metadata::view::{Operation, Resource};
+use serde_json::Value as Json;
+use value::Map;
+
+use super::engine::Engine;
+use super::report::Outcome;
+use crate::scenarios::models::oracle;
+
+/// The getter must return the cloud's model, given the identifier properties.
+pub fn getter(engine: &Engine<'_>, resource: Resource, live: &Map) -> Result<Outcome> {
+    let Some(getter) = resource.getter() else { return Ok(Outcome::NotApplicable("no getter")) };
+    let live = with_function_names(resource, live);
+    let mut arguments = live.clone();
+    arguments.retain(|name, _| getter.ids.contains(name));
+    oracle::ensure_reported(resource, &engine.invoke(getter.token, &arguments)?, &live)?;
+    Ok(Outcome::Passed)
+}
+
+/// List must return exactly this resource, given the handler's inputs, such as the parent's key.
+pub fn list(engine: &Engine<'_>, resource: Resource, id: &str, live: &Map) -> Result<Outcome> {
+    if resource.handler(Operation::List).is_none() {
+        return Ok(Outcome::NotApplicable("no list handler"));
+    }
+    let schema = Bundle::open(generated::RESOURCE_SCHEMAS_ZST)?.read(resource.cfn_type())?.context("no schema")?;
+    let schema: Json = schema.parse()?;
+    let Some(query) = query(&schema["handlers"]["list"]["handlerSchema"], &with_function_names(resource, live)) else {
+        return Ok(Outcome::NotApplicable("the handler requires an input that the model lacks"));
+    };
+    let ids = engine.list(resource.token(), &query)?;
+    ensure!(ids == [id], "List returned {ids:?}, expected {id:?}");
+    Ok(Outcome::Passed)
+}
+
+/// Takes all inputs of a list handler from the model, but only one of its alternatives.
+fn query(handler: &Json, live: &Map) -> Option<Map> {
+    let input = |name: &str| {
+        let referenced =
+            handler["properties"][name]["$ref"].as_str().and_then(|target| target.split_once("#/properties/"));
+        let property = referenced.map_or(name, |(_, property)| property);
+        let key = if required(handler).any(|required| required == property) { property } else { name };
+        let mut value = live.get(&to_sdk(property))?.clone();
+        if let Some((fields, accepted)) =
+            value.as_object_mut().zip(handler["properties"][name]["properties"].as_object())
+        {
+            fields.retain(|field, _| accepted.keys().any(|name| to_sdk(name) == *field));
+        }
+        Some((to_sdk(key), value))
+    };
+    let all_required = |schema| required(schema).map(input).collect::<Option<Map>>();
+    let mut query = all_required(handler)?;
+    let alternatives = handler["oneOf"].as_array().or(handler["anyOf"].as_array());
+    match alternatives {
+        Some(alternatives) => query.extend(alternatives.iter().find_map(all_required)?),
+        None => {
+            query.extend(handler["properties"].as_object().into_iter().flatten().filter_map(|(name, _)| input(name)))
+        }
+    }
+    Some(query)
+}
+
+fn required(schema: &Json) -> impl Iterator<Item = &str> {
+    schema["required"].as_array().into_iter().flatten().filter_map(Json::as_str)
+}
+
+/// A resource renames the properties that Pulumi reserves (`Id` is `awsId`). Functions and queries do not.
+fn with_function_names(resource: Resource, live: &Map) -> Map {
+    let properties = resource.properties().iter();
+    properties.filter_map(|property| Some((to_sdk(property.cfn_name()), live.get(property.name())?.clone()))).collect()
+}

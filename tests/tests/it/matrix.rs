@@ -1,0 +1,25 @@
+//! A seeded tenth of the lifecycle matrix; `make matrix` runs all types.
+
+use tests::harness::binaries::built;
+use tests::scenarios::matrix;
+
+#[test]
+fn a_tenth_of_all_types_pass_their_lifecycle() {
+    let report = check(&[""], 10);
+    // Guards against a silent loss of coverage.
+    assert!(report.lowest_pass_rate() > 0.75, "{report}");
+    let coverage = report.coverage();
+    assert!(coverage.filled_in > 1000 && coverage.reordered > 50 && coverage.rewritten > 5, "{report}");
+}
+
+#[test]
+fn list_accepts_nested_sdk_names_and_a_parent_arn() {
+    check(&["AWS::Rbin::Rule", "AWS::APS::RuleGroupsNamespace"], 100);
+}
+
+fn check(prefixes: &[&str], percent: usize) -> matrix::Report {
+    let [provider, emulator] = ["pulumi-resource-aws-native", "cloudcontrol-emulator"].map(|name| built(name).unwrap());
+    let report = matrix::run(&provider, &emulator, &matrix::select(prefixes, percent, 1), &|| ()).unwrap();
+    assert!(report.unexpected().is_empty(), "{report}{:#?}", report.unexpected());
+    report
+}
