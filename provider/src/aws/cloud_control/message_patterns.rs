@@ -100,7 +100,7 @@ pub(crate) const DENIALS: &[&str] = &[
 pub(crate) const EXPLICIT_DENIALS: &[&str] = &["explicit deny"];
 
 /// The message for a desired state that violates the schema.
-pub(super) const INVALID_MODEL: &[&str] = &["model validation failed"];
+pub(crate) const INVALID_MODEL: &[&str] = &["model validation failed"];
 
 /// Phrases by which handlers reject a change that needs a replacement, under any error code.
 pub(crate) const NOT_UPDATABLE: &[&str] = &[

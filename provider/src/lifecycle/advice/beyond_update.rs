@@ -4,6 +4,7 @@ use metadata::view::Resource;
 use value::{Map, Urn};
 
 use super::{mentions, replace};
+use crate::aws::cloud_control::message_patterns::{INVALID_MODEL, contains_any};
 use crate::aws::cloud_control::{CloudError, CloudErrorKind, Model};
 use crate::change::plan::Plan;
 use crate::model::marks::{Cursor, Mark};
@@ -22,7 +23,7 @@ pub(super) fn missing_write_only(resource: Resource, error: &CloudError) -> Vec<
 pub(super) fn invalid_read_only(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> Option<String> {
     let mut paths = mentioned(resource, error, |marks| marks.covered(Mark::ReadOnly));
     paths.retain(|path| !plan.detailed.keys().any(|changed| path.starts_with(changed) || changed.starts_with(path)));
-    (!paths.is_empty() && error.message.contains("Model validation failed")).then(|| {
+    (!paths.is_empty() && contains_any(&error.message, INVALID_MODEL)).then(|| {
         format!(
             "the schema rejects the value that AWS returns for {}, which blocks every update; wait until that value \
              changes, or run {}",
