@@ -139,7 +139,7 @@ fn matches_inputs(core: &Core, resource: &ResourceType, filters: &Map<String, Va
     filters.iter().all(|(name, value)| {
         if resource.is_own_list_input(name) {
             let shown = if is_required(resource, name) { &model } else { &visible };
-            return shown.get(name).is_some_and(|own| json::equal(own, value));
+            return shown.get(name).is_some_and(|own| matches_filter(own, value));
         }
         let mapped = facts.list_inputs.get(name).map(String::as_str).or_else(|| resource.list_input(name));
         let mapped = mapped.filter(|property| is_required(resource, name) || !is_write_only(resource, property));
@@ -149,6 +149,14 @@ fn matches_inputs(core: &Core, resource: &ResourceType, filters: &Map<String, Va
             value => own.is_some_and(|own| json::equal(own, value)),
         }
     })
+}
+
+/// An object filter constrains only the fields that it has, because a handler may accept fewer than the property.
+fn matches_filter(own: &Value, filter: &Value) -> bool {
+    match filter {
+        Value::Object(fields) => fields.iter().all(|(name, field)| json::equal(&own[name], field)),
+        _ => json::equal(own, filter),
+    }
 }
 
 /// Whether all or part of a property is write-only.

@@ -13,8 +13,8 @@ fn a_tenth_of_all_types_pass_their_lifecycle() {
 }
 
 #[test]
-fn list_accepts_nested_sdk_names_and_a_parent_arn() {
-    check(&["AWS::Rbin::Rule", "AWS::APS::RuleGroupsNamespace"], 100);
+fn list_accepts_nested_sdk_names_a_parent_arn_and_partial_filters() {
+    check(&["AWS::Rbin::Rule", "AWS::APS::RuleGroupsNamespace", "AWS::SageMaker::Context"], 100);
 }
 
 fn check(prefixes: &[&str], percent: usize) -> matrix::Report {
