@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use anyhow::{Result, ensure};
 use indicatif::ProgressBar;
 use tests::harness::binaries::built;
-use tests::scenarios::matrix;
+use tests::scenarios::matrix::{self, ReplacedBy};
 
 const PROVIDER: &str = "pulumi-resource-aws-native";
 
@@ -39,7 +39,8 @@ fn main() -> Result<()> {
     let emulator = emulator.map_or_else(|| built("cloudcontrol-emulator"), Ok)?;
     let types = matrix::select(&Vec::from_iter(types.split(',')), percent.into(), seed);
     let progress = ProgressBar::new(types.len() as u64);
-    let report = matrix::run(&provider, &emulator, &types, &|| progress.inc(1))?;
+    let replaced_by = if peer.is_some() { ReplacedBy::Sdk } else { ReplacedBy::Provider };
+    let report = matrix::run(&provider, replaced_by, &emulator, &types, &|| progress.inc(1))?;
     progress.finish_and_clear();
     print!("{report}");
     let unexpected = report.unexpected();

@@ -19,7 +19,8 @@ fn list_accepts_nested_sdk_names_a_parent_arn_and_partial_filters() {
 
 fn check(prefixes: &[&str], percent: usize) -> matrix::Report {
     let [provider, emulator] = ["pulumi-resource-aws-native", "cloudcontrol-emulator"].map(|name| built(name).unwrap());
-    let report = matrix::run(&provider, &emulator, &matrix::select(prefixes, percent, 1), &|| ()).unwrap();
+    let types = matrix::select(prefixes, percent, 1);
+    let report = matrix::run(&provider, matrix::ReplacedBy::Provider, &emulator, &types, &|| ()).unwrap();
     assert!(report.unexpected().is_empty(), "{report}{:#?}", report.unexpected());
     report
 }

@@ -10,8 +10,8 @@ use provider::model::convert::from_cfn;
 use value::Map;
 
 use super::engine::{Engine, State};
-use super::lookups;
 use super::report::{Coverage, Outcome, Step, UNPATCHABLE};
+use super::{ReplacedBy, lookups};
 use crate::harness::cloud::Cloud;
 use crate::harness::provider::properties;
 use crate::scenarios::models::edits::{self, Change};
@@ -25,6 +25,7 @@ const LATER_SEED: u8 = 2;
 /// One resource under test. It must be the only one of its type in `cloud`.
 pub struct Lifecycle<'a> {
     pub engine: &'a Engine<'a>,
+    pub replaced_by: ReplacedBy,
     pub cloud: &'a Cloud,
     pub models: &'a Models,
     pub resource: Resource,
@@ -122,7 +123,8 @@ impl Lifecycle<'_> {
             return Ok(Outcome::NotApplicable("no valid change of a create-only input was found"));
         };
         let (_, diff) = self.plan(&self.state, &program.inputs)?;
-        if !is_replacement(&diff) {
+        let is_replaced_by_sdk = self.replaced_by == ReplacedBy::Sdk && diff.changes() != DiffChanges::DiffNone;
+        if !is_replacement(&diff) && !is_replaced_by_sdk {
             oracle::ensure_unchanged(&self.program.inputs, &program.inputs).context("Diff reported no replacement")?;
         }
         // The engine checks a replacement without the old inputs, so that it gets a new generated name.

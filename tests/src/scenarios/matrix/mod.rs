@@ -33,6 +33,15 @@ const REGION: &str = "us-east-1";
 const EMULATOR_FLAGS: &[&str] =
     &["--profile", "realistic", "--time-scale", "0", "--throttle", "off", "--concurrency", "1024", "--seed", "1"];
 
+/// The party that turns a change into a replacement.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ReplacedBy {
+    /// The provider's Diff.
+    Provider,
+    /// The `replaceOnChanges` option that SDKs set, on which the Go provider relies. Diff need only report a change.
+    Sdk,
+}
+
 /// Selects a seeded `percent` of the types whose CloudFormation name starts with one of `prefixes`.
 #[must_use]
 pub fn select(prefixes: &[&str], percent: usize, seed: u64) -> Vec<Resource> {
@@ -52,13 +61,22 @@ pub(super) fn is_expected_to_pass(resource: Resource) -> bool {
 /// # Errors
 ///
 /// Fails if the harness fails. Failed steps are in the report instead.
-pub fn run(provider: &Path, emulator: &Path, types: &[Resource], progress: &(dyn Fn() + Sync)) -> Result<Report> {
+pub fn run(
+    provider: &Path,
+    replaced_by: ReplacedBy,
+    emulator: &Path,
+    types: &[Resource],
+    progress: &(dyn Fn() + Sync),
+) -> Result<Report> {
     ensure!(!types.is_empty(), "no type is selected; expected a prefix of a CloudFormation type, such as AWS::S3");
     let matrix = Matrix::start(provider, emulator)?;
     let next = AtomicUsize::new(0);
     let work = || {
         let queue = std::iter::from_fn(|| types.get(next.fetch_add(1, Ordering::Relaxed)));
-        queue.map(|resource| matrix.run_type(*resource)).inspect(|_| progress()).collect::<Result<Vec<_>>>()
+        queue
+            .map(|resource| matrix.run_type(*resource, replaced_by))
+            .inspect(|_| progress())
+            .collect::<Result<Vec<_>>>()
     };
     let mut reports = Vec::new();
     for result in std::thread::scope(|scope| [(); CONCURRENCY].map(|()| scope.spawn(work)).map(|worker| worker.join()))
@@ -89,7 +107,7 @@ impl Matrix {
         Ok(Self { provider, runtime, cloud, models })
     }
 
-    fn run_type(&self, resource: Resource) -> Result<TypeReport> {
+    fn run_type(&self, resource: Resource, replaced_by: ReplacedBy) -> Result<TypeReport> {
         let mut report = TypeReport { type_name: resource.cfn_type(), runs: Vec::new(), coverage: Coverage::default() };
         let mut programs = vec![("minimal", self.models.minimal(resource)), ("maximal", self.models.maximal(resource))];
         let maximal = programs.iter().rev().find_map(|(_, program)| program.as_ref().ok()).cloned().unwrap_or_default();
@@ -99,6 +117,7 @@ impl Matrix {
         for (model, program) in programs {
             let lifecycle = program.map(|program| Lifecycle {
                 engine: &engine,
+                replaced_by,
                 cloud: &self.cloud,
                 models: &self.models,
                 resource,
