@@ -1,15 +1,15 @@
 //! Emits one file per service, with a `static` per resource.
-//!
-//! Records are built directly as `syn` trees, because tokenizing and parsing half a million numbers is slow.
+
+use std::fmt::Write as _;
 
 use metadata::Encoded;
-use proc_macro2::Span;
 use quote::format_ident;
-use syn::punctuated::Punctuated;
-use syn::{Expr, ExprArray, ExprCall, ExprLit, ExprReference, Item, ItemStatic, Lit, LitInt, LitStr, parse_quote};
+use syn::{Item, parse_quote};
 
 use super::names::Entry;
 use super::{EmitError, MARKER, OutputFile};
+
+const WORDS_PER_LINE: usize = 20;
 
 /// `src/services/<service>.rs` for every service of `entries`, and the `mod.rs` that declares them.
 ///
@@ -41,42 +41,25 @@ fn emit_service(entries: &[Entry<'_>]) -> Result<OutputFile, EmitError> {
         use metadata::view::Record;
     });
     for entry in entries {
-        let encoded = metadata::encode(entry.resource)?;
-        add_item(&mut text, Item::Static(record_item(entry, &encoded)));
+        add_record(&mut text, entry, &metadata::encode(entry.resource)?);
     }
     Ok(OutputFile::new(format!("src/services/{module}.rs"), text))
 }
 
-/// `pub static NAME: Record = Record::new("…", &[…]);`
-fn record_item(entry: &Entry<'_>, encoded: &Encoded) -> ItemStatic {
+/// Appends `pub static NAME: Record = Record::new("…", &[…]);`.
+///
+/// The words are inserted after formatting, because a syntax tree of half a million numbers is slow to build and print.
+fn add_record(text: &mut String, entry: &Entry<'_>, Encoded { strings, words, .. }: &Encoded) {
     let doc = format!(" CloudFormation type `{}`, Pulumi token `{}`.", entry.resource.cfn_type, entry.resource.token);
     let name = format_ident!("{}", entry.name);
-    let mut item: ItemStatic = parse_quote! { #[doc = #doc] pub static #name: Record = (); };
-
-    let strings = literal(Lit::Str(LitStr::new(&encoded.strings, Span::call_site())));
-    let words = encoded.words.iter().map(|word| literal(Lit::Int(LitInt::new(&word.to_string(), Span::call_site()))));
-    let words = Expr::Array(ExprArray {
-        attrs: Vec::new(),
-        bracket_token: syn::token::Bracket::default(),
-        elems: words.collect(),
-    });
-    let words = Expr::Reference(ExprReference {
-        attrs: Vec::new(),
-        and_token: syn::token::And::default(),
-        mutability: None,
-        expr: Box::new(words),
-    });
-    *item.expr = Expr::Call(ExprCall {
-        attrs: Vec::new(),
-        func: parse_quote! { Record::new },
-        paren_token: syn::token::Paren::default(),
-        args: Punctuated::from_iter([strings, words]),
-    });
-    item
-}
-
-fn literal(lit: Lit) -> Expr {
-    Expr::Lit(ExprLit { attrs: Vec::new(), lit })
+    add_item(text, parse_quote! { #[doc = #doc] pub static #name: Record = Record::new(#strings, &[]); });
+    let end = text.split_off(text.rfind(']').expect("the item ends with an empty array"));
+    for (index, word) in words.iter().enumerate() {
+        text.push_str(if index % WORDS_PER_LINE == 0 { "\n        " } else { " " });
+        // Writing to a string cannot fail.
+        let _ = write!(text, "{word},");
+    }
+    text.extend(["\n    ", &end]);
 }
 
 pub(super) fn rust_file(path: &str, file: &syn::File) -> OutputFile {

@@ -13,7 +13,7 @@ const GO_ARGUMENTS: [&str; 7] =
     ["--schema-folder", "aws-cloudformation-schema", "--version", "1.84.0", "--metadata-folder", "meta", "schema"];
 
 /// Returns the table of results, followed by the times of our generator's stages.
-pub(crate) fn report(peer: Option<&Path>) -> Result<String> {
+pub(crate) fn report(peer: Option<&Path>, runs: usize) -> Result<String> {
     crate::progress("the generator");
     let (generator, root, folder) = (built(GENERATOR)?, repository(), tempfile::tempdir()?);
     let out = folder.path().join("out").display().to_string();
@@ -24,7 +24,7 @@ pub(crate) fn report(peer: Option<&Path>) -> Result<String> {
     let with = |flags: &[&'static str]| [&arguments, flags].concat();
 
     let [mut full, mut unchanged, mut untyped, mut go] = <[Vec<Run>; 4]>::default();
-    for _ in 0..3 {
+    for _ in 0..runs {
         full.push(run(&generator, &arguments, &root)?);
         unchanged.push(run(&generator, &arguments, &root)?);
         std::fs::remove_dir_all(&out)?;

@@ -22,7 +22,7 @@ struct Arguments {
     /// Directory with the Go `pulumi-resource-aws-native` and `pulumi-gen-aws-native`, and their schemas in `src/`.
     #[arg(long)]
     peer: Option<PathBuf>,
-    /// Number of runs per startup, GetSchema, Check and Diff measurement.
+    /// Number of runs per startup, GetSchema, Check, Diff and generator measurement.
     #[arg(long, default_value_t = 7)]
     runs: usize,
     /// Number of sequential Check and Diff calls.
@@ -60,7 +60,7 @@ async fn main() -> Result<()> {
             Part::Start => println!("{}", render(&provider::start(&providers, runs).await?)),
             Part::Calls => println!("{}", render(&provider::calls(&null_provider, &providers, runs, calls).await?)),
             Part::Throughput => println!("{}", render(&provider::throughput(&null_provider, &providers).await?)),
-            Part::Generator => println!("{}", generator::report(peer.as_deref())?),
+            Part::Generator => println!("{}", generator::report(peer.as_deref(), runs)?),
             Part::Stacks => scenarios.extend([100, 1000].map(Scenario::Lifecycle)),
             Part::Providers => scenarios.push(Scenario::Providers(100)),
             Part::Chain => scenarios.extend([Scenario::Chain(10), Scenario::ChainWithoutRetryAfter(10)]),
