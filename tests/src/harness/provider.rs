@@ -41,12 +41,24 @@ impl Process {
     /// Starts `binary` with an unreachable engine address and waits for its first response. `environment` overrides the
     /// defaults; an empty value unsets a variable.
     pub async fn start(binary: &Path, flags: &[&str], environment: &[(&str, &str)]) -> Result<Self> {
+        let engine = crate::harness::endpoint::closed_url()?;
+        Self::spawn(binary, flags, engine.trim_start_matches("http://"), environment).await
+    }
+
+    /// Like [`Self::start`], for long runs: a provider exits after five minutes if its engine is unreachable, so this
+    /// serves one that implements no method.
+    pub(crate) async fn start_with_stub_engine(binary: &Path, environment: &[(&str, &str)]) -> Result<Self> {
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await?;
+        let engine = listener.local_addr()?.to_string();
+        let service = tower::service_fn(|_| async { Ok(tonic::Status::unimplemented("stub engine").into_http()) });
+        tokio::spawn(protocol::plugin::serve(listener, service, tokio_util::sync::CancellationToken::new()));
+        Self::spawn(binary, &[], &engine, environment).await
+    }
+
+    async fn spawn(binary: &Path, flags: &[&str], engine: &str, environment: &[(&str, &str)]) -> Result<Self> {
         let log = tempfile::tempfile().context("creating the log file")?;
         let mut command = Command::new(binary);
-        command
-            .args(flags)
-            .arg(crate::harness::endpoint::closed_url()?.trim_start_matches("http://"))
-            .envs(ENVIRONMENT);
+        command.args(flags).arg(engine).envs(ENVIRONMENT);
         for name in UNSET {
             command.env_remove(name);
         }

@@ -102,7 +102,7 @@ impl Matrix {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let environment =
             [("AWS_ENDPOINT_URL", cloud.url()), ("AWS_REGION", REGION), ("PULUMI_AWS_NATIVE_JOURNAL", "off")];
-        let mut provider = runtime.block_on(Process::start(provider, &[], &environment))?;
+        let mut provider = runtime.block_on(Process::start_with_stub_engine(provider, &environment))?;
         runtime.block_on(provider.configure(&json!({})))?;
         Ok(Self { provider, runtime, cloud, models })
     }
