@@ -26,6 +26,7 @@ mod one_change;
 mod property_types;
 #[cfg(unix)]
 mod refresh;
+mod released_inventory;
 mod released_paths;
 mod repeated;
 mod report_command;

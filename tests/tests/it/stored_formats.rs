@@ -1,4 +1,8 @@
-//! Opens files that release 1.85.0 wrote. The fixtures must never be regenerated.
+//! Opens files that releases wrote: 1.85.0 here, and 45cd0f6 in the submodules. The fixtures must never be regenerated.
+
+mod journal;
+mod stack;
+mod tools;
 
 use std::time::Duration;
 
@@ -19,6 +23,22 @@ fn path(name: &str) -> std::path::PathBuf {
 
 fn read(name: &str) -> String {
     std::fs::read_to_string(path(name)).unwrap()
+}
+
+/// The path of a file that release 45cd0f6 wrote.
+fn fixture(name: &str) -> std::path::PathBuf {
+    repository().join("tests/states/release-45cd0f6").join(name)
+}
+
+fn fixture_text(name: &str) -> String {
+    std::fs::read_to_string(fixture(name)).unwrap()
+}
+
+/// Loads the program, the state and the emulator snapshot in a folder of release 45cd0f6.
+fn load(name: &str, cloud: &Cloud) -> Sandbox {
+    let sandbox = Sandbox::of_folder(&fixture(name), cloud.url()).unwrap();
+    load_recorded_stack(&format!("release-45cd0f6/{name}"), cloud, &sandbox);
+    sandbox
 }
 
 #[test]
