@@ -195,6 +195,12 @@ kill: pulumi generate ## Kill the provider and the engine during operations [COU
 	@$(BUILD) --bins
 	@$(TARGET)/debug/kill --count $(or $(COUNT),210) --seed $(or $(SEED),1)
 
+.PHONY: histories
+histories: pulumi generate ## Check random sequences of commands and faults [COUNT=500] [SEED=N] [PEER=DIR] [SHRINK=5] [REPLAY=FILE] [PROVIDER=FILE]
+	@$(BUILD) --bins
+	@$(TARGET)/debug/histories --count $(or $(COUNT),500) --seed $(or $(SEED),1) --shrink $(or $(SHRINK),5) \
+		$(if $(PEER),--peer "$(PEER)") $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(REPLAY),--verbose "$(REPLAY)")
+
 .PHONY: kill-ubx
 kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client during Apply [COUNT=20] [SEED=N]
 	@$(BUILD) --bins

@@ -27,7 +27,8 @@ pub struct Engine {
 impl Engine {
     /// Starts the CLI in its own process group, so that group signals do not reach the test.
     pub fn start(sandbox: &Sandbox, arguments: &[&str]) -> Result<Self> {
-        let (out, err) = (tempfile::tempfile()?, tempfile::tempfile()?);
+        // In append mode, reading does not move the position at which the CLI writes.
+        let (out, err) = (tempfile::Builder::new().append(true).tempfile()?.into_file(), tempfile::tempfile()?);
         let mut command = sandbox.command(arguments)?;
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
@@ -50,6 +51,11 @@ impl Engine {
     pub fn wait(mut self) -> Result<CliOutput> {
         let status = self.child.wait()?;
         Ok(CliOutput { ok: status.success(), out: read_all(&mut self.out)?, err: read_all(&mut self.err)? })
+    }
+
+    /// The size of the standard output so far, or `None` once the CLI has exited.
+    pub(crate) fn progress(&mut self) -> Result<Option<u64>> {
+        Ok(self.child.try_wait()?.is_none().then_some(self.out.metadata()?.len()))
     }
 
     /// The output so far.

@@ -107,11 +107,39 @@ fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &
     Ok(())
 }
 
+/// Listens on a free port and lets `answer` decide the status and body of each response, or close the connection.
+/// Returns the URL. Its threads live until the process exits.
+pub(crate) fn intercept(answer: impl Fn(&Message) -> Option<(u16, String)> + Send + Sync + 'static) -> Result<String> {
+    let socket = TcpListener::bind("127.0.0.1:0").context("listening")?;
+    let url = format!("http://{}", socket.local_addr()?);
+    let answer = Arc::new(answer);
+    std::thread::spawn(move || {
+        for client in socket.incoming().filter_map(Result::ok) {
+            let answer = Arc::clone(&answer);
+            std::thread::spawn(move || respond(&client, &*answer).ok());
+        }
+    });
+    Ok(url)
+}
+
+fn respond(mut client: &TcpStream, answer: &dyn Fn(&Message) -> Option<(u16, String)>) -> Result<()> {
+    client.set_nodelay(true)?;
+    let mut requests = BufReader::new(client.try_clone()?);
+    while let Some(request) = Message::read(&mut requests)?
+        && let Some((status, body)) = answer(&request)
+    {
+        let head = format!("HTTP/1.1 {status} Answer\r\ncontent-length: {}\r\n\r\n", body.len());
+        let body = if request.head.starts_with(b"HEAD ") { "" } else { &body };
+        client.write_all((head + body).as_bytes())?;
+    }
+    Ok(())
+}
+
 /// An HTTP/1.1 request or response.
-struct Message {
+pub(crate) struct Message {
     head: Vec<u8>,
     headers: Vec<(String, String)>,
-    body: Vec<u8>,
+    pub(crate) body: Vec<u8>,
 }
 
 impl Message {
@@ -141,7 +169,14 @@ impl Message {
         Ok(Some(message))
     }
 
-    fn header(&self, name: &str) -> Option<&str> {
+    /// The method of a request, and its path without the query.
+    pub(crate) fn method_and_path(&self) -> (String, String) {
+        let head = String::from_utf8_lossy(&self.head);
+        let mut words = head.split([' ', '?']).map(str::to_owned);
+        (words.next().unwrap_or_default(), words.next().unwrap_or_default())
+    }
+
+    pub(crate) fn header(&self, name: &str) -> Option<&str> {
         self.headers.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
     }
 

@@ -127,6 +127,11 @@ impl Sandbox {
         self.folder.path().join("home")
     }
 
+    /// The file backend's own folder.
+    pub(crate) fn backend(&self) -> PathBuf {
+        self.folder.path().join("backend/.pulumi")
+    }
+
     /// Sets or replaces an environment variable for every later run.
     pub fn set_env(&mut self, name: &str, value: &str) {
         self.environment.retain(|(known, _)| known != name);
@@ -202,7 +207,7 @@ impl Sandbox {
     /// unreadable. Returns whether a repair was needed.
     pub fn repair_checkpoint(&self) -> Result<bool> {
         let mut torn = false;
-        for project in std::fs::read_dir(self.folder.path().join("backend/.pulumi/stacks"))?.filter_map(Result::ok) {
+        for project in std::fs::read_dir(self.backend().join("stacks"))?.filter_map(Result::ok) {
             let (file, attributes) = (project.path().join("dev.json"), project.path().join("dev.json.attrs"));
             if attributes.exists() && !is_json(&attributes) {
                 std::fs::remove_file(&attributes)?;

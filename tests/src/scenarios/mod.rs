@@ -4,6 +4,7 @@ pub mod bench;
 pub mod chaos;
 pub mod demo;
 pub mod fuzz;
+pub mod histories;
 pub mod interop;
 pub mod kills;
 pub mod load;

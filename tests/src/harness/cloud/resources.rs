@@ -16,6 +16,20 @@ impl Cloud {
         Ok(list.as_array().into_iter().flatten().map(identifier_and_model).collect())
     }
 
+    /// The model of a resource, with its write-only values.
+    pub(crate) fn model(&self, type_name: &str, identifier: &str) -> Result<Option<Json>> {
+        let request = self.agent.get(self.route("resources")).query("type", type_name).query("identifier", identifier);
+        Ok(body(request.call()?)?.get_mut(0).map(|resource| resource["model"].take()))
+    }
+
+    /// Sends an AWS call, and returns the status and the body of the response.
+    pub(crate) fn post(&self, headers: &[(&str, &str)], body: &[u8]) -> Result<(u16, String)> {
+        let request =
+            headers.iter().fold(self.agent.post(&self.url), |request, (name, value)| request.header(*name, *value));
+        let mut response = request.send(body)?;
+        Ok((response.status().as_u16(), response.body_mut().read_to_string()?))
+    }
+
     /// Creates a resource out of band and returns its identifier.
     pub fn create_resource(&self, region: &str, type_name: &str, model: &Json) -> Result<String> {
         let created = self.try_create(region, type_name, model)?;
