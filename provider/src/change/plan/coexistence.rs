@@ -29,11 +29,16 @@ pub(super) fn conflict(resource: Resource, olds: &Map, news: &Map) -> bool {
     let name = resource.auto_name().and_then(|spec| resource.properties().get(spec.property));
     paths.iter().filter(|path| name.is_none_or(|name| name.cfn_name() != **path)).any(|path| {
         let [old, new] = [olds, news].map(|inputs| values_at(inputs, Object::of(resource), path));
-        let taken: HashSet<_> = old.into_iter().filter_map(hints::as_text).collect();
+        let taken: HashSet<_> = old.into_iter().filter_map(folded).collect();
         let may_be_taken =
-            |value: &Value| value.is_unknown() || hints::as_text(value).is_some_and(|text| taken.contains(&text));
+            |value: &Value| value.is_unknown() || folded(value).is_some_and(|text| taken.contains(&text));
         !taken.is_empty() && new.into_iter().any(may_be_taken)
     })
+}
+
+/// A scalar in lowercase. Exclusive values, such as domain names and IPv6 ranges, mostly ignore case.
+fn folded(value: &Value) -> Option<String> {
+    hints::as_text(value).map(|text| text.to_lowercase())
 }
 
 /// The values at a path of CloudFormation names. Lists on the way are flattened.

@@ -35,14 +35,19 @@ fn is_unchanged(resource: Resource, part: &str, urn: &Urn, olds: &Map, news: &Ma
     if new.is_unknown() || spec.is_some_and(|spec| autoname::has_generated_name(spec, urn, news)) {
         return false;
     }
-    lookup(olds, part).is_some_and(|old| match Object::of(resource).properties.get(part) {
+    let Some(old) = lookup(olds, part).map(Value::unsecret) else { return false };
+    // Many services, such as IAM, keep the case of a name but reject another that differs only in case. No schema says so.
+    if old.as_str().zip(new.as_str()).is_some_and(|(old, new)| old.to_lowercase() == new.to_lowercase()) {
+        return true;
+    }
+    match Object::of(resource).properties.get(part) {
         // The service treats equivalent names as the same name.
         Some(property) => {
             let place = Object::of(resource).place(property);
             Comparison::desired(Secrecy::Ignored).matches(old, new, place)
         }
         None => value::equality::equal_ignoring_secrets(old, new),
-    })
+    }
 }
 
 #[cfg(test)]
@@ -96,6 +101,21 @@ mod tests {
         fn check(identifier: &[&str], strategy: Option<ReplacementStrategy>, old: Json, new: Json, expected: bool) {
             assert_eq!(first(identifier, strategy, &members(&old), &members(&new)), expected, "{old} {new}");
         }
+    }
+
+    #[test]
+    fn m14_rename_that_changes_only_case_deletes_first() {
+        for (identifier, old, new) in [
+            (&["name"][..], json!({"name": "Deploy"}), json!({"name": "deploy"})),
+            (&["id"], json!({"name": "Übung"}), json!({"name": "üBUNG"})),
+            (&["region"], json!({"name": "a", "region": "West"}), json!({"name": "b", "region": "west"})),
+            (&["spec/name"], json!({"spec": {"name": "Deploy"}}), json!({"spec": {"name": "DEPLOY"}})),
+        ] {
+            assert!(first(identifier, None, &members(&old), &members(&new)), "{old} {new}");
+        }
+        let named = |name: Value| Map::from([("name".to_owned(), name)]);
+        assert!(first(&["name"], None, &named(Value::secret("Deploy")), &named("deploy".into())));
+        assert!(!first(&["name"], None, &named("Deploy".into()), &named("deploy2".into())));
     }
 
     #[test]
