@@ -30,6 +30,7 @@ pub(super) use json::ToJson;
 
 mod json;
 mod redact;
+mod secret_paths;
 
 /// The variable that names the file.
 pub(super) const VARIABLE: &str = "PULUMI_AWS_NATIVE_RPC_LOG";
@@ -160,6 +161,7 @@ impl Log {
                 credentials(&line["req"], &mut redactor);
             }
             redactor.learn(&line);
+            secret_paths::learn_live_values(&mut line, &mut redactor);
             for part in ["req", "res", "aws", "log"] {
                 if let Some(part) = line.get_mut(part) {
                     redactor.hide(part);

@@ -31,6 +31,19 @@ impl Redactor {
         self.walk(json, false);
     }
 
+    /// Registers a value that has no envelope as a secret, and redacts its short numbers, which [`Self::hide`] would keep.
+    pub(super) fn learn_bare(&mut self, json: &mut Json) {
+        match json {
+            Json::Array(items) => items.iter_mut().for_each(|item| self.learn_bare(item)),
+            Json::Object(members) => members.values_mut().for_each(|member| self.learn_bare(member)),
+            Json::Number(number) if number.to_string().len() < MIN_SECRET_LENGTH => {
+                self.walk(json, true);
+                self.hide_below(json, true);
+            }
+            _ => self.walk(json, true),
+        }
+    }
+
     pub(super) fn learn_text(&mut self, text: &str) {
         if text.is_empty() || Unknown::from_sentinel(text).is_some() || self.numbers.contains_key(text) {
             return;
@@ -107,13 +120,13 @@ fn placeholder(number: usize) -> String {
 }
 
 /// Returns the content of a secret envelope.
-fn secret_content(json: &Json) -> Option<&Json> {
+pub(super) fn secret_content(json: &Json) -> Option<&Json> {
     let signature = json.get(SIGNATURE_KEY)?.as_str()?;
     (signature == SECRET_SIGNATURE).then(|| json.get("value")).flatten()
 }
 
 /// A checkpoint without its wrappers.
-fn unwrapped(mut json: &Json) -> &Json {
+pub(super) fn unwrapped(mut json: &Json) -> &Json {
     while let Some(content) = secret_content(json) {
         json = content;
     }

@@ -221,6 +221,34 @@ async fn invariant_6_no_secret_reaches_the_log() {
 }
 
 #[tokio::test]
+async fn m16_rotated_secret_does_not_reach_the_log() {
+    let server = Server::start(|target, _| match target {
+        "getresource" => Reply::json(
+            200,
+            r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\",\"Policy\":{\"Key\":\"rotated-canary\"}}"}}"#,
+        ),
+        _ => Reply::json(400, r#"{"__type":"ValidationException","Message":"rejected"}"#),
+    })
+    .await;
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("rpc.jsonl");
+    let provider = provider(&file);
+    provider.configure(configure(&server.url)).await.unwrap();
+    let inputs = |key: &str| json!({"name": "q", "policy": {"Key": secret(json!(key))}});
+    let update = pb::UpdateRequest {
+        urn: URN.to_owned(),
+        id: "q".to_owned(),
+        olds: structure(json!({"name": "q", "__inputs": secret(inputs("old-canary"))})),
+        news: structure(inputs("new-canary")),
+        ..Default::default()
+    };
+    provider.update(Request::new(update)).await.unwrap_err();
+    let line = lines(&file).pop().unwrap();
+    assert_eq!(line["aws"][0]["answer"]["ResourceDescription"]["Properties"]["Name"], "q");
+    assert!(!line.to_string().contains("canary"), "{line}");
+}
+
+#[tokio::test]
 async fn abandoned_rpc_is_logged() {
     let server = Server::start(|_, _| {
         Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q"}}"#)

@@ -1,0 +1,122 @@
+//! Finds the values that AWS returns where the request has a secret.
+//!
+//! Such a value need not equal any known secret: a password may have been rotated in AWS. The log has no schema, so
+//! names match regardless of case and punctuation, and a secret in one list element covers that path in all elements.
+
+use serde_json::Value as Json;
+
+use super::redact::{Redactor, secret_content, unwrapped};
+use crate::state_keys;
+
+/// The properties of `ExtensionResource` that hold its inputs and its outputs.
+const MODELS: [&str; 2] = ["properties", "outputs"];
+
+/// Registers the secrets in every model that a line's calls read.
+pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
+    let Some(mut calls) = line.get_mut("aws").map(Json::take) else { return };
+    let mut known = Vec::new();
+    for field in line["req"].as_object().into_iter().flat_map(|request| request.values()) {
+        known.extend([field, unwrapped(&field[state_keys::INPUTS])]);
+    }
+    if line["req"]["urn"].as_str().is_some_and(|urn| urn.contains(":ExtensionResource::")) {
+        known = known.into_iter().flat_map(|field| MODELS.map(|name| &field[name])).collect();
+    }
+    for call in calls.as_array_mut().into_iter().flatten() {
+        if let Some(live) = call.pointer_mut("/answer/ResourceDescription/Properties") {
+            learn(&known, live, redactor);
+        }
+    }
+    line["aws"] = calls;
+}
+
+/// Walks a live value together with the request's values at the same path.
+fn learn(known: &[&Json], live: &mut Json, redactor: &mut Redactor) {
+    let secret: Vec<_> = known.iter().filter(|value| has_secret(value)).collect();
+    if secret.is_empty() {
+        return;
+    }
+    match live {
+        Json::Object(members) if secret.iter().all(|value| value.is_object() && secret_content(value).is_none()) => {
+            let fields: Vec<_> = known.iter().filter_map(|value| value.as_object()).flatten().collect();
+            for (name, member) in members {
+                let same = fields.iter().filter(|(key, _)| is_same_name(key, name));
+                learn(&same.map(|(_, value)| *value).collect::<Vec<_>>(), member, redactor);
+            }
+        }
+        Json::Array(items) if secret.iter().all(|value| value.is_array()) => {
+            let elements: Vec<_> = known.iter().filter_map(|value| value.as_array()).flatten().collect();
+            items.iter_mut().for_each(|item| learn(&elements, item, redactor));
+        }
+        // The request has the same value in clear, such as in another list element.
+        _ if known.iter().any(|value| *value == live) => {}
+        _ => redactor.learn_bare(live),
+    }
+}
+
+fn has_secret(json: &Json) -> bool {
+    match json {
+        Json::Array(items) => items.iter().any(has_secret),
+        Json::Object(members) => {
+            secret_content(json).is_some()
+                || members.iter().any(|(name, member)| !state_keys::is_envelope(name) && has_secret(member))
+        }
+        _ => false,
+    }
+}
+
+fn is_same_name(pulumi_name: &str, cfn_name: &str) -> bool {
+    let pulumi_name = if pulumi_name == "awsId" { "id" } else { pulumi_name };
+    !state_keys::is_envelope(pulumi_name) && letters(pulumi_name).eq(letters(cfn_name))
+}
+
+fn letters(name: &str) -> impl Iterator<Item = char> {
+    name.chars().filter(|character| character.is_alphanumeric()).map(|character| character.to_ascii_lowercase())
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn secret(inner: impl Into<Json>) -> Json {
+        json!({ value::json::SIGNATURE_KEY: protocol::codec::SECRET_SIGNATURE, "value": inner.into() })
+    }
+
+    /// Returns the logged calls: a read of `live`, and a patch that sends it back.
+    fn logged(request: &Json, live: &Json) -> String {
+        let read = json!({"answer": {"ResourceDescription": {"Properties": live}}});
+        let mut line = json!({"req": request, "aws": [read, {"PatchDocument": [{"value": live.to_string()}]}]});
+        let mut redactor = Redactor::default();
+        redactor.learn(&line);
+        learn_live_values(&mut line, &mut redactor);
+        redactor.hide(&mut line);
+        line["aws"].to_string()
+    }
+
+    #[test]
+    fn m16_live_values_at_secret_paths_are_redacted() {
+        let tags = json!([{"key": "a", "value": secret("old")}, {"key": "b", "value": "shown"}]);
+        for (inputs, live) in [
+            (json!({"value": secret("old"), "name": "x"}), json!({"Value": "canary", "Name": "shown"})),
+            (json!({"awsId": secret("old")}), json!({"Id": "canary", "Name": "shown"})),
+            (json!({"db": {"kmsKey": secret("old")}}), json!({"DB": {"KMS_Key": "canary", "Size": "shown"}})),
+            (json!({"map": secret(json!({"a": "old"}))}), json!({"Map": {"b": ["canary"]}, "Name": "shown"})),
+            (json!({"tags": tags}), json!({"Tags": [{"Key": "b", "Value": "shown"}, {"Key": "a", "Value": "canary"}]})),
+            (json!({"policy": {"Key": secret("old")}}), json!({"Policy": r#"{"Key":"canary"}"#, "Name": "shown"})),
+            (json!({"policy": secret("{}")}), json!({"Policy": {"Key": "canary"}, "Name": "shown"})),
+        ] {
+            let extension = "urn:pulumi:dev::p::aws-native:index:ExtensionResource::x";
+            for request in [
+                json!({"news": inputs}),
+                json!({"olds": {"__inputs": secret(inputs.clone())}}),
+                json!({"urn": extension, "news": {"properties": inputs}}),
+            ] {
+                let calls = logged(&request, &live);
+                assert!(!calls.contains("canary") && calls.contains("shown"), "{request}: {calls}");
+            }
+        }
+        let calls = logged(&json!({"news": {"pin": secret(7)}}), &json!({"Pin": 42, "Port": 443}));
+        assert!(!calls.contains(r#""Pin":42"#) && calls.contains(r#""Port":443"#), "{calls}");
+    }
+}
