@@ -15,7 +15,13 @@ pub(crate) const UNSENT: &str = "__unsent";
 /// The key of the record of [`crate::state::last_write`].
 pub(crate) const LAST_WRITE: &str = "__lastWrite";
 
+/// The inputs of the physical resources that updates of a custom resource replaced, by physical id, until their deletion.
+pub(crate) const REPLACED: &str = "__replaced";
+
+/// The updates of a custom resource that failed or have no response, and the physical resources that they named.
+pub(crate) const UNFINISHED: &str = "__unfinished";
+
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub(crate) fn is_envelope(key: &str) -> bool {
-    key == INPUTS || key == LAST_WRITE
+    [INPUTS, LAST_WRITE, REPLACED, UNFINISHED].contains(&key)
 }

@@ -44,7 +44,7 @@ impl Provider {
             Kind::Extension(extension) => {
                 extension.check(check, |resource_type, check| self.check_with(resource_type, check, Facts::default()))
             }
-            Kind::Custom => Ok(custom::check(check)),
+            Kind::Custom => Ok(custom::check(check, &self.custom_owners)),
         };
         let checked = checked.map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;
         self.warn(&request.urn, &checked.warnings).await;

@@ -33,7 +33,7 @@ impl Provider {
                 Ok(self.provenance.ordered(resource_type, &diff, lifecycle::diff(resource_type, &diff)))
             }
             Kind::Extension(extension) => extension.diff(&diff),
-            Kind::Custom => custom::diff(&diff),
+            Kind::Custom => custom::diff(&diff, &self.custom_owners),
         };
         let mut result =
             result.map_err(|failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]))?;
@@ -186,7 +186,12 @@ impl Provider {
     }
 
     fn custom_resource<'a>(&'a self, configured: &'a Configured) -> CustomResource<'a> {
-        CustomResource { services: &configured.services, cloud: &configured.cloud, cancellation: &self.operations }
+        CustomResource {
+            services: &configured.services,
+            cloud: &configured.cloud,
+            cancellation: &self.operations,
+            owners: &self.custom_owners,
+        }
     }
 }
 

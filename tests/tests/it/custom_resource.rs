@@ -9,6 +9,9 @@ use tests::harness::endpoint::{Endpoint, Reply};
 
 use crate::support::{Lifecycle, Provider, Recorded, assert_error, secret};
 
+mod recovery;
+mod sequences;
+
 const TOKEN: &str = "cloudformation:CustomResourceEmulator";
 
 /// The function's reaction to one event.
@@ -30,7 +33,7 @@ fn body(status: &str, id: &str) -> String {
 #[derive(Default)]
 struct Aws {
     reactions: VecDeque<Reaction>,
-    /// Each delivered event as `function RequestType PhysicalResourceId`.
+    /// Each delivered event as `function RequestType PhysicalResourceId`, followed by the old and new `Name` property.
     events: Vec<String>,
     objects: BTreeMap<String, Vec<String>>,
 }
@@ -50,23 +53,30 @@ impl Aws {
     }
 
     fn invoke(&mut self, path: &str, event: &Json) -> (u16, String) {
-        let versions = match self.reactions.pop_front().unwrap() {
+        let versions = match self.reactions.pop_front().unwrap_or_else(|| respond("FAILED", "")) {
             Reaction::Reject(code) => return (409, json!({"__type": code}).to_string()),
             Reaction::Upload(versions) => versions,
         };
         let function = path.trim_end_matches("/invocations").rsplit("%3A").next().unwrap();
         let [kind, id, request] =
             ["RequestType", "PhysicalResourceId", "RequestId"].map(|key| event[key].as_str().unwrap_or("-"));
-        self.events.push(format!("{function} {kind} {id}"));
+        let names = ["OldResourceProperties", "ResourceProperties"].map(|key| event[key]["Name"].as_str());
+        let names = names.into_iter().flatten().collect::<Vec<_>>().join(">");
+        self.events.push(format!("{function} {kind} {id} {names}").trim_end().to_owned());
         self.objects.insert(format!("/responses/custom/{request}.json"), versions);
         (202, String::new())
     }
 }
 
-async fn start<const N: usize>(reactions: [Reaction; N]) -> (Provider, Lifecycle, Arc<Mutex<Aws>>) {
+fn serve<const N: usize>(reactions: [Reaction; N]) -> (Endpoint, Arc<Mutex<Aws>>) {
     let aws = Arc::new(Mutex::new(Aws { reactions: reactions.into(), ..Aws::default() }));
     let shared = aws.clone();
     let endpoint = Endpoint::scripted(move |head, body| shared.lock().unwrap().handle(head, body)).unwrap();
+    (endpoint, aws)
+}
+
+async fn start<const N: usize>(reactions: [Reaction; N]) -> (Provider, Lifecycle, Arc<Mutex<Aws>>) {
+    let (endpoint, aws) = serve(reactions);
     let unused = Endpoint::start(Reply::Says(400, "text/plain", String::new())).unwrap();
     let settings = json!({"endpoints": {"s3": endpoint.url(), "lambda": endpoint.url()}});
     let provider = Provider::start_with(unused.url(), settings, &[("PULUMI_AWS_NATIVE_RPC_LOG", "-")]).await;
@@ -121,9 +131,8 @@ async fn replaced_physical_resource_is_deleted_by_its_own_function_and_retried()
     ];
     let (_provider, custom, aws) = start(reactions).await;
     let created = custom.create(&inputs("old")).await.unwrap();
-    let error =
-        assert_error(custom.update(&created, &inputs("new")).await, r#"clean up old custom resource "a": no room"#);
-    let retried = custom.update(&Recorded::from_failure(&error).unwrap(), &inputs("new")).await.unwrap();
+    let updated = custom.update(&created, &inputs("new")).await.unwrap();
+    let retried = custom.update(&updated, &inputs("new")).await.unwrap();
     custom.delete(&retried).await.unwrap();
     assert_eq!(
         aws.lock().unwrap().events,

@@ -33,6 +33,7 @@ mod published_sdk;
 mod released_paths;
 mod scale;
 mod secrets;
+mod service_errors;
 mod soak;
 mod stored_formats;
 mod support;

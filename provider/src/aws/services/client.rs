@@ -19,6 +19,7 @@ use aws_types::region::Region;
 use aws_types::{SdkConfig, SigningName};
 use serde::de::DeserializeOwned;
 
+use super::clock::AwsClock;
 use super::endpoint::{Service, Variant, query_string};
 use super::error::{self, ServiceError};
 use crate::aws::identity::retry::RetryPolicy;
@@ -29,6 +30,7 @@ use crate::config::Configuration;
 pub(crate) struct Services {
     pub(super) sdk_config: SdkConfig,
     pub(super) region: String,
+    pub(super) clock: AwsClock,
     pub(super) s3_use_path_style: bool,
     /// Cached apart from the session's credentials, which are used until seconds before they expire.
     pub(super) presigning_credentials: tokio::sync::Mutex<Option<Credentials>>,
@@ -66,6 +68,7 @@ impl Services {
         Self {
             sdk_config: session.sdk_config.clone(),
             region: session.region.clone(),
+            clock: AwsClock::new(&session.sdk_config),
             s3_use_path_style,
             presigning_credentials: tokio::sync::Mutex::default(),
             urls: session.urls.clone(),
@@ -108,13 +111,16 @@ impl Services {
             .service_name(service.name())
             .operation_name(action)
             .endpoint_url(&base_url)
-            .runtime_plugin(self.session_plugin(service, region))
+            .runtime_plugin(self.session_plugin(service, region.clone()))
             .standard_retry(self.sdk_config.retry_config().unwrap_or(&RetryConfig::standard()))
             .retry_classifier(HttpStatusCodeClassifier::default())
             .retry_classifier(TransientErrorClassifier::<ErrorMetadata>::new())
             .retry_classifier(AwsErrorCodeClassifier::<ErrorMetadata>::new())
             .retry_classifier(self.retry_policy.clone())
             .interceptor(self.retry_policy.clone())
+            .time_source(self.clock.clone())
+            .interceptor(self.clock.clone())
+            .retry_classifier(self.clock.clone())
             .with_connection_poisoning()
             .interceptor(identity::user_agent::UserAgent)
             .serializer(move |()| {
@@ -127,9 +133,11 @@ impl Services {
                 false => Err(OrchestratorError::operation(error::parse(response))),
             })
             .build();
-        let response =
-            operation.invoke(()).await.map_err(|error| crate::aws::cloud_control::sdk::request_error(action, error));
-        response.map(|body| body.0).map_err(|request| ServiceError { service, request })
+        operation.invoke(()).await.map(|body| body.0).map_err(|error| ServiceError {
+            service,
+            next_step: error.raw_response().and_then(|response| error::region_advice(response, &region, &self.region)),
+            request: crate::aws::cloud_control::sdk::request_error(action, error),
+        })
     }
 
     /// Returns the custom URL that the session resolved for a service, or else its public URL.

@@ -15,11 +15,13 @@ use crate::model::requests::{Code, Failure};
 pub(crate) struct ServiceError {
     pub(super) service: Service,
     pub(super) request: RequestError,
+    /// Replaces the usual advice for this kind of error.
+    pub(super) next_step: Option<String>,
 }
 
 impl ServiceError {
     pub(super) fn new(service: Service, call: &'static str, kind: CloudErrorKind, message: impl Into<String>) -> Self {
-        Self { service, request: RequestError::new(kind, call, message) }
+        Self { service, request: RequestError::new(kind, call, message), next_step: None }
     }
 
     /// Reports a response that cannot be parsed, without quoting it: it may contain a secret.
@@ -34,6 +36,20 @@ impl ServiceError {
 
     pub(crate) fn is_access_denied(&self) -> bool {
         matches!(self.code(), Some("AccessDenied" | "AccessDeniedException" | "UnauthorizedOperation"))
+    }
+
+    /// Whether the function or the bucket does not exist.
+    pub(crate) fn is_not_found(&self) -> bool {
+        matches!(self.code(), Some("ResourceNotFoundException" | "NoSuchBucket"))
+    }
+
+    pub(crate) fn is_unauthenticated(&self) -> bool {
+        matches!(self.request.kind, CloudErrorKind::Credentials { .. })
+    }
+
+    /// Whether the service certainly did not act. A lost response or an internal error leaves that open.
+    pub(crate) fn had_no_effect(&self) -> bool {
+        self.is_unauthenticated() || self.code().is_some_and(|code| code != "ServiceException")
     }
 
     pub(crate) fn is_transient(&self) -> bool {
@@ -52,6 +68,7 @@ impl ServiceError {
             CloudErrorKind::Unreachable | CloudErrorKind::Malformed => (code, CHECK_NETWORK.to_owned()),
             _ => (code, "fix the problem in the AWS error above, then retry".to_owned()),
         };
+        let next = self.next_step.as_ref().unwrap_or(&next);
         Failure::Refused { code, message: format!("{context}: {self}\n  next step: {next}") }
     }
 }
@@ -94,6 +111,23 @@ pub(super) fn parse(response: &HttpResponse) -> ErrorMetadata {
         metadata = metadata.message(message);
     }
     metadata.build()
+}
+
+/// Returns the next step if the cause of an error is the region of the request.
+pub(super) fn region_advice(response: &HttpResponse, region: &str, provider_region: &str) -> Option<String> {
+    if let Some(actual) = response.headers().get("x-amz-bucket-region").filter(|actual| *actual != region) {
+        return Some(format!("the bucket is in {actual}; use a bucket in the provider's region, {region}"));
+    }
+    // EC2 does not know the credentials in a region that the account has not enabled.
+    let may_be_disabled = match parse(response).code() {
+        Some("AuthFailure") => region != provider_region,
+        code => code == Some("OptInRequired"),
+    };
+    may_be_disabled.then(|| {
+        format!(
+            "check that the region {region} is enabled for the account; if it is, the credentials are not valid there"
+        )
+    })
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 //! AWS SDK's runtime. Credentials, signing, retries, timeouts and the HTTP client are those of the session.
 
 mod client;
+mod clock;
 mod cloudformation;
 mod ec2;
 mod endpoint;
@@ -15,4 +16,4 @@ mod ssm;
 pub(crate) use client::Services;
 pub(crate) use endpoint::is_host_label;
 pub(crate) use error::ServiceError;
-pub(crate) use s3::ObjectLocation;
+pub(crate) use s3::{MAX_URL_VALIDITY, ObjectLocation};

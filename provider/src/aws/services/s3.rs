@@ -9,6 +9,7 @@ use aws_sigv4::http_request::{
     sign,
 };
 use aws_sigv4::sign::v4::SigningParams;
+use aws_smithy_async::time::TimeSource;
 use aws_smithy_runtime_api::box_error::BoxError;
 
 use super::client::Request;
@@ -18,12 +19,12 @@ use crate::aws::cloud_control::CloudErrorKind;
 use crate::diagnostics::hints::RENEW_CREDENTIALS;
 
 /// The longest validity that S3 accepts for a presigned URL.
-const MAX_URL_VALIDITY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+pub(crate) const MAX_URL_VALIDITY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 /// A presigned URL expires with its credentials, so they are renewed unless they outlast the longest Lambda run.
 const MIN_CREDENTIALS_LIFETIME: Duration = Duration::from_secs(15 * 60);
 
 /// The bucket and key of an object.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ObjectLocation {
     pub bucket: String,
     pub key: String,
@@ -75,7 +76,7 @@ impl Services {
             .identity(&identity)
             .region(&request.region)
             .name(request.service.name())
-            .time(self.sdk_config.time_source().unwrap_or_default().now())
+            .time(self.clock.now())
             .settings(settings)
             .build()?;
         let url = format!("{}{}", request.base_url, request.path);
@@ -87,7 +88,7 @@ impl Services {
 
     async fn long_lived_credentials(&self) -> Result<Credentials, BoxError> {
         let mut cached = self.presigning_credentials.lock().await;
-        let needed_until = self.sdk_config.time_source().unwrap_or_default().now() + MIN_CREDENTIALS_LIFETIME;
+        let needed_until = self.clock.now() + MIN_CREDENTIALS_LIFETIME;
         if let Some(credentials) = &*cached
             && credentials.expiry().is_none_or(|expiry| expiry >= needed_until)
         {

@@ -3,20 +3,20 @@
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep, timeout, timeout_at};
-use value::Urn;
+use value::{Map, Urn};
 
 use super::CustomResource;
-use super::messages::{Event, Inputs, Response};
+use super::messages::{Event, Inputs, Response, Route, Status};
+use super::state::{Request, State};
 use crate::aws::cloud_control::CloudControl;
 use crate::aws::cloud_control::backoff::poll_delay;
-use crate::aws::services::{ObjectLocation, ServiceError};
+use crate::aws::services::{MAX_URL_VALIDITY, ObjectLocation, ServiceError};
 use crate::diagnostics::redact::Secrets;
-use crate::model::requests::{Code, Failure};
+use crate::model::requests::{CheckFailure, Code, Failure};
+use crate::process::clock;
 
 /// CloudFormation's default timeout for custom resources.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(60 * 60);
-/// The longest validity of a response URL.
-const MAX_TIMEOUT: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 /// The time that a pending or inactive function gets to become active.
 const ACTIVATION_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 /// A handler that responds twice usually does so at once, from a `finally` block.
@@ -27,82 +27,148 @@ const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
 pub(super) struct Call<'a> {
     pub clients: CustomResource<'a>,
     pub urn: &'a Urn,
-    pub secrets: Secrets,
+    secrets: Secrets,
     /// The end of the program's custom timeout. Without one, each event gets the default timeout.
     deadline: Option<Instant>,
 }
 
-/// The reason why an event has no response.
-pub(super) enum InvocationError {
+/// The reason why an event did not succeed.
+pub(super) enum EventError {
     /// The function did not receive the event.
     NotSent(Failure),
-    /// The function may have acted on the event.
+    /// The function did not receive the event, because it or the bucket does not exist.
+    Gone(Failure),
+    /// There is no valid response, but the function may have acted on the event.
     NoResponse(String),
+    /// The function responded with `FAILED`.
+    Failed(Response),
 }
 
-impl InvocationError {
-    pub(super) fn into_failure(self, context: &str) -> Failure {
+impl EventError {
+    fn rejected(error: ServiceError, context: &str) -> Self {
+        match error.is_not_found() {
+            true => Self::Gone(error.into_failure(context)),
+            false => Self::NotSent(error.into_failure(context)),
+        }
+    }
+
+    pub(super) fn was_sent(&self) -> bool {
+        matches!(self, Self::NoResponse(_) | Self::Failed(_))
+    }
+
+    pub(super) fn to_failure(&self, context: &str) -> Failure {
         let (code, problem) = match self {
-            Self::NotSent(Failure::Refused { code, message }) => (code, message),
-            Self::NotSent(Failure::InitFailed { message, .. }) | Self::NoResponse(message) => (Code::Unknown, message),
+            Self::NotSent(failure) | Self::Gone(failure) => match failure {
+                Failure::Refused { code, message } => (*code, message),
+                Failure::InitFailed { message, .. } => (Code::Unknown, message),
+            },
+            Self::NoResponse(problem) | Self::Failed(Response { reason: problem, .. }) => (Code::Unknown, problem),
         };
         Failure::Refused { code, message: format!("{context}: {problem}") }
     }
 }
 
+impl From<CheckFailure> for EventError {
+    fn from(failure: CheckFailure) -> Self {
+        Self::NotSent(failure.into())
+    }
+}
+
+pub(super) fn new_request_id() -> String {
+    uuid::Uuid::new_v4().to_string()
+}
+
+pub(super) fn new_request(inputs: &Map, route: Route<'_>) -> Request {
+    let id = new_request_id();
+    Request { response: route.response_object(&id), id, inputs: inputs.clone(), sent: clock::now().as_secs() }
+}
+
 impl<'a> Call<'a> {
     pub(super) fn new(clients: CustomResource<'a>, urn: &'a Urn, timeout: Option<Duration>, secrets: Secrets) -> Self {
-        Self { clients, urn, secrets, deadline: timeout.map(|timeout| Instant::now() + timeout.min(MAX_TIMEOUT)) }
+        Self { clients, urn, secrets, deadline: timeout.map(|timeout| Instant::now() + timeout.min(MAX_URL_VALIDITY)) }
     }
 
+    /// Sends an event and returns its successful response.
     pub(super) async fn invoke(
         &self,
         event: Event<'_>,
         inputs: Inputs<'_>,
         request_id: &str,
-    ) -> Result<Response, InvocationError> {
+    ) -> Result<Response, EventError> {
         let deadline = self.deadline();
         let (function, object) = (inputs.route.function, inputs.route.response_object(request_id));
-        let url = self.bounded(deadline, self.response_url(&object, deadline)).await.flatten();
-        let url = url.map_err(InvocationError::NotSent)?;
+        let url = self.bounded(deadline, self.response_url(&object, deadline)).await;
+        let url = url.map_err(EventError::NotSent)??;
         let no_response = |problem: String| {
-            InvocationError::NoResponse(format!(
+            EventError::NoResponse(format!(
                 "{problem}\n  function: {function}\n  response: {object}\n  next step: check the function's logs for request {request_id}, then retry"
             ))
         };
         let exchange = async {
             let payload = event.to_json(self.urn, inputs, request_id, &url).to_string();
-            self.send(function, &payload).await.map_err(|error| match error.code() {
-                Some(_) => InvocationError::NotSent(error.into_failure(&format!("invoking {function}"))),
-                None => no_response(error.to_string()),
+            self.send(function, &payload).await.map_err(|error| match error.had_no_effect() {
+                true => EventError::rejected(error, &format!("invoking {function}")),
+                false => no_response(error.to_string()),
             })?;
             let body = self.wait_for(&object).await;
             body.map_err(|error| no_response(format!("failed to fetch custom resource response: {error}")))
         };
         let body = self.bounded(deadline, exchange).await.map_err(|failure| no_response(failure.to_string()))??;
-        // An invalid response stays in the bucket for the user to inspect.
-        let response = Response::parse(&body);
-        let mut response =
-            response.map_err(|error| no_response(format!("failed to decode custom resource response: {error}")))?;
-        self.best_effort(self.warn_about_second_response(&object, &response)).await;
-        self.discard(&object).await;
-        // Functions often quote their event, and the URL's query holds a signature and a session token.
-        if let (Some(reason), Some((_, query))) = (&mut response.failure, url.split_once('?')) {
-            *reason = reason.replace(query, "[secret]");
+        let mut response = Response::parse(&body);
+        if response.status != Status::Invalid {
+            self.best_effort(self.warn_about_second_response(&object, &response)).await;
+            self.discard(&object).await;
         }
-        Ok(response)
+        // Functions often quote their event, and the URL's query holds a signature and a session token.
+        if let Some((_, query)) = url.split_once('?') {
+            response.reason = response.reason.replace(query, "[secret]");
+        }
+        match response.status {
+            Status::Success => Ok(response),
+            Status::Failed => Err(EventError::Failed(response)),
+            // The response stays in the bucket, for the user to inspect and for the next run to find its physical id.
+            Status::Invalid => {
+                Err(no_response(format!("failed to decode custom resource response: {}", response.reason)))
+            }
+        }
     }
 
-    /// Returns a valid response that arrived after an earlier run stopped waiting for it.
-    pub(super) async fn late_response(&self, object: &ObjectLocation) -> Result<Option<Response>, Failure> {
+    /// Records the responses that arrived after an earlier run stopped waiting, and returns their locations.
+    pub(super) async fn collect_late_responses(
+        &self,
+        state: &mut State,
+        wanted: Option<&Map>,
+    ) -> Result<Vec<ObjectLocation>, Failure> {
+        let mut found = Vec::new();
+        for request in state.open_requests() {
+            if let Some(response) = self.read_response(&request.response).await? {
+                found.push(request.response.clone());
+                state.answered_late(request, &response, wanted);
+            }
+        }
+        Ok(found)
+    }
+
+    async fn read_response(&self, object: &ObjectLocation) -> Result<Option<Response>, Failure> {
         match self.bounded(self.deadline(), self.clients.services.get_object(object)).await? {
-            Err(error) if error.is_transient() => Err(error.into_failure(&format!("reading {object}"))),
-            result => Ok(result.ok().flatten().and_then(|body| Response::parse(&body).ok())),
+            Ok(body) => Ok(body.map(|body| Response::parse(&body))),
+            Err(error) if error.is_transient() || error.is_unauthenticated() => {
+                Err(error.into_failure(&format!("reading {object}")))
+            }
+            // The object is too large to read.
+            Err(error) if error.code().is_none() => Ok(Some(Response::default())),
+            Err(_) => Ok(None),
+        }
+    }
+
+    pub(super) async fn discard_all(&self, objects: &[ObjectLocation]) {
+        for object in objects {
+            self.discard(object).await;
         }
     }
 
     /// Deletes a response object, if the caller is allowed to.
-    pub(super) async fn discard(&self, object: &ObjectLocation) {
+    async fn discard(&self, object: &ObjectLocation) {
         self.best_effort(self.clients.services.delete_object(object)).await;
     }
 
@@ -111,18 +177,18 @@ impl<'a> Call<'a> {
     }
 
     /// Presigns the response URL. It reads the object first, so that a wrong bucket fails before the function runs.
-    async fn response_url(&self, object: &ObjectLocation, deadline: Instant) -> Result<String, Failure> {
+    async fn response_url(&self, object: &ObjectLocation, deadline: Instant) -> Result<String, EventError> {
         match self.clients.services.get_object(object).await {
             Ok(_) => {}
             Err(error) if error.is_access_denied() => {
                 self.warn(format!("access to {object} is denied; if the wait times out, allow s3:GetObject, s3:PutObject and s3:ListBucket")).await;
             }
-            Err(error) => return Err(error.into_failure(&format!("reading {object}"))),
+            Err(error) => return Err(EventError::rejected(error, &format!("reading {object}"))),
         }
         // The URL outlasts the wait, so that a late response can still identify what the function created.
         let validity = deadline.saturating_duration_since(Instant::now()) + DEFAULT_TIMEOUT;
         let url = self.clients.services.presign_put(object, validity).await;
-        url.map_err(|error| error.into_failure("failed to generate response URL"))
+        url.map_err(|error| EventError::rejected(error, "failed to generate response URL"))
     }
 
     async fn send(&self, function: &str, payload: &str) -> Result<(), ServiceError> {
@@ -156,10 +222,11 @@ impl<'a> Call<'a> {
 
     async fn warn_about_second_response(&self, object: &ObjectLocation, first: &Response) {
         sleep(SECOND_RESPONSE_DELAY).await;
-        if let Ok(Some(second)) = self.late_response(object).await
+        if let Ok(Some(second)) = self.read_response(object).await
+            && second.status != Status::Invalid
             && second != *first
         {
-            let status = if second.failure.is_some() { "FAILED" } else { "SUCCESS" };
+            let status = if second.status == Status::Failed { "FAILED" } else { "SUCCESS" };
             let id = second.physical_id.unwrap_or_default();
             self.warn(format!(
                 "the function responded twice, and the second response was ignored ({status}, physical id {id:?}); make it respond once"

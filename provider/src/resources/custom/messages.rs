@@ -5,7 +5,11 @@ use value::{Map, Urn, Value};
 
 use crate::aws::services::ObjectLocation;
 use crate::model::requests::CheckFailure;
-use crate::resources::inputs::{field, invalid, is_unknown, required_string, string, typed};
+use crate::resources::inputs::{invalid, is_unknown, required_string, string, typed};
+
+pub(super) const PROPERTIES: &str = "customResourceProperties";
+pub(super) const INPUTS: [&str; 6] =
+    ["bucketKeyPrefix", "bucketName", PROPERTIES, "resourceType", "serviceToken", "stackId"];
 
 /// The inputs of a custom resource. Unknown values are empty.
 #[derive(Clone, Copy)]
@@ -38,7 +42,7 @@ impl<'a> Inputs<'a> {
             },
             resource_type: string(inputs, "resourceType")?,
             stack_id: string(inputs, "stackId")?,
-            properties: typed(inputs, "customResourceProperties", "an object", Value::as_object)?,
+            properties: typed(inputs, PROPERTIES, "an object", Value::as_object)?,
         })
     }
 }
@@ -111,39 +115,61 @@ fn stringify(value: &Value) -> Json {
 /// The function's response.
 #[derive(Default, PartialEq)]
 pub(super) struct Response {
-    /// The reason, if the function reported a failure.
-    pub failure: Option<String>,
+    pub status: Status,
+    /// The function's reason, or the defect of an invalid response.
+    pub reason: String,
     pub physical_id: Option<String>,
     pub data: Map,
     pub no_echo: bool,
 }
 
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Status {
+    Success,
+    Failed,
+    #[default]
+    Invalid,
+}
+
 impl Response {
-    /// Parses a response. As in the Go provider, any status but `FAILED` is a success. Errors never quote the body.
-    pub(super) fn parse(body: &[u8]) -> Result<Self, String> {
+    /// Parses a response. An invalid one keeps its physical id, because the function may have created that resource.
+    pub(super) fn parse(body: &[u8]) -> Self {
         let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body);
-        let json: Json = serde_json::from_slice(body).map_err(|error| format!("invalid JSON: {error}"))?;
-        match value::json::from_json(&json) {
-            Value::Object(fields)
-                if ["Status", "PhysicalResourceId"].iter().any(|name| field(&fields, name).is_some()) =>
-            {
-                Self::from_fields(&fields).map_err(|failure| failure.reason)
-            }
-            _ => Err("expected a JSON object with a Status".to_owned()),
-        }
+        let fields = match serde_json::from_slice(body) {
+            Ok(json) => value::json::from_json(&json).as_object().cloned().unwrap_or_default(),
+            Err(error) => return Self { reason: format!("invalid JSON: {error}"), ..Self::default() },
+        };
+        Self::from_fields(&fields).unwrap_or_else(|failure| Self {
+            reason: failure.reason,
+            physical_id: non_empty(&fields, "PhysicalResourceId").unwrap_or_default(),
+            ..Self::default()
+        })
     }
 
     fn from_fields(fields: &Map) -> Result<Self, CheckFailure> {
-        let non_empty = |name| string(fields, name).map(|value| (!value.is_empty()).then(|| value.to_owned()));
-        let reason = non_empty("Reason")?.unwrap_or_else(|| "no reason given".to_owned());
+        let reason = non_empty(fields, "Reason")?.unwrap_or_else(|| "no reason given".to_owned());
+        let status = match string(fields, "Status")? {
+            "" => return Err(invalid("Status", "expected a JSON object with a Status")),
+            status if status.eq_ignore_ascii_case("SUCCESS") => Status::Success,
+            status if status.eq_ignore_ascii_case("FAILED") => Status::Failed,
+            status => {
+                let problem = format!("expected the Status SUCCESS or FAILED, found {status:?} ({reason})");
+                return Err(invalid("Status", problem));
+            }
+        };
         let boolean = |value: &Value| value.as_bool().or_else(|| value.as_str()?.to_lowercase().parse().ok());
         Ok(Self {
-            failure: string(fields, "Status")?.eq_ignore_ascii_case("FAILED").then_some(reason),
-            physical_id: non_empty("PhysicalResourceId")?,
+            status,
+            reason,
+            physical_id: non_empty(fields, "PhysicalResourceId")?,
             data: typed(fields, "Data", "an object", Value::as_object)?.cloned().unwrap_or_default(),
             no_echo: typed(fields, "NoEcho", "a boolean", boolean)?.unwrap_or_default(),
         })
     }
+}
+
+fn non_empty(fields: &Map, name: &str) -> Result<Option<String>, CheckFailure> {
+    string(fields, name).map(|value| (!value.is_empty()).then(|| value.to_owned()))
 }
 
 #[cfg(test)]

@@ -1,0 +1,46 @@
+//! Sends the Create event.
+
+use value::Map;
+
+use super::CustomResource;
+use super::invocation::{Call, EventError, new_request};
+use super::messages::{Event, Inputs};
+use super::state::{self, State};
+use crate::diagnostics::redact::Secrets;
+use crate::model::requests::{CreateRequest, CreateResult, Failure};
+
+impl CustomResource<'_> {
+    pub(crate) async fn create(self, request: CreateRequest) -> Result<CreateResult, Failure> {
+        let inputs = request.properties;
+        if request.preview {
+            return Ok(CreateResult { id: String::new(), properties: state::preview(&inputs) });
+        }
+        Call::new(self, &request.urn, request.timeout, Secrets::of([&inputs])).create(inputs).await
+    }
+}
+
+impl Call<'_> {
+    pub(super) async fn create(&self, inputs: Map) -> Result<CreateResult, Failure> {
+        const CONTEXT: &str = "failed to create custom resource";
+        let parsed = Inputs::parse(&inputs)?;
+        let request = new_request(&inputs, parsed.route);
+        let result = self.invoke(Event::Create, parsed, &request.id).await;
+        let state = match &result {
+            Ok(response) => State::created(request, Some(response)),
+            // A failure without a physical id leaves nothing to delete.
+            Err(EventError::Failed(response)) if response.physical_id.is_some() => {
+                State::created(request, Some(response))
+            }
+            Err(EventError::NoResponse(_)) => State::created(request, None),
+            Err(error) => return Err(error.to_failure(CONTEXT)),
+        };
+        self.clients.owners.set(self.urn, &state);
+        let (id, properties) = (state.physical_id().to_owned(), state.to_map());
+        match result {
+            Ok(_) => Ok(CreateResult { id, properties }),
+            Err(error) => {
+                Err(Failure::InitFailed { id, properties, inputs, message: error.to_failure(CONTEXT).to_string() })
+            }
+        }
+    }
+}
