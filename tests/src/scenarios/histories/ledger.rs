@@ -22,6 +22,9 @@ pub(super) struct Object {
     pub(super) is_foreign: bool,
     /// The fields whose value only a refresh can reveal to the provider, or that it has reported to the user.
     pub(super) excused: BTreeSet<Field>,
+    /// Values that no read has shown since the create, which warned of them. AWS never returns some applied values, so
+    /// a provider cannot call these a difference.
+    pub(super) never_returned: Values,
     pub(super) has_drifted: bool,
     /// It is gone, and only a refresh can reveal that.
     pub(super) has_vanished: bool,
@@ -66,6 +69,12 @@ pub(super) struct Ledger {
     pub(super) patches: Vec<String>,
     /// The AWS calls of the current command.
     pub(super) calls: Vec<String>,
+}
+
+impl Object {
+    pub(super) fn withholds(&self, field: Field, value: u8) -> bool {
+        !self.values.contains_key(&field) && self.never_returned.get(&field) == Some(&value)
+    }
 }
 
 impl Ledger {
@@ -121,6 +130,7 @@ impl Ledger {
         let changed: Vec<Field> =
             fields.iter().copied().filter(|field| values.get(field) != object.values.get(field)).collect();
         object.excused.retain(|field| action != Action::Create && !changed.contains(field));
+        object.never_returned.retain(|field, _| !changed.contains(field));
         object.values = values;
         let write = Write {
             action,
@@ -177,17 +187,24 @@ impl Ledger {
         if matches!(kind, Kind::Generated | Kind::Function) {
             model[kind.path(Field::Key)[0]] = json!(format!("{}-by-hand{}", subject.name(), self.objects.len()));
         }
+        // The emulator derives a VPC's id from its model.
+        if let Some(tags) = model.get_mut("Tags").and_then(Json::as_array_mut).filter(|_| kind == Kind::Vpc) {
+            tags.push(json!({"Key": "serial", "Value": self.objects.len().to_string()}));
+        }
         let id = cloud.create_resource(REGION, kind.type_name(), &model)?;
         self.objects.push(Object { id, values, exists: true, is_foreign: true, ..Object::default() });
         Ok(())
     }
 
-    /// The resource outside the state that a user with this program would import.
+    /// The resource outside the state that a user with this program would import: preferably their own.
     pub(super) fn importable(&self, program: &Values) -> Option<&Object> {
         let fits = |object: &&Object| {
             object.exists && !object.is_unreadable && object.values.get(&Field::Key) == program.get(&Field::Key)
         };
-        self.objects.iter().rfind(fits).filter(|_| self.listed.is_empty() && !self.subject.kind.is_custom())
+        let candidates = self.objects.iter().filter(fits);
+        candidates
+            .max_by_key(|object| !object.is_foreign)
+            .filter(|_| self.listed.is_empty() && !self.subject.kind.is_custom())
     }
 }
 

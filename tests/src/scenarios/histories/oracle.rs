@@ -102,6 +102,11 @@ impl Oracle {
                 }
                 if may_have_warned {
                     object.excused.extend([Field::Number, Field::Text]);
+                    if write.action == Action::Create && turn.seen.has_succeeded {
+                        object
+                            .never_returned
+                            .extend(turn.program.values.get(&Field::Text).map(|value| (Field::Text, *value)));
+                    }
                 }
             }
             for field in kind.fields() {
@@ -240,8 +245,11 @@ fn applied(turn: &Turn<'_>, ledger: &mut Ledger) -> Result<(), Violation> {
         let is_edit = !field.is_secret() && recorded.as_ref().is_some_and(|recorded| recorded.get(field) != wanted);
         let is_visible = is_edit || has_refreshed && *field != Field::WriteOnly;
         let has_warned = kind.path(*field).iter().any(|property| mentions(&turn.seen.messages, property));
+        if has_warned && turn.seen.operations.iter().any(|operation| operation.starts_with("create")) {
+            object.never_returned.extend(wanted.map(|value| (*field, *value)));
+        }
         let problem = match (wanted, object.excused.contains(field)) {
-            _ if has_warned => continue,
+            _ if has_warned || wanted.is_some_and(|value| object.withholds(*field, *value)) => continue,
             (None, false) => "a removed value stayed",
             (Some(_), false) => "a value was not applied",
             (Some(_), true) if is_visible && is_edit => "an edit was not applied",
@@ -257,7 +265,10 @@ fn applied(turn: &Turn<'_>, ledger: &mut Ledger) -> Result<(), Violation> {
 pub(super) fn satisfies(object: &Object, program: &Program, can_refresh: bool) -> bool {
     program.values.iter().all(|(field, value)| {
         let is_hidden = object.excused.contains(field) && (!can_refresh || *field == Field::WriteOnly);
-        object.values.get(field) == Some(value) || program.ignores(*field) || is_hidden
+        object.values.get(field) == Some(value)
+            || program.ignores(*field)
+            || is_hidden
+            || object.withholds(*field, *value)
     })
 }
 
