@@ -46,7 +46,7 @@ pub(super) struct Observation {
     pub(super) has_succeeded: bool,
     /// By position in the stack.
     pub(super) resources: BTreeMap<usize, Seen>,
-    /// Every message that stays on the screen.
+    /// Every line of a message that stays on the screen.
     pub(super) messages: Vec<String>,
     /// Each place that has a secret in clear, with the start of that secret.
     pub(super) leaks: Vec<(&'static str, String)>,
@@ -111,7 +111,7 @@ impl std::fmt::Display for Entry {
 
 impl Observation {
     pub(super) fn new(output: &CliOutput, results: &BTreeMap<String, bool>, entries: Vec<Entry>) -> Self {
-        let messages = vec![output.err.clone()];
+        let messages = output.err.lines().map(str::to_owned).collect();
         let mut observation =
             Self { has_succeeded: output.ok, resources: BTreeMap::new(), messages, leaks: Vec::new() };
         for (name, has_succeeded) in results {
@@ -158,7 +158,7 @@ impl Observation {
             seen.has_error |= severity == "error";
         }
         if severity != "debug" {
-            self.messages.push(message);
+            self.messages.extend(message.lines().map(str::to_owned));
         }
     }
 }

@@ -45,7 +45,8 @@ impl Program {
     /// The registration that an SDK would send.
     pub(super) fn registration(&self, import: Option<String>, is_impatient: bool) -> RegisterResourceRequest {
         let kind = self.subject.kind;
-        let replaces_always = self.settings.contains(&Setting::ReplaceOnChanges);
+        // The engine ends the whole run if an import needs a replacement.
+        let replaces_always = self.settings.contains(&Setting::ReplaceOnChanges) && import.is_none();
         let replace_on_changes = match kind {
             _ if replaces_always => vec!["*".to_owned()],
             // SDKs list the create-only properties, and the Go provider relies on that.

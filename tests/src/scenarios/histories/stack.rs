@@ -132,7 +132,7 @@ impl<'a> Stack<'a> {
                 if case.selection == Selection::Included && *attempts >= MAX_ATTEMPTS {
                     let problem = if case.seen.has_error { "keeps failing" } else { "leaves a difference" };
                     case.fail((Invariant::Recovery, format!("up --refresh {problem}")));
-                } else if case.seen.messages.contains("--replace") && case.seen.has_error {
+                } else if case.seen.messages.contains("run `pulumi up --replace") && case.seen.has_error {
                     case.selection = Selection::Replaced;
                 } else if let Some(step) = resolve_collision(case, ledger) {
                     case.apply(&step, ledger, &world.cloud, &self.pulumi)?;
@@ -183,7 +183,7 @@ fn has_recovered(case: &Case<'_>, ledger: &mut Ledger) -> bool {
     let can_refresh = !case.subject.kind.is_custom();
     match case.seen.entries.as_slice() {
         [] => !case.program.is_declared,
-        [entry] if case.program.is_declared && case.seen.has_succeeded => {
+        [entry] if case.program.is_declared && case.seen.has_succeeded && !case.seen.has_error => {
             ledger.object(&entry.id).is_some_and(|object| {
                 if object.exists { satisfies(object, &case.program, can_refresh) } else { !can_refresh }
             })
