@@ -12,6 +12,7 @@ BUILD = $(CARGO) build $(QUIET) --workspace
 TYPED := dynamodb,iam,logs,s3,sqs
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
+API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
 BINARIES := pulumi-resource-aws-native pulumi-language-yaml cloudcontrol-emulator pulumi-gen-aws-native ubx-pulumi
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 
@@ -84,6 +85,8 @@ lint: generate ## Check formatting and run the linters
 	$(CARGO) fmt --all --check
 	$(CARGO) clippy --workspace --all-targets -- -D warnings
 	$(CARGO) clippy -p generated --features $(TYPED) --all-targets -- -D warnings
+	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
+	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
 
 .PHONY: generate
 generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [ADD=PATH] [REGIONS=a,b] [STRICT=1]
@@ -96,6 +99,10 @@ accept: ## Make the current API the baseline for the change report and the name 
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@$(TARGET)/debug/pulumi-gen-aws-native accept
 
+.PHONY: accept-api
+accept-api: generate ## Add new public Rust items to the listing in api/ [RELEASE=1]
+	@scripts/check-api.sh $(if $(RELEASE),release,accept)
+
 .PHONY: dist
 dist: build ## Build release archives into dist/ [PLUGIN_DOWNLOAD_URL=URL]
 	@rm -rf dist
@@ -107,6 +114,11 @@ dist: build ## Build release archives into dist/ [PLUGIN_DOWNLOAD_URL=URL]
 check-changes: ## Fail on breaking API changes [BASE=origin/main]
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@scripts/check-changes.sh "$(or $(BASE),origin/main)"
+
+.PHONY: check-api
+check-api: generate ## Fail if a released Rust item changed, or a new one is not listed
+	@$(CARGO) test $(QUIET) $(API_TOOL) --test changes
+	@scripts/check-api.sh check
 
 .PHONY: check-published
 check-published: generate ## Check that every input of the published Python SDK is accepted

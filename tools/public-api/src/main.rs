@@ -1,0 +1,76 @@
+//! Compares the public Rust API with the committed listing. See docs/dev/rust-api.md.
+
+mod files;
+mod listing;
+mod names;
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::process::ExitCode;
+
+type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+const USAGE: &str = "usage: check-api check|accept|release RUSTDOC_JSON_DIR LISTING_DIR";
+
+fn main() -> ExitCode {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let result = match arguments.as_slice() {
+        [mode, json, listing] => run(mode, Path::new(json), Path::new(listing)),
+        _ => Err(USAGE.into()),
+    };
+    if let Err(error) = result {
+        eprintln!("check-api: {error}");
+        return ExitCode::FAILURE;
+    }
+    ExitCode::SUCCESS
+}
+
+fn run(mode: &str, json: &Path, folder: &Path) -> Result<()> {
+    let (released_folder, unreleased_file) = (folder.join("released"), folder.join("unreleased.txt"));
+    let mut released = BTreeSet::new();
+    for file in files::with_extension(&released_folder, "txt")? {
+        released.extend(files::read(&file)?);
+    }
+    let crates = listing::of_folder(json, &released)?;
+    let current: BTreeSet<String> = crates.values().flatten().cloned().collect();
+
+    // Every mode starts with this, so that no update of the listing drops a released line.
+    if !released.is_subset(&current) {
+        return Err(format!(
+            "these released items were removed or changed:\n{}Restore them. A moved or renamed item needs an alias, \
+             and a type whose members are listed in braces cannot gain one.",
+            marked('-', released.difference(&current))
+        )
+        .into());
+    }
+
+    let added = &current - &released;
+    match mode {
+        "check" => {
+            let accepted = files::read(&unreleased_file)?;
+            if added != accepted {
+                return Err(format!(
+                    "the unreleased items differ from {}:\n{}{}Make new items `pub(crate)` if possible, \
+                     then run `make accept-api`.",
+                    unreleased_file.display(),
+                    marked('-', accepted.difference(&added)),
+                    marked('+', added.difference(&accepted)),
+                )
+                .into());
+            }
+            Ok(())
+        }
+        "accept" => files::write(&unreleased_file, &added),
+        "release" => {
+            for (name, lines) in &crates {
+                files::write(&released_folder.join(name).with_extension("txt"), lines)?;
+            }
+            files::write(&unreleased_file, &BTreeSet::new())
+        }
+        _ => Err(USAGE.into()),
+    }
+}
+
+fn marked<'a>(mark: char, lines: impl Iterator<Item = &'a String>) -> String {
+    lines.map(|line| format!("  {mark} {line}\n")).collect()
+}
