@@ -85,9 +85,8 @@ fn emit_stable_outputs(table: &StableOutputs) -> Vec<String> {
     let rows = table.dependent.iter().map(|(name, row)| format!("({name:?}, &{:?}, &{:?})", row.outputs, row.inputs));
     vec![
         list("ALWAYS", &table.always),
-        format!("/// Types and their outputs that are fixed at creation.\npub {}", map("BY_TYPE", &table.fixed)),
-        "/// Types, their outputs, and the only inputs that can change those outputs.".to_owned(),
-        format!("pub {}", array("BOUND", "(&str, &[&str], &[&str])", rows)),
+        map("FIXED", &table.fixed),
+        array("DEPENDENT", "(&str, &[&str], &[&str])", rows),
     ]
 }
 

@@ -10,6 +10,9 @@
 //! | `json_schemas` | JSON Schemas of the hand-written input files |
 //! | `commands` | subcommands of the binary, which read and write the checkout |
 
+// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
+#![cfg_attr(doc, doc(hidden))]
+
 pub mod emit;
 pub mod explain;
 pub mod fetch;

@@ -37,6 +37,7 @@ mod engine;
 mod entropy;
 mod error;
 pub mod faults;
+#[cfg_attr(doc, doc(hidden))]
 pub mod fuzz;
 mod model;
 mod operations;

@@ -13,6 +13,9 @@
 //! | `generate` | conversion of all schemas to a package and a report |
 //! | `standalone` | a package with its own name and only the given types |
 
+// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
+#![cfg_attr(doc, doc(hidden))]
+
 pub mod compat;
 pub mod docs;
 pub mod generate;

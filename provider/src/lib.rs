@@ -19,6 +19,9 @@
 //! | `cli` | the commands that people run |
 //! | `released` | aliases for the public paths of the first release |
 
+// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
+#![cfg_attr(doc, doc(hidden))]
+
 pub mod aws;
 pub mod change;
 #[doc(hidden)]

@@ -6,6 +6,9 @@
 //! | `checks` | static checks of sources and traceability tables |
 //! | `scenarios` | the demo, benchmarks, fuzz targets, the lifecycle matrix, and chaos, kill, soak and migration tests |
 
+// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
+#![cfg_attr(doc, doc(hidden))]
+
 pub mod checks;
 pub mod harness;
 mod released;

@@ -17,6 +17,9 @@
 //! | `rpc` | gRPC services and clients |
 //! | `cli` | the command line |
 
+// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
+#![cfg_attr(doc, doc(hidden))]
+
 mod ast;
 mod check;
 pub mod cli;

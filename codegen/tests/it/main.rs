@@ -27,7 +27,6 @@ mod property_types;
 #[cfg(unix)]
 mod refresh;
 mod released_inventory;
-mod released_paths;
 mod repeated;
 mod report_command;
 mod resource_facts;

@@ -265,22 +265,3 @@ fn c22_stable_outputs_of_known_types_stay_known() {
         }
     }
 }
-
-#[test]
-fn c22_stable_output_table_lists_real_outputs() {
-    for (cfn_type, names) in provider::change::predict::stable::BY_TYPE {
-        let resource = generated::resources().find(|resource| resource.cfn_type() == cfn_type).unwrap();
-        for name in names {
-            assert!(resource.properties().get(name).is_some(), "{cfn_type} {name}");
-        }
-    }
-    for (cfn_type, outputs, inputs) in provider::change::predict::stable::BOUND {
-        let resource = generated::resources().find(|resource| resource.cfn_type() == cfn_type).unwrap();
-        for name in outputs {
-            assert!(resource.read_only().iter().any(|path| path == *name), "{cfn_type} {name}");
-        }
-        for name in inputs {
-            assert!(resource.properties().get(name).is_some_and(|input| input.input()), "{cfn_type} {name}");
-        }
-    }
-}

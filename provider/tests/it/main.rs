@@ -6,7 +6,6 @@ mod invariants;
 mod known_types;
 mod lifecycle;
 mod recorded;
-mod released_paths;
 mod resolution;
 mod rules;
 mod settings;

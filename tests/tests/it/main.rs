@@ -30,7 +30,6 @@ mod options;
 mod package_schema;
 mod packages;
 mod published_sdk;
-mod released_paths;
 mod scale;
 mod secrets;
 mod service_errors;

@@ -1,10 +1,14 @@
 //! Outputs that an update cannot change. Reporting them avoids spurious changes in dependent resources.
 
+mod released;
+
 use std::cell::OnceCell;
 
 use metadata::view::Resource;
 use value::Map;
 
+#[doc(hidden)]
+pub use self::released::{BOUND, BY_TYPE};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, present};
 
@@ -26,9 +30,9 @@ impl Stable {
     /// The outputs of a type that are stable in an update from `old` inputs, if they are recorded, to `new` ones.
     pub fn of(resource: Resource, old: Option<&Map>, new: &Map) -> Self {
         let cfn_type = resource.cfn_type();
-        let by_type = BY_TYPE.iter().find(|(name, _)| *name == cfn_type).map_or(&[][..], |(_, names)| names);
+        let by_type = FIXED.iter().find(|(name, _)| *name == cfn_type).map_or(&[][..], |(_, names)| names);
         let is_unchanged = |input: &&str| old.is_some_and(|old| present(old.get(*input)) == present(new.get(*input)));
-        let bound = BOUND.iter().find(|(name, ..)| *name == cfn_type);
+        let bound = DEPENDENT.iter().find(|(name, ..)| *name == cfn_type);
         let bound =
             bound.filter(|(_, _, inputs)| inputs.iter().all(is_unchanged)).map_or(&[][..], |(_, names, _)| names);
         Self { resource, name_prefix: OnceCell::new(), by_type, bound }
@@ -74,5 +78,27 @@ impl Stable {
     /// The top-level properties that are parts of the identifier.
     pub fn identifiers(&self) -> impl Iterator<Item = &'static str> {
         self.resource.primary_identifier().iter().filter(|part| !part.contains('/'))
+    }
+}
+
+#[cfg(all(test, feature = "embedded"))]
+mod tests {
+    #[test]
+    fn c22_stable_output_table_lists_real_outputs() {
+        for (cfn_type, names) in super::FIXED {
+            let resource = generated::resources().find(|resource| resource.cfn_type() == cfn_type).unwrap();
+            for name in names {
+                assert!(resource.properties().get(name).is_some(), "{cfn_type} {name}");
+            }
+        }
+        for (cfn_type, outputs, inputs) in super::DEPENDENT {
+            let resource = generated::resources().find(|resource| resource.cfn_type() == cfn_type).unwrap();
+            for name in outputs {
+                assert!(resource.read_only().iter().any(|path| path == *name), "{cfn_type} {name}");
+            }
+            for name in inputs {
+                assert!(resource.properties().get(name).is_some_and(|input| input.input()), "{cfn_type} {name}");
+            }
+        }
     }
 }
