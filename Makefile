@@ -8,8 +8,10 @@ TARGET := $(or $(CARGO_TARGET_DIR),target)
 QUIET := $(shell test -t 2 || echo --quiet)
 # Selecting the whole workspace gives every target the same dependency features, so that nothing compiles twice.
 BUILD = $(CARGO) build $(QUIET) --workspace
-# The services whose typed modules are tested. A separate step keeps these features out of the workspace build.
-TYPED := dynamodb,iam,logs,s3,sqs
+# The test of the typed modules. A separate step keeps these features out of the crates that depend on `generated`.
+TYPED := --workspace --test types $(addprefix --features generated/,dynamodb iam logs s3 sqs)
+# Compiles test executables without optimization.
+TEST = OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
@@ -76,15 +78,15 @@ tools: ## Do the same for the CLI and the reference YAML host
 .PHONY: test
 test: pulumi generate $(GRPC_PYTHON) ## Run the test suite
 	@scripts/tools.sh gen-sdk
-	$(CARGO) test --workspace --no-fail-fast
-	$(CARGO) test -p generated --features $(TYPED) --lib --test types
+	$(TEST) --workspace --no-fail-fast
+	$(TEST) $(TYPED)
 
 .PHONY: lint
 lint: generate ## Check formatting and run the linters
 	scripts/lint.sh
 	$(CARGO) fmt --all --check
 	$(CARGO) clippy --workspace --all-targets -- -D warnings
-	$(CARGO) clippy -p generated --features $(TYPED) --all-targets -- -D warnings
+	$(CARGO) clippy $(TYPED) -- -D warnings
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
 	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
 

@@ -6,7 +6,7 @@
 //! Enable a service's feature to get its resources as structs in `types`.
 
 include!(concat!(env!("OUT_DIR"), "/modules.rs"));
-#[cfg(feature = "typed")]
+#[cfg(any(test, feature = "typed"))]
 pub mod typed;
 
 use metadata::view::Resource;
