@@ -83,9 +83,9 @@ def notices() -> bytes:
     return "\n".join(sections).encode()
 
 
-def write_archive(path: Path, executables: dict[str, bytes], documents: dict[str, bytes]) -> None:
+def write_archive(path: Path, executables: dict[str, bytes], documents: dict[str, bytes], level: int) -> None:
     """Writes a .tar.gz without timestamps or owners, so that equal files give equal checksums."""
-    with gzip.GzipFile(path, "wb", compresslevel=6, mtime=0) as file, tarfile.open(fileobj=file, mode="w") as archive:
+    with gzip.GzipFile(path, "wb", level, mtime=0) as file, tarfile.open(fileobj=file, mode="w") as archive:
         for name, contents in (executables | documents).items():
             member = tarfile.TarInfo(name)
             member.size = len(contents)
@@ -93,7 +93,7 @@ def write_archive(path: Path, executables: dict[str, bytes], documents: dict[str
             archive.addfile(member, io.BytesIO(contents))
 
 
-def pack(binaries: Path, out: Path) -> list[Path]:
+def pack(binaries: Path, out: Path, level: int) -> list[Path]:
     schema = run(binaries / (PLUGIN + EXE_SUFFIX), "schema")
     version = json.loads(schema)["version"]
     documents = {"LICENSE": (ROOT / "LICENSE").read_bytes(), "THIRD-PARTY-NOTICES.txt": notices()}
@@ -103,7 +103,7 @@ def pack(binaries: Path, out: Path) -> list[Path]:
     for archive, names in ARCHIVES.items():
         executables = {name + EXE_SUFFIX: (binaries / (built + EXE_SUFFIX)).read_bytes() for name, built in names.items()}
         files.append(out / f"{archive}-v{version}-{host_platform()}.tar.gz")
-        write_archive(files[-1], executables, documents)
+        write_archive(files[-1], executables, documents, level)
 
     checksums = out / "SHA256SUMS"
     lines = (f"{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\n" for path in files)
@@ -115,9 +115,10 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binaries", type=Path, help="the directory with the built binaries")
     parser.add_argument("out", type=Path, help="the directory to write to")
+    parser.add_argument("--level", type=int, choices=range(10), default=6, help="the gzip level (default: 6)")
     arguments = parser.parse_args()
     try:
-        print(*pack(arguments.binaries.resolve(), arguments.out), sep="\n")
+        print(*pack(arguments.binaries.resolve(), arguments.out, arguments.level), sep="\n")
     except FileNotFoundError as error:
         sys.exit(f"dist: {error.filename} not found; run `make build` first")
     except (OSError, subprocess.CalledProcessError) as error:

@@ -11,5 +11,5 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cp "$binary" "$work/pulumi-resource-aws-native"
 archive=$out/pulumi-resource-aws-native-v$version-$os-$arch.tar.gz
-tar -C "$work" -czf "$archive" pulumi-resource-aws-native
+tar -C "$work" -cf - pulumi-resource-aws-native | gzip -1 >"$archive"
 echo "$archive"

@@ -42,6 +42,8 @@ trap 'rm -rf "$commands"' EXIT
 ln -s "$emulator" "$commands/cloudcontrol-emulator"
 ln -s "$venv/bin/aws" "$commands/aws"
 unset "${!AWS_@}"
+# Without cached bytecode, every run of the CLI would compile botocore and the standard library again.
+unset PYTHONDONTWRITEBYTECODE
 export PATH="$commands:$PATH" EMULATOR="$emulator" PYTHONPYCACHEPREFIX="$venv/bytecode" \
     AWS_CONFIG_FILE=/dev/null AWS_SHARED_CREDENTIALS_FILE=/dev/null AWS_EC2_METADATA_DISABLED=true
 

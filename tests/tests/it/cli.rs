@@ -208,6 +208,7 @@ fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
 fn release_archives_deploy_the_published_sdk_and_serve_a_download_url() {
     let dist = tempfile::tempdir().unwrap();
     let script = |name: &str| Command::new(repository().join("scripts").join(name));
-    output(script("dist.py").arg(built(PLUGIN).unwrap().parent().unwrap()).arg(dist.path()), 0);
+    // Compressing the development binaries would take a third of this test's time.
+    output(script("dist.py").arg("--level=0").arg(built(PLUGIN).unwrap().parent().unwrap()).arg(dist.path()), 0);
     assert_contains(&output(script("check-install.sh").arg("archive").arg(dist.path()), 0), &["check-install: passed"]);
 }
