@@ -10,8 +10,8 @@ QUIET := $(shell test -t 2 || echo --quiet)
 BUILD = $(CARGO) build $(QUIET) --workspace
 # The test of the typed modules. A separate step keeps these features out of the crates that depend on `generated`.
 TYPED := --workspace --test types $(addprefix --features generated/,dynamodb iam logs s3 sqs)
-# Compiles test executables without optimization.
-TEST = OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
+# Compiles test executables without optimization, and lets the short runs of the Pulumi CLI collect less garbage.
+TEST = GOGC=400 OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api

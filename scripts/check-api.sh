@@ -9,9 +9,8 @@ quiet=$(test -t 2 || echo --quiet)
 
 # A file of a removed crate would hide the removal.
 rm -rf "$target/doc"
-# Any service enables the hand-written support for typed modules.
 RUSTDOC=$PWD/tools/public-api/rustdoc.sh \
   RUSTDOCFLAGS="-Zunstable-options --output-format=json --document-hidden-items --cap-lints=allow" \
-  "$cargo" doc ${quiet:+"$quiet"} --workspace --lib --no-deps --features generated/sqs
+  "$cargo" doc ${quiet:+"$quiet"} --workspace --lib --no-deps --features generated/typed
 "$cargo" run ${quiet:+"$quiet"} --locked --manifest-path tools/public-api/Cargo.toml --target-dir "$target/public-api" -- \
   "${1:?check-api: give check, accept or release}" "$target/doc" api

@@ -5,7 +5,7 @@
 //!   `Other`, and integers stay integers.
 //! - A value of the wrong type is an error that includes its path.
 
-#[cfg_attr(test, allow(unused_macros, reason = "unit tests run without a service"))]
+#[allow(unused_macros, reason = "which of these are used depends on the services that are turned on")]
 mod macros;
 mod read;
 mod write;
