@@ -36,8 +36,6 @@ fn run_inline(example: &str, files: &[&str], install: &str, start: &str) -> Json
             .args(["-ec", &format!("PATH=$PLUGIN_FOLDER:$PATH; {script}")])
             .current_dir(sandbox.program())
             .env_remove("AWS_PROFILE")
-            // Lets the later runs reuse the compiled SDK.
-            .env_remove("PYTHONDONTWRITEBYTECODE")
             .envs(sandbox.command(&[]).unwrap().get_envs().filter_map(|(name, value)| Some((name, value?))))
             .env("PLUGIN_FOLDER", built("pulumi-resource-aws-native").unwrap().parent().unwrap())
             .output()
