@@ -21,6 +21,14 @@ struct Replacement {
     exclusive: BTreeMap<String, Vec<String>>,
 }
 
+/// `writes.yaml`, which explains each field.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Writes {
+    overwriting: Vec<String>,
+    adjusted: BTreeMap<String, Vec<String>>,
+}
+
 /// `stable-outputs.yaml`, which explains each field.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -39,7 +47,11 @@ struct Dependent {
 
 fn main() {
     record_commit();
-    let results = [compile("replacement", emit_replacement), compile("stable-outputs", emit_stable_outputs)];
+    let results = [
+        compile("replacement", emit_replacement),
+        compile("stable-outputs", emit_stable_outputs),
+        compile("writes", emit_writes),
+    ];
     for error in results.into_iter().filter_map(Result::err) {
         error.to_string().lines().for_each(|line| println!("cargo::error={line}"));
     }
@@ -79,6 +91,10 @@ fn emit_replacement(table: &Replacement) -> Vec<String> {
         list("EXCLUSIVE_BY_DEFAULT", &table.exclusive_by_default),
         map("EXCLUSIVE", &table.exclusive),
     ]
+}
+
+fn emit_writes(table: &Writes) -> Vec<String> {
+    vec![list("OVERWRITING", &table.overwriting), map("ADJUSTED", &table.adjusted)]
 }
 
 fn emit_stable_outputs(table: &StableOutputs) -> Vec<String> {

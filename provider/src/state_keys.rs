@@ -1,4 +1,4 @@
-//! Reserved keys in a resource's stored outputs.
+//! Reserved keys in a resource's stored outputs. `docs/dev/stored-state.md` describes their values.
 
 /// The key of the input checkpoint. The engine hides keys that start with two underscores from users.
 pub const INPUTS: &str = "__inputs";
@@ -9,11 +9,20 @@ pub const IMPORTED: &str = "__imported";
 /// Marks a checkpoint that an import read from AWS, until an update replaces it with a program's inputs.
 pub(crate) const UNCLAIMED: &str = "__unclaimed";
 
-/// Marks a resource whose create failed, until an update has sent its write-only values.
+/// Marks a resource whose write-only values may differ from the checkpoint, until an update has sent them.
 pub(crate) const UNSENT: &str = "__unsent";
 
 /// The key of the record of [`crate::state::last_write`].
 pub(crate) const LAST_WRITE: &str = "__lastWrite";
+
+/// The key of the values that a read should return although the outputs lack them.
+pub(crate) const EXPECTED: &str = "__expected";
+
+/// The key of a write that failed or whose end nothing has observed.
+pub(crate) const PENDING: &str = "__pending";
+
+/// The key of the time of a create that may have overwritten a resource with the same identifier.
+pub(crate) const CREATED: &str = "__created";
 
 /// The inputs of the physical resources that updates of a custom resource replaced, by physical id, until their deletion.
 pub(crate) const REPLACED: &str = "__replaced";
@@ -23,5 +32,5 @@ pub(crate) const UNFINISHED: &str = "__unfinished";
 
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub(crate) fn is_envelope(key: &str) -> bool {
-    [INPUTS, LAST_WRITE, REPLACED, UNFINISHED].contains(&key)
+    matches!(key, INPUTS | LAST_WRITE | EXPECTED | REPLACED | UNFINISHED)
 }

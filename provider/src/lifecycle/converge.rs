@@ -6,6 +6,7 @@
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
+use crate::aws::cloud_control::tracking::Tracking;
 use crate::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, Model, Operation, UpdateFailure};
 use crate::change::patch::verify::{self, PatchError};
 
@@ -16,8 +17,13 @@ pub(super) enum UpdateOutcome {
     Nothing(Model),
     /// Holds the model after the update.
     Updated(Model),
-    /// Holds the model from before the update.
-    Failed(Model, UpdateFailure),
+    Failed {
+        /// The model that the patch was computed from.
+        before: Model,
+        failure: UpdateFailure,
+        /// The token of the request, if it may still be running.
+        open_request: Option<String>,
+    },
     /// The patch does not apply, even after a second read. Nothing was sent.
     PatchError(PatchError),
     /// The second read failed.
@@ -36,8 +42,8 @@ pub(super) struct Calls<'a> {
 }
 
 /// Sends the patch that `patch` computes from the live model, which is initially `model`.
-pub(super) async fn converge<C: CloudControl, E>(
-    cloud: &C,
+pub(super) async fn converge<E>(
+    cloud: &impl Tracking,
     calls: &Calls<'_>,
     mut model: Model,
     patch: impl Fn(&Model) -> Result<Vec<Json>, E>,
@@ -53,8 +59,8 @@ pub(super) async fn converge<C: CloudControl, E>(
                 return Ok(UpdateOutcome::PatchError(patch_error));
             }
             first = false;
-            model = match cloud.read(&calls.read.since(calls.started), calls.identifier).await {
-                Ok(Some(model)) => model,
+            model = match cloud.find_resource(&calls.read.since(calls.started), calls.identifier).await {
+                Ok(Some(found)) => found.model,
                 Ok(None) => return Ok(UpdateOutcome::Gone),
                 Err(error) => return Ok(UpdateOutcome::ReadFailed(error)),
             };
@@ -62,17 +68,17 @@ pub(super) async fn converge<C: CloudControl, E>(
         }
         let document = Json::Array(operations);
         if let Some(text) = log(calls, &document) {
-            cloud.debug(calls.update.urn, &text).await;
+            cloud.control().debug(calls.update.urn, &text).await;
         }
-        match cloud.update(&calls.update.since(calls.started), calls.identifier, &document).await {
+        match cloud.update_tracked(&calls.update.since(calls.started), calls.identifier, &document).await {
             Ok(model) => return Ok(UpdateOutcome::Updated(model)),
-            Err(UpdateFailure { model: Some(now), unsettled: false, error })
+            Err((UpdateFailure { model: Some(now), unsettled: false, error }, _))
                 if first && now != model && is_missing_path(&error) =>
             {
                 first = false;
                 model = now;
             }
-            Err(failure) => return Ok(UpdateOutcome::Failed(model, failure)),
+            Err((failure, open_request)) => return Ok(UpdateOutcome::Failed { before: model, failure, open_request }),
         }
     }
 }
@@ -109,6 +115,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::aws::cloud_control::tracking::Untracked;
     use crate::aws::cloud_control::{CreateFailure, Created};
 
     /// A cloud with scripted reads and updates.
@@ -152,7 +159,7 @@ mod tests {
     async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> UpdateOutcome {
         let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets: None };
         let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
-        converge(cloud, &calls, model, |model| Ok::<_, Infallible>(patch(model))).await.unwrap()
+        converge(&Untracked(cloud), &calls, model, |model| Ok::<_, Infallible>(patch(model))).await.unwrap()
     }
 
     fn remove(_: &Model) -> Vec<Json> {
@@ -198,7 +205,7 @@ mod tests {
             cloud.updates.lock().unwrap().push_back(Ok(json!({})));
             let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets };
             let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
-            converge(&cloud, &calls, json!({}), patch).await.unwrap();
+            converge(&Untracked(&cloud), &calls, json!({}), patch).await.unwrap();
             assert_eq!(*cloud.logged.lock().unwrap(), logged);
             assert_eq!(cloud.sent.lock().unwrap().len(), 1);
         }
@@ -236,8 +243,8 @@ mod tests {
             let outcome = run(&cloud, json!({"A": 1}), set).await;
             assert_eq!(cloud.sent.lock().unwrap().len(), sent, "{code} {text} {now:?}");
             match outcome {
-                UpdateOutcome::Failed(before, _) if updates == 1 => assert_eq!(Some(before), now),
-                UpdateOutcome::Failed(before, _) => assert_eq!(before, json!({"A": 1})),
+                UpdateOutcome::Failed { before, .. } if updates == 1 => assert_eq!(Some(before), now),
+                UpdateOutcome::Failed { before, .. } => assert_eq!(before, json!({"A": 1})),
                 UpdateOutcome::Nothing(model) => assert_eq!(model, json!({"A": 2})),
                 other => panic!("{other:?}"),
             }

@@ -5,19 +5,17 @@ use value::Map;
 
 use super::unreadable::ReadFallback;
 use super::{CreateRequest, CreateResult, Failure, operation, unconvertible};
-use crate::aws::cloud_control::{CloudControl, CreateFailure, Model};
-use crate::change::patch;
+use crate::aws::cloud_control::tracking::{Receipt, Tracking, Untracked};
+use crate::aws::cloud_control::{CloudControl, CreateFailure, Created};
 use crate::change::predict;
 use crate::diagnostics::redact::Secrets;
 use crate::lifecycle::advice;
 use crate::model::convert;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::state;
-use crate::state::checkpoint;
-use crate::state::interrupted_update::InterruptedUpdate;
-use crate::state::last_write::LastWrite;
-use crate::state_keys;
+use crate::state::outline::Outline;
+use crate::state::stored::{Creation, StoredState};
+use crate::state::unapplied::Unapplied;
 
 /// Creates the resource, or previews its outputs.
 ///
@@ -29,69 +27,70 @@ pub async fn create<C: CloudControl>(
     request: CreateRequest,
     cloud: &C,
 ) -> Result<CreateResult, Failure> {
-    let resource_type = resource_type.into();
-    let resource = resource_type.resource;
-    let CreateRequest { urn, properties, timeout, reads_first, preview } = request;
-    if preview {
-        return Ok(CreateResult { id: String::new(), properties: predict::create(resource_type, &properties) });
-    }
-    let desired =
-        convert::to_cfn(&properties, Object::of(resource_type)).map_err(|error| unconvertible(resource, &error))?;
-    let secrets = Secrets::of([&properties]);
-    let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
-    match ReadFallback::new(cloud, resource_type, Some(&properties)).create(&operation, &desired).await {
-        Ok(created) => match state::outputs(resource_type, &created.model, &properties) {
-            Ok(mut outputs) => {
-                LastWrite::capture(resource_type, &properties, &outputs).store(resource_type, &mut outputs);
-                Ok(CreateResult { id: created.identifier, properties: outputs })
-            }
-            // The resource exists and must be recorded even if its model is invalid.
-            Err(error) => {
-                let message = format!("creating resource: failed to convert value for {}: {error}", resource.token());
-                Err(partial(resource_type, created.identifier, None, properties, reads_first, message))
-            }
-        },
-        Err(CreateFailure::Nothing(error)) => {
-            let text = advice::create(resource, &urn, &properties, &error);
-            Err(advice::to_failure(&error, format!("creating resource: {text}")))
-        }
-        Err(CreateFailure::Partial { identifier, model, error }) => {
-            let text = advice::partly_created(resource, &urn, &properties, &error);
-            let note = |model| advice::beyond_update::unapplied_create_only(resource, &urn, &properties, model, &error);
-            let message = format!("creating resource: {text}{}", model.as_ref().and_then(note).unwrap_or_default());
-            Err(partial(resource_type, identifier, model, properties, reads_first, message))
-        }
-    }
+    create_with(resource_type.into(), request, &Untracked(cloud)).await
 }
 
-/// Returns the failure for a resource that exists but did not finish creating.
-///
-/// A refresh cannot distinguish an unapplied value from one that AWS never returns. If the engine refreshes before
-/// updating, the inputs are therefore added to the outputs: the refresh drops those that AWS lacks, and the next update
-/// sends them.
-fn partial(
+/// [`create`] on a cloud that tracks requests.
+pub(crate) async fn create_with(
     resource_type: ResourceType,
-    id: String,
-    model: Option<Model>,
-    inputs: Map,
-    reads_first: bool,
-    message: String,
-) -> Failure {
-    let mut outputs = model.and_then(|model| state::outputs(resource_type, &model, &inputs).ok());
-    if let Some(outputs) = &mut outputs
-        && reads_first
-        && resource_type.resource.handler(Operation::Update).is_some()
-    {
-        InterruptedUpdate::of(&Map::new(), &inputs, Object::of(resource_type)).complete(outputs);
+    request: CreateRequest,
+    cloud: &impl Tracking,
+) -> Result<CreateResult, Failure> {
+    let (resource, object) = (resource_type.resource, Object::of(resource_type));
+    let CreateRequest { urn, properties: inputs, timeout, preview, .. } = request;
+    if preview {
+        return Ok(CreateResult { id: String::new(), properties: predict::create(resource_type, &inputs) });
     }
-    let mut properties = outputs.unwrap_or_else(|| {
-        let mut properties = inputs.clone();
-        checkpoint::put(&mut properties, inputs.clone());
-        properties
-    });
-    LastWrite::default().store(resource_type, &mut properties);
-    if patch::has_write_only_values(resource_type, &inputs) {
-        properties.insert(state_keys::UNSENT.to_owned(), true.into());
-    }
-    Failure::InitFailed { id, properties, inputs, message }
+    let desired = convert::to_cfn(&inputs, object).map_err(|error| unconvertible(resource, &error))?;
+    let secrets = Secrets::of([&inputs]);
+    let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
+    let cloud = ReadFallback::new(cloud, resource_type, Some(&inputs));
+    let (result, receipt) = cloud.create_tracked(&operation, &desired, &Outline::of(&inputs, object)).await;
+    let (id, live, message) = match result {
+        Ok(Created { identifier, model }) => match convert::from_cfn(&model, resource.properties()) {
+            Ok(live) => {
+                let transition = if receipt.resumed { StoredState::resumed } else { StoredState::created };
+                let state = transition(resource_type, &inputs, live).with_creation_time(receipt.created_at);
+                // After a resumed create, a difference may be drift or AWS's form as well.
+                if !receipt.resumed {
+                    for warning in advice::unapplied::warnings(&Unapplied::of_create(&state, resource_type)) {
+                        cloud.control().warn(urn.as_str(), &warning).await;
+                    }
+                }
+                return Ok(CreateResult { id: identifier, properties: state.serialize() });
+            }
+            // The resource exists and must be recorded even if its model is invalid.
+            Err(error) => (identifier, None, format!("failed to convert value for {}: {error}", resource.token())),
+        },
+        Err(CreateFailure::Nothing(error)) => {
+            let text = advice::create(resource, &urn, &inputs, &error);
+            return Err(advice::to_failure(&error, format!("creating resource: {text}")));
+        }
+        Err(CreateFailure::Partial { identifier, model, error }) => {
+            let mut text = match receipt.succeeded {
+                true => advice::unread_create(resource, &urn, &inputs, &error),
+                false => advice::partly_created(resource, &urn, &inputs, &error),
+            };
+            if let Some(model) = &model {
+                text.extend(advice::beyond_update::unapplied_create_only(resource, &urn, &inputs, model, &error));
+            }
+            (identifier, model.and_then(|model| convert::from_cfn(&model, resource.properties()).ok()), text)
+        }
+    };
+    let properties = partial_state(resource_type, &inputs, live, receipt).serialize();
+    Err(Failure::InitFailed { id, properties, inputs, message: format!("creating resource: {message}") })
+}
+
+/// The state of a resource that exists but did not finish creating.
+fn partial_state(resource_type: ResourceType, inputs: &Map, live: Option<Map>, receipt: Receipt) -> StoredState {
+    let creation = match (receipt.succeeded, &receipt.open_request) {
+        (true, _) => Creation::Unread,
+        (false, Some(_)) => Creation::Open,
+        (false, None) => Creation::Failed,
+    };
+    let state = match (&receipt.earlier_inputs, live) {
+        (Some(sent), Some(live)) => StoredState::created_from(resource_type, sent, inputs, live),
+        (_, live) => StoredState::create_failed(resource_type, inputs, live, creation, receipt.open_request),
+    };
+    state.with_creation_time(receipt.created_at)
 }

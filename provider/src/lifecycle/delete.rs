@@ -1,11 +1,14 @@
 //! Delete.
 
 use metadata::view::Operation;
+use value::Map;
 
 use super::{DeleteRequest, Failure, operation};
 use crate::aws::cloud_control::CloudControl;
+use crate::aws::cloud_control::tracking::{RecordedCreate, Tracking, Untracked};
 use crate::lifecycle::advice;
 use crate::model::resource_type::ResourceType;
+use crate::state::stored::{Creation, StoredState};
 
 /// Deletes the resource. Deleting a missing resource succeeds.
 ///
@@ -17,11 +20,33 @@ pub async fn delete<C: CloudControl>(
     request: DeleteRequest,
     cloud: &C,
 ) -> Result<(), Failure> {
-    let resource = resource_type.into().resource;
+    delete_with(resource_type.into(), request, &Map::new(), &Untracked(cloud)).await
+}
+
+/// [`delete`] on a cloud that tracks requests, with the resource's stored outputs.
+pub(crate) async fn delete_with(
+    resource_type: ResourceType,
+    request: DeleteRequest,
+    stored: &Map,
+    cloud: &impl Tracking,
+) -> Result<(), Failure> {
+    let resource = resource_type.resource;
     advice::check_recorded_id(resource, &request.id)?;
+    let state = StoredState::parse(resource_type, stored, None);
+    let create = RecordedCreate {
+        open_request: state.open_request().filter(|_| state.creation() == Creation::Open),
+        created_at: StoredState::creation_time(stored),
+    };
     let call = operation(resource, Operation::Delete, &request.urn, request.timeout, request.secrets.as_ref());
-    cloud.delete(&call, &request.id).await.map_err(|error| {
+    // A handler that cannot read its resource cannot delete it either, and answers NotFound.
+    let is_unreadable =
+        state.creation() == Creation::Unread && matches!(cloud.find_resource(&call, &request.id).await, Ok(None));
+    cloud.delete_tracked(&call, &request.id, create).await.map_err(|error| {
         let text = advice::delete(resource, &request.id, &error);
         advice::to_failure(&error, format!("deleting resource: {text}"))
-    })
+    })?;
+    if is_unreadable {
+        cloud.control().warn(call.urn, &advice::unfinished::never_read(&request.id)).await;
+    }
+    Ok(())
 }

@@ -3,29 +3,33 @@
 use std::collections::BTreeSet;
 
 use metadata::view::Resource;
+use value::Map;
 
 use super::sides::Sides;
 use super::{DiffRequest, DiffResult};
 use crate::change::plan::{Plan, replacement};
 use crate::change::predict::stable::Stable;
 use crate::compare::transforms::report;
+use crate::inputs::autoname::origin::NameOrigin;
 use crate::lifecycle::advice;
 use crate::model::resource_type::ResourceType;
-use crate::state::checkpoint;
-use crate::state_keys;
+use crate::state::stored::StoredState;
 
 /// Compares new inputs with the checkpoint, or else with the engine's old inputs, or else with the outputs that the
 /// program mentions.
 pub fn diff(resource_type: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {
-    let resource_type = resource_type.into();
+    diff_with(resource_type.into(), request, None)
+}
+
+/// [`diff`] with the origin of the new name, if Check has found it.
+pub(crate) fn diff_with(resource_type: ResourceType, request: &DiffRequest, name: Option<NameOrigin>) -> DiffResult {
     let resource = resource_type.resource;
-    // Fast path: most resources are unchanged in a preview.
-    if checkpoint::inputs(&request.olds) == Some(&request.news) && !request.olds.contains_key(state_keys::UNSENT) {
+    if StoredState::is_current(&request.olds, &request.news) {
         return DiffResult::default();
     }
     let state = (&request.olds, request.old_inputs.as_ref());
-    let sides = Sides::new(resource_type, &request.urn, state, &request.news, &request.ignore_changes);
-    let (olds, news, recorded) = (&*sides.olds, &*sides.news, sides.recorded());
+    let sides = Sides::new(resource_type, &request.urn, state, &request.news, name, &request.ignore_changes);
+    let (olds, news, recorded) = (sides.state.outputs(), &*sides.news, sides.recorded());
     let plan = sides.plan();
     let before = recorded.inputs.unwrap_or(olds);
     // Any change needs an order, because `replaceOnChanges` can turn it into a replacement.
@@ -33,7 +37,10 @@ pub fn diff(resource_type: impl Into<ResourceType>, request: &DiffRequest) -> Di
         // The resource also holds the names and addresses that AWS chose for it.
         let mut actual = olds.clone();
         actual.extend(before.clone());
-        replacement::deletes_first(resource, &request.urn, &actual, news)
+        // A replacement reuses a name that the program pins, even one that looks generated.
+        let name_of = |members: &Map| Some(members.get(resource.auto_name()?.property)?.unsecret().clone());
+        (name == Some(NameOrigin::Program) && name_of(&actual) == name_of(news))
+            || replacement::deletes_first(resource, &request.urn, &actual, news)
     };
     let stables = match plan.detailed.is_empty() || !plan.replaces.is_empty() {
         true => Vec::new(),
@@ -67,7 +74,7 @@ fn unowned_values(sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
              the program until the resource has been updated once"
         ));
     }
-    let last_write = sides.last_write();
+    let last_write = sides.state.last_write(sides.state.outputs());
     let lists: BTreeSet<&str> = plan.detailed.keys().filter_map(|path| Some(path.split_once('[')?.0)).collect();
     for name in lists.into_iter().filter(|name| plan.tags.as_deref() != Some(name)) {
         if let count @ 1.. = last_write.extra_elements(name) {

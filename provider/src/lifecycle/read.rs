@@ -5,16 +5,14 @@ use value::Map;
 
 use super::unreadable::ReadFallback;
 use super::{Failure, ReadFound, ReadRequest, ReadResult, operation, unconvertible};
-use crate::aws::cloud_control::CloudControl;
+use crate::aws::cloud_control::tracking::{RequestStatus, Tracking, Untracked};
+use crate::aws::cloud_control::{self, CloudControl, Created};
 use crate::compare::transforms::report;
-use crate::lifecycle::advice;
+use crate::lifecycle::advice::{self, unfinished};
 use crate::model::convert;
-use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::state::checkpoint;
-use crate::state::last_write::LastWrite;
-use crate::state::{self, import, refresh, secrets};
-use crate::state_keys;
+use crate::state::import;
+use crate::state::stored::{Creation, StoredState};
 
 /// Reads the resource, returning `None` if it does not exist.
 ///
@@ -23,76 +21,123 @@ use crate::state_keys;
 ///
 /// # Errors
 ///
-/// The ID is invalid, the read fails, or the model cannot be converted.
+/// The ID is invalid, the read fails, or the model cannot be converted. [`Failure::InitFailed`] carries the refreshed
+/// state of a resource whose create is unfinished: any other result would erase the engine's record of that failure.
 pub async fn read<C: CloudControl>(
     resource_type: impl Into<ResourceType>,
     request: ReadRequest,
     cloud: &C,
 ) -> Result<ReadResult, Failure> {
-    let resource_type = resource_type.into();
-    let resource = resource_type.resource;
+    read_with(resource_type.into(), request, &Untracked(cloud)).await
+}
+
+/// [`read`] on a cloud that tracks requests.
+pub(crate) async fn read_with(
+    resource_type: ResourceType,
+    request: ReadRequest,
+    cloud: &impl Tracking,
+) -> Result<ReadResult, Failure> {
     let ReadRequest { id, urn, properties, inputs, timeout } = request;
-    let object = Object::of(resource_type);
-    let state = properties.unwrap_or_default();
-    let state = checkpoint::with_suppressed_edits(checkpoint::canonical(&state, object), inputs.as_ref(), object);
-    let inputs = inputs.filter(|inputs| !inputs.is_empty());
-    let inputs = inputs.map(|inputs| checkpoint::canonical_inputs(&inputs, object).into_owned());
-    let owned = match (checkpoint::inputs(&state), inputs) {
-        (Some(owned), Some(recorded)) => {
-            // The engine may have marked a value secret that an older checkpoint has in plaintext.
-            let mut owned = owned.clone();
-            secrets::mark(&recorded, &mut owned, object);
-            Some(owned)
-        }
-        (Some(owned), None) => Some(owned.clone()),
-        (None, recorded) => recorded,
-    };
-    match owned {
-        Some(_) => advice::check_recorded_id(resource, &id)?,
-        None => advice::check_id(resource, &id)?,
+    let mut state = StoredState::parse(resource_type, &properties.unwrap_or_default(), inputs.as_ref());
+    if let Some(inputs) = &inputs {
+        state.mark_secrets(inputs);
     }
-    let call = operation(resource, Operation::Read, &urn, timeout, None);
-    let (id, model) = match ReadFallback::new(cloud, resource_type, owned.as_ref()).find(&call, &id).await {
-        // An import may use JSON or a secondary identifier; dependents need the primary one.
-        Ok(Some(found)) => (if owned.is_none() { found.identifier } else { id }, found.model),
-        Ok(None) => return Ok(None),
-        Err(error) => {
-            let text = advice::read(resource, &id, &error);
-            return Err(advice::to_failure(&error, format!("reading resource: {text}")));
+    let call = operation(resource_type.resource, Operation::Read, &urn, timeout, None);
+    let found = match state.inputs() {
+        Some(_) => refresh(resource_type, state, &call, id, cloud).await?,
+        None => import(resource_type, state, &call, &id, cloud).await?,
+    };
+    let Some((id, state)) = found else { return Ok(None) };
+    let message = match state.open_request() {
+        Some(token) => Some(unfinished::still_running(token)),
+        None => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
+    };
+    let inputs = state.inputs().cloned().unwrap_or_default();
+    let properties = state.serialize();
+    match message {
+        Some(message) => Err(Failure::InitFailed { id, properties, inputs, message }),
+        None => Ok(Some(ReadFound { id, properties, inputs })),
+    }
+}
+
+async fn import(
+    resource_type: ResourceType,
+    state: StoredState,
+    call: &cloud_control::Operation<'_>,
+    id: &str,
+    cloud: &impl Tracking,
+) -> Result<Option<(String, StoredState)>, Failure> {
+    advice::check_id(resource_type.resource, id)?;
+    // An import may use JSON or a secondary identifier; dependents need the primary one.
+    let Some((id, live)) = find(resource_type, call, id, cloud).await? else { return Ok(None) };
+    let write_only = import::unreadable(&live, resource_type);
+    if !write_only.is_empty() {
+        let message = format!("Can't import write-only properties: {}", write_only.join(", "));
+        cloud.control().warn(call.urn, &message).await;
+    }
+    Ok(Some((id, state.imported(live))))
+}
+
+async fn refresh(
+    resource_type: ResourceType,
+    mut state: StoredState,
+    call: &cloud_control::Operation<'_>,
+    id: String,
+    cloud: &impl Tracking,
+) -> Result<Option<(String, StoredState)>, Failure> {
+    let (resource, control) = (resource_type.resource, cloud.control());
+    advice::check_recorded_id(resource, &id)?;
+    let mut may_exist = state.creation() == Creation::Unread;
+    if let Some(token) = state.open_request() {
+        match cloud.request_status(call, token, None).await {
+            // A read would show nothing final, and NotFound would drop a resource that is about to appear.
+            RequestStatus::Running => return Ok(Some((id, state))),
+            RequestStatus::Collided if state.creation() == Creation::Open => {
+                control.warn(call.urn, &unfinished::collided(&id)).await;
+                return Ok(None);
+            }
+            status => {
+                may_exist = state.creation() == Creation::Open && status != RequestStatus::Failed;
+                state = state.request_ended(status == RequestStatus::Succeeded);
+            }
+        }
+    }
+    let cloud = &ReadFallback::new(cloud, resource_type, state.inputs());
+    let mut repeats = 0;
+    let live = loop {
+        match find(resource_type, call, &id, cloud).await? {
+            Some((_, live)) => break live,
+            None if state.creation() != Creation::Complete && cloud.may_read_again(repeats).await => repeats += 1,
+            None => {
+                if may_exist {
+                    control.warn(call.urn, &unfinished::never_read(&id)).await;
+                }
+                return Ok(None);
+            }
         }
     };
-    let mut live = convert::from_cfn(&model, resource.properties()).map_err(|error| unconvertible(resource, &error))?;
-    secrets::mark(&state, &mut live, object);
-    let last_write = LastWrite::load(resource_type, &state).without_resolved(resource_type, &live);
-    let (new_inputs, imported) = match &owned {
-        Some(owned) => {
-            let refreshed = refresh::refresh(resource_type, owned, &last_write.translate(resource_type, &live), &state);
-            for warning in report::unreadable(resource, refreshed.unreadable) {
-                cloud.warn_once(urn.as_str(), &warning).await;
-            }
-            if refreshed.rules_ended {
-                cloud.warn(urn.as_str(), &report::ended(resource)).await;
-            }
-            (refreshed.inputs, checkpoint::is_imported(&state))
-        }
-        None => {
-            let write_only = import::unreadable(&live, resource_type);
-            if !write_only.is_empty() {
-                let message = format!("Can't import write-only properties: {}", write_only.join(", "));
-                cloud.warn(urn.as_str(), &message).await;
-            }
-            (import::project(&live, object), true)
-        }
-    };
-    let mut outputs = state::outputs_of(resource_type, live, new_inputs);
-    if imported && !resource.write_only().is_empty() {
-        outputs.insert(state_keys::IMPORTED.to_owned(), true.into());
+    let (state, refreshed) = state.refreshed(live);
+    for warning in report::unreadable(resource, refreshed.unreadable) {
+        control.warn_once(call.urn, &warning).await;
     }
-    if owned.is_none() {
-        outputs.insert(state_keys::UNCLAIMED.to_owned(), true.into());
+    if refreshed.rules_ended {
+        control.warn(call.urn, &report::ended(resource)).await;
     }
-    checkpoint::copy_flags(&[state_keys::UNCLAIMED, state_keys::UNSENT], &state, &mut outputs);
-    last_write.store(resource_type, &mut outputs);
-    let inputs: Map = checkpoint::inputs(&outputs).cloned().unwrap_or_default();
-    Ok(Some(ReadFound { id, properties: outputs, inputs }))
+    Ok(Some((id, state)))
+}
+
+/// Returns the primary identifier and the live model under SDK names.
+async fn find(
+    resource_type: ResourceType,
+    call: &cloud_control::Operation<'_>,
+    id: &str,
+    cloud: &impl Tracking,
+) -> Result<Option<(String, Map)>, Failure> {
+    let resource = resource_type.resource;
+    let found = cloud.find_resource(call, id).await.map_err(|error| {
+        advice::to_failure(&error, format!("reading resource: {}", advice::read(resource, id, &error)))
+    })?;
+    let Some(Created { identifier, model }) = found else { return Ok(None) };
+    let live = convert::from_cfn(&model, resource.properties()).map_err(|error| unconvertible(resource, &error))?;
+    Ok(Some((identifier, live)))
 }

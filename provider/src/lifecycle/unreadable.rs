@@ -7,13 +7,13 @@ use serde_json::Value as Json;
 use value::Map;
 
 use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::{
-    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
-};
+use crate::aws::cloud_control::tracking::{Receipt, RequestStatus, Tracking};
+use crate::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure};
 use crate::change::patch::verify;
 use crate::model::convert;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::state::outline::Outline;
 
 /// A cloud that substitutes known inputs when the service cannot read the type. Other types pass through.
 pub(super) struct ReadFallback<'a, C> {
@@ -55,47 +55,56 @@ fn is_unsupported(error: &CloudError) -> bool {
     matches!(&error.kind, CloudErrorKind::Service { code } if ErrorClass::of(code) == ErrorClass::UnsupportedAction)
 }
 
-impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
-    async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
-        self.cloud.create(operation, desired).await.or_else(|failure| match &failure {
+impl<C: Tracking> Tracking for ReadFallback<'_, C> {
+    type Control = C::Control;
+
+    fn control(&self) -> &C::Control {
+        self.cloud.control()
+    }
+
+    async fn create_tracked(
+        &self,
+        operation: &Operation<'_>,
+        desired: &Json,
+        sent: &Outline,
+    ) -> (Result<Created, CreateFailure>, Receipt) {
+        let (result, receipt) = self.cloud.create_tracked(operation, desired, sent).await;
+        let result = result.or_else(|failure| match &failure {
             CreateFailure::Partial { identifier, error, .. } => self.substitute(identifier, error).ok_or(failure),
             CreateFailure::Nothing(_) => Err(failure),
-        })
+        });
+        (result, receipt)
     }
 
-    async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
-        Ok(self.find(operation, identifier).await?.map(|found| found.model))
-    }
-
-    async fn find(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
-        let found = self.cloud.find(operation, identifier).await;
+    async fn find_resource(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
+        let found = self.cloud.find_resource(operation, identifier).await;
         found.or_else(|error| self.substitute(identifier, &error).map(Some).ok_or(error))
     }
 
-    async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
-        self.cloud.update(operation, identifier, patch).await.or_else(|failure| {
-            let Some(before) = self.model(identifier).filter(|_| failure.model.is_none()) else { return Err(failure) };
+    async fn update_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        patch: &Json,
+    ) -> Result<Model, (UpdateFailure, Option<String>)> {
+        self.cloud.update_tracked(operation, identifier, patch).await.or_else(|(failure, open_request)| {
+            let Some(before) = self.model(identifier).filter(|_| failure.model.is_none()) else {
+                return Err((failure, open_request));
+            };
             // Of an accepted update, only the read that follows its success can be unsupported.
             let applied = patch.as_array().filter(|_| failure.error.accepted && is_unsupported(&failure.error));
             let after = applied.and_then(|operations| verify::applied(&before, operations).ok());
             // No read can settle a failure, so the state keeps the old inputs and the next run repeats the update.
-            after.ok_or(UpdateFailure { unsettled: false, ..failure })
+            after.ok_or((UpdateFailure { unsettled: false, ..failure }, open_request))
         })
     }
 
-    async fn delete(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
-        self.cloud.delete(operation, identifier).await
+    async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> RequestStatus {
+        self.cloud.request_status(operation, token, wait).await
     }
 
-    async fn warn(&self, urn: &str, message: &str) {
-        self.cloud.warn(urn, message).await;
-    }
-
-    async fn warn_once(&self, urn: &str, message: &str) {
-        self.cloud.warn_once(urn, message).await;
-    }
-
-    async fn debug(&self, urn: &str, message: &str) {
-        self.cloud.debug(urn, message).await;
+    /// A substitute would only repeat the old inputs.
+    async fn may_read_again(&self, repeats: usize) -> bool {
+        self.inputs.is_none() && self.cloud.may_read_again(repeats).await
     }
 }

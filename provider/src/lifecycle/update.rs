@@ -1,4 +1,9 @@
 //! Update, and its preview.
+//!
+//! The stored outputs are only the last read, and a failed write leaves even the stored inputs in doubt. An update
+//! therefore waits for any open request, reads the resource, patches what differs from that read, and records what the
+//! read afterward shows. For example, if a create failed before it applied `kmsKeyId`, the patch adds the key although
+//! the program did not change.
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
@@ -11,22 +16,22 @@ use super::converge::{Calls, UpdateOutcome, converge};
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, UpdateRequest, UpdateResult, operation, unconvertible};
+use crate::aws::cloud_control::tracking::{RequestStatus, Tracking, Untracked};
 use crate::aws::cloud_control::{CloudControl, CloudError, Model, UpdateFailure};
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Resend, Update};
-use crate::change::plan::ignore;
+use crate::change::plan::{Plan, ignore};
 use crate::change::predict;
 use crate::compare::transforms::report;
 use crate::diagnostics::redact::Secrets;
+use crate::inputs::autoname::origin::NameOrigin;
 use crate::lifecycle::advice;
 use crate::model::convert;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::state::checkpoint;
-use crate::state::interrupted_update::InterruptedUpdate;
-use crate::state::last_write::LastWrite;
-use crate::state::{self, refresh, secrets};
-use crate::state_keys;
+use crate::state::stored::{Creation, StoredState, Write};
+use crate::state::unapplied::Unapplied;
+use crate::state::{self, checkpoint};
 
 /// Updates the resource, or previews its outputs.
 ///
@@ -34,140 +39,203 @@ use crate::state_keys;
 ///
 /// # Errors
 ///
-/// [`Failure::Refused`] if the resource is unchanged. [`Failure::InitFailed`], with fresh outputs and the old inputs,
-/// if it changed or the outcome is unknown; the engine then refreshes it before the next diff.
+/// [`Failure::Refused`] if the resource is unchanged. [`Failure::InitFailed`], with fresh outputs and the inputs that are
+/// known to be applied, if it may have changed.
 pub async fn update<C: CloudControl>(
     resource_type: impl Into<ResourceType>,
     request: UpdateRequest,
     cloud: &C,
 ) -> Result<UpdateResult, Failure> {
-    let resource_type = resource_type.into();
+    update_with(resource_type.into(), request, None, &Untracked(cloud)).await
+}
+
+/// [`update`] on a cloud that tracks requests. `name` is the origin of the new name, if Check has found it.
+pub(crate) async fn update_with(
+    resource_type: ResourceType,
+    request: UpdateRequest,
+    name: Option<NameOrigin>,
+    cloud: &impl Tracking,
+) -> Result<UpdateResult, Failure> {
     let resource = resource_type.resource;
-    let object = Object::of(resource_type);
     let state = (&request.olds, request.old_inputs.as_ref());
-    let sides = Sides::new(resource_type, &request.urn, state, &request.news, &request.ignore_changes);
-    let (olds, news, recorded) = (&*sides.olds, &*sides.news, sides.recorded());
+    let sides = Sides::new(resource_type, &request.urn, state, &request.news, name, &request.ignore_changes);
     if request.preview {
         return Ok(preview(resource_type, &sides));
     }
     advice::check_recorded_id(resource, &request.id)?;
-    let secrets = Secrets::of([news, &request.olds].into_iter().chain(&request.old_inputs));
-    let cloud = &ReadFallback::new(cloud, resource_type, recorded.inputs);
-    let started = Instant::now();
-    let call = operation(resource, Operation::Read, &request.urn, request.timeout, None);
-    let model = match cloud.read(&call, &request.id).await {
-        Ok(Some(model)) => model,
-        Ok(None) => return Err(not_found(resource, &request.id)),
-        Err(error) => return Err(read_failure(resource, &request.id, &error)),
+    let secrets = Secrets::of([&*sides.news, &request.olds].into_iter().chain(&request.old_inputs));
+    let updater = Updater {
+        resource_type,
+        request: &request,
+        plan: sides.plan(),
+        calls: Calls {
+            read: operation(resource, Operation::Read, &request.urn, request.timeout, None),
+            update: operation(resource, Operation::Update, &request.urn, request.timeout, Some(&secrets)),
+            identifier: &request.id,
+            started: Instant::now(),
+        },
+        cloud: ReadFallback::new(cloud, resource_type, sides.state.inputs()),
     };
-    let live = |model: &Model| {
-        convert::from_cfn(model, resource.properties()).map_err(|error| unconvertible(resource, &error))
-    };
-    let before = live(&model)?;
-    let unreadable = Mutex::new(BTreeSet::new());
-    let (plan, last_write) = (sides.plan(), sides.last_write());
-    let none = Map::new();
-    let old = recorded.inputs.unwrap_or(&none);
-    // After a failed create the engine requests an update even if nothing differs, in order to finish the create.
-    let applied = (plan.is_empty() || sides.has_unsent_values()).then(|| {
-        let applied = applied_inputs(resource_type, old, &last_write, &before);
-        ignore::reset(&request.ignore_changes, old, &applied).unwrap_or(applied)
-    });
-    let applied = applied.as_ref().unwrap_or(old);
-    let with_tags = last_write.with_unowned_tags(resource_type, (applied, news), &before);
-    let resend = if sides.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
-    let patch = |model: &Model| {
-        let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };
-        let patch =
-            patch::patch_with(resource_type, update, resend).map_err(|error| unconvertible(resource, &error))?;
-        unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
-        if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
-            // Write-only values supplied after an import are only recorded.
-            return match plan.detailed.is_empty() {
-                true => Ok(Vec::new()),
-                false => Err(advice::no_update(resource, &request.urn)),
-            };
+    updater.run(sides.state.clone(), &sides.news).await
+}
+
+/// One update of one resource.
+struct Updater<'a, T> {
+    resource_type: ResourceType,
+    request: &'a UpdateRequest,
+    plan: Plan,
+    calls: Calls<'a>,
+    cloud: T,
+}
+
+impl<T: Tracking> Updater<'_, T> {
+    async fn run(&self, state: StoredState, news: &Map) -> Result<UpdateResult, Failure> {
+        let (resource, id) = (self.resource_type.resource, self.calls.identifier);
+        let mut state = self.await_open_request(state).await?;
+        // Without a difference, the engine requests an update only to finish a write that failed.
+        if self.plan.is_empty() {
+            state = state.with_unknown_failure();
         }
-        Ok(patch.into_operations())
-    };
-    let update = operation(resource, Operation::Update, &request.urn, request.timeout, Some(&secrets));
-    let calls = Calls { read: call, update, identifier: &request.id, started };
-    let sent = converge(cloud, &calls, model, patch).await?;
-    let unreadable = unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
-    for warning in report::unreadable(resource, unreadable) {
-        cloud.warn_once(request.urn.as_str(), &warning).await;
-    }
-    match sent {
-        UpdateOutcome::Nothing(model) | UpdateOutcome::Updated(model) => {
-            let mut outputs = state::outputs_of(resource_type, live(&model)?, news.clone());
-            secrets::mark_former((old, olds), news, &mut outputs);
-            let mut after = live(&model)?;
-            secrets::mark(&outputs, &mut after, object);
-            last_write.updated(resource_type, (applied, news), (&before, &after)).store(resource_type, &mut outputs);
-            Ok(outputs)
-        }
-        UpdateOutcome::Gone => Err(not_found(resource, &request.id)),
-        UpdateOutcome::ReadFailed(error) => Err(read_failure(resource, &request.id, &error)),
-        UpdateOutcome::PatchError(patch_error) => Err(patch_failure(resource, &patch_error)),
-        UpdateOutcome::Failed(before, UpdateFailure { model: after, unsettled, error }) => {
-            let text = match unsettled {
-                true => advice::unsettled_update(resource, &plan, &request.urn, &error),
-                false => advice::update(resource, &plan, &request.urn, &error),
-            };
-            let message = format!("updating resource: {text}");
-            let old = old.clone();
-            // The failed update may have applied values that are secret only in the new inputs.
-            let partial_state = |model: &Model, inputs: Map| {
-                let mut live = convert::from_cfn(model, resource.properties()).ok()?;
-                secrets::mark(news, &mut live, object);
-                let mut outputs = state::outputs_of(resource_type, live, inputs);
-                secrets::mark_former((&old, olds), &old, &mut outputs);
-                Some(outputs)
-            };
-            let changed = after.filter(|after| *after != before);
-            let properties = match (changed, unsettled) {
-                (changed, true) => {
-                    let model = changed.as_ref().unwrap_or(&before);
-                    let found = match request.reads_first {
-                        true => {
-                            let uncertain = InterruptedUpdate::of(&old, news, object);
-                            partial_state(model, uncertain.inputs.clone()).map(|mut outputs| {
-                                uncertain.complete(&mut outputs);
-                                outputs
-                            })
-                        }
-                        false => partial_state(model, old.clone()),
-                    };
-                    Some(found.unwrap_or_else(|| request.olds.clone()))
-                }
-                (Some(changed), false) => partial_state(&changed, old.clone()),
-                (None, false) => None,
-            };
-            match properties {
-                Some(mut properties) => {
-                    checkpoint::copy_flags(&[state_keys::IMPORTED, state_keys::UNSENT], olds, &mut properties);
-                    last_write.store(resource_type, &mut properties);
-                    Err(Failure::InitFailed { id: request.id.clone(), properties, inputs: old, message })
-                }
-                None => Err(advice::to_failure(&error, message)),
+        let model = self.read().await?;
+        let before = self.live(&model)?;
+        let stored = state.inputs().cloned().unwrap_or_default();
+        let applied = match state.is_unsettled() {
+            true => {
+                let applied = state.applied(&before);
+                ignore::reset(&self.request.ignore_changes, news, &applied).unwrap_or(applied)
+            }
+            false => stored,
+        };
+        let write = Write { applied: &applied, news, before: &before };
+        match self.send(&state, write, model).await? {
+            UpdateOutcome::Nothing(model) => Ok(state.updated(write, self.live(&model)?).serialize()),
+            UpdateOutcome::Updated(model) => Ok(self.verify(&state, write, self.live(&model)?).await.serialize()),
+            UpdateOutcome::Gone => Err(not_found(resource, id)),
+            UpdateOutcome::ReadFailed(error) => Err(read_failure(resource, id, &error)),
+            UpdateOutcome::PatchError(patch_error) => Err(patch_failure(resource, &patch_error)),
+            UpdateOutcome::Failed { before, failure, open_request } => {
+                Err(self.failed(&state, write, &before, failure, open_request))
             }
         }
+    }
+
+    async fn await_open_request(&self, state: StoredState) -> Result<StoredState, Failure> {
+        let Some(token) = state.open_request() else { return Ok(state) };
+        let handler = if state.creation() == Creation::Open { Operation::Create } else { Operation::Update };
+        match self.cloud.request_status(&self.calls.update, token, Some(handler)).await {
+            RequestStatus::Collided if handler == Operation::Create => {
+                let reason = advice::unfinished::collided(self.calls.identifier);
+                let message = format!("updating resource: {reason}; run `pulumi refresh`");
+                Err(Failure::Refused { code: Code::AlreadyExists, message })
+            }
+            status => Ok(state.request_ended(status == RequestStatus::Succeeded)),
+        }
+    }
+
+    async fn read(&self) -> Result<Model, Failure> {
+        let (resource, id) = (self.resource_type.resource, self.calls.identifier);
+        match self.cloud.find_resource(&self.calls.read.since(self.calls.started), id).await {
+            Ok(Some(found)) => Ok(found.model),
+            Ok(None) => Err(not_found(resource, id)),
+            Err(error) => Err(read_failure(resource, id, &error)),
+        }
+    }
+
+    fn live(&self, model: &Model) -> Result<Map, Failure> {
+        let resource = self.resource_type.resource;
+        convert::from_cfn(model, resource.properties()).map_err(|error| unconvertible(resource, &error))
+    }
+
+    async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<UpdateOutcome, Failure> {
+        let (resource_type, resource) = (self.resource_type, self.resource_type.resource);
+        let Write { applied, news, before } = write;
+        let with_tags = state.last_write(before).with_unowned_tags(resource_type, (applied, news), before);
+        let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
+        let unreadable = Mutex::new(BTreeSet::new());
+        let patch = |model: &Model| {
+            let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };
+            let patch =
+                patch::patch_with(resource_type, update, resend).map_err(|error| unconvertible(resource, &error))?;
+            unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
+            if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
+                // Write-only values supplied after an import are only recorded.
+                return match self.plan.detailed.is_empty() {
+                    true => Ok(Vec::new()),
+                    false => Err(advice::no_update(resource, &self.request.urn)),
+                };
+            }
+            Ok(patch.into_operations())
+        };
+        let outcome = converge(&self.cloud, &self.calls, model, patch).await?;
+        let unreadable = unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
+        for warning in report::unreadable(resource, unreadable) {
+            self.cloud.control().warn_once(self.calls.update.urn, &warning).await;
+        }
+        Ok(outcome)
+    }
+
+    /// Returns the state after a successful update, and warns about changes that repeated reads do not show.
+    async fn verify(&self, state: &StoredState, write: Write<'_>, mut after: Map) -> StoredState {
+        let object = Object::of(self.resource_type);
+        let mut repeats = 0;
+        loop {
+            let own_forms = state.last_write(write.before).confirmed_by(object, write.applied, write.news, &after);
+            let updated = state.updated(write, after);
+            let unapplied = Unapplied::of_update(write.applied, &updated, object);
+            let is_in_doubt = !unapplied.is_empty() || !own_forms.is_empty();
+            if is_in_doubt
+                && self.cloud.may_read_again(repeats).await
+                && let Ok(again) = self.read().await.and_then(|model| self.live(&model))
+            {
+                (after, repeats) = (again, repeats + 1);
+                continue;
+            }
+            let warnings = advice::unapplied::warnings(&unapplied);
+            for warning in warnings.into_iter().chain(advice::unapplied::own_form(&own_forms)) {
+                self.cloud.control().warn(self.calls.update.urn, &warning).await;
+            }
+            return updated;
+        }
+    }
+
+    /// The error of a failed update, with partial state if the resource may have changed.
+    fn failed(
+        &self,
+        state: &StoredState,
+        write: Write<'_>,
+        before: &Model,
+        failure: UpdateFailure,
+        open_request: Option<String>,
+    ) -> Failure {
+        let UpdateFailure { model, unsettled, error } = failure;
+        let advise = if unsettled { advice::unsettled_update } else { advice::update };
+        let text = advise(self.resource_type.resource, &self.plan, &self.request.urn, &error);
+        let message = format!("updating resource: {text}");
+        let changed = model.filter(|after| after != before);
+        // A read that shows no change may be stale, and it never shows write-only values.
+        if changed.is_none() && !unsettled && !(error.accepted && state.must_remember(write)) {
+            return advice::to_failure(&error, message);
+        }
+        let after = self.live(changed.as_ref().unwrap_or(before)).unwrap_or_else(|_| write.before.clone());
+        let state = state.update_failed(write, after, open_request);
+        let inputs = state.inputs().cloned().unwrap_or_default();
+        Failure::InitFailed { id: self.request.id.clone(), properties: state.serialize(), inputs, message }
     }
 }
 
 fn preview(resource_type: ResourceType, sides: &Sides<'_>) -> Map {
-    // Taking over an imported resource changes nothing in AWS, so its dependents must not see unknown outputs.
-    if sides.adoption.is_some() && sides.plan().detailed.is_empty() {
-        let mut outputs = state::outputs_of(resource_type, Map::clone(&sides.olds), Map::clone(&sides.news));
+    let mut outputs = sides.state.outputs().clone();
+    let plan = sides.plan();
+    // An update that only corrects the state changes nothing in AWS, so its dependents must not see unknown outputs.
+    if plan.detailed.is_empty() && (plan.record_only || sides.adoption.is_some()) && !sides.state.is_unsettled() {
+        outputs = state::outputs_of(resource_type, outputs, Map::clone(&sides.news));
         outputs.retain(|name, _| !name.starts_with("__"));
         return outputs;
     }
-    predict::update(resource_type, &sides.olds, &sides.news)
-}
-
-/// Returns the inputs that the live model already satisfies.
-fn applied_inputs(resource_type: ResourceType, inputs: &Map, last_write: &LastWrite, live: &Map) -> Map {
-    refresh::refresh(resource_type, inputs, &last_write.translate(resource_type, live), inputs).inputs
+    if let Some(inputs) = sides.state.inputs() {
+        checkpoint::put(&mut outputs, inputs.clone());
+    }
+    predict::update(resource_type, &outputs, &sides.news)
 }
 
 fn not_found(resource: Resource, id: &str) -> Failure {

@@ -8,3 +8,4 @@ pub mod requests;
 pub mod resource_type;
 pub mod tags;
 pub mod union;
+pub(crate) mod writes;

@@ -213,7 +213,7 @@ pub struct CreateRequest {
     pub properties: Map,
     /// `customTimeouts.create`.
     pub timeout: Option<Duration>,
-    /// Whether the engine supports `refreshBeforeUpdate`.
+    /// Ignored: partial state does not depend on a refresh before the next update.
     pub reads_first: bool,
     /// Whether this is a preview.
     pub preview: bool,
@@ -274,7 +274,7 @@ pub struct UpdateRequest {
     pub ignore_changes: Vec<String>,
     /// `customTimeouts.update`.
     pub timeout: Option<Duration>,
-    /// Whether the engine supports `refreshBeforeUpdate`.
+    /// Ignored: partial state does not depend on a refresh before the next update.
     pub reads_first: bool,
     /// Whether this is a preview.
     pub preview: bool,

@@ -4,6 +4,10 @@ use std::sync::Arc;
 
 use metadata::view::Resource;
 use tonic::Status;
+use value::Map;
+
+use super::configured::Configured;
+use crate::inputs::autoname::origin::NameOrigin;
 
 use super::{Provider, VERSION};
 use crate::diagnostics::unsupported_types;
@@ -28,6 +32,26 @@ pub(super) enum Kind {
     Standard(ResourceType),
     Extension(Extension),
     Custom,
+}
+
+impl Kind {
+    /// The Cloud Control type of a stored resource.
+    pub(super) fn type_name(self, state: &Map) -> Option<&str> {
+        match self {
+            Self::Standard(resource_type) => Some(resource_type.resource.cfn_type()),
+            Self::Extension(_) => Extension::type_name(state),
+            Self::Custom => None,
+        }
+    }
+
+    /// The origin of the name in `inputs`, if this step's Check has found it.
+    pub(super) fn name_origin(self, configured: &Configured, urn: &str, inputs: &Map) -> Option<NameOrigin> {
+        match self {
+            Self::Standard(_) => configured.journal.names.origin(urn, inputs),
+            Self::Extension(_) => Extension::name_origin(&configured.journal.names, urn, inputs),
+            Self::Custom => None,
+        }
+    }
 }
 
 impl Provider {

@@ -11,7 +11,6 @@ use super::configuration::check_failure;
 use super::{Provider, decode, pb, status};
 use crate::aws::journal::names::NameTracker;
 use crate::inputs::assets;
-use crate::lifecycle::provenance::NameOrigin;
 use crate::lifecycle::{
     self, Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Facts, Failure, Settings,
 };
@@ -59,10 +58,7 @@ impl Provider {
         let region = configured.as_ref().map(|configured| configured.session.region.as_str());
         let offered_in = self.knowledge.elsewhere(*resource_type, region);
         let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
-        let (urn, origin) = (check.urn.clone(), NameOrigin::of(resource_type, &check.news));
-        let checked = self.check_with(resource_type, check, Facts { schema: schema.as_deref(), absent })?;
-        self.provenance.checked(resource_type, &urn, origin, &checked.inputs);
-        Ok(checked)
+        self.check_with(resource_type, check, Facts { schema: schema.as_deref(), absent })
     }
 
     /// Runs Check with the provider's settings, reusing the generated name of an interrupted Create.

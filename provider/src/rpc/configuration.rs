@@ -125,7 +125,7 @@ impl Provider {
         self.inflight.set_journal(journal.clone());
         let cloud = cloud.with_journal(journal.clone()).with_warning_filter(self.once.clone());
         let cloud = cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.cfn_type_index());
-        let cloud = cloud.with_rate_limiter(session.rate_limiter.clone());
+        let cloud = cloud.with_rate_limiter(session.rate_limiter.clone()).with_shutdown(self.shutdown.clone());
         let services = Services::new(&session, &configuration, connection.s3_use_path_style);
         Ok(Configured { configuration, connection, cloud, session, services, tags, journal })
     }

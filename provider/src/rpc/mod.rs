@@ -1,7 +1,6 @@
 //! The gRPC service: decodes requests, calls [`crate::lifecycle`] and encodes the results. It has no resource rules.
 
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 
 use metadata::view::Resource;
 use protocol::engine::EngineClient;
@@ -15,7 +14,6 @@ use crate::aws::cloud_control::sdk::SdkApi;
 use crate::aws::cloud_control::tap::{self, Tapped};
 use crate::inputs::validate::Schemas;
 use crate::lifecycle::list::Sessions;
-use crate::lifecycle::provenance::Provenance;
 use crate::model::requests::{Code, Failure};
 use crate::packages::Packages;
 
@@ -55,10 +53,9 @@ pub struct Provider {
     catalog: Catalog,
     packages: Packages,
     engine: EngineClient,
-    /// Whether the engine supports `refresh_before_update`.
-    engine_reads_first: AtomicBool,
     /// Ends every wait on Cancel or shutdown. It is never reset.
     operations: CancellationToken,
+    shutdown: CancellationToken,
     variables: ReadVariable,
     configured: configured::Slot,
     inflight: InFlight,
@@ -70,7 +67,6 @@ pub struct Provider {
     resource_by_cfn_type: fn(&str) -> Option<Resource>,
     list_sessions: Sessions,
     uses_journal: bool,
-    provenance: Provenance,
 }
 
 impl Provider {
@@ -82,8 +78,8 @@ impl Provider {
             catalog,
             packages: Packages::default(),
             engine,
-            engine_reads_first: AtomicBool::new(false),
             operations: shutdown.child_token(),
+            shutdown: shutdown.clone(),
             variables,
             configured: configured::Slot::default(),
             inflight: InFlight::default(),
@@ -95,7 +91,6 @@ impl Provider {
             resource_by_cfn_type: |_| None,
             list_sessions: Sessions::default(),
             uses_journal: true,
-            provenance: Provenance::default(),
         }
     }
 

@@ -1,7 +1,5 @@
 //! Handles Diff, Create, Read, Update and Delete.
 
-use std::sync::atomic::Ordering;
-
 use protocol::codec::{EncodeOptions, encode};
 use tonic::Status;
 use value::Map;
@@ -9,30 +7,34 @@ use value::Map;
 use super::catalog::Kind;
 use super::configured::Configured;
 use super::{Field, Provider, decode, diff, pb, status};
-use crate::lifecycle::{self, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadRequest, UpdateRequest};
+use crate::lifecycle::{
+    self, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
+};
 use crate::model::tags;
 use crate::resources::custom::{self, CustomResource};
 use crate::state::checkpoint;
+use crate::state::stored::StoredState;
 
 impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { mut olds, old_inputs, mut news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
-        if let Kind::Standard(resource_type) = kind {
-            self.provenance.apply(resource_type, &urn, &mut olds, &mut news);
-        }
+        let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
         let configured = self.configured.get();
         if let Some(configured) = &configured {
             configured.journal.settle(&request.urn, &request.id);
             configured.cloud.replacements.compared(&request.urn, &request.id);
+            if let Some(created_at) = StoredState::creation_time(&olds)
+                && let Some(type_name) = kind.type_name(&olds)
+            {
+                configured.cloud.replacements.note_creation_time(type_name, &request.id, created_at);
+            }
         }
+        let name = configured.as_ref().and_then(|configured| kind.name_origin(configured, &request.urn, &news));
         let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
         let result = match kind {
-            Kind::Standard(resource_type) => {
-                Ok(self.provenance.ordered(resource_type, &diff, lifecycle::diff(resource_type, &diff)))
-            }
-            Kind::Extension(extension) => extension.diff(&diff),
+            Kind::Standard(resource_type) => Ok(lifecycle::diff_with(resource_type, &diff, name)),
+            Kind::Extension(extension) => extension.diff(&diff, name),
             Kind::Custom => custom::diff(&diff, &self.custom_owners),
         };
         let mut result =
@@ -57,12 +59,12 @@ impl Provider {
             urn,
             properties: decode::field(&request.properties, decode::INPUTS, "malformed resource inputs")?,
             timeout: decode::timeout(request.timeout),
-            reads_first: self.engine_reads_first.load(Ordering::Relaxed),
+            reads_first: false,
             preview: request.preview,
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Create", &request.urn));
         let result = match kind {
-            Kind::Standard(resource_type) => lifecycle::create(resource_type, create, &configured.cloud).await,
+            Kind::Standard(resource_type) => lifecycle::create_with(resource_type, create, &configured.cloud).await,
             Kind::Extension(extension) => Box::pin(extension.create(create, &configured.cloud)).await,
             Kind::Custom => Box::pin(self.custom_resource(&configured).create(create)).await,
         };
@@ -86,32 +88,29 @@ impl Provider {
             inputs: decode::optional(&request.inputs, decode::RECORDED, "malformed recorded inputs")?,
             timeout: decode::timeout(request.timeout),
         };
-        if read.properties.as_ref().is_none_or(Map::is_empty) {
-            self.provenance.imported(&request.urn);
-        }
         let _entry = self.inflight.enter("Read", &request.urn);
         let result = match kind {
-            Kind::Standard(resource_type) => lifecycle::read(resource_type, read, &configured.cloud).await,
+            Kind::Standard(resource_type) => lifecycle::read_with(resource_type, read, &configured.cloud).await,
             Kind::Extension(extension) => {
                 Box::pin(self.cancelable(extension.read(read, &configured.cloud, &configured.services))).await
             }
             Kind::Custom => custom::read(read),
         };
+        if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
+            configured.journal.settle(&request.urn, id);
+        }
         let result = result
             .map_err(|failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]))?;
         Ok(match result {
             // An empty response means "not found". The journal entry stays, because an interrupted create may still be
             // running and the engine will create the resource again.
             None => pb::ReadResponse::default(),
-            Some(found) => {
-                configured.journal.settle(&request.urn, &found.id);
-                pb::ReadResponse {
-                    id: found.id,
-                    properties: Some(encode(&found.properties, EncodeOptions::SKIP_NULLS)),
-                    inputs: Some(encode(&found.inputs, EncodeOptions::SKIP_NULLS)),
-                    refresh_before_update: false,
-                }
-            }
+            Some(found) => pb::ReadResponse {
+                id: found.id,
+                properties: Some(encode(&found.properties, EncodeOptions::SKIP_NULLS)),
+                inputs: Some(encode(&found.inputs, EncodeOptions::SKIP_NULLS)),
+                refresh_before_update: false,
+            },
         })
     }
 
@@ -119,11 +118,9 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let configured = self.configured()?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { mut olds, old_inputs, mut news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
-        if let Kind::Standard(resource_type) = kind {
-            self.provenance.apply(resource_type, &urn, &mut olds, &mut news);
-        }
+        let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
         configured.journal.settle(&request.urn, &request.id);
+        let name = kind.name_origin(&configured, &request.urn, &news);
         let update = UpdateRequest {
             id: request.id,
             urn,
@@ -132,13 +129,15 @@ impl Provider {
             old_inputs,
             ignore_changes: request.ignore_changes,
             timeout: decode::timeout(request.timeout),
-            reads_first: self.engine_reads_first.load(Ordering::Relaxed),
+            reads_first: false,
             preview: request.preview,
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
         let result = match kind {
-            Kind::Standard(resource_type) => lifecycle::update(resource_type, update, &configured.cloud).await,
-            Kind::Extension(extension) => Box::pin(extension.update(update, &configured.cloud)).await,
+            Kind::Standard(resource_type) => {
+                lifecycle::update_with(resource_type, update, name, &configured.cloud).await
+            }
+            Kind::Extension(extension) => Box::pin(extension.update(update, name, &configured.cloud)).await,
             Kind::Custom => Box::pin(self.custom_resource(&configured).update(update)).await,
         };
         let outputs = result.map_err(|failure| {
@@ -165,7 +164,9 @@ impl Provider {
         let state = || decode::field(&request.properties, decode::RECORDED, "malformed recorded state");
         let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
         let deleted = match kind {
-            Kind::Standard(resource_type) => lifecycle::delete(resource_type, delete, &configured.cloud).await,
+            Kind::Standard(resource_type) => {
+                lifecycle::delete_with(resource_type, delete, &state().unwrap_or_default(), &configured.cloud).await
+            }
             Kind::Extension(extension) => {
                 Box::pin(extension.delete(delete, &state()?, &inputs()?, &configured.cloud)).await
             }

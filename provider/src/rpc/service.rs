@@ -1,7 +1,6 @@
 //! Implements `pulumirpc.ResourceProvider`, wrapping every method with panic handling and logging.
 
 use std::pin::Pin;
-use std::sync::atomic::Ordering;
 
 use protocol::pulumirpc::resource_provider_server::ResourceProvider;
 use tonic::{Request, Response, Status};
@@ -38,7 +37,6 @@ impl ResourceProvider for Provider {
             if !request.engine_address.is_empty() {
                 self.engine.attach(&request.engine_address);
             }
-            self.engine_reads_first.store(request.supports_refresh_before_update, Ordering::Relaxed);
             Ok(pb::ProviderHandshakeResponse {
                 accept_secrets: true,
                 accept_resources: true,

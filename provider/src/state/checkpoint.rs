@@ -17,11 +17,6 @@ pub(crate) fn has_flag(state: &Map, key: &str) -> bool {
     state.get(key).is_some_and(|flag| flag.unsecret().as_bool() == Some(true))
 }
 
-/// Copies those of the flags that are set.
-pub(crate) fn copy_flags(keys: &[&str], from: &Map, to: &mut Map) {
-    to.extend(keys.iter().filter(|key| has_flag(from, key)).map(|key| ((*key).to_owned(), true.into())));
-}
-
 /// Returns the checkpointed inputs under any number of secret wrappers. A non-object counts as absent.
 pub fn inputs(state: &Map) -> Option<&Map> {
     state.get(INPUTS)?.unsecret().as_object()

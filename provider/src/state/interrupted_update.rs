@@ -66,7 +66,7 @@ impl InterruptedUpdate {
 
     /// Adds the sent values that `outputs` lacks.
     pub fn complete(self, outputs: &mut Map) {
-        add(self.sent, outputs);
+        add_missing(self.sent, outputs);
     }
 }
 
@@ -106,7 +106,7 @@ fn readable(input: &Value, place: Place, property: Option<Property>) -> Option<V
 }
 
 /// Recursively copies the properties that `to` lacks.
-fn add(from: Map, to: &mut Map) {
+pub(super) fn add_missing(from: Map, to: &mut Map) {
     for (name, value) in from {
         match to.get_mut(&name) {
             None => _ = to.insert(name, value),
@@ -119,7 +119,7 @@ fn add_below(from: Value, to: &mut Value) {
     match (from, to) {
         (from, Value::Secret(inner)) => add_below(from, inner),
         (Value::Secret(from), to) => add_below(*from, to),
-        (Value::Object(from), Value::Object(to)) => add(from, to),
+        (Value::Object(from), Value::Object(to)) => add_missing(from, to),
         (from, to @ Value::Null) => *to = from,
         _ => {}
     }

@@ -3,11 +3,15 @@
 pub(crate) mod adoption;
 pub mod checkpoint;
 pub mod element_matching;
+mod expected;
 pub mod import;
 pub mod interrupted_update;
 pub(crate) mod last_write;
+pub(crate) mod outline;
 pub mod refresh;
 pub mod secrets;
+pub(crate) mod stored;
+pub(crate) mod unapplied;
 pub mod write_only;
 
 use serde_json::Value as Json;

@@ -104,7 +104,7 @@ pub(super) fn secret_if(secret: bool, value: Value) -> Value {
     if secret { Value::secret(value) } else { value }
 }
 
-fn wrap(value: &mut Value) {
+pub(super) fn wrap(value: &mut Value) {
     let mut plain = std::mem::take(value);
     strip(&mut plain);
     *value = Value::secret(plain);

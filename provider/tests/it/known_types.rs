@@ -13,6 +13,7 @@ mod imports;
 mod last_write;
 mod plans;
 mod regressions;
+mod sequences;
 mod stack;
 mod transforms;
 use crate::support::values;

@@ -26,17 +26,6 @@ resources:
 ";
 const VPC_URN: &str = "urn:pulumi:dev::signals::aws-native:ec2:Vpc::network";
 
-/// Interrupts the creation of an explicitly named role, then lets the request end.
-fn interrupt(fixture: &Fixture) {
-    let (engine, _) = fixture.waiting();
-    signal("INT", &engine.id().to_string()).unwrap();
-    let output = engine.wait().unwrap().all();
-    assert!(output.contains(&fixture.token()) && output.contains("not added to the state"), "{output}");
-    assert!(fixture.sandbox.state().unwrap().is_empty());
-    fixture.cloud.clear_rules().unwrap();
-    fixture.cloud.complete(&fixture.token()).unwrap();
-}
-
 #[test]
 fn k01_an_interrupted_create_does_not_adopt_a_foreign_resource() {
     let fixture = Fixture::of(PROGRAM);
@@ -45,20 +34,17 @@ fn k01_an_interrupted_create_does_not_adopt_a_foreign_resource() {
         .create_resource("eu-west-1", "AWS::IAM::Role", &json!({"RoleName": "slow", "AssumeRolePolicyDocument": {}}))
         .unwrap();
     let before = fixture.cloud.all_resources().unwrap();
-    interrupt(&fixture);
+    let (engine, _) = fixture.waiting();
+    signal("INT", &engine.id().to_string()).unwrap();
+    let output = engine.wait().unwrap().all();
+    assert!(output.contains(&fixture.token()) && output.contains("not added to the state"), "{output}");
+    assert!(fixture.sandbox.state().unwrap().is_empty());
+    fixture.cloud.clear_rules().unwrap();
+    fixture.cloud.complete(&fixture.token()).unwrap();
     let output = fixture.sandbox.run(UP).unwrap();
     assert!(!output.ok && output.all().contains("AlreadyExists"), "{}", output.all());
     fixture.sandbox.succeed(DESTROY).unwrap();
     assert_eq!(fixture.cloud.all_resources().unwrap(), before);
-}
-
-#[test]
-fn k01_an_interrupted_create_of_a_free_name_is_resumed() {
-    let fixture = Fixture::of(PROGRAM);
-    interrupt(&fixture);
-    fixture.sandbox.succeed(UP).unwrap();
-    assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], "slow");
-    assert_eq!(fixture.cloud.accepted().unwrap().len(), 1);
 }
 
 #[test]

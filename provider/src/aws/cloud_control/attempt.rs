@@ -1,8 +1,9 @@
-//! Runs one attempt of an operation: journals, submits, polls and cancels a single request.
+//! Runs one attempt of an operation: journals, submits and polls a single request.
 
 use std::sync::Arc;
 use std::time::Duration;
 
+use serde_json::Value as Json;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 use uuid::Uuid;
 
@@ -12,19 +13,15 @@ use super::client::Client;
 use super::error::CloudErrorKind;
 use super::event::{Event, Status};
 use super::failure::Context;
+use super::name_check::NameCheck;
 use super::notices::NoticeKind;
 use super::outcome::{Interrupt, OperationFailure, RequestState, interrupted};
-use super::ownership::{Claim, ReportedResource, is_longer_form};
+use super::ownership::{ReportedResource, is_longer_form};
 use super::progress::Progress;
-use super::{CloudControl as _, Operation, backoff, model};
+use super::{CloudControl as _, Operation, backoff};
 use crate::aws::journal::Entry;
 use crate::aws::journal::entry::next_token;
 use crate::aws::rate_limit;
-
-/// How long to wait for a pending submission after cancellation, so that its resource is not orphaned.
-const SUBMIT_GRACE: Duration = Duration::from_millis(400);
-/// The timeout of the final poll and CancelResourceRequest after cancellation.
-const CANCEL_GRACE: Duration = Duration::from_millis(400);
 
 /// The request to submit or follow.
 pub(super) struct Submission {
@@ -34,28 +31,37 @@ pub(super) struct Submission {
     pub(super) adopted: Option<String>,
     /// The journal entry that the client token comes from.
     pub(super) resumed: Option<Entry>,
+    /// The outline of a create's inputs, for the journal.
+    sent: Option<Json>,
+    /// The result of the read before a create.
+    pub(super) name: NameCheck,
 }
 
 /// The operation to report progress for.
 pub(super) struct Watch<'a> {
-    operation: &'a Operation<'a>,
-    mutation: Mutation<'a>,
+    pub(super) operation: &'a Operation<'a>,
+    pub(super) mutation: Mutation<'a>,
     started: Instant,
 }
 
 impl Submission {
-    /// Returns the first submission, which reuses the token of a resumed create.
-    pub(super) fn first(resumed: Option<Entry>) -> Self {
+    /// Returns the first submission of an update or delete.
+    pub(super) fn new() -> Self {
+        Self::of_create(None, None, NameCheck::Unknown)
+    }
+
+    /// Returns the first submission of a create, which reuses the token of a resumed one.
+    pub(super) fn of_create(resumed: Option<Entry>, sent: Option<Json>, name: NameCheck) -> Self {
         let client_token = match &resumed {
             Some(entry) => entry.client_token.clone(),
             None => Uuid::new_v4().to_string(),
         };
-        Self { client_token, adopted: None, resumed }
+        Self { client_token, adopted: None, resumed, sent, name }
     }
 
     /// Returns a retry with a new client token.
-    pub(super) fn next(&self) -> Self {
-        Self { client_token: next_token(&self.client_token), adopted: None, resumed: None }
+    pub(super) fn next(self) -> Self {
+        Self { client_token: next_token(&self.client_token), adopted: None, resumed: None, ..self }
     }
 }
 
@@ -94,10 +100,9 @@ impl<A: Api> Client<A> {
         });
         let (first, interrupt) = match self.interruptible(deadline, sent.as_mut()).await {
             Ok(response) => (response, None),
-            // AWS may already have accepted the request, and only the response identifies it.
-            Err(interrupt) => match timeout(SUBMIT_GRACE, sent).await {
-                Ok(response) => (response, Some(interrupt)),
-                Err(_) => {
+            Err(interrupt) => match self.late_response(mutation, deadline, sent).await {
+                Some(response) => (response, Some(interrupt)),
+                None => {
                     return Err(OperationFailure::without_event(interrupted(
                         &context,
                         interrupt,
@@ -117,6 +122,7 @@ impl<A: Api> Client<A> {
             reported: None,
             may_have_orphans: false,
             to_cancel: None,
+            open_request: None,
             retry_after: None,
         })?;
         let watch = Watch { operation, mutation, started };
@@ -127,7 +133,7 @@ impl<A: Api> Client<A> {
             None => self.wait(&mut awaiter, deadline, Some(&watch)).await,
         };
         if let Err(interrupt) = end {
-            self.wind_down(&watch, &mut awaiter, interrupt).await;
+            self.wind_down(&watch, submission, &mut awaiter, interrupt, deadline).await;
         }
         // A final status takes precedence over an interruption, for example of the poll for hook results.
         let end = end.or_else(|interrupt| End::of(&awaiter.last().status).ok_or(interrupt));
@@ -199,32 +205,9 @@ impl<A: Api> Client<A> {
             code,
             message,
             to_cancel,
+            open_request: event.request_token.filter(|_| state == RequestState::Unknown),
             ..OperationFailure::without_event(error)
         })
-    }
-
-    /// Sends the last requests of an interrupted wait.
-    ///
-    /// Only the final status can prove that a create owns an explicitly named resource, so the status is polled once more.
-    /// Such a create is left running if the next run can resume it: once canceled, it would never yield that proof.
-    async fn wind_down(&self, watch: &Watch<'_>, awaiter: &mut Awaiter, interrupt: Interrupt) {
-        let Event { status, request_token, identifier, .. } = awaiter.last().clone();
-        let Some(token) = request_token.filter(|_| End::of(&status).is_none()) else { return };
-        let unproven = match (watch.mutation, identifier) {
-            (Mutation::Create { desired }, Some(identifier)) => model::parse(desired).is_ok_and(|desired| {
-                self.claim(watch.operation, &ReportedResource { identifier, ..ReportedResource::default() }, &desired)
-                    != Claim::Ours
-            }),
-            _ => false,
-        };
-        let poll = async {
-            if unproven && let Ok(Ok(event)) = timeout(CANCEL_GRACE, self.api.status(&token)).await {
-                self.record_event(watch, &event);
-                awaiter.observe(event);
-            }
-        };
-        let cancels = interrupt == Interrupt::Canceled && !(unproven && self.journal.can_resume(watch.operation.urn));
-        tokio::join!(poll, self.stop(watch.operation, cancels.then_some(token.as_str()), CANCEL_GRACE));
     }
 
     /// Journals a create before its request is sent.
@@ -236,13 +219,14 @@ impl<A: Api> Client<A> {
             let Operation { urn, type_name, .. } = operation;
             let mut entry = Entry::new(urn, type_name, &submission.client_token, desired, self.journal.now());
             entry.account.clone_from(&self.location.account);
+            entry.sent.clone_from(&submission.sent);
             entry
         });
         self.journal.begin(entry);
     }
 
     /// Forwards an event to the observer and the journal.
-    fn record_event(&self, watch: &Watch<'_>, event: &Event) {
+    pub(super) fn record_event(&self, watch: &Watch<'_>, event: &Event) {
         self.notices.observed(watch.operation.urn, event);
         if let Mutation::Create { .. } = watch.mutation {
             let (token, identifier) = (event.request_token.as_deref(), event.identifier.as_deref());

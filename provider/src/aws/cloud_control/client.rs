@@ -12,6 +12,7 @@ use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use super::api::{Api, Mutation};
+use super::attempt::Submission;
 use super::error::{CloudError, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
 use super::new_roles::NewRoles;
@@ -20,6 +21,7 @@ use super::outcome::{Finished, OperationFailure, RequestState, read_interrupted}
 use super::ownership::{Claim, Origin, ReportedResource, claim};
 use super::read_back::{ReadBackError, malformed};
 use super::replacement::Replacements;
+use super::tracking::RecordedCreate;
 use super::{CloudControl, Created, Model, Operation, model};
 use crate::aws::journal::Journal;
 use crate::aws::rate_limit::{self, RateLimiter};
@@ -39,6 +41,8 @@ pub struct Client<A> {
     pub(super) location: Location,
     pub(super) notices: Arc<dyn Notices>,
     pub(super) cancellation: CancellationToken,
+    /// Unlike `cancellation`, which includes it, this also ends the wait for a create that the state cannot carry yet.
+    pub(super) shutdown: CancellationToken,
     pub(super) max_attempts: u32,
     pub(super) jitter: fn() -> f64,
     pub(super) journal: Arc<Journal>,
@@ -65,6 +69,7 @@ impl<A: Api> Client<A> {
             api,
             location,
             notices,
+            shutdown: cancellation.clone(),
             cancellation,
             max_attempts: max_attempts.max(1),
             jitter: random_jitter,
@@ -92,10 +97,21 @@ impl<A: Api> Client<A> {
     }
 
     /// Decides whether an unsuccessful create owns the resource that it named.
-    pub(super) fn claim(&self, operation: &Operation<'_>, reported: &ReportedResource, desired: &Json) -> Claim {
-        let name = self.journal.generated_name(operation.urn);
+    pub(super) fn claim(
+        &self,
+        operation: &Operation<'_>,
+        reported: &ReportedResource,
+        desired: &Json,
+        free_identifier: Option<&str>,
+    ) -> Claim {
+        let name = self.journal.names.random(operation.urn);
         let region = self.location.region.as_deref();
-        claim(reported, Origin { urn: operation.urn, desired, region, generated_name: name.as_deref() })
+        claim(reported, Origin { desired, region, random_name: name.as_deref(), free_identifier })
+    }
+
+    /// Distinguishes the end of the process from the engine's Cancel, after which the engine still takes results.
+    pub(crate) fn with_shutdown(self, shutdown: CancellationToken) -> Self {
+        Self { shutdown, ..self }
     }
 
     /// Shares the process's set of warnings that were already shown.
@@ -120,9 +136,11 @@ impl<A: Api> Client<A> {
         &self,
         operation: &Operation<'_>,
         desired: &Json,
+        free_identifier: Option<&str>,
         failure: OperationFailure,
     ) -> CreateFailure {
-        let OperationFailure { reported, mut error, may_have_orphans, state, to_cancel, .. } = failure;
+        let (reported, is_reported) = (failure.resource(free_identifier), failure.reported.is_some());
+        let OperationFailure { mut error, may_have_orphans, state, to_cancel, .. } = failure;
         // Cancel and read concurrently, so that an unresponsive service costs only one timeout.
         let stop = self.stop(operation, to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
         let Some(reported) = reported else {
@@ -132,7 +150,7 @@ impl<A: Api> Client<A> {
                 may_have_orphans || (error.accepted && matches!(state, RequestState::Unknown | RequestState::Canceled));
             return CreateFailure::Nothing(error);
         };
-        let claim = self.claim(operation, &reported, desired);
+        let claim = self.claim(operation, &reported, desired, free_identifier);
         let found = match claim {
             Claim::Foreign => {
                 stop.await;
@@ -146,6 +164,7 @@ impl<A: Api> Client<A> {
             error.message.push_str(&note);
         };
         match (claim, found) {
+            (_, Ok(None)) if failed && !is_reported => error.accepted = may_have_orphans,
             // Handlers can report an identifier without creating it. Trust NotFound after a definite failure.
             (Claim::Ours, Ok(None)) if failed => note_not_created(&mut error, &identifier, may_have_orphans),
             (Claim::Unproven, Ok(None)) if failed || state == RequestState::Canceled => {
@@ -169,6 +188,36 @@ impl<A: Api> Client<A> {
             }
         }
         CreateFailure::Nothing(error)
+    }
+
+    /// See [`super::tracking::Tracking::update_tracked`].
+    pub(super) async fn update_resource(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        patch: &Json,
+    ) -> Result<Model, (UpdateFailure, Option<String>)> {
+        let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
+        let patch = patch.to_string();
+        match self.run(operation, Mutation::Update { identifier, patch: &patch }, Submission::new()).await {
+            Ok(Finished { event, .. }) => {
+                self.new_roles.record(operation.type_name, identifier, &Json::Null);
+                let mut context = self.context(operation, "UPDATE", Some(identifier));
+                context.request_token = event.request_token.as_deref();
+                self.read_back(operation, &context, deadline).await.map_err(|ReadBackError { mut error, .. }| {
+                    error.message.insert_str(0, "the update was applied (`pulumi refresh` will show it); ");
+                    error.accepted = true;
+                    (UpdateFailure { model: None, unsettled: true, error }, None)
+                })
+            }
+            Err(failure) => {
+                // A failed update may be partially applied, so read the current model.
+                let stop = self.stop(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
+                let model = tokio::join!(stop, self.read_once(operation, identifier)).1.ok().flatten();
+                let unsettled = failure.state == RequestState::Unknown || (model.is_none() && failure.error.accepted);
+                Err((UpdateFailure { model, unsettled, error: failure.error }, failure.open_request))
+            }
+        }
     }
 
     /// Shows a message, without letting an unresponsive engine delay shutdown.
@@ -198,12 +247,7 @@ impl<A: Api> Client<A> {
 
 impl<A: Api> CloudControl for Client<A> {
     async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
-        let outcome = self.create_or_resume(operation, desired).await;
-        if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
-            self.new_roles.record(operation.type_name, identifier, desired);
-            self.replacements.created(operation.urn, operation.type_name, identifier);
-        }
-        outcome
+        self.create_resource(operation, desired, None).await.0
     }
 
     async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
@@ -230,31 +274,11 @@ impl<A: Api> CloudControl for Client<A> {
     }
 
     async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
-        let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
-        let patch = patch.to_string();
-        match self.run(operation, Mutation::Update { identifier, patch: &patch }, None).await {
-            Ok(Finished { event, .. }) => {
-                self.new_roles.record(operation.type_name, identifier, &Json::Null);
-                let mut context = self.context(operation, "UPDATE", Some(identifier));
-                context.request_token = event.request_token.as_deref();
-                self.read_back(operation, &context, deadline).await.map_err(|ReadBackError { mut error, .. }| {
-                    error.message.insert_str(0, "the update was applied (`pulumi refresh` will show it); ");
-                    error.accepted = true;
-                    UpdateFailure { model: None, unsettled: true, error }
-                })
-            }
-            Err(failure) => {
-                // A failed update may be partially applied, so read the current model.
-                let stop = self.stop(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
-                let model = tokio::join!(stop, self.read_once(operation, identifier)).1.ok().flatten();
-                let unsettled = failure.state == RequestState::Unknown || (model.is_none() && failure.error.accepted);
-                Err(UpdateFailure { model, unsettled, error: failure.error })
-            }
-        }
+        self.update_resource(operation, identifier, patch).await.map_err(|(failure, _)| failure)
     }
 
     async fn delete(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
-        self.delete_owned(operation, identifier).await
+        self.delete_owned(operation, identifier, RecordedCreate::default()).await
     }
 
     async fn warn(&self, urn: &str, message: &str) {

@@ -4,23 +4,30 @@ use metadata::view::Operation as Handler;
 use tokio::time::Instant;
 
 use super::api::{Api, Mutation};
-use super::awaiter::{Awaiter, End};
-use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
+use super::attempt::Submission;
+use super::awaiter::End;
+use super::client::{BEST_EFFORT_TIMEOUT, Client};
 use super::codes::Conflict;
 use super::event::Event;
 use super::outcome::OperationFailure;
+use super::tracking::RecordedCreate;
 use super::{CloudControl as _, CloudError, CloudErrorKind, Operation};
 
 impl<A: Api> Client<A> {
     /// Deletes the resource, unless it is its own replacement or was never created by this stack.
-    pub(super) async fn delete_owned(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
+    pub(super) async fn delete_owned(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        create: RecordedCreate<'_>,
+    ) -> Result<(), CloudError> {
         self.journal.confirm(operation.urn, identifier);
-        if let Some(warning) = self.reason_to_retain(operation, identifier) {
+        if let Some(warning) = self.reason_to_retain(operation, identifier, create) {
             self.warn(operation.urn, &warning).await;
             return Ok(());
         }
         let started = Instant::now();
-        let creation = self.await_creation(operation, identifier).await;
+        let creation = self.await_creation(operation, identifier, create).await;
         if creation.as_ref().is_some_and(Event::is_collision) {
             let warning = format!(
                 "{identifier} was removed from the state but not deleted: its create failed with AlreadyExists, \
@@ -29,7 +36,7 @@ impl<A: Api> Client<A> {
             self.warn(operation.urn, &warning).await;
             return Ok(());
         }
-        match self.run(&operation.since(started), Mutation::Delete { identifier }, None).await {
+        match self.run(&operation.since(started), Mutation::Delete { identifier }, Submission::new()).await {
             Ok(_) => self.verify_deletion(operation, identifier).await,
             Err(failure) if failure.is_gone() => {}
             Err(failure) => {
@@ -46,16 +53,25 @@ impl<A: Api> Client<A> {
             }
         }
         self.replacements.deleted(operation.urn, identifier);
+        self.replacements.freed(operation.type_name, identifier);
         Ok(())
     }
 
-    /// The warning for a resource that a create of this run returned, and that the state therefore still needs.
-    fn reason_to_retain(&self, operation: &Operation<'_>, identifier: &str) -> Option<String> {
+    /// The warning for a resource that a later create returned, and that the state therefore still needs.
+    fn reason_to_retain(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        create: RecordedCreate<'_>,
+    ) -> Option<String> {
         if self.journal.was_resumed(operation.urn, identifier) {
             return Some(format!(
                 "{identifier} was not replaced or deleted: this run recovered it from an interrupted create; run \
                  the command again to replace it"
             ));
+        }
+        if self.replacements.is_superseded(operation.type_name, identifier, create.created_at) {
+            return Some(format!("{identifier} was not deleted: its replacement in the state has the same identifier"));
         }
         self.replacements.retains(operation.type_name, identifier).then(|| {
             format!("{identifier} was not deleted: the resource that this run created has the same identifier")
@@ -64,21 +80,16 @@ impl<A: Api> Client<A> {
 
     /// Waits for an interrupted creation of the resource, which could otherwise appear after its deletion. Returns the last
     /// event of that creation, if there is one and its status is available.
-    async fn await_creation(&self, operation: &Operation<'_>, identifier: &str) -> Option<Event> {
+    async fn await_creation(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        create: RecordedCreate<'_>,
+    ) -> Option<Event> {
         let entry = self.journal.unfinished(operation.urn);
-        let entry = entry.filter(|entry| entry.identifier.as_deref() == Some(identifier))?;
-        let token = entry.request_token.as_deref()?;
-        let deadline =
-            self.request_deadline(operation, Handler::Create, Instant::now() + operation.deadline.min(MAX_DEADLINE));
-        let mut awaiter =
-            Awaiter::new(self.event_of(&entry, deadline.min(Instant::now() + BEST_EFFORT_TIMEOUT)).await?);
-        if End::of(&awaiter.last().status).is_none() {
-            let text = format!("waiting for an interrupted create (request token {token})");
-            self.show_status(operation, deadline, &text).await;
-            // An interruption of this wait also ends the deletion.
-            let _ = self.wait(&mut awaiter, deadline, None).await;
-        }
-        Some(awaiter.into_last().0)
+        let journaled = entry.filter(|entry| entry.identifier.as_deref() == Some(identifier));
+        let token = create.open_request.or_else(|| journaled.as_ref()?.request_token.as_deref())?;
+        self.last_event(operation, token, Some(Handler::Create)).await
     }
 
     /// Warns if `verifyDeletes` is set and the deleted resource is still readable.

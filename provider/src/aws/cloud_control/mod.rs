@@ -29,6 +29,7 @@ pub mod event;
 pub mod failure;
 pub(crate) mod message_patterns;
 pub mod model;
+mod name_check;
 mod new_roles;
 pub mod notices;
 mod outcome;
@@ -43,6 +44,8 @@ mod salvage;
 pub mod sdk;
 pub mod status;
 pub mod tap;
+pub(crate) mod tracking;
+mod wind_down;
 
 /// The Cloud Control client of a configured provider.
 pub(crate) type AwsCloud = client::Client<tap::Tapped<sdk::SdkApi>>;

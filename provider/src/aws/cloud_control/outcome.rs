@@ -45,6 +45,8 @@ pub(super) struct OperationFailure {
     pub(super) may_have_orphans: bool,
     /// The token of a request that timed out and should be canceled.
     pub(super) to_cancel: Option<String>,
+    /// The token of a request whose end is unknown.
+    pub(super) open_request: Option<String>,
     pub(super) error: CloudError,
 }
 
@@ -76,14 +78,40 @@ impl OperationFailure {
             request_token: None,
             may_have_orphans: false,
             to_cancel: None,
+            open_request: None,
             error,
         }
+    }
+
+    /// The resource that a create reported or, if AWS accepted it and named none, the one that its inputs name.
+    pub(super) fn resource(&self, free_identifier: Option<&str>) -> Option<ReportedResource> {
+        self.reported.clone().or_else(|| {
+            let identifier = free_identifier.filter(|_| self.error.accepted)?.to_owned();
+            let has_ended = matches!(self.state, RequestState::Failed | RequestState::Rejected);
+            let code = has_ended.then(|| self.code.clone().unwrap_or_default());
+            Some(ReportedResource { identifier, code, message: self.message.clone() })
+        })
+    }
+
+    fn is_collision(&self) -> bool {
+        self.code.as_deref().and_then(Conflict::of) == Some(Conflict::AlreadyExists)
+    }
+
+    /// Attributes a collision to the earlier attempt that reported the resource's random name: nothing else has it.
+    pub(super) fn with_own_collision(mut self, earlier: &mut Vec<ReportedResource>, random_name: Option<&str>) -> Self {
+        let is_own = |reported: &mut ReportedResource| random_name.is_some_and(|name| reported.has_name(name));
+        if self.is_collision()
+            && let Some(reported) = earlier.pop_if(is_own)
+        {
+            (self.reported, self.code) = (Some(reported), None);
+        }
+        self
     }
 
     /// Adds the identifiers that earlier attempts reported.
     pub(super) fn after(mut self, mut earlier: Vec<ReportedResource>) -> Self {
         // After AlreadyExists the create owns nothing, not even an earlier identifier. The note mentions it.
-        let collided = self.code.as_deref().and_then(Conflict::of) == Some(Conflict::AlreadyExists);
+        let collided = self.is_collision();
         if self.reported.is_none() && !collided {
             self.reported = earlier.pop();
         }

@@ -9,6 +9,7 @@
 //! | failed with AlreadyExists | foreign |
 //! | failed with a message that this identifier already exists | unproven |
 //! | failed with NotStabilized: the handler created the resource and waited for it | ours |
+//! | a read directly before the create did not find the identifier | ours |
 //! | the identifier contains a random name that Check generated for this resource | ours |
 //! | the identifier contains a part that the service generated for this request | ours |
 //! | anything else, including any number of IN_PROGRESS events | unproven |
@@ -18,13 +19,10 @@
 
 use std::collections::HashSet;
 
-use metadata::model::{NameForm, Separator};
 use serde_json::Value as Json;
-use value::Urn;
 
 use super::codes::{Conflict, handler_code};
 use super::message_patterns::contains_any;
-use crate::inputs::autoname::{looks_random, stems};
 
 /// A resource that an attempt reported, with that attempt's error.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -35,14 +33,27 @@ pub(super) struct ReportedResource {
     pub(super) message: String,
 }
 
+impl ReportedResource {
+    /// The resource of a request that has not failed.
+    pub(super) fn running(identifier: &str) -> Self {
+        Self { identifier: identifier.to_owned(), ..Self::default() }
+    }
+
+    /// Whether the identifier contains a name, which the service may have changed to another case.
+    pub(super) fn has_name(&self, name: &str) -> bool {
+        contains_any(&self.identifier, &[&name.to_lowercase()])
+    }
+}
+
 /// The facts of a create from which an identifier could have been derived.
 #[derive(Clone, Copy)]
 pub(super) struct Origin<'a> {
-    pub(super) urn: &'a str,
     pub(super) desired: &'a Json,
     pub(super) region: Option<&'a str>,
-    /// The name that Check generated, if the program specifies none.
-    pub(super) generated_name: Option<&'a str>,
+    /// The random name that Check generated, if the program specifies none.
+    pub(super) random_name: Option<&'a str>,
+    /// The identifier that a read directly before the create did not find.
+    pub(super) free_identifier: Option<&'a str>,
 }
 
 /// Separators within composite identifiers, ARNs and URLs.
@@ -70,13 +81,12 @@ pub(super) fn is_longer_form(one: &str, other: &str) -> bool {
 
 /// Applies the table above.
 pub(super) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Claim {
-    let has_random_name =
-        |name: &str| is_random(name, origin.urn) && contains_any(&reported.identifier, &[&name.to_lowercase()]);
     match reported.code.as_deref() {
         Some(code) if Conflict::of(code) == Some(Conflict::AlreadyExists) => Claim::Foreign,
         Some(_) if message_reports_collision(reported) => Claim::Unproven,
         Some(code) if handler_code(code) == "NotStabilized" => Claim::Ours,
-        _ if origin.generated_name.is_some_and(has_random_name) => Claim::Ours,
+        _ if origin.free_identifier.is_some_and(|free| free.eq_ignore_ascii_case(&reported.identifier)) => Claim::Ours,
+        _ if origin.random_name.is_some_and(|name| reported.has_name(name)) => Claim::Ours,
         _ if has_generated_part(&reported.identifier, origin) => Claim::Ours,
         _ => Claim::Unproven,
     }
@@ -136,22 +146,6 @@ fn scalars(document: &Json) -> Vec<String> {
     found
 }
 
-/// Whether the identifier contains the resource's logical name, possibly sanitized, followed by a random suffix.
-/// Trimmed names are not recognized.
-fn is_random(identifier: &str, urn: &str) -> bool {
-    let Ok(urn) = Urn::parse(urn) else { return false };
-    let separators = [(Separator::Dash, '-'), (Separator::Underscore, '_')];
-    separators.into_iter().any(|(separator, sign)| {
-        let mut stems = stems(NameForm { lower_case: false, separator }, urn.name());
-        stems.push(urn.name().to_owned());
-        identifier.split(['|', ':', '/']).any(|name| {
-            let random = stems.iter().filter_map(|stem| name.strip_prefix(stem.as_str())?.strip_prefix(sign));
-            let mut random = random.map(|random| random.strip_suffix(".fifo").unwrap_or(random));
-            random.any(|random| random.bytes().all(|byte| byte.is_ascii_hexdigit()) && looks_random(random))
-        })
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -173,8 +167,6 @@ mod tests {
         }
     }
 
-    const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::orders";
-
     fn claim_of(identifier: &str, code: Option<&str>, message: &str, name: &str, generated: bool) -> Claim {
         let reported = ReportedResource {
             identifier: identifier.to_owned(),
@@ -182,8 +174,8 @@ mod tests {
             message: message.to_owned(),
         };
         let desired = json!({"Name": name, "Rules": [{"Priority": 7}]});
-        let generated_name = generated.then_some(name);
-        claim(&reported, Origin { urn: URN, desired: &desired, region: Some("eu-west-1"), generated_name })
+        let (random_name, free_identifier) = (generated.then_some(name), Some("free"));
+        claim(&reported, Origin { desired: &desired, region: Some("eu-west-1"), random_name, free_identifier })
     }
 
     #[test]
@@ -207,10 +199,8 @@ mod tests {
             ("orders-0a1b2c3", "orders-0a1b2c3", true, Claim::Ours),
             // Copied from another stack into the program.
             ("orders-0a1b2c3", "orders-0a1b2c3", false, Claim::Unproven),
-            // Proposed by the engine's naming pattern, without a random part.
-            ("orders-123456789012", "orders-123456789012", true, Claim::Unproven),
-            ("orders-20240131", "orders-20240131", true, Claim::Unproven),
-            ("orders-db", "orders-db", true, Claim::Unproven),
+            // A read before the create did not find it.
+            ("FREE", "free", false, Claim::Ours),
         ] {
             for code in [None, Some("AccessDenied")] {
                 assert_eq!(claim_of(identifier, code, "", name, generated), expected, "{identifier} {code:?}");
@@ -222,6 +212,8 @@ mod tests {
     fn failure_codes_and_messages_come_before_the_identifier() {
         for (identifier, code, message, expected) in [
             ("orders", "AlreadyExists", "", Claim::Foreign),
+            ("free", "AlreadyExists", "", Claim::Foreign),
+            ("free", "InvalidRequest", "free already exists", Claim::Unproven),
             ("q-1", "AlreadyExistsException", "", Claim::Foreign),
             ("q-1", "InvalidRequest", "Q-1 Already Exists", Claim::Unproven),
             ("q-1", "ResourceConflict", "policy p already exists", Claim::Ours),

@@ -4,8 +4,11 @@
 //! is the only one. A deployment never means to delete what it has just created, so there every created resource is
 //! protected; this covers `--replace` and renamed resources, for which the engine calls no Diff. Other callers may create
 //! and delete in one session, so for them a Diff must have carried the identifier before the create.
+//!
+//! If that run fails, a later one deletes the old resource. The new state therefore records the time of its create. The
+//! engine compares the new state before it deletes the old one, and a state with an earlier time or none is not deleted.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use uuid::Uuid;
@@ -21,6 +24,10 @@ struct Run {
     existing: HashSet<(String, String)>,
     /// Type name and identifier of new resources that must not be deleted.
     protected: HashSet<(String, String)>,
+    /// By type name and identifier, the latest creation time in the states that the engine has compared.
+    creation_times: HashMap<(String, String), f64>,
+    /// Type name and identifier of deleted resources, which a stale read may still return.
+    freed: HashSet<(String, String)>,
 }
 
 impl Replacements {
@@ -55,6 +62,34 @@ impl Replacements {
     pub(crate) fn retains(&self, scope: &str, identifier: &str) -> bool {
         let (mut run, key) = (self.run(), key(scope, identifier));
         if run.is_deployment { run.protected.contains(&key) } else { run.protected.remove(&key) }
+    }
+
+    pub(super) fn is_deployment(&self) -> bool {
+        self.run().is_deployment
+    }
+
+    /// Records the creation time of a state that a Diff carried.
+    pub(crate) fn note_creation_time(&self, type_name: &str, identifier: &str, created_at: f64) {
+        let mut run = self.run();
+        let latest = run.creation_times.entry(key(type_name, identifier)).or_insert(created_at);
+        *latest = latest.max(created_at);
+    }
+
+    /// Whether another state has this identifier from a later create.
+    pub(super) fn is_superseded(&self, type_name: &str, identifier: &str, created_at: Option<f64>) -> bool {
+        let latest = self.run().creation_times.get(&key(type_name, identifier)).copied();
+        latest > created_at
+    }
+
+    /// Records that the resource no longer exists, whichever URN it had.
+    pub(super) fn freed(&self, type_name: &str, identifier: &str) {
+        self.run().freed.insert(key(type_name, identifier));
+    }
+
+    /// Whether a resource that a read finds must not be overwritten. Other callers than a deployment have no `import`.
+    pub(super) fn protects(&self, type_name: &str, identifier: &str) -> bool {
+        let run = self.run();
+        run.is_deployment && !run.freed.contains(&key(type_name, identifier))
     }
 
     fn run(&self) -> MutexGuard<'_, Run> {

@@ -20,15 +20,21 @@ use serde_json::Value as Json;
 use tokio::time::Instant;
 
 use super::api::{Api, Mutation};
+use super::attempt::Submission;
 use super::awaiter::{Awaiter, End};
 use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
 use super::codes::Conflict;
 use super::error::{CloudErrorKind, CreateFailure};
 use super::event::{Event, Status};
+use super::name_check::NameCheck;
 use super::outcome::{Finished, OperationFailure, RequestState, interrupted};
+use super::ownership::{Claim, ReportedResource};
+use super::tracking::Receipt;
 use super::{CloudControl as _, Created, Operation};
 use crate::aws::journal::decide::{self, Resume};
 use crate::aws::journal::{Entry, Outcome};
+use crate::process::clock;
+use crate::state::outline::Outline;
 
 /// The resumed request is unusable, and a new one is needed.
 struct Restart;
@@ -39,28 +45,81 @@ enum EarlierCreate {
     Nothing,
     /// The same request.
     Same(Entry),
-    /// The same resource with different inputs.
-    Other(CreateFailure),
+    /// The same resource with different inputs, and their outline.
+    Other(CreateFailure, Option<Outline>),
+}
+
+/// One call of create, across its requests.
+struct NewResource<'a> {
+    desired: &'a Json,
+    document: String,
+    /// `None` if the caller does not store the receipt.
+    sent: Option<&'a Outline>,
+    deadline: Instant,
+    name: NameCheck,
+    receipt: Receipt,
 }
 
 impl<A: Api> Client<A> {
-    pub(super) async fn create_or_resume(
+    pub(super) async fn create_resource(
         &self,
         operation: &Operation<'_>,
         desired: &Json,
+        sent: Option<&Outline>,
+    ) -> (Result<Created, CreateFailure>, Receipt) {
+        let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
+        let (name, receipt) = Default::default();
+        let mut new = NewResource { desired, document: desired.to_string(), sent, deadline, name, receipt };
+        let outcome = self.create_or_resume(operation, &mut new).await;
+        if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
+            self.new_roles.record(operation.type_name, identifier, desired);
+            self.replacements.created(operation.urn, operation.type_name, identifier);
+            if self.replacements.is_deployment() {
+                self.note_overwriting(operation, identifier, &mut new).await;
+            }
+        }
+        (outcome, new.receipt)
+    }
+
+    /// Dates a create whose identifier another state may have, and warns if the resource existed before.
+    async fn note_overwriting(&self, operation: &Operation<'_>, identifier: &str, new: &mut NewResource<'_>) {
+        // A free name is no exception: the state may still list a resource that was deleted outside Pulumi.
+        let claim = self.claim(operation, &ReportedResource::running(identifier), new.desired, None);
+        if new.receipt.resumed || claim != Claim::Ours {
+            new.receipt.created_at = Some((clock::now().as_secs_f64() * 1000.0).round());
+        }
+        if new.name == NameCheck::Taken(identifier.to_owned())
+            && self.replacements.protects(operation.type_name, identifier)
+        {
+            let warning = format!(
+                "a read found {identifier} before it was created, so the create may have overwritten it; this stack now \
+                 manages it and will delete it"
+            );
+            self.warn(operation.urn, &warning).await;
+        }
+    }
+
+    async fn create_or_resume(
+        &self,
+        operation: &Operation<'_>,
+        new: &mut NewResource<'_>,
     ) -> Result<Created, CreateFailure> {
         let started = Instant::now();
-        let deadline = started + operation.deadline.min(MAX_DEADLINE);
-        let document = desired.to_string();
-        let mut resumed = match self.unfinished(operation, &document, deadline).await {
+        let mut resumed = match self.unfinished(operation, &new.document, new.deadline).await {
             EarlierCreate::Nothing => None,
             EarlierCreate::Same(entry) => Some(entry),
-            EarlierCreate::Other(failure) => return Err(failure),
+            EarlierCreate::Other(failure, earlier_inputs) => {
+                new.receipt = Receipt { resumed: true, earlier_inputs, ..Receipt::default() };
+                return Err(failure);
+            }
         };
+        // Only a resumed request can cause a second iteration. The read before it is too old to prove anything.
         loop {
-            // Only a resumed request can cause a second iteration.
-            let operation = &operation.since(started);
-            if let Ok(outcome) = self.create_once(operation, desired, &document, resumed.take(), deadline).await {
+            if resumed.is_none() {
+                let name = self.check_name(operation, new.desired, new.deadline).await;
+                new.name = name.map_err(CreateFailure::Nothing)?;
+            }
+            if let Ok(outcome) = self.create_once(&operation.since(started), new, resumed.take()).await {
                 return outcome;
             }
         }
@@ -69,16 +128,15 @@ impl<A: Api> Client<A> {
     async fn create_once(
         &self,
         operation: &Operation<'_>,
-        desired: &Json,
-        document: &str,
-        resumed: Option<Entry>,
-        deadline: Instant,
+        new: &mut NewResource<'_>,
+        entry: Option<Entry>,
     ) -> Result<Result<Created, CreateFailure>, Restart> {
-        let entry = resumed.clone();
+        let sent = new.sent.filter(|_| self.journal.is_on()).map(Outline::to_json);
+        let submission = Submission::of_create(entry.clone(), sent, new.name.clone());
         let Finished { event, resumed } =
-            match self.run(operation, Mutation::Create { desired: document }, resumed).await {
+            match self.run(operation, Mutation::Create { desired: &new.document }, submission).await {
                 Ok(finished) => finished,
-                Err(result) => return self.not_created(operation, desired, entry, result).await.map(Err),
+                Err(result) => return self.not_created(operation, new, entry, result).await.map(Err),
             };
         let mut context = self.context(operation, "CREATE", None);
         context.request_token = event.request_token.as_deref();
@@ -91,11 +149,12 @@ impl<A: Api> Client<A> {
             return Ok(Err(CreateFailure::Nothing(error)));
         };
         context.identifier = Some(&identifier);
-        let outcome = match self.read_back(operation, &context, deadline).await {
+        let outcome = match self.read_back(operation, &context, new.deadline).await {
             Ok(model) => Ok(Created { identifier, model }),
             Err(failure) if failure.gone && resumed => return Err(Restart),
             Err(failure) => Err(CreateFailure::Partial { identifier, model: None, error: failure.error }),
         };
+        new.receipt = Receipt { succeeded: true, resumed, ..Receipt::default() };
         self.journal.end(operation.urn, Outcome::Made { picked_up: resumed });
         Ok(outcome)
     }
@@ -104,7 +163,7 @@ impl<A: Api> Client<A> {
     async fn not_created(
         &self,
         operation: &Operation<'_>,
-        desired: &Json,
+        new: &mut NewResource<'_>,
         entry: Option<Entry>,
         result: OperationFailure,
     ) -> Result<CreateFailure, Restart> {
@@ -131,10 +190,15 @@ impl<A: Api> Client<A> {
                 return Err(Restart);
             }
         }
-        let mut failure = self.failed_create(operation, desired, result).await;
+        new.receipt = Receipt { open_request: result.open_request.clone(), resumed, ..Receipt::default() };
+        let mut failure = self.failed_create(operation, new.desired, new.name.free_identifier(), result).await;
+        if let CreateFailure::Partial { identifier, .. } = &failure {
+            self.journal.note(operation.urn, None, Some(identifier));
+        }
+        // After a signal, the engine may be gone before it receives the state.
+        let is_in_state = new.sent.is_some() && new.receipt.open_request.is_some() && !self.shutdown.is_cancelled();
         let outcome = match (&failure, state) {
-            // The resource may still be invisible in the next run, which must then resume the request.
-            (CreateFailure::Partial { .. }, RequestState::Unknown) => Outcome::Open,
+            (CreateFailure::Partial { .. }, RequestState::Unknown) if !is_in_state => Outcome::Open,
             (CreateFailure::Partial { .. }, _) => Outcome::Made { picked_up: resumed },
             (CreateFailure::Nothing(_), RequestState::Failed) if resumed && !is_over => return Err(Restart),
             (CreateFailure::Nothing(_), RequestState::Failed | RequestState::Canceled) => Outcome::Nothing,
@@ -165,7 +229,10 @@ impl<A: Api> Client<A> {
                 EarlierCreate::Same(entry)
             }
             Resume::OtherInputs(entry) => match self.created_earlier(operation, &entry, deadline).await {
-                Ok(failure) => EarlierCreate::Other(failure),
+                Ok(failure) => {
+                    let sent = entry.sent.as_ref().map(|sent| Outline::parse(&value::json::from_json(sent)));
+                    EarlierCreate::Other(failure, sent)
+                }
                 Err(event) => {
                     self.warn_about_earlier_create(operation, &entry, event).await;
                     EarlierCreate::Nothing
@@ -219,7 +286,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Polls a journaled request once, giving up at `until`.
-    pub(super) async fn event_of(&self, entry: &Entry, until: Instant) -> Option<Event> {
+    async fn event_of(&self, entry: &Entry, until: Instant) -> Option<Event> {
         let token = entry.request_token.as_deref()?;
         self.interruptible(until, self.api.status(token)).await.ok()?.ok()
     }

@@ -1,7 +1,5 @@
 //! Runs an operation to completion, retrying and adopting conflicting requests.
 
-use std::time::Duration;
-
 use metadata::view::Operation as Handler;
 use tokio::time::{Instant, sleep};
 
@@ -16,18 +14,17 @@ use super::failure::seconds;
 use super::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
 use super::notices::NoticeKind;
 use super::outcome::{Finished, OperationFailure, RequestState, names};
-use super::ownership::{ReportedResource, is_explicit};
+use super::ownership::{Claim, ReportedResource, is_explicit};
 use super::retry::{self, History, Retry, RoleMention};
 use super::{CloudControl as _, Operation, backoff, model};
-use crate::aws::journal::Entry;
 
 impl<A: Api> Client<A> {
-    /// Runs a mutation, retrying as [`retry::verdict`] allows. `resumed` is a journaled create of the same document.
+    /// Runs a mutation, retrying as [`retry::verdict`] allows.
     pub(super) async fn run(
         &self,
         operation: &Operation<'_>,
         mutation: Mutation<'_>,
-        resumed: Option<Entry>,
+        mut submission: Submission,
     ) -> Result<Finished, OperationFailure> {
         let started = Instant::now();
         let deadline = started + operation.deadline.min(MAX_DEADLINE);
@@ -35,7 +32,6 @@ impl<A: Api> Client<A> {
         // Resources that earlier attempts reported and may have created.
         let mut earlier: Vec<ReportedResource> = Vec::new();
         let mut accepted = false;
-        let mut submission = Submission::first(resumed);
         let journaled_token = submission.resumed.as_ref().and_then(|entry| entry.request_token.clone());
         let mut waited_for: Option<String> = None;
         let mut history = History::default();
@@ -94,11 +90,14 @@ impl<A: Api> Client<A> {
                 submission = submission.next();
                 continue;
             }
-            let delay = match is_over {
-                true => None,
-                false => self.retry_delay(operation, mutation, attempt, started, &failure, &mut history).await,
-            };
-            let Some(delay) = delay else { return Err(failure.after(earlier)) };
+            let is_retried = !is_over
+                && attempt < self.max_attempts
+                && self.may_retry(operation, mutation, &submission, started, &failure, &mut history).await;
+            if !is_retried {
+                let random_name = self.journal.names.random(operation.urn);
+                return Err(failure.with_own_collision(&mut earlier, random_name.as_deref()).after(earlier));
+            }
+            let delay = backoff::retry_delay(attempt, (self.jitter)(), failure.retry_after);
             let code = failure.code.as_deref().unwrap_or_default();
             let text = format!(
                 "Retrying after {code:?} error (attempt {attempt}/{}, waiting {})",
@@ -167,22 +166,20 @@ impl<A: Api> Client<A> {
         }
     }
 
-    /// The pause before a new request, or `None` when this failure is final.
-    async fn retry_delay(
+    /// Whether a failure calls for a new request, which cannot duplicate or collide with what the failed one created.
+    async fn may_retry(
         &self,
         operation: &Operation<'_>,
         mutation: Mutation<'_>,
-        attempt: u32,
+        submission: &Submission,
         started: Instant,
         failure: &OperationFailure,
         history: &mut History,
-    ) -> Option<Duration> {
-        if attempt >= self.max_attempts {
-            return None;
-        }
+    ) -> bool {
         let code = match (failure.code.as_deref(), failure.state) {
             (code, RequestState::Failed) => handler_code(code.unwrap_or_default()),
-            (code, _) => code?,
+            (Some(code), _) => code,
+            (None, _) => return false,
         };
         let message = &failure.message;
         let by_role = self.role_verdict(mutation, code, message);
@@ -191,21 +188,24 @@ impl<A: Api> Client<A> {
             retry => retry,
         };
         if !history.allows(retry, code, started.elapsed()) {
-            return None;
+            return false;
         }
-        if let Some(reported) = &failure.reported
-            && retry::verdict(mutation, code, message, true) == Retry::No
-        {
-            // An unusable role fails before anything is created, and an explicit name cannot be duplicated. In other cases a
-            // resource that a read does not find may only be not visible yet.
-            let is_safe = by_role != Retry::No
-                || contains_any(message, ROLE_NOT_PROPAGATED)
-                || creates_by_name(mutation, &reported.identifier);
-            if !is_safe || self.read_once(operation, &reported.identifier).await != Ok(None) {
-                return None;
-            }
+        let free_identifier = submission.name.free_identifier();
+        let (Mutation::Create { desired }, Some(reported)) = (mutation, failure.resource(free_identifier)) else {
+            return true;
+        };
+        let Ok(desired) = model::parse(desired) else { return false };
+        if retry::verdict(mutation, code, message, true) != Retry::No {
+            // A handler can be throttled after it has created the resource.
+            return self.claim(operation, &reported, &desired, free_identifier) != Claim::Ours
+                || !matches!(self.read_once(operation, &reported.identifier).await, Ok(Some(_)));
         }
-        Some(backoff::retry_delay(attempt, (self.jitter)(), failure.retry_after))
+        // An unusable role fails before anything is created, and an explicit name cannot be duplicated. In other cases a
+        // resource that a read does not find may only be not visible yet.
+        let is_safe = by_role != Retry::No
+            || contains_any(message, ROLE_NOT_PROPAGATED)
+            || is_explicit(&reported.identifier, &desired);
+        is_safe && self.read_once(operation, &reported.identifier).await == Ok(None)
     }
 
     /// Decides whether a role that this process just created or changed can explain the failure.
@@ -225,13 +225,5 @@ impl<A: Api> Client<A> {
             (Retry::No, Some((_, mention))) => retry::involves_new_role(mutation, code, message, mention),
             (retry, _) => retry,
         }
-    }
-}
-
-/// Whether the mutation creates a resource whose name the program chose, so that there cannot be two of it.
-fn creates_by_name(mutation: Mutation<'_>, identifier: &str) -> bool {
-    match mutation {
-        Mutation::Create { desired } => model::parse(desired).is_ok_and(|desired| is_explicit(identifier, &desired)),
-        Mutation::Update { .. } | Mutation::Delete { .. } => false,
     }
 }

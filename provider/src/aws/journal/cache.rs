@@ -33,8 +33,6 @@ pub(super) struct Tracked {
     pub(super) entry: Entry,
     /// It is stored in the file of another running process.
     pub(super) elsewhere: bool,
-    /// This process has returned its resource to the engine.
-    pub(super) answered: bool,
     /// It has been persisted.
     pub(super) written: bool,
     /// It was loaded from an earlier process and has not been resumed.
@@ -119,8 +117,7 @@ impl Cache {
                 let _ = file.remove();
             }
         }
-        let tracked =
-            |(_, entry, elsewhere)| Tracked { entry, elsewhere, answered: false, written: true, inherited: true };
+        let tracked = |(_, entry, elsewhere)| Tracked { entry, elsewhere, written: true, inherited: true };
         self.entries = open.into_iter().map(|(urn, found)| (urn, tracked(found))).collect();
         answered.into_values().for_each(|found| self.answered.insert(tracked(found)));
     }

@@ -36,6 +36,9 @@ pub struct Entry {
     /// The ID of the provider resource that started it; see [`super::Place::provider`].
     #[serde(default)]
     pub provider: Option<String>,
+    /// The outline of the inputs: their paths, and which of them were secret.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) sent: Option<serde_json::Value>,
 }
 
 impl Entry {
@@ -53,6 +56,7 @@ impl Entry {
             name: None,
             began,
             provider: None,
+            sent: None,
         }
     }
 

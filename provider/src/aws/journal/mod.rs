@@ -1,25 +1,22 @@
-//! Persists in-progress creates until their resources are known to be in the state.
+//! Persists running creates for a process that dies before it can answer the engine.
 //!
-//! If the process is killed before the engine saves its state, the next run would create a duplicate. With the journal
-//! it reuses the client token, and AWS returns the original request.
+//! The next run would otherwise create a duplicate. With the journal it reuses the client token, and AWS returns the
+//! original request. Once the engine has an answer, the state carries the resource and any open request.
 //!
 //! | entry state | entered | a create of its URN |
 //! |---|---|---|
 //! | open | before the first request | resumes the request |
-//! | answered | at Cancel or shutdown, if the engine received the resource | sends a new request; see `unconfirmed` |
+//! | answered | before the resource is returned to the engine | sends a new request; see `unconfirmed` |
 //! | removed | when a call carries its identifier, the create fails permanently, or it expires | sends a new request |
 //!
 //! A Read that finds nothing and a failed Delete do not remove an open entry: the create may still be running.
 //!
-//! A forced replacement looks like a plain create, so after a killed run it can resume the create of the resource that
-//! it should replace. A process therefore never deletes a resource that it resumed ([`Journal::was_picked_up`]).
-//!
 //! Journal I/O errors never fail an operation.
 
-use std::collections::HashMap;
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use crate::inputs::autoname::origin::{CheckedName, CheckedNames, NameOrigin};
 use crate::process::clock::Clock;
 
 use cache::{Cache, Tracked, stack};
@@ -56,15 +53,15 @@ pub enum Outcome {
 pub struct Journal {
     /// `None` if the journal is disabled.
     cache: Option<Mutex<Cache>>,
-    /// The names that this process generated, by URN: property and value. Also tracked when the journal is off.
-    names: Mutex<HashMap<String, (String, String)>>,
+    /// The names that Check returned. They are also tracked when the journal is off.
+    pub(crate) names: CheckedNames,
     clock: Clock,
 }
 
 impl Journal {
     /// Returns a disabled journal.
     pub fn off() -> Self {
-        Self { cache: None, names: Mutex::default(), clock: crate::process::clock::now }
+        Self { cache: None, names: CheckedNames::default(), clock: crate::process::clock::now }
     }
 
     /// Opens the journal in `folder`, which need not exist, and takes over abandoned entries. `None` disables it.
@@ -74,7 +71,7 @@ impl Journal {
         let found = files.read(clock());
         let mut cache = Cache::new(files, place.provider.clone());
         cache.take_over(found, clock().as_secs());
-        Self { cache: Some(Mutex::new(cache)), names: Mutex::default(), clock }
+        Self { cache: Some(Mutex::new(cache)), names: CheckedNames::default(), clock }
     }
 
     /// Returns the current time in Unix seconds.
@@ -92,11 +89,9 @@ impl Journal {
         self.cache().is_some_and(|cache| cache.entries.get(urn).is_none_or(|tracked| tracked.written))
     }
 
-    /// Returns the open entry for `urn`, unless this process has already returned its resource to the engine.
+    /// Returns the open entry for `urn`.
     pub fn unfinished(&self, urn: &str) -> Option<Entry> {
-        let cache = self.cache()?;
-        let tracked = cache.entries.get(urn).filter(|tracked| !tracked.answered)?;
-        Some(tracked.entry.clone()).filter(|entry| !entry.is_stale(self.now()))
+        Some(self.cache()?.entries.get(urn)?.entry.clone()).filter(|entry| !entry.is_stale(self.now()))
     }
 
     /// Returns an interrupted create of `urn` under another provider resource. It may belong to another stack with the
@@ -123,35 +118,27 @@ impl Journal {
 
     /// Records or clears the generated name of a resource.
     pub fn generated(&self, urn: &str, name: Option<(String, String)>) {
-        match name {
-            Some(name) => self.names().insert(urn.to_owned(), name),
-            None => self.names().remove(urn),
-        };
-    }
-
-    /// The name that the last Check of `urn` generated.
-    pub(crate) fn generated_name(&self, urn: &str) -> Option<String> {
-        self.names().get(urn).map(|(_, name)| name.clone())
+        let origin = NameOrigin::Generated;
+        self.names.record(urn, name.map(|(property, name)| CheckedName { property, name: name.into(), origin }));
     }
 
     /// Persists `entry`, with its generated name, before the request is sent.
     pub fn begin(&self, mut entry: Entry) {
         let Some(mut cache) = self.cache() else { return };
         cache.answered.note_create(&entry.urn);
-        entry.name = self.names().get(&entry.urn).cloned().or(entry.name);
+        entry.name = self.names.generated(&entry.urn).or(entry.name);
         entry.provider = cache.provider.clone().or(entry.provider);
         let line = self.line(&mut cache, entry.clone());
         let written = cache.write(&[line]);
         let urn = entry.urn.clone();
-        let before =
-            cache.entries.insert(urn, Tracked { entry, elsewhere: false, answered: false, written, inherited: false });
+        let before = cache.entries.insert(urn, Tracked { entry, elsewhere: false, written, inherited: false });
         cache.overrides_others |= before.is_some_and(|tracked| tracked.elsewhere);
     }
 
     /// Persists the request token and identifier of a running create.
     pub fn note(&self, urn: &str, request_token: Option<&str>, identifier: Option<&str>) {
         let Some(mut cache) = self.cache() else { return };
-        let Some(tracked) = cache.entries.get_mut(urn).filter(|tracked| !tracked.answered) else { return };
+        let Some(tracked) = cache.entries.get_mut(urn) else { return };
         let entry = &mut tracked.entry;
         let is_new =
             |tracked: &Option<String>, reported: Option<&str>| reported.is_some() && tracked.as_deref() != reported;
@@ -176,10 +163,18 @@ impl Journal {
             Outcome::Open => {}
             Outcome::Nothing => self.remove(&mut cache, urn),
             Outcome::Made { picked_up } => {
-                let Some(tracked) = cache.entries.get_mut(urn) else { return };
-                tracked.answered = true;
-                let Some(identifier) = tracked.entry.identifier.clone() else { return };
+                // The engine sends no call for the old resource before a forced replacement. An entry that stayed open
+                // would make that create return the resource that it should replace.
+                let Some(identifier) = cache.entries.get(urn).map(|tracked| tracked.entry.identifier.clone()) else {
+                    return;
+                };
+                let Some(identifier) = identifier else { return self.remove(&mut cache, urn) };
                 self.remove_answered(&mut cache, urn, &identifier);
+                let Some(tracked) = cache.entries.remove(urn) else { return };
+                let line = Line::answered(self.time(&mut cache), &tracked.entry);
+                cache.overrides_others |= tracked.elsewhere;
+                cache.answered.insert(Tracked { elsewhere: false, inherited: false, ..tracked });
+                cache.write(&[line]);
                 if picked_up {
                     cache.resumed.insert(urn.to_owned(), identifier);
                 }
@@ -204,21 +199,10 @@ impl Journal {
         }
     }
 
-    /// Marks the creations whose results the engine has received, so that no later run resumes them.
+    /// Removes this process's file if it has no entries left.
     pub fn settle_delivered(&self) {
-        let Some(mut cache) = self.cache() else { return };
-        let time = self.time(&mut cache);
-        let (answered, open) =
-            std::mem::take(&mut cache.entries).into_iter().partition(|(_, tracked)| tracked.answered);
-        cache.entries = open;
-        let mut lines = Vec::new();
-        for tracked in answered.into_values() {
-            lines.push(Line::answered(time, &tracked.entry));
-            cache.overrides_others |= tracked.elsewhere;
-            cache.answered.insert(Tracked { elsewhere: false, ..tracked });
-        }
-        if !cache.remove_file() {
-            cache.write(&lines);
+        if let Some(mut cache) = self.cache() {
+            cache.remove_file();
         }
     }
 
@@ -242,14 +226,14 @@ impl Journal {
             .collect()
     }
 
-    /// Starts a run for another engine with this provider ID. The previous engine may not have saved its state.
+    /// Starts a run for another engine with this provider ID.
     pub fn reopen(&self, provider: Option<String>) {
         let Some(mut cache) = self.cache() else { return };
         cache.provider = provider;
         cache.finished = false;
+        cache.answered.begin_run();
         let entries = std::mem::take(&mut cache.entries).into_values();
-        let entries: Vec<_> =
-            entries.map(|tracked| (cache.key(&tracked.entry), Tracked { answered: false, ..tracked })).collect();
+        let entries: Vec<_> = entries.map(|tracked| (cache.key(&tracked.entry), tracked)).collect();
         cache.entries.extend(entries);
     }
 
@@ -304,10 +288,6 @@ impl Journal {
         let now = u64::try_from((self.clock)().as_millis()).unwrap_or(u64::MAX);
         cache.latest = cache.latest.max(now);
         cache.latest
-    }
-
-    fn names(&self) -> MutexGuard<'_, HashMap<String, (String, String)>> {
-        self.names.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn cache(&self) -> Option<MutexGuard<'_, Cache>> {

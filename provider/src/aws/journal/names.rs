@@ -1,18 +1,18 @@
 //! Reuses the generated name of an interrupted create, so that the resumed request is identical.
 
-use value::{Map, Value};
+use value::Map;
 
 use super::Journal;
+use crate::inputs::autoname::origin::{CheckedName, NameOrigin};
 use crate::model::requests::{CheckRequest, EngineNamingMode};
 
-/// Tracks the generated name of one resource across Check.
+/// Tracks the name of one resource across Check.
 #[derive(Debug)]
 pub struct NameTracker<'a> {
     journal: &'a Journal,
     urn: String,
     property: &'a str,
-    /// Whether neither the program nor the state has a name.
-    is_unnamed: bool,
+    origin: NameOrigin,
 }
 
 impl<'a> NameTracker<'a> {
@@ -21,20 +21,23 @@ impl<'a> NameTracker<'a> {
     pub fn begin(journal: &'a Journal, property: &'a str, request: &mut CheckRequest) -> Self {
         let given = |members: &Map| members.get(property).is_some_and(|name| !name.unsecret().is_null());
         let mode = request.naming.as_ref().map(|naming| naming.mode);
-        let may_generate = matches!(mode, None | Some(EngineNamingMode::Propose));
-        let is_unnamed = may_generate && !given(&request.news) && !given(&request.olds);
-        if is_unnamed && let Some(name) = journal.name(request.urn.as_str(), property) {
+        let origin = match (given(&request.news), given(&request.olds), mode) {
+            (true, _, _) => NameOrigin::Program,
+            (false, false, None | Some(EngineNamingMode::Propose)) => NameOrigin::Generated,
+            (false, _, _) => NameOrigin::Supplied,
+        };
+        if origin == NameOrigin::Generated
+            && let Some(name) = journal.name(request.urn.as_str(), property)
+        {
             request.olds.insert(property.to_owned(), name.into());
         }
-        Self { journal, urn: request.urn.as_str().to_owned(), property, is_unnamed }
+        Self { journal, urn: request.urn.as_str().to_owned(), property, origin }
     }
 
-    /// Call after Check. Records the name if it was generated.
+    /// Call after Check. Records the name and its origin.
     pub fn end(self, inputs: &Map) {
-        let name = match inputs.get(self.property) {
-            Some(Value::String(name)) if self.is_unnamed => Some((self.property.to_owned(), name.clone())),
-            _ => None,
-        };
-        self.journal.generated(&self.urn, name);
+        let Self { journal, urn, property, origin } = self;
+        let name = inputs.get(property).cloned();
+        journal.names.record(&urn, name.map(|name| CheckedName { property: property.to_owned(), name, origin }));
     }
 }

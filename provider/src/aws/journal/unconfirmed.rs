@@ -1,7 +1,7 @@
-//! Creates whose result the engine received but has not yet confirmed to be in the state.
+//! Creates whose result was returned to the engine, which has not yet confirmed that the state has it.
 //!
 //! They are never resumed: the state normally has the resource, so another create of the URN is a replacement. But an
-//! engine also shuts down cleanly after failing to save its state. A resource is therefore reported if its URN is
+//! engine can fail or be killed before it saves its state. A resource is therefore reported if its URN is
 //! created again and no call of that run carries its identifier.
 
 use std::collections::{BTreeMap, HashSet};
@@ -39,10 +39,16 @@ impl Unconfirmed {
         self.recreated.insert(urn.to_owned());
     }
 
-    /// Ends the run, and returns the creations that it repeated without referring to their resources.
+    /// Starts another run in the same process.
+    pub(super) fn begin_run(&mut self) {
+        self.by_identifier.values_mut().flatten().for_each(|tracked| tracked.inherited = true);
+    }
+
+    /// Ends the run, and returns the earlier creations that it repeated without referring to their resources.
     pub(super) fn take_unrecorded(&mut self) -> Vec<Entry> {
         let recreated = std::mem::take(&mut self.recreated);
-        self.iter().map(|tracked| &tracked.entry).filter(|entry| recreated.contains(&entry.urn)).cloned().collect()
+        let earlier = self.iter().filter(|tracked| tracked.inherited).map(|tracked| &tracked.entry);
+        earlier.filter(|entry| recreated.contains(&entry.urn)).cloned().collect()
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &Tracked> {

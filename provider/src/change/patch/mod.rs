@@ -60,13 +60,6 @@ pub(crate) enum Resend {
     Always,
 }
 
-/// Whether the inputs have write-only values that an update can send.
-pub(crate) fn has_write_only_values(resource_type: ResourceType, inputs: &Map) -> bool {
-    let object = Object::of(resource_type);
-    object.marks().updatable()
-        && inputs.iter().any(|(name, value)| resend::has_resendable_value(value, object.member(name).1))
-}
-
 /// [`patch`] with a choice of when write-only values are sent.
 pub(crate) fn patch_with(
     resource_type: ResourceType,

@@ -81,7 +81,7 @@ fn value(
 }
 
 /// Whether the value contains an updatable write-only value.
-pub(super) fn has_resendable_value(value: &Value, place: Place) -> bool {
+fn has_resendable_value(value: &Value, place: Place) -> bool {
     if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) || value.is_null() {
         return false;
     }

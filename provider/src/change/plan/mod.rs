@@ -51,11 +51,16 @@ pub struct Plan {
 impl Plan {
     /// Compares `news` with the stored state.
     pub fn new(resource_type: impl Into<ResourceType>, recorded: Recorded<'_>, news: &Map) -> Self {
+        Self::of(resource_type.into(), recorded, news, true)
+    }
+
+    /// Like [`Self::new`]. `is_edit` is false if the engine's last inputs equal `news`, so that the checkpoint only lags.
+    pub(crate) fn of(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Self {
         // Fast path: most resources are unchanged in a preview.
         if recorded.inputs == Some(news) {
             return Self::default();
         }
-        walk::plan(resource_type.into(), recorded, news)
+        walk::plan(resource_type, recorded, news, is_edit)
     }
 
     /// Whether neither the resource nor its state needs an update.

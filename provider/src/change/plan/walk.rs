@@ -1,6 +1,8 @@
 //! Traverses old inputs, new inputs and stored outputs to find changes.
 //!
-//! A difference between `old` and `new` is a change unless `live` shows that it is already applied.
+//! A difference between `old` and `new` is a change unless `live` shows that it is already applied. Even then it needs an
+//! update, which reads the resource and stores the input: `live` is only the last read, and a checkpoint that stays at 7
+//! while the program says 30 would hide a later edit back to 7.
 
 use metadata::view::Property;
 use value::{Map, Value};
@@ -21,6 +23,8 @@ pub(super) struct Walk<'a> {
     /// Whether the state has no inputs.
     pub(super) unrecorded: bool,
     pub(super) imported: bool,
+    /// Whether the program may have changed since the last run, and the state has inputs to correct.
+    is_edit: bool,
     /// The walk is inside a policy document, where every list is a set.
     pub(super) in_policy: bool,
     /// The tags property.
@@ -29,7 +33,7 @@ pub(super) struct Walk<'a> {
     transforms: (&'a Transforms<'a>, &'a Transforms<'a>),
 }
 
-pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map) -> Plan {
+pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Plan {
     let empty = Map::new();
     let old = recorded.inputs.unwrap_or(&empty);
     let of_old = Transforms::of(resource_type, old, Constants::Refused);
@@ -39,6 +43,7 @@ pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &M
         plan: Plan::default(),
         unrecorded: recorded.inputs.is_none(),
         imported: recorded.imported || recorded.inputs.is_none(),
+        is_edit: is_edit && recorded.inputs.is_some(),
         in_policy: false,
         tags: resource_type.tags().map(|tags| tags.property),
         transforms: (&of_old, &of_new),
@@ -123,7 +128,7 @@ impl<'a> Walk<'a> {
                         At::live(self.new_position()),
                     )
                 {
-                    self.plan.record_only |= new.contains_secret();
+                    self.record_applied(Some(old), new, place);
                     return;
                 }
                 if place.tags.is_some() && other.is_empty() && matches!(live, Live::Absent) {
@@ -148,8 +153,18 @@ impl<'a> Walk<'a> {
             return true;
         }
         let adopted = self.is_applied(Some(old), new, live, place);
-        self.plan.record_only |= adopted && new.contains_secret();
+        if adopted {
+            self.record_applied(Some(old), new, place);
+        }
         adopted
+    }
+
+    /// Requests an update for an edit that the stored outputs already show, unless the old input is just AWS's form of the
+    /// new one, as `13.7` is of `13`.
+    fn record_applied(&mut self, old: Option<&Value>, new: &Value, place: Place) {
+        let at = At::live(self.new_position());
+        let is_respelled = old.is_some_and(|old| Comparison::exactly().matches_at(new, old, place, at));
+        self.plan.record_only |= new.contains_secret() || (self.is_edit && !is_respelled);
     }
 
     /// Whether two values are equivalent. A change of secretness sets `record_only`.
@@ -229,7 +244,7 @@ impl<'a> Walk<'a> {
         }
         if let Live::Present(actual) = live {
             if self.is_applied(None, new, live, place) {
-                self.plan.record_only |= new.contains_secret();
+                self.record_applied(None, new, place);
                 return;
             }
             let (value, actual) = (new.unsecret(), actual.unsecret());

@@ -3,6 +3,7 @@
 //! For a given seed, names are identical to the Go provider's, because any other name would replace the resource. As
 //! there, lengths are in bytes. Schemas count characters, so a non-ASCII name may be shorter than allowed.
 
+pub(crate) mod origin;
 mod random;
 mod stems;
 

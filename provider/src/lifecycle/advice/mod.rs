@@ -20,6 +20,8 @@ pub(super) mod beyond_update;
 pub mod interrupted;
 mod mentions;
 mod service_errors;
+pub(super) mod unapplied;
+pub(super) mod unfinished;
 
 use service_errors::may_need_replacement;
 
@@ -90,8 +92,8 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
     let next = match (class(error), &error.kind, error.kept) {
         (Some(ErrorClass::AlreadyExists), _, _) => {
             format!(
-                "the existing resource is not part of this stack; run {import} to manage it, or choose another \
-                 name"
+                "if this run replaces the existing resource, as with `--replace`, set the resource option \
+                 `deleteBeforeReplace`; if the stack does not have it, run {import} to manage it, or choose another name"
             )
         }
         (Some(ErrorClass::ClientTokenConflict), _, _) => format!(
@@ -153,11 +155,25 @@ pub fn partly_created(resource: Resource, urn: &Urn, inputs: &Map, error: &Cloud
     match &error.kind {
         CloudErrorKind::TimedOut => with_next_step(error, &format!("{EXTEND_TIMEOUT}{READ_FIRST}")),
         CloudErrorKind::Canceled | CloudErrorKind::MadeBefore => with_next_step(error, READ_FIRST),
+        // A retry collided with its own earlier attempt.
+        _ if class(error) == Some(ErrorClass::AlreadyExists) => with_next_step(error, READ_FIRST),
         CloudErrorKind::Service { .. }
         | CloudErrorKind::Unreachable
         | CloudErrorKind::Credentials { .. }
         | CloudErrorKind::NotStarted
         | CloudErrorKind::Malformed => create(resource, urn, inputs, error),
+    }
+}
+
+/// Formats the error message of a Create that succeeded but whose resource could not be read.
+pub(super) fn unread_create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -> String {
+    match class(error) {
+        Some(ErrorClass::NotFound) => with_next_step(
+            error,
+            "AWS created the resource but cannot read it; run the command again, and if it is still not found, it \
+             exists outside Cloud Control's reach and must be deleted by hand",
+        ),
+        _ => partly_created(resource, urn, inputs, error),
     }
 }
 

@@ -8,6 +8,7 @@ use value::{Map, Unknown, Value};
 use super::inputs::{self, changes, field, is_unknown};
 use crate::aws::cloud_control::AwsCloud;
 use crate::aws::services::Services;
+use crate::inputs::autoname::origin::{CheckedNames, NameOrigin};
 use crate::lifecycle::{
     self, ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
     Failure, ReadFound, ReadRequest, ReadResult, UpdateRequest,
@@ -60,12 +61,12 @@ impl Extension {
         Ok(CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
     }
 
-    pub(crate) fn diff(self, request: &DiffRequest) -> Result<DiffResult, Failure> {
+    pub(crate) fn diff(self, request: &DiffRequest, name: Option<NameOrigin>) -> Result<DiffResult, Failure> {
         let (olds, news) = (inputs::recorded(&request.olds, request.old_inputs.as_ref())?, &request.news);
         let type_changed = !changes(&[TYPE], olds, news).is_empty();
         let mut diff = match type_changed || is_unknown(news, PROPERTIES) {
             true => DiffResult { detailed: changes(&[PROPERTIES], olds, news), ..DiffResult::default() },
-            false => self.diff_properties(request, olds)?,
+            false => self.diff_properties(request, olds, name)?,
         };
         if type_changed {
             diff.detailed.insert(TYPE.to_owned(), ChangeKind::UpdateReplace);
@@ -77,7 +78,12 @@ impl Extension {
         Ok(diff)
     }
 
-    fn diff_properties(self, request: &DiffRequest, old_inputs: &Map) -> Result<DiffResult, Failure> {
+    fn diff_properties(
+        self,
+        request: &DiffRequest,
+        old_inputs: &Map,
+        name: Option<NameOrigin>,
+    ) -> Result<DiffResult, Failure> {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let resource_type = self.resource_type(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
         let flat = DiffRequest {
@@ -88,7 +94,7 @@ impl Extension {
             old_inputs: Some(old_properties),
             ignore_changes: flatten_paths(&request.ignore_changes),
         };
-        let diff = lifecycle::diff(resource_type, &flat);
+        let diff = lifecycle::diff_with(resource_type, &flat, name);
         let replaces = !diff.replaces.is_empty();
         let is_secret =
             [old_inputs, &request.news].iter().any(|inputs| field(inputs, PROPERTIES).is_some_and(Value::is_secret));
@@ -113,7 +119,7 @@ impl Extension {
         let inputs = request.properties;
         let properties = flatten_inputs(&inputs);
         let resource_type = self.resource_type(Definition::parse(&inputs)?.metadata(&[&properties])?);
-        match lifecycle::create(resource_type, CreateRequest { properties, ..request }, cloud).await {
+        match lifecycle::create_with(resource_type, CreateRequest { properties, ..request }, cloud).await {
             Ok(created) => Ok(CreateResult { id: created.id, properties: nest_state(&inputs, created.properties) }),
             Err(failure) => Err(nest_failure(&inputs, failure)),
         }
@@ -144,14 +150,20 @@ impl Extension {
         request: ReadRequest,
         cloud: &AwsCloud,
     ) -> Result<ReadResult, Failure> {
-        Ok(lifecycle::read(self.resource_type(resource), request, cloud).await?.map(|found| ReadFound {
+        let found = lifecycle::read_with(self.resource_type(resource), request, cloud).await;
+        Ok(found.map_err(|failure| nest_failure(inputs, failure))?.map(|found| ReadFound {
             id: found.id,
             properties: nest_state(inputs, found.properties),
             inputs: nest_inputs(inputs, found.inputs),
         }))
     }
 
-    pub(crate) async fn update(self, request: UpdateRequest, cloud: &AwsCloud) -> Result<Map, Failure> {
+    pub(crate) async fn update(
+        self,
+        request: UpdateRequest,
+        name: Option<NameOrigin>,
+        cloud: &AwsCloud,
+    ) -> Result<Map, Failure> {
         if request.preview {
             return Ok(unknown_outputs());
         }
@@ -170,7 +182,7 @@ impl Extension {
             ignore_changes: flatten_paths(&request.ignore_changes),
             ..request
         };
-        match lifecycle::update(resource_type, flat, cloud).await {
+        match lifecycle::update_with(resource_type, flat, name, cloud).await {
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),
         }
@@ -184,7 +196,18 @@ impl Extension {
         cloud: &AwsCloud,
     ) -> Result<(), Failure> {
         let definition = Definition::parse(inputs::recorded(state, Some(old_inputs))?)?;
-        lifecycle::delete(self.resource_type(definition.untyped_metadata(&Map::new())?), request, cloud).await
+        let resource_type = self.resource_type(definition.untyped_metadata(&Map::new())?);
+        lifecycle::delete_with(resource_type, request, &flatten_state(state), cloud).await
+    }
+
+    /// The origin of the name among the properties, if Check has found it.
+    pub(crate) fn name_origin(names: &CheckedNames, urn: &str, inputs: &Map) -> Option<NameOrigin> {
+        names.origin(urn, &flatten_inputs(inputs))
+    }
+
+    /// The CloudFormation type of a stored resource.
+    pub(crate) fn type_name(state: &Map) -> Option<&str> {
+        inputs::string(inputs::recorded(state, None).ok()?, TYPE).ok()
     }
 
     fn resource_type(self, resource: Resource) -> ResourceType {

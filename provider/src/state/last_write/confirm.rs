@@ -5,7 +5,7 @@
 
 use value::{Map, Value};
 
-use super::{Forms, LastWrite, is_reordered, is_same};
+use super::{FormTable, Forms, LastWrite, is_read_as, is_reordered, is_same};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::state::element_matching::{align, inverse, unmatched};
@@ -43,7 +43,32 @@ impl LastWrite {
                 Before { input: olds.get(name), live: before.get(name), recorded: self.forms(name), resent: false };
             Some((name.clone(), value(Forms { input, output: after.get(name)? }, before, object.member(name).1)))
         });
-        Self::capture(resource_type, news, &confirmed.collect())
+        let mut record = Self::capture(resource_type, news, &confirmed.collect());
+        for (name, forms) in self.still_tentative(object, news, after).iter() {
+            let table = if olds.get(name) == news.get(name) { &mut record.tentative } else { &mut record.confirmed };
+            table.insert(name, forms);
+        }
+        record
+    }
+
+    /// The properties whose tentative form an update from `olds` to `news` confirms.
+    pub(crate) fn confirmed_by(&self, object: Object, olds: &Map, news: &Map, after: &Map) -> Vec<String> {
+        let names = self.still_tentative(object, news, after).inputs.into_keys();
+        names.filter(|name| olds.get(name) != news.get(name)).collect()
+    }
+
+    /// The tentative forms whose input is the program's and which `after` still shows, with the current secret marks.
+    fn still_tentative(&self, object: Object, news: &Map, after: &Map) -> FormTable {
+        let mut table = FormTable::default();
+        for (name, forms) in self.tentative.iter() {
+            if let (Some(input), Some(output)) = (news.get(name), after.get(name))
+                && is_read_as(forms.input, news, name, object)
+                && is_read_as(forms.output, after, name, object)
+            {
+                table.insert(name, Forms { input, output });
+            }
+        }
+        table
     }
 }
 
@@ -89,6 +114,10 @@ fn members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Shape) -> Map
     confirmed
 }
 
+/// The elements of the read after the update, except that a removal or addition without effect still differs.
+///
+/// For example, `[a, b]` read as `[x, a, b]` and becomes `[a, c]`. If the read does not change, the result is `[x, a, c]`:
+/// `x` is the service's, `b` should have gone, and `c` should have appeared.
 fn list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
     let (old_inputs, old_live) = (items(before.input), items(before.live));
     let output_of_input = align(inputs, outputs, element);

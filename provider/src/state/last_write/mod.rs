@@ -2,8 +2,15 @@
 //!
 //! Services rewrite values, add entries and reorder lists. None of that is drift, so the state stores both forms of each
 //! affected property under [`crate::state_keys::LAST_WRITE`], and a refresh reports only what has changed since.
+//!
+//! For example, a target group is written with one attribute and reads back with thirteen. While it has those thirteen, a
+//! refresh keeps the one. If a fourteenth appears, the inputs become the program's attribute and the new one.
+//!
+//! Outputs that the Go provider stored, or that were read after a failure, may contain drift, so their form is only
+//! tentative. A refresh reports it, and the update that follows decides: what that write does not change is AWS's form.
 
 mod confirm;
+mod respelling;
 mod translate;
 
 use value::{Map, Value};
@@ -14,15 +21,23 @@ use crate::compare::{Comparison, Hidden, Secrecy};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::model::tags;
-use crate::state::checkpoint;
-use crate::state_keys;
+
+pub(super) use respelling::is_another_value;
 
 const INPUTS: &str = "inputs";
 const OUTPUTS: &str = "outputs";
+const TENTATIVE: &str = "tentative";
 
-/// The top-level properties that AWS returns differently from how they were written. Both maps have the same keys.
-#[derive(Default)]
+/// The top-level properties that AWS returns differently from how they were written.
+#[derive(Clone, Default)]
 pub(crate) struct LastWrite {
+    confirmed: FormTable,
+    tentative: FormTable,
+}
+
+/// Written values and what AWS returned for them. Both maps have the same keys.
+#[derive(Clone, Default)]
+struct FormTable {
     inputs: Map,
     outputs: Map,
 }
@@ -40,64 +55,102 @@ impl Forms<'_> {
     }
 }
 
-impl LastWrite {
+impl FormTable {
     /// Records `outputs` as AWS's form of `inputs`, for the properties that a refresh would otherwise report.
-    pub(crate) fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
-        Self::capture_where(resource_type, inputs, outputs, |_, _| true)
-    }
-
-    fn capture_where(
-        resource_type: ResourceType,
-        inputs: &Map,
-        outputs: &Map,
-        selected: impl Fn(Forms<'_>, Place) -> bool,
-    ) -> Self {
+    fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
         let object = Object::of(resource_type);
         let mut refreshed = None;
-        let mut record = Self::default();
+        let mut table = Self::default();
         for (name, input) in inputs {
             let place = object.member(name).1;
             if let Some(output) = outputs.get(name)
-                && selected(Forms { input, output }, place)
                 && !satisfies(input, output, place)
                 && refreshed.get_or_insert_with(|| refresh(resource_type, inputs, outputs, outputs).inputs).get(name)
                     != Some(input)
             {
-                record.inputs.insert(name.clone(), input.clone());
-                record.outputs.insert(name.clone(), output.clone());
+                let output = &respelling::plausible(resource_type, input, output, place);
+                if !satisfies(input, output, place) {
+                    table.insert(name, Forms { input, output });
+                }
             }
         }
-        record
+        table
     }
 
-    /// Reads the record of a state. A malformed record counts as empty, which hides nothing.
-    pub(crate) fn load(resource_type: ResourceType, state: &Map) -> Self {
-        let Some(stored) = state.get(state_keys::LAST_WRITE) else { return Self::implied(resource_type, state) };
-        let part = |name| stored.unsecret().get(name).and_then(Value::as_object).cloned().unwrap_or_default();
-        Self { inputs: part(INPUTS), outputs: part(OUTPUTS) }
+    fn parse(stored: Option<&Value>) -> Self {
+        let part = |name| stored?.get(name)?.as_object().cloned();
+        Self { inputs: part(INPUTS).unwrap_or_default(), outputs: part(OUTPUTS).unwrap_or_default() }
     }
 
-    /// The record of a state that has none, such as one that the Go provider wrote. Its outputs may contain drift or a
-    /// stale read, so they are trusted only for properties that cannot change after creation.
-    fn implied(resource_type: ResourceType, state: &Map) -> Self {
+    fn serialize(self) -> Map {
+        Map::from([(INPUTS.to_owned(), self.inputs.into()), (OUTPUTS.to_owned(), self.outputs.into())])
+    }
+
+    fn get(&self, name: &str) -> Option<Forms<'_>> {
+        Some(Forms { input: self.inputs.get(name)?, output: self.outputs.get(name)? })
+    }
+
+    fn iter(&self) -> impl Iterator<Item = (&str, Forms<'_>)> {
+        self.inputs.keys().filter_map(|name| Some((name.as_str(), self.get(name)?)))
+    }
+
+    fn insert(&mut self, name: &str, forms: Forms<'_>) {
+        self.inputs.insert(name.to_owned(), forms.input.clone());
+        self.outputs.insert(name.to_owned(), forms.output.clone());
+    }
+
+    fn filtered(&self, keeps: impl Fn(&str, Forms<'_>) -> bool) -> Self {
+        let mut table = Self::default();
+        self.iter().filter(|(name, forms)| keeps(name, *forms)).for_each(|(name, forms)| table.insert(name, forms));
+        table
+    }
+}
+
+impl LastWrite {
+    /// The record after a successful create.
+    pub(crate) fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
+        Self { confirmed: FormTable::capture(resource_type, inputs, outputs), tentative: FormTable::default() }
+    }
+
+    /// The record for outputs that may contain drift. They are trusted only for properties that cannot change.
+    pub(crate) fn implied(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
+        let object = Object::of(resource_type);
         // An input of another type than its output is damaged state, which a refresh must repair.
-        let is_trusted = |forms: Forms<'_>, place: Place| {
-            place.is_immutable() && forms.input.unsecret().type_name() == forms.output.unsecret().type_name()
-        };
-        let capture = |inputs| Self::capture_where(resource_type, inputs, state, is_trusted);
-        checkpoint::inputs(state).map(capture).unwrap_or_default()
+        let all = FormTable::capture(resource_type, inputs, outputs)
+            .filtered(|_, forms| forms.input.unsecret().type_name() == forms.output.unsecret().type_name());
+        Self {
+            confirmed: all.filtered(|name, _| object.member(name).1.is_immutable()),
+            tentative: all.filtered(|name, _| !object.member(name).1.is_immutable()),
+        }
     }
 
-    /// Writes the record into a state that has its checkpoint. An empty record is written only to override an implied one.
-    pub(crate) fn store(self, resource_type: ResourceType, state: &mut Map) {
-        if !self.inputs.is_empty() || !Self::implied(resource_type, state).inputs.is_empty() {
-            let record = Value::object([(INPUTS, self.inputs.into()), (OUTPUTS, self.outputs.into())]);
-            state.insert(state_keys::LAST_WRITE.to_owned(), Value::secret(record));
+    /// Adds the forms of updatable properties in a read that followed a failed write.
+    pub(crate) fn with_tentative(mut self, resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
+        for (name, forms) in Self::implied(resource_type, inputs, outputs).tentative.iter() {
+            self.tentative.insert(name, forms);
         }
+        self
+    }
+
+    /// Reads a stored record. A malformed one counts as empty, which hides nothing.
+    pub(crate) fn parse(stored: &Value) -> Self {
+        Self { confirmed: FormTable::parse(Some(stored)), tentative: FormTable::parse(stored.get(TENTATIVE)) }
+    }
+
+    pub(crate) fn serialize(self) -> Value {
+        let mut stored = self.confirmed.serialize();
+        if !self.tentative.inputs.is_empty() {
+            stored.insert(TENTATIVE.to_owned(), self.tentative.serialize().into());
+        }
+        stored.into()
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.confirmed.inputs.is_empty() && self.tentative.inputs.is_empty()
     }
 
     fn forms(&self, name: &str) -> Option<Forms<'_>> {
-        Some(Forms { input: self.inputs.get(name)?, output: self.outputs.get(name)? })
+        self.confirmed.get(name)
     }
 
     /// The number of elements that a top-level list has in AWS beyond those that the program wrote.
@@ -137,11 +190,17 @@ impl LastWrite {
     /// return to that value is drift. The knowledge that AWS reorders a list is preserved.
     pub(crate) fn without_resolved(mut self, resource_type: ResourceType, live: &Map) -> Self {
         let object = Object::of(resource_type);
-        resolve(&self.inputs, &mut self.outputs, live, Shape::Declared(object));
-        self.inputs.retain(|name, input| self.outputs.get(name).is_some_and(|output| output != input));
-        self.outputs.retain(|name, _| self.inputs.contains_key(name));
-        self
+        resolve(&self.confirmed.inputs, &mut self.confirmed.outputs, live, Shape::Declared(object));
+        Self {
+            confirmed: self.confirmed.filtered(|_, forms| forms.input != forms.output),
+            tentative: self.tentative.filtered(|name, forms| is_read_as(forms.output, live, name, object)),
+        }
     }
+}
+
+/// Whether a top-level property of `live` is equivalent to `value`.
+fn is_read_as(value: &Value, live: &Map, name: &str, object: Object) -> bool {
+    live.get(name).is_some_and(|actual| is_same(value, actual, object.member(name).1))
 }
 
 fn resolve(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {

@@ -143,13 +143,16 @@ async fn outputs_of_the_go_provider_are_trusted_only_for_create_only_properties(
 #[tokio::test]
 async fn write_only_values_of_a_failed_create_are_sent_once_by_the_next_update() {
     let (program, live) = (json!({ "name": "n", "secretString": { "$secret": "p" } }), json!({ "Name": "n" }));
-    let mut stack = Stack::new("secretsmanager:Secret", Map::new());
-    stack.fails = true;
-    stack.create(&program, &live).await;
-    assert_eq!(stack.state, fixture("failed create"));
-    assert!(stack.refresh(&live).await.diff(&program).record_only);
-    assert_eq!(stack.update(&program, &live).await, json!([{ "op": "add", "path": "/SecretString", "value": "p" }]));
-    assert!(!stack.diff(&program).record_only);
+    let mut failed = Stack::new("secretsmanager:Secret", Map::new());
+    failed.fails = true;
+    failed.create(&program, &live).await;
+    assert_eq!(failed.state, fixture("failed create"));
+    for mut stack in [failed, Stack::new("secretsmanager:Secret", fixture("failed create of 1.85.1000"))] {
+        assert!(stack.refresh(&live).await.diff(&program).record_only);
+        let patch = stack.update(&program, &live).await;
+        assert_eq!(patch, json!([{ "op": "add", "path": "/SecretString", "value": "p" }]));
+        assert!(!stack.diff(&program).record_only);
+    }
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
 //! One resource, driven as the engine drives it, against a cloud that returns the models that a test dictates.
 
-use std::sync::Mutex;
+use std::sync::{Arc, Mutex};
 
 use metadata::view::Resource;
 use provider::aws::cloud_control::{
@@ -25,6 +25,7 @@ struct StubCloud {
     after: Json,
     fails: bool,
     patch: Mutex<Json>,
+    warnings: Arc<Mutex<Vec<String>>>,
 }
 
 fn failure() -> CloudError {
@@ -56,7 +57,9 @@ impl CloudControl for StubCloud {
         panic!("no test deletes")
     }
 
-    async fn warn(&self, _: &str, _: &str) {}
+    async fn warn(&self, _: &str, message: &str) {
+        self.warnings.lock().unwrap().push(message.to_owned());
+    }
 }
 
 pub struct Stack {
@@ -66,11 +69,12 @@ pub struct Stack {
     pub live: Json,
     /// Whether the next write fails after it has taken effect.
     pub fails: bool,
+    warnings: Arc<Mutex<Vec<String>>>,
 }
 
 impl Stack {
     pub fn new(token: &str, state: Map) -> Self {
-        Self { resource: resource(token), state, live: json!({}), fails: false }
+        Self { resource: resource(token), state, live: json!({}), fails: false, warnings: Arc::default() }
     }
 
     pub async fn created(token: &str, program: &Json, live: &Json) -> Self {
@@ -87,6 +91,11 @@ impl Stack {
 
     pub fn inputs(&self) -> Map {
         provider::state::checkpoint::inputs(&self.state).cloned().unwrap_or_default()
+    }
+
+    /// The warnings of the latest command.
+    pub fn warnings(&self) -> String {
+        self.warnings.lock().unwrap().join("\n")
     }
 
     pub fn check(&self, program: &Json) -> CheckResult {
@@ -106,7 +115,10 @@ impl Stack {
         self.live = live.clone();
         let (properties, inputs) = (Some(self.state.clone()), Some(self.inputs()));
         let request = ReadRequest { id: ID.to_owned(), urn: urn("thing"), properties, inputs, timeout: None };
-        self.state = lifecycle::read(self.resource, request, &self.cloud(live)).await.unwrap().unwrap().properties;
+        self.state = match lifecycle::read(self.resource, request, &self.cloud(live)).await {
+            Err(Failure::InitFailed { properties, .. }) => properties,
+            found => found.unwrap().unwrap().properties,
+        };
         self
     }
 
@@ -148,7 +160,14 @@ impl Stack {
 
     fn cloud(&mut self, after: &Json) -> StubCloud {
         let before = std::mem::replace(&mut self.live, after.clone());
-        StubCloud { before, after: after.clone(), fails: self.fails, patch: Mutex::new(json!([])) }
+        self.warnings = Arc::default();
+        StubCloud {
+            warnings: self.warnings.clone(),
+            before,
+            after: after.clone(),
+            fails: self.fails,
+            patch: Mutex::new(json!([])),
+        }
     }
 
     fn record(&mut self, result: Result<Map, Failure>) {

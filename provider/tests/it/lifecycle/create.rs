@@ -38,7 +38,9 @@ async fn c11_an_identifier_once_seen_is_never_lost() {
         model,
         error: service_error("NotStabilized", "did not stabilize"),
     };
-    let check = async |failure, expected: Json| {
+    let check = async |failure, mut expected: Json| {
+        let pending = json!({ "create": "failed" });
+        expected["__pending"] = pending.clone();
         let cloud = FakeCloud::default();
         cloud.with(|script| script.create_failure = Some(failure));
         match create(types::role(), request(json!({ "description": "d" })), &cloud).await {
@@ -60,9 +62,11 @@ async fn c11_an_identifier_once_seen_is_never_lost() {
                     inputs: Some(inputs),
                     timeout: None,
                 };
-                let found = read(types::role(), request, &cloud).await.unwrap().unwrap();
-                let expected = state(json!({ "description": "d", "arn": "y" }), json!({ "description": "d" }));
-                assert_eq!((found.id.as_str(), found.properties), ("rtbassoc-1", expected));
+                let Err(Failure::InitFailed { id, properties, .. }) = read(types::role(), request, &cloud).await else {
+                    panic!("the refresh erased the failure")
+                };
+                let outputs = json!({ "description": "d", "arn": "y", "__pending": pending });
+                assert_eq!((id.as_str(), properties), ("rtbassoc-1", state(outputs, json!({ "description": "d" }))));
             }
             other => panic!("{other:?}"),
         }

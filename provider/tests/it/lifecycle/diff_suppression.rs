@@ -31,7 +31,6 @@ fn differing_outputs_are_not_a_change() {
     let database = database();
     assert_no_diff(database, json!({ "engine": "xyz" }), json!({ "engine": "abc" }), json!({ "engine": "abc" }));
     assert_no_diff(database, json!({ "backup": "region" }), json!({}), json!({}));
-    assert_no_diff(database, json!({ "backup": "region" }), json!({}), json!({ "backup": "region" }));
     assert_no_diff(
         database,
         json!({ "tags": { "o": "t", "x": "1" } }),
@@ -46,6 +45,24 @@ fn differing_outputs_are_not_a_change() {
     );
     assert_no_diff(database, json!({}), json!({ "pw": "s" }), json!({ "pw": "s" }));
     assert_no_diff(database, json!({}), json!({ "engine": null }), json!({}));
+}
+
+#[test]
+fn m05_an_input_that_the_outputs_already_show_is_recorded_only_after_an_edit() {
+    let program = || props(json!({ "backup": "region" }));
+    // The Go provider reports no difference for this edit, so only the engine records it.
+    for (old_inputs, is_recorded) in [(props(json!({ "name": null })), true), (program(), false)] {
+        let request = DiffRequest {
+            id: "id".to_owned(),
+            urn: urn("thing"),
+            olds: crate::lifecycle::values::state(json!({ "backup": "region" }), json!({})),
+            news: program(),
+            old_inputs: Some(old_inputs),
+            ignore_changes: Vec::new(),
+        };
+        let response = diff(database(), &request);
+        assert_eq!((response.detailed.len(), response.record_only), (0, is_recorded));
+    }
 }
 
 #[test]

@@ -74,8 +74,11 @@ async fn c11_unapplied_inputs_of_failed_create_are_planned() {
                 let (id, properties) = ("n".to_owned(), Some(olds));
                 let inputs = Some(old_inputs);
                 let read = ReadRequest { id, urn: urn("thing"), properties, inputs, timeout: None };
-                let found = lifecycle::read(bucket(), read, &cloud).await.unwrap().unwrap();
-                (olds, old_inputs) = (found.properties, found.inputs);
+                // The refresh keeps the failure on record.
+                (olds, old_inputs) = match lifecycle::read(bucket(), read, &cloud).await {
+                    Err(Failure::InitFailed { properties, inputs, .. }) => (properties, inputs),
+                    other => panic!("{other:?}"),
+                };
             }
             let diff = DiffRequest {
                 id: "n".to_owned(),
@@ -86,9 +89,7 @@ async fn c11_unapplied_inputs_of_failed_create_are_planned() {
                 ignore_changes: Vec::new(),
             };
             let response = lifecycle::diff(bucket(), &diff);
-            // An engine that does not refresh first sees no diff, but calls Update to finish the create.
-            let planned = if reads_first { changes } else { &[] };
-            assert_eq!(response.detailed.keys().collect::<Vec<_>>(), planned, "{model} {reads_first}");
+            assert_eq!(response.detailed.keys().collect::<Vec<_>>(), changes, "{model} {reads_first}");
             assert!(response.replaces.is_empty(), "{response:?}");
             let update = UpdateRequest {
                 id: "n".to_owned(),

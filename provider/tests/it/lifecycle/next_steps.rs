@@ -43,7 +43,8 @@ fn creates() {
         |code: &str, existing: &str| CloudError { existing: Some(existing.into()), ..service_error(code, "m") };
     let taken = |id: &str| {
         format!(
-            "the existing resource is not part of this stack; run {} to manage it, or choose another name",
+            "if this run replaces the existing resource, as with `--replace`, set the resource option \
+             `deleteBeforeReplace`; if the stack does not have it, run {} to manage it, or choose another name",
             import(id)
         )
     };

@@ -7,7 +7,7 @@ use super::script::Harness;
 
 #[tokio::test(start_paused = true)]
 async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
-    let named = "create IN_PROGRESS@a\nstatus FAILED/Throttling+1#slow down\n";
+    let named = "create IN_PROGRESS@a\nstatus FAILED/Throttling+1#slow down\nget !ResourceNotFoundException\n";
     for (script, canceled_after, owned, text) in [
         // Canceled during the backoff after a second attempt that returned no identifier.
         (
@@ -74,8 +74,23 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn m13_a_throttled_create_is_not_repeated_if_its_resource_exists() {
+    let throttled = |name: &str| format!("create IN_PROGRESS@{name}\nstatus FAILED/Throttling+1\n");
+    let harness = Harness::new(&format!("{}get {{}}\nget {{}}", throttled("a")), 25);
+    assert_eq!(create(&harness, HOUR).await.0, "partial a");
+    harness.calls();
+    // A stale read lets the retry collide with the first attempt, whose random name nothing else has.
+    let rest = "get !ResourceNotFoundException\ncreate !AlreadyExistsException#taken\nget {}";
+    let folder = tempfile::tempdir().unwrap();
+    let harness = Harness::with_journal(&format!("{}{rest}", throttled("q-0a1b2c3")), folder.path());
+    harness.journal().generated(super::script::URN, Some(("queueName".to_owned(), "q-0a1b2c3".to_owned())));
+    assert_eq!(create(&harness, HOUR).await.0, "partial q-0a1b2c3");
+    harness.calls();
+}
+
+#[tokio::test(start_paused = true)]
 async fn success_under_another_identifier_is_reported() {
-    let named = "create IN_PROGRESS@a\nstatus FAILED/Throttling+1\n";
+    let named = "create IN_PROGRESS@a\nstatus FAILED/Throttling+1\nget !ResourceNotFoundException\n";
     for (last, warned) in [("create SUCCESS@b\nget {}", true), ("create SUCCESS@a\nget {}", false)] {
         let harness = Harness::new(&format!("{named}{named}{last}"), 25);
         assert!(create(&harness, HOUR).await.0.starts_with("created"));
@@ -119,7 +134,8 @@ async fn both_identifiers_of_one_request_are_reported() {
         ("create IN_PROGRESS@a\nstatus SUCCESS@a\nget {}".to_owned(), None),
         // A first attempt that was throttled.
         (
-            "create IN_PROGRESS@a\nstatus IN_PROGRESS@c\nstatus FAILED/Throttling+1\ncreate SUCCESS@c\nget {}"
+            "create IN_PROGRESS@a\nstatus IN_PROGRESS@c\nstatus FAILED/Throttling+1\nget !ResourceNotFoundException\n\
+             create SUCCESS@c\nget {}"
                 .to_owned(),
             Some("a"),
         ),

@@ -47,9 +47,9 @@ async fn interrupted_update_requests_a_refresh() {
         assert_eq!((status.code(), detail.id.as_str(), detail.refresh_before_update), (Code::Unknown, "q", true));
         assert!(detail.reasons[0].contains("request token: t-1"), "{:?}", detail.reasons);
         assert_eq!(plain(&detail.inputs), old);
-        let checkpoint = plain(&detail.properties)["__inputs"].clone();
-        // An engine that does not refresh first would assume that the new inputs were applied.
-        let expected = if reads_first { json!({"name": "q", "sizes": ["S"]}) } else { old };
-        assert_eq!(checkpoint, expected, "reads first: {reads_first}");
+        // The checkpoint claims nothing new, so it is right whether or not the engine refreshes first.
+        let stored = plain(&detail.properties);
+        assert_eq!(stored["__inputs"], old);
+        assert_eq!(stored["__pending"], json!({"request": "t-1", "sent": {"sizes": false}}));
     }
 }

@@ -75,15 +75,12 @@ async fn killed_create_is_resumed() {
         let token = if first.contains("\nstatus ...") || first.contains("get") { " (request token r-1)" } else { "" };
         assert_eq!(*notice, format!("{start}{token}"), "{first:?}");
         harness.calls();
-        // The engine may die once more before it has written its state.
-        let again = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
-        assert_eq!(create(&again, &desired()).await, "created q-1");
-        assert_eq!(again.client_tokens(), harness.client_tokens());
-        // Once a call carries the identifier, the state has it.
-        again.journal().settle(URN, "q-0");
-        assert!(is_kept(folder.path()));
-        again.journal().settle(URN, "q-1");
+        // Once it is answered, the entry is not resumed, and a call that carries its identifier removes it.
         assert!(!is_kept(folder.path()));
+        harness.journal().settle(URN, "q-0");
+        assert!(files(folder.path()) > 0);
+        harness.journal().settle(URN, "q-1");
+        assert_eq!(files(folder.path()), 0);
         let fresh = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
         assert_eq!(create(&fresh, &desired()).await, "created q-1");
         assert_ne!(fresh.client_tokens(), harness.client_tokens());
@@ -185,9 +182,7 @@ async fn entry_persists_while_the_resource_may_exist() {
         let harness = Harness::with_journal(script, folder.path());
         create(&harness, &desired()).await;
         harness.calls();
-        assert_eq!(is_kept(folder.path()), kept, "{script:?}");
-        // Every run ends with Cancel. Completed creates stay on file but are not resumed.
-        harness.journal().settle_delivered();
+        // Completed creates stay on file but are not resumed, even if the process is killed now.
         let reported = script.contains("get") && !script.contains("...");
         assert_eq!(is_kept(folder.path()), kept && !reported, "{script:?}");
         drop(harness);
@@ -227,10 +222,8 @@ async fn abandoned_create_is_reported() {
 #[tokio::test(start_paused = true)]
 async fn forced_replacement_does_not_delete_the_resumed_resource() {
     let folder = folder();
-    // The run was killed after the state had the resource.
-    let first = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
-    create(&first, &desired()).await;
-    drop(first);
+    // The state has the resource although its entry is open, as after an import.
+    killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
     // `pulumi up --replace` calls Create without mentioning the old resource, then deletes the old one.
     let harness = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
     assert_eq!(create(&harness, &desired()).await, "created q-1");
@@ -249,17 +242,16 @@ async fn forced_replacement_does_not_delete_the_resumed_resource() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn repeated_create_from_the_same_engine_is_not_resumed() {
+async fn m01_an_answered_create_is_not_resumed() {
     let folder = folder();
     let harness = Harness::with_journal(&"create SUCCESS@q-1\nget {}\n".repeat(3), folder.path());
     for _ in 0..2 {
         assert_eq!(create(&harness, &desired()).await, "created q-1");
     }
     assert_eq!(harness.distinct_tokens(), 2);
-    // Another engine attached to this process may not have the result.
+    // The same holds for another engine that attaches to this process.
     harness.journal().reopen(None);
     create(&harness, &desired()).await;
-    assert_eq!(harness.client_tokens()[1], harness.client_tokens()[2]);
-    assert_eq!(harness.notices().len(), 1);
+    assert_eq!(harness.distinct_tokens(), 3);
     harness.calls();
 }

@@ -74,10 +74,12 @@ fn create(name: &str) -> Request<pb::CreateRequest> {
 #[allow(clippy::await_holding_lock, reason = "the tests of this file wait for each other")]
 async fn generated_name_is_reused_until_saved_to_state() {
     let _guard = SERIAL.lock();
-    let server = Server::start(|target, _| {
+    let server = Server::start(|target, before| {
         Reply::json(
             200,
             match target {
+                // Without a request token or an identifier, the first create stays open.
+                "createresource" if before == 0 => r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS"}}"#,
                 "createresource" => {
                     r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","Identifier":"q","RequestToken":"t"}}"#
                 }
@@ -89,8 +91,7 @@ async fn generated_name_is_reused_until_saved_to_state() {
     let none = || json!({});
     let first = provider(&server.url).await;
     let given = name(&first, none(), none(), None).await;
-    first.create(create(&given)).await.unwrap();
-    // The process is killed before the state is written.
+    first.create(create(&given)).await.unwrap_err();
     drop(first);
 
     let second = provider(&server.url).await;
@@ -139,16 +140,16 @@ async fn generated_name_is_reused_until_saved_to_state() {
 async fn early_refresh_does_not_forget_a_pending_create() {
     let _guard = SERIAL.lock();
     let server = Server::start(|target, before| match (target, before) {
-        // The first provider loses the request; the second one finds it done.
-        ("createresource", 0) => Reply::json(
+        // The first provider loses the request; the second one finds it running, then done.
+        ("createresource", _) | ("getresourcerequeststatus", 1) => Reply::json(
             200,
             r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","Identifier":"q","RequestToken":"t"}}"#,
         ),
-        ("createresource", _) => {
+        ("getresourcerequeststatus", 2..) => {
             Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","Identifier":"q","RequestToken":"t"}}"#)
         }
         ("getresource", 0 | 1) => Reply::json(400, r#"{"__type":"ResourceNotFoundException"}"#),
-        ("getresource", _) => Reply::json(200, r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\"}"}}"#),
+        ("getresource", _) => Reply::json(200, r#"{"ResourceDescription":{"Properties":"{\"Name\":\"orders\"}"}}"#),
         _ => Reply::json(400, r#"{"__type":"AccessDeniedException","Message":"no"}"#),
     })
     .await;
@@ -161,7 +162,7 @@ async fn early_refresh_does_not_forget_a_pending_create() {
     first.cancel(Request::new(())).await.unwrap();
     drop(first);
 
-    // The next run refreshes, finds nothing yet, and resumes the request.
+    // The next run refreshes while the request is running.
     let second = provider(&server.url).await;
     let read = || {
         Request::new(pb::ReadRequest {
@@ -172,12 +173,9 @@ async fn early_refresh_does_not_forget_a_pending_create() {
             ..Default::default()
         })
     };
-    assert_eq!(second.read(read()).await.unwrap().into_inner().id, "");
-    second.create(create("orders")).await.unwrap();
-    let creates: Vec<_> = server.seen().into_iter().filter(|seen| seen.target == "createresource").collect();
-    let token = |index: usize| serde_json::from_str::<Json>(&creates[index].body).unwrap()["ClientToken"].clone();
-    assert_eq!((creates.len(), token(0)), (2, token(1)));
-    // Once the resource is found, the entry is removed.
-    assert_eq!(second.read(read()).await.unwrap().into_inner().id, "q");
-    assert_eq!(std::fs::read_dir(folder().path()).unwrap().count(), 0);
+    assert!(second.read(read()).await.unwrap_err().message().contains("still running (request token t)"));
+    // Once it has succeeded, a stale read does not drop the resource, and nothing is left to finish.
+    let found = second.read(read()).await.unwrap().into_inner();
+    assert_eq!((found.id.as_str(), plain(&found.properties).get("__pending")), ("q", None));
+    assert_eq!((server.count("createresource"), std::fs::read_dir(folder().path()).unwrap().count()), (1, 0));
 }

@@ -341,7 +341,7 @@ async fn failure_reports_whether_a_resource_may_remain() {
         // A resource exists, but its owner is unknown.
         ("create IN_PROGRESS\nstatus FAILED@q/InvalidRequest#bad\nget {}", true),
         // An earlier attempt may have left something.
-        ("create IN_PROGRESS@a\nstatus FAILED/Throttling+1\ncreate !AlreadyExistsException#taken", true),
+        ("create IN_PROGRESS@a\nstatus FAILED/Throttling+1\nget ?\ncreate !AlreadyExistsException#taken", true),
         ("delete !AccessDeniedException#no\nget {}", false),
         ("delete IN_PROGRESS\nstatus FAILED/InvalidRequest#busy\nget {}", true),
         ("delete IN_PROGRESS\nstatus FAILED/Throttling+1#x\ndelete !AccessDeniedException#no\nget {}", true),

@@ -78,8 +78,8 @@ async fn resource_created_with_different_inputs_is_saved_to_state() {
         assert!(error.accepted && harness.client_tokens().is_empty(), "nothing is created");
         assert_eq!(harness.notices(), reported.into_iter().collect::<Vec<_>>());
         harness.calls();
-        // This process does not delete it as a replaced resource. The entry is settled once the engine has it.
-        assert!(is_kept(folder.path()));
+        // The engine has it now, so no later create resumes it.
+        assert!(!is_kept(folder.path()));
     }
     // The wait stops at the deadline, without creating anything.
     let folder = folder();

@@ -58,7 +58,8 @@ impl Script {
             ("getresourcerequeststatus", scenario) => {
                 let hook = json!({"HookTypeName": "Acme::Guard", "HookStatus": "HOOK_COMPLETE_FAILED",
                     "HookStatusMessage": self.message, "FailureMode": "FAIL"});
-                let event = if scenario == CANCELED { event("IN_PROGRESS", json!({})) } else { failed };
+                let event =
+                    if scenario == CANCELED { event("IN_PROGRESS", json!({"Identifier": "r-7f3"})) } else { failed };
                 Reply::json(200, json!({"ProgressEvent": event, "HooksProgressEvent": [hook]}).to_string())
             }
             ("createresource" | "updateresource" | "deleteresource", 1) => progress(failed),

@@ -1,0 +1,94 @@
+//! The read before a create whose identifier the program chose.
+//!
+//! AWS repeats such an identifier in every response, whether or not the create made the resource. If it did not exist
+//! before and exists after a failure, the create did.
+
+use metadata::view::{Operation as Handler, Properties, Resource, Type};
+use serde_json::Value as Json;
+use tokio::time::Instant;
+
+use super::Operation;
+use super::api::Api;
+use super::client::Client;
+use super::error::{CloudError, CloudErrorKind};
+use super::ownership::{Claim, ReportedResource};
+use super::tracking::Tracking as _;
+use crate::aws::rate_limit;
+use crate::model::writes;
+
+/// What a read before the create found under the identifier that the desired state spells.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(super) enum NameCheck {
+    /// There is no such identifier, or the read failed.
+    #[default]
+    Unknown,
+    Free(String),
+    Taken(String),
+}
+
+impl NameCheck {
+    pub(super) fn free_identifier(&self) -> Option<&str> {
+        match self {
+            Self::Free(identifier) => Some(identifier),
+            Self::Unknown | Self::Taken(_) => None,
+        }
+    }
+}
+
+impl<A: Api> Client<A> {
+    /// Reads the resource that `desired` names, unless its identifier is proof enough.
+    ///
+    /// # Errors
+    ///
+    /// The resource exists, and the handler would overwrite it. For other types AWS decides: a read can be stale, and
+    /// some types return a model for a resource that was never created.
+    pub(super) async fn check_name(
+        &self,
+        operation: &Operation<'_>,
+        desired: &Json,
+        deadline: Instant,
+    ) -> Result<NameCheck, CloudError> {
+        let resource = (self.types)(operation.type_name).filter(|resource| resource.handler(Handler::Read).is_some());
+        let Some(identifier) = resource.and_then(|resource| identifier(resource, desired)) else {
+            return Ok(NameCheck::Unknown);
+        };
+        if self.claim(operation, &ReportedResource::running(&identifier), desired, None) == Claim::Ours {
+            return Ok(NameCheck::Unknown);
+        }
+        let must_be_free =
+            writes::overwrites(operation.type_name) && self.replacements.protects(operation.type_name, &identifier);
+        for repeats in 0.. {
+            let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
+            match self.interruptible(deadline, self.read_once(operation, &identifier)).await {
+                Ok(Ok(None)) => return Ok(NameCheck::Free(identifier)),
+                Ok(Ok(Some(_))) if !must_be_free => return Ok(NameCheck::Taken(identifier)),
+                Ok(Ok(Some(_))) if self.may_read_again(repeats).await => {}
+                Ok(Ok(Some(_))) => break,
+                Ok(Err(())) | Err(_) => return Ok(NameCheck::Unknown),
+            }
+        }
+        let kind = CloudErrorKind::Service { code: "AlreadyExists".to_owned() };
+        let text = format!("{identifier} already exists (AlreadyExists); creating it again would overwrite it");
+        let mut error = self.context(operation, "CREATE", Some(&identifier)).other(kind, text);
+        error.existing = Some(identifier.into());
+        Err(error)
+    }
+}
+
+/// The primary identifier, if the desired state has all of its parts.
+fn identifier(resource: Resource, desired: &Json) -> Option<String> {
+    let parts = resource.primary_identifier().iter().map(|path| match part(resource.properties(), desired, path)? {
+        Json::String(text) if !text.is_empty() => Some(text.clone()),
+        Json::Number(number) => Some(number.to_string()),
+        _ => None,
+    });
+    parts.collect::<Option<Vec<_>>>().filter(|parts| !parts.is_empty()).map(|parts| parts.join("|"))
+}
+
+/// The value at a path of SDK names in a document with CloudFormation names.
+fn part<'a>(properties: Properties, document: &'a Json, path: &str) -> Option<&'a Json> {
+    let Some((name, rest)) = path.split_once('/') else { return document.get(properties.get(path)?.cfn_name()) };
+    let property = properties.get(name)?;
+    let Type::Object(object) = property.ty() else { return None };
+    part(object.properties(), document.get(property.cfn_name())?, rest)
+}

@@ -1,0 +1,185 @@
+//! Cloud Control for a caller that stores requests in the state, so that a later run can learn how they ended.
+
+use std::time::Duration;
+
+use metadata::view::Operation as Handler;
+use serde_json::Value as Json;
+use tokio::time::{Instant, sleep};
+
+use super::api::Api;
+use super::awaiter::{Awaiter, End};
+use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
+use super::event::Event;
+use super::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure, backoff};
+use crate::state::outline::Outline;
+
+/// The facts of a create that its result does not show.
+#[derive(Debug, Default)]
+pub(crate) struct Receipt {
+    /// The token of a request that may still be running.
+    pub(crate) open_request: Option<String>,
+    /// AWS reported success, even if the read after it failed.
+    pub(crate) succeeded: bool,
+    /// An earlier run sent the request.
+    pub(crate) resumed: bool,
+    /// The paths that an earlier run sent, if its inputs were different.
+    pub(crate) earlier_inputs: Option<Outline>,
+    /// The time in Unix milliseconds, if another state may have the same identifier.
+    pub(crate) created_at: Option<f64>,
+}
+
+/// What the state knows about the create of a resource that is to be deleted.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct RecordedCreate<'a> {
+    pub(crate) open_request: Option<&'a str>,
+    pub(crate) created_at: Option<f64>,
+}
+
+/// The status of an earlier run's request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RequestStatus {
+    Running,
+    Succeeded,
+    /// It failed with AlreadyExists.
+    Collided,
+    Failed,
+    /// AWS does not report it: the token has expired, or the call is denied.
+    Unknown,
+}
+
+/// The calls that the lifecycle makes. The provided methods serve a [`CloudControl`] that knows nothing of requests.
+pub(crate) trait Tracking: Sync {
+    type Control: CloudControl;
+
+    fn control(&self) -> &Self::Control;
+
+    /// `sent` is journaled, for a run that resumes the create with other inputs.
+    async fn create_tracked(
+        &self,
+        operation: &Operation<'_>,
+        desired: &Json,
+        _sent: &Outline,
+    ) -> (Result<Created, CreateFailure>, Receipt) {
+        (self.control().create(operation, desired).await, Receipt::default())
+    }
+
+    async fn find_resource(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
+        self.control().find(operation, identifier).await
+    }
+
+    /// A failure comes with the token of its request if that may still be running.
+    async fn update_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        patch: &Json,
+    ) -> Result<Model, (UpdateFailure, Option<String>)> {
+        self.control().update(operation, identifier, patch).await.map_err(|failure| (failure, None))
+    }
+
+    async fn delete_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        _create: RecordedCreate<'_>,
+    ) -> Result<(), CloudError> {
+        self.control().delete(operation, identifier).await
+    }
+
+    /// Polls a request once or, given its handler, until it ends.
+    async fn request_status(&self, _operation: &Operation<'_>, _token: &str, _wait: Option<Handler>) -> RequestStatus {
+        RequestStatus::Unknown
+    }
+
+    /// Waits before a read that may have been stale is repeated. Returns false if `repeats` are enough.
+    async fn may_read_again(&self, _repeats: usize) -> bool {
+        false
+    }
+}
+
+/// Adapts any [`CloudControl`].
+pub(crate) struct Untracked<'a, C>(pub(crate) &'a C);
+
+impl<C: CloudControl> Tracking for Untracked<'_, C> {
+    type Control = C;
+
+    fn control(&self) -> &C {
+        self.0
+    }
+}
+
+impl<A: Api> Tracking for Client<A> {
+    type Control = Self;
+
+    fn control(&self) -> &Self {
+        self
+    }
+
+    async fn create_tracked(
+        &self,
+        operation: &Operation<'_>,
+        desired: &Json,
+        sent: &Outline,
+    ) -> (Result<Created, CreateFailure>, Receipt) {
+        self.create_resource(operation, desired, Some(sent)).await
+    }
+
+    async fn update_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        patch: &Json,
+    ) -> Result<Model, (UpdateFailure, Option<String>)> {
+        self.update_resource(operation, identifier, patch).await
+    }
+
+    async fn delete_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        create: RecordedCreate<'_>,
+    ) -> Result<(), CloudError> {
+        self.delete_owned(operation, identifier, create).await
+    }
+
+    async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> RequestStatus {
+        let Some(event) = self.last_event(operation, token, wait).await else { return RequestStatus::Unknown };
+        match End::of(&event.status) {
+            None => RequestStatus::Running,
+            Some(End::Succeeded) => RequestStatus::Succeeded,
+            Some(End::Failed) if event.is_collision() => RequestStatus::Collided,
+            Some(End::Failed | End::Canceled) => RequestStatus::Failed,
+            Some(End::UnknownStatus | End::NoToken | End::Lost(_)) => RequestStatus::Unknown,
+        }
+    }
+
+    async fn may_read_again(&self, repeats: usize) -> bool {
+        // Only a deployment stores the read and shows the warning, so other callers are not made to wait.
+        let pauses = if self.replacements.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
+        let Some(pause) = pauses.get(repeats) else { return false };
+        self.cancellation.run_until_cancelled(sleep(*pause)).await.is_some()
+    }
+}
+
+impl<A: Api> Client<A> {
+    /// Returns the latest event of an earlier run's request, if AWS reports it. See [`Tracking::request_status`].
+    pub(super) async fn last_event(
+        &self,
+        operation: &Operation<'_>,
+        token: &str,
+        wait: Option<Handler>,
+    ) -> Option<Event> {
+        let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
+        let poll = self.interruptible(deadline.min(Instant::now() + BEST_EFFORT_TIMEOUT), self.api.status(token));
+        let mut awaiter = Awaiter::new(poll.await.ok()?.ok()?);
+        if let Some(handler) = wait.filter(|_| End::of(&awaiter.last().status).is_none()) {
+            let deadline = self.request_deadline(operation, handler, deadline);
+            let name = if handler == Handler::Create { "create" } else { "update" };
+            let text = format!("waiting for an interrupted {name} (request token {token})");
+            self.show_status(operation, deadline, &text).await;
+            // An interruption of this wait also ends the caller's next request.
+            let _ = self.wait(&mut awaiter, deadline, None).await;
+        }
+        Some(awaiter.into_last().0)
+    }
+}

@@ -1,0 +1,112 @@
+//! The last requests of an interrupted wait.
+//!
+//! The engine's first Ctrl-C sends Cancel and then waits for the running steps. The journal may be gone by the next run,
+//! as on a build machine, so an accepted create is followed until its resource can be recorded in the state. A signal or
+//! the deadline ends that wait too.
+
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep, sleep_until, timeout};
+
+use super::api::{Api, Mutation};
+use super::attempt::{Submission, Watch};
+use super::awaiter::{Awaiter, End, Step};
+use super::client::Client;
+use super::event::Event;
+use super::model;
+use super::name_check::NameCheck;
+use super::notices::NoticeKind;
+use super::outcome::Interrupt;
+use super::ownership::{Claim, ReportedResource};
+
+/// How long to wait for a pending submission after cancellation, so that its resource is not orphaned.
+const SUBMIT_GRACE: Duration = Duration::from_millis(400);
+/// The timeout of the final poll and CancelResourceRequest after cancellation.
+const CANCEL_GRACE: Duration = Duration::from_millis(400);
+
+impl<A: Api> Client<A> {
+    /// Waits for the response to an interrupted submission. AWS may have accepted it, and only the response identifies it.
+    pub(super) async fn late_response<T>(
+        &self,
+        mutation: Mutation<'_>,
+        deadline: Instant,
+        response: impl Future<Output = T>,
+    ) -> Option<T> {
+        let mut response = std::pin::pin!(response);
+        if let Mutation::Create { .. } = mutation
+            && let Some(response) = self.until_shutdown(deadline, response.as_mut()).await
+        {
+            return Some(response);
+        }
+        timeout(SUBMIT_GRACE, response).await.ok()
+    }
+
+    /// Follows a create as far as necessary, and asks AWS to cancel a request whose end proves nothing more.
+    pub(super) async fn wind_down(
+        &self,
+        watch: &Watch<'_>,
+        submission: &Submission,
+        awaiter: &mut Awaiter,
+        interrupt: Interrupt,
+        deadline: Instant,
+    ) {
+        self.until_shutdown(deadline, self.follow(watch, submission, awaiter)).await;
+        let Event { status, request_token, identifier, .. } = awaiter.last().clone();
+        let Some(token) = request_token.filter(|_| End::of(&status).is_none()) else { return };
+        // Only the final status shows whether an explicit name was still free, and a canceled request has none.
+        let is_free = submission.name.free_identifier().is_some();
+        let unproven = !is_free && identifier.is_some_and(|identifier| self.is_unproven(watch, &identifier));
+        let poll = async {
+            if unproven && let Ok(Ok(event)) = timeout(CANCEL_GRACE, self.api.status(&token)).await {
+                self.record_event(watch, &event);
+                awaiter.observe(event);
+            }
+        };
+        let is_needed = is_free || (unproven && self.journal.can_resume(watch.operation.urn));
+        let cancels = interrupt == Interrupt::Canceled && !is_needed;
+        tokio::join!(poll, self.stop(watch.operation, cancels.then_some(token.as_str()), CANCEL_GRACE));
+    }
+
+    /// Polls a create until it ends or has an identifier that is provably ours. A free name needs no wait, and a taken one
+    /// is not worth it.
+    async fn follow(&self, watch: &Watch<'_>, submission: &Submission, awaiter: &mut Awaiter) {
+        if !matches!(watch.mutation, Mutation::Create { .. }) || submission.name != NameCheck::Unknown {
+            return;
+        }
+        let mut is_announced = false;
+        while awaiter.last().identifier.as_deref().is_none_or(|identifier| self.is_unproven(watch, identifier)) {
+            let Step::Poll { after } = awaiter.next((self.jitter)()) else { return };
+            let Some(token) = awaiter.last().request_token.clone() else { return };
+            if !std::mem::replace(&mut is_announced, true) {
+                let text = "waiting until the new resource can be recorded; interrupt again to stop now";
+                let _ = timeout(CANCEL_GRACE, self.notices.show(NoticeKind::Status, watch.operation.urn, text)).await;
+            }
+            sleep(after).await;
+            let polled_at = Instant::now();
+            match self.api.status(&token).await {
+                Ok(event) => {
+                    self.record_event(watch, &event);
+                    awaiter.observe(event);
+                }
+                Err(error) => awaiter.poll_failed(error, polled_at.elapsed()),
+            }
+        }
+    }
+
+    /// Whether the request is a create whose identifier could be another resource's.
+    fn is_unproven(&self, watch: &Watch<'_>, identifier: &str) -> bool {
+        let Mutation::Create { desired } = watch.mutation else { return false };
+        let reported = ReportedResource::running(identifier);
+        model::parse(desired).is_ok_and(|desired| self.claim(watch.operation, &reported, &desired, None) != Claim::Ours)
+    }
+
+    /// Waits for `future` in spite of Cancel, but not past the deadline or a signal.
+    async fn until_shutdown<T>(&self, deadline: Instant, future: impl Future<Output = T>) -> Option<T> {
+        tokio::select! {
+            biased;
+            () = self.shutdown.cancelled() => None,
+            () = sleep_until(deadline) => None,
+            output = future => Some(output),
+        }
+    }
+}

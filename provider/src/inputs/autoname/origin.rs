@@ -1,0 +1,118 @@
+//! Decides whether the program or the provider chose a resource's name.
+//!
+//! Checked inputs do not say, and the spelling can mislead: a program may pin `web-dd5306f`, and a `pulumi:autonaming`
+//! pattern may propose `web`. Check sees the program, and the engine sends every request of one step to one process, so
+//! Check hands its finding to that step's Diff, Update or Create. Nothing is carried from one run to the next.
+
+use std::collections::HashMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use metadata::model::{NameForm, Separator};
+use metadata::view::AutoName;
+use value::{Map, Urn, Value};
+
+use super::{has_generated_name, looks_random, stems};
+
+/// The author of a name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum NameOrigin {
+    Program,
+    /// Check took it from the old inputs, or the engine enforced it.
+    Supplied,
+    /// Check generated it for a new resource.
+    Generated,
+}
+
+impl NameOrigin {
+    /// Whether the provider chose the name in `inputs`. Without a finding of Check, the spelling decides.
+    pub(crate) fn is_automatic(checked: Option<Self>, spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
+        checked.map_or_else(|| has_generated_name(spec, urn, inputs), |origin| origin != Self::Program)
+    }
+}
+
+/// The finding of the latest Check of each resource.
+#[derive(Debug, Default)]
+pub(crate) struct CheckedNames(Mutex<HashMap<String, CheckedName>>);
+
+#[derive(Debug)]
+pub(crate) struct CheckedName {
+    pub(crate) property: String,
+    pub(crate) name: Value,
+    pub(crate) origin: NameOrigin,
+}
+
+impl CheckedNames {
+    pub(crate) fn record(&self, urn: &str, checked: Option<CheckedName>) {
+        match checked {
+            Some(checked) => self.entries().insert(urn.to_owned(), checked),
+            None => self.entries().remove(urn),
+        };
+    }
+
+    /// The origin of the name in `inputs`, if Check returned that name.
+    pub(crate) fn origin(&self, urn: &str, inputs: &Map) -> Option<NameOrigin> {
+        let entries = self.entries();
+        let checked = entries.get(urn)?;
+        (inputs.get(&checked.property)?.unsecret() == checked.name.unsecret()).then_some(checked.origin)
+    }
+
+    /// The property and the name that Check generated for a new resource.
+    pub(crate) fn generated(&self, urn: &str) -> Option<(String, String)> {
+        match self.entries().get(urn)? {
+            CheckedName { property, name: Value::String(name), origin: NameOrigin::Generated } => {
+                Some((property.clone(), name.clone()))
+            }
+            _ => None,
+        }
+    }
+
+    /// The generated name, if no other resource can have it. An engine's pattern may have no random part.
+    pub(crate) fn random(&self, urn: &str) -> Option<String> {
+        self.generated(urn).map(|(_, name)| name).filter(|name| is_random(name, urn))
+    }
+
+    fn entries(&self) -> MutexGuard<'_, HashMap<String, CheckedName>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Whether a name is the resource's logical name, possibly sanitized, followed by a random suffix. Trimmed names are not
+/// recognized.
+fn is_random(name: &str, urn: &str) -> bool {
+    let Ok(urn) = Urn::parse(urn) else { return false };
+    let separators = [(Separator::Dash, '-'), (Separator::Underscore, '_')];
+    separators.into_iter().any(|(separator, sign)| {
+        let mut stems = stems(NameForm { lower_case: false, separator }, urn.name());
+        stems.push(urn.name().to_owned());
+        name.split(['|', ':', '/']).any(|name| {
+            let random = stems.iter().filter_map(|stem| name.strip_prefix(stem.as_str())?.strip_prefix(sign));
+            let mut random = random.map(|random| random.strip_suffix(".fifo").unwrap_or(random));
+            random.any(|random| random.bytes().all(|byte| byte.is_ascii_hexdigit()) && looks_random(random))
+        })
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn k01_only_a_generated_name_with_a_random_part_is_unique() {
+        const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::orders";
+        for (name, origin, is_unique) in [
+            ("orders-0a1b2c3", NameOrigin::Generated, true),
+            // Copied from another stack into the program.
+            ("orders-0a1b2c3", NameOrigin::Program, false),
+            // Proposed by the engine's naming pattern, without a random part.
+            ("orders-123456789012", NameOrigin::Generated, false),
+            ("orders-20240131", NameOrigin::Generated, false),
+            ("orders-db", NameOrigin::Generated, false),
+        ] {
+            let names = CheckedNames::default();
+            names.record(URN, Some(CheckedName { property: "name".to_owned(), name: name.into(), origin }));
+            assert_eq!(names.random(URN).is_some(), is_unique, "{name} {origin:?}");
+            assert_eq!(names.origin(URN, &Map::from([("name".to_owned(), name.into())])), Some(origin));
+            assert_eq!(names.origin(URN, &Map::from([("name".to_owned(), "other".into())])), None);
+        }
+    }
+}

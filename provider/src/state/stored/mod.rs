@@ -1,0 +1,235 @@
+//! The stored state of one resource, with its only parser and serializer.
+//!
+//! Any command can follow any other, on another machine and after a failure, so whatever a later run must know has to be
+//! in the outputs that the engine stores. [`transitions`] holds every change of that state, and
+//! `docs/dev/stored-state.md` has the format and a worked example.
+
+#[cfg(test)]
+mod tests;
+mod transitions;
+
+use value::{Map, Value};
+
+use super::checkpoint;
+use super::last_write::LastWrite;
+use super::outline::Outline;
+use super::secrets;
+use crate::model::place::Object;
+use crate::model::resource_type::ResourceType;
+use crate::state_keys::{CREATED, EXPECTED, IMPORTED, INPUTS, LAST_WRITE, PENDING, UNCLAIMED, UNSENT};
+
+pub(crate) use transitions::Write;
+
+/// The fields of [`PENDING`].
+const CREATE: &str = "create";
+const REQUEST: &str = "request";
+const SENT: &str = "sent";
+
+/// What the provider knows about a resource between runs. It has no `Debug`, because reads contain unmarked secrets.
+#[derive(Clone)]
+pub(crate) struct StoredState {
+    resource_type: ResourceType,
+    /// The latest read, without reserved keys.
+    outputs: Map,
+    /// The inputs that are known to be applied. `None` if neither the outputs nor the engine have any.
+    inputs: Option<Map>,
+    origin: Origin,
+    /// `None` if no write of this provider has recorded AWS's form of the inputs.
+    last_write: Option<LastWrite>,
+    /// Values whose absence from a read is drift, although `outputs` lacks them too.
+    expected: Map,
+    pending: Pending,
+    /// Write-only values in AWS may differ from `inputs`, which no read can show.
+    unsent: bool,
+    /// Unix milliseconds. Of two states with one identifier, the later create owns the resource.
+    created_at: Option<f64>,
+}
+
+/// The author of the stored inputs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Origin {
+    Program,
+    /// An import read them from AWS, defaults included.
+    Import,
+    /// A program has taken over an import, but no update has supplied the write-only values.
+    ClaimedImport,
+    /// The outputs have no checkpoint, so the engine's copy stands in. Its write-only values are unknown too.
+    Engine,
+}
+
+/// Writes whose effect is not known in full.
+#[derive(Debug, Clone, Default, PartialEq)]
+struct Pending {
+    creation: Creation,
+    /// The token of a request that may still be running: the create if that is open, otherwise an update.
+    request: Option<String>,
+    /// The paths that a failed or unfinished write sent beyond the stored inputs.
+    sent: Option<Outline>,
+}
+
+/// The progress of the resource's create.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Creation {
+    #[default]
+    Complete,
+    /// AWS accepted the request, and its end is unknown.
+    Open,
+    /// AWS reported success, but no read has returned the resource.
+    Unread,
+    /// Any input may be unapplied, until an update succeeds.
+    Failed,
+}
+
+impl StoredState {
+    /// Reads the outputs and inputs that the engine sends. A malformed reserved key never hides a change.
+    pub(crate) fn parse(resource_type: ResourceType, stored: &Map, engine_inputs: Option<&Map>) -> Self {
+        let object = Object::of(resource_type);
+        let stored = checkpoint::with_suppressed_edits(checkpoint::canonical(stored, object), engine_inputs, object);
+        let mut outputs = stored.into_owned();
+        let [checkpoint, imported, unclaimed, unsent, last_write, expected, pending, created] =
+            [INPUTS, IMPORTED, UNCLAIMED, UNSENT, LAST_WRITE, EXPECTED, PENDING, CREATED]
+                .map(|key| outputs.remove(key).map(Value::into_unsecret));
+        let checkpoint = into_map(checkpoint);
+        let origin = match (is_set(unclaimed), is_set(imported), &checkpoint) {
+            (true, _, _) => Origin::Import,
+            (false, true, _) => Origin::ClaimedImport,
+            (false, false, Some(_)) => Origin::Program,
+            (false, false, None) => Origin::Engine,
+        };
+        let engine_inputs = engine_inputs.map(|inputs| checkpoint::canonical_inputs(inputs, object));
+        let inputs = checkpoint.or_else(|| Some(engine_inputs?.into_owned()).filter(|inputs| !inputs.is_empty()));
+        Self {
+            resource_type,
+            outputs,
+            inputs,
+            origin,
+            last_write: last_write.as_ref().map(LastWrite::parse),
+            expected: into_map(expected).unwrap_or_default(),
+            pending: pending.as_ref().map(Pending::parse).unwrap_or_default(),
+            unsent: is_set(unsent),
+            created_at: created.as_ref().and_then(Value::as_number),
+        }
+    }
+
+    /// Returns the outputs for the engine to store. A key is written only if it has something to say.
+    pub(crate) fn serialize(self) -> Map {
+        let Self { resource_type, outputs, inputs, origin, last_write, expected, pending, unsent, created_at } = self;
+        let inputs = inputs.unwrap_or_default();
+        // A state without a record implies one, which an empty record must override.
+        let last_write = last_write
+            .filter(|record| !record.is_empty() || !LastWrite::implied(resource_type, &inputs, &outputs).is_empty());
+        let is_imported = matches!(origin, Origin::Import | Origin::ClaimedImport);
+        let reserved = [
+            (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
+            (UNCLAIMED, flag(origin == Origin::Import)),
+            (UNSENT, flag(unsent)),
+            (LAST_WRITE, last_write.map(|record| Value::secret(record.serialize()))),
+            (EXPECTED, (!expected.is_empty()).then(|| Value::secret(Value::Object(expected)))),
+            (PENDING, pending.serialize()),
+            (CREATED, created_at.map(Value::Number)),
+        ];
+        let mut stored = outputs;
+        stored.extend(reserved.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))));
+        checkpoint::put(&mut stored, inputs);
+        stored
+    }
+
+    /// Whether `stored` needs no update for these inputs. Most resources are unchanged, and this avoids parsing them.
+    pub(crate) fn is_current(stored: &Map, news: &Map) -> bool {
+        checkpoint::inputs(stored) == Some(news) && !stored.contains_key(PENDING) && !stored.contains_key(UNSENT)
+    }
+
+    /// The time of a create that may have overwritten another state's resource, without parsing the rest.
+    pub(crate) fn creation_time(stored: &Map) -> Option<f64> {
+        stored.get(CREATED)?.unsecret().as_number()
+    }
+
+    /// Adopts secret marks that the engine has but an older checkpoint lacks.
+    pub(crate) fn mark_secrets(&mut self, engine_inputs: &Map) {
+        let object = self.object();
+        if let Some(inputs) = &mut self.inputs {
+            secrets::mark(&checkpoint::canonical_inputs(engine_inputs, object), inputs, object);
+        }
+    }
+
+    pub(crate) fn outputs(&self) -> &Map {
+        &self.outputs
+    }
+
+    pub(crate) fn inputs(&self) -> Option<&Map> {
+        self.inputs.as_ref()
+    }
+
+    /// Whether a write-only value may be set in AWS although the inputs lack it.
+    pub(crate) fn is_imported(&self) -> bool {
+        self.origin != Origin::Program
+    }
+
+    pub(crate) fn creation(&self) -> Creation {
+        self.pending.creation
+    }
+
+    pub(crate) fn open_request(&self) -> Option<&str> {
+        self.pending.request.as_deref()
+    }
+
+    /// Whether the stored inputs may be unapplied, so that only an update that compares them all settles the resource.
+    pub(crate) fn is_unsettled(&self) -> bool {
+        self.unsent || self.pending != Pending::default()
+    }
+
+    /// Whether the next update must send the write-only values even if nothing else differs.
+    pub(crate) fn has_unsent_values(&self) -> bool {
+        self.unsent || matches!(self.creation(), Creation::Open | Creation::Failed)
+    }
+
+    fn object(&self) -> Object {
+        Object::of(self.resource_type)
+    }
+}
+
+impl Pending {
+    fn parse(stored: &Value) -> Self {
+        let creation = match stored.get(CREATE).and_then(Value::as_str) {
+            Some("open") => Creation::Open,
+            Some("unread") => Creation::Unread,
+            Some(_) => Creation::Failed,
+            None => Creation::Complete,
+        };
+        let request = stored.get(REQUEST).and_then(Value::as_str).map(str::to_owned);
+        // Anything that is not a create counts as an update, whose inputs are all compared with AWS.
+        let sent = stored.get(SENT).map(Outline::parse);
+        Self { creation, request, sent: sent.or_else(|| (creation == Creation::Complete).then(Outline::default)) }
+    }
+
+    fn serialize(self) -> Option<Value> {
+        let creation = match self.creation {
+            Creation::Complete => None,
+            Creation::Open => Some("open"),
+            Creation::Unread => Some("unread"),
+            Creation::Failed => Some("failed"),
+        };
+        let fields = [
+            (CREATE, creation.map(Value::from)),
+            (REQUEST, self.request.map(Value::from)),
+            (SENT, self.sent.map(Outline::serialize)),
+        ];
+        let fields: Map = fields.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect();
+        (!fields.is_empty()).then(|| fields.into())
+    }
+}
+
+fn into_map(value: Option<Value>) -> Option<Map> {
+    match value? {
+        Value::Object(members) => Some(members),
+        _ => None,
+    }
+}
+
+fn is_set(flag: Option<Value>) -> bool {
+    flag == Some(Value::Bool(true))
+}
+
+fn flag(is_set: bool) -> Option<Value> {
+    is_set.then_some(Value::Bool(true))
+}

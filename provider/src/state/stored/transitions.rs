@@ -1,0 +1,264 @@
+//! Every change of a [`StoredState`], as pure functions of the state and of what AWS returned.
+//!
+//! The stored inputs never claim more than is known. For example, after an update that adds `kmsKeyId` is interrupted,
+//! they lack the key and `sent` names it. If a later read has the key, it joins the inputs, so reverting the program
+//! removes it. If not, the program's value is still a difference.
+
+use value::{Map, Value};
+
+use super::{Creation, Origin, Pending, StoredState};
+use crate::model::marks::Mark;
+use crate::model::resource_type::ResourceType;
+use crate::state::adoption::{Adoption, Gap};
+use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
+use crate::state::last_write::LastWrite;
+use crate::state::outline::Outline;
+use crate::state::refresh::{Refreshed, refresh};
+use crate::state::{checkpoint, expected, import, secrets, write_only};
+
+/// An update from the inputs that were applied before it to the program's.
+#[derive(Clone, Copy)]
+pub(crate) struct Write<'a> {
+    pub(crate) applied: &'a Map,
+    pub(crate) news: &'a Map,
+    /// The read before the update.
+    pub(crate) before: &'a Map,
+}
+
+impl StoredState {
+    /// A program's inputs and a read, which gets their secret marks and write-only values.
+    fn new(resource_type: ResourceType, inputs: Map, live: Map) -> Self {
+        let empty = Self {
+            resource_type,
+            outputs: Map::new(),
+            inputs: None,
+            origin: Origin::Program,
+            last_write: Some(LastWrite::default()),
+            expected: Map::new(),
+            pending: Pending::default(),
+            unsent: false,
+            created_at: None,
+        };
+        empty.with_read(inputs, live)
+    }
+
+    /// A create succeeded, and `live` was read directly afterward.
+    pub(crate) fn created(resource_type: ResourceType, inputs: &Map, live: Map) -> Self {
+        let state = Self::new(resource_type, inputs.clone(), live);
+        Self { last_write: Some(LastWrite::capture(resource_type, inputs, &state.outputs)), ..state }
+    }
+
+    /// An earlier run's create succeeded. Its read may be hours late, so every difference may be drift.
+    pub(crate) fn resumed(resource_type: ResourceType, inputs: &Map, live: Map) -> Self {
+        let state = Self::new(resource_type, inputs.clone(), live);
+        let expected = expected::after_create(inputs, &state.outputs, state.object());
+        Self { last_write: None, expected, ..state }
+    }
+
+    /// A create owns a resource but did not complete. Without a read, the inputs stand in for the outputs.
+    pub(crate) fn create_failed(
+        resource_type: ResourceType,
+        inputs: &Map,
+        live: Option<Map>,
+        creation: Creation,
+        request: Option<String>,
+    ) -> Self {
+        let state = Self::new(resource_type, inputs.clone(), live.unwrap_or_else(|| inputs.clone()));
+        Self { pending: Pending { creation, request, sent: None }, ..state }
+    }
+
+    /// An earlier run created the resource from other inputs, of which only the outline is known.
+    pub(crate) fn created_from(resource_type: ResourceType, sent: &Outline, news: &Map, mut live: Map) -> Self {
+        let mut inputs = sent.select(news);
+        sent.mark(&mut live);
+        sent.claim(&mut inputs, &live, &Map::new(), resource_type);
+        Self::create_failed(resource_type, &inputs, Some(live), Creation::Failed, None)
+    }
+
+    /// Records when a create ran that may have overwritten a resource.
+    pub(crate) fn with_creation_time(self, created_at: Option<f64>) -> Self {
+        Self { created_at, ..self }
+    }
+
+    /// The first read of a resource that has no inputs.
+    pub(crate) fn imported(self, live: Map) -> Self {
+        let live = self.marked(live);
+        Self { origin: Origin::Import, ..Self::new(self.resource_type, import::project(&live, self.object()), live) }
+    }
+
+    /// Narrows imported inputs to those that the program takes over. Other states have no adoption.
+    pub(crate) fn claimed_by(self, news: &Map) -> (Self, Option<Adoption>) {
+        let Some(imported) = self.inputs.as_ref().filter(|_| self.origin == Origin::Import) else {
+            return (self, None);
+        };
+        let mut adoption = Adoption::new(self.resource_type, imported, news);
+        let claimed = std::mem::take(&mut adoption.inputs);
+        let origin = Origin::ClaimedImport;
+        // A program that repeats every imported property is the code that `pulumi import` printed. That code had every
+        // entry of its lists and maps too, so the user has removed those that are missing.
+        if adoption.gap == Gap::Entries {
+            let last_write = LastWrite::default().with_tentative(self.resource_type, &claimed, &self.outputs);
+            return (Self { origin, last_write: Some(last_write), ..self }, None);
+        }
+        let last_write = Some(LastWrite::capture(self.resource_type, &claimed, &self.outputs));
+        (Self { origin, inputs: Some(claimed), last_write, ..self }, Some(adoption))
+    }
+
+    /// The open request has ended, or AWS no longer reports it.
+    pub(crate) fn request_ended(mut self, succeeded: bool) -> Self {
+        self.pending.request = None;
+        if self.pending.creation == Creation::Open {
+            self.pending.creation = if succeeded { Creation::Unread } else { Creation::Failed };
+        }
+        self
+    }
+
+    /// The engine has recorded a failure that the state does not show, as after a failed create of the Go provider.
+    pub(crate) fn with_unknown_failure(mut self) -> Self {
+        self.expected = self.inputs.clone().unwrap_or_default();
+        self.pending.sent = Some(Outline::default());
+        self
+    }
+
+    /// A read replaces the outputs and corrects the inputs. It settles everything except a failed create.
+    pub(crate) fn refreshed(self, live: Map) -> (Self, Refreshed) {
+        let live = self.marked(live);
+        let last_write = self.last_write(&live).without_resolved(self.resource_type, &live);
+        let mut refreshed = self.compare(&last_write, &live);
+        let creation = match self.pending.creation {
+            Creation::Complete | Creation::Unread => Creation::Complete,
+            Creation::Open | Creation::Failed => Creation::Failed,
+        };
+        let origin = if self.origin == Origin::Engine { Origin::Program } else { self.origin };
+        let pending = Pending { creation, ..Pending::default() };
+        let state = Self { origin, last_write: Some(last_write), expected: Map::new(), pending, ..self };
+        (state.with_read(std::mem::take(&mut refreshed.inputs), live), refreshed)
+    }
+
+    /// An update succeeded, or had nothing to send, and `after` was read afterward.
+    pub(crate) fn updated(&self, write: Write<'_>, after: Map) -> Self {
+        let Write { applied, news, before } = write;
+        let mut state = Self::new(self.resource_type, news.clone(), after.clone());
+        secrets::mark_former((applied, &self.outputs), news, &mut state.outputs);
+        let mut after = after;
+        secrets::mark(&state.outputs, &mut after, self.object());
+        Self {
+            last_write: Some(self.last_write(before).updated(self.resource_type, (applied, news), (before, &after))),
+            expected: expected::after_write(applied, news, &self.returned(before), &after, self.object()),
+            created_at: self.created_at,
+            ..state
+        }
+    }
+
+    /// An update failed or was interrupted, and any part of it may be applied. `request` is its token if it may still run.
+    pub(crate) fn update_failed(&self, write: Write<'_>, mut after: Map, request: Option<String>) -> Self {
+        let Write { applied, news, before } = write;
+        let object = self.object();
+        let changed = write.changed();
+        let sent = Outline::of(&changed, object);
+        // The update may have applied values that are secret only in the new inputs.
+        secrets::mark(news, &mut after, object);
+        secrets::mark_former((applied, &self.outputs), applied, &mut after);
+        let mut inputs = applied.clone();
+        sent.claim(&mut inputs, &after, before, self.resource_type);
+        let mut rewritten = changed.clone();
+        rewritten.retain(|name, _| !is_same_read(before.get(name), after.get(name)));
+        let creation = if self.creation() == Creation::Unread { Creation::Complete } else { self.creation() };
+        let state = Self {
+            origin: if self.origin == Origin::Engine { Origin::ClaimedImport } else { self.origin },
+            last_write: Some(self.last_write(before).with_tentative(self.resource_type, &rewritten, &after)),
+            expected: expected::after_write(applied, applied, &self.returned(before), &after, object),
+            pending: Pending { creation, request, sent: Some(sent) },
+            unsent: self.unsent || self.changes_write_only(write),
+            ..self.clone()
+        };
+        state.with_read(inputs, after)
+    }
+
+    /// Whether a refresh could not find out by itself what a failed update has applied.
+    pub(crate) fn must_remember(&self, write: Write<'_>) -> bool {
+        self.changes_write_only(write) || Outline::of(&write.changed(), self.object()).exceeds(write.applied)
+    }
+
+    /// The inputs that `live` shows to be applied: what a refresh would store.
+    pub(crate) fn applied(&self, live: &Map) -> Map {
+        let live = self.marked(live.clone());
+        self.compare(&self.last_write(&live), &live).inputs
+    }
+
+    /// AWS's form of the inputs. `live` matters only if no read has followed the create.
+    pub(crate) fn last_write(&self, live: &Map) -> LastWrite {
+        let Some(inputs) = &self.inputs else { return LastWrite::default() };
+        let recorded = self.last_write.clone();
+        if self.creation() == Creation::Complete {
+            let implied = || LastWrite::implied(self.resource_type, inputs, &self.outputs);
+            return recorded.or_else(|| (self.origin != Origin::Engine).then(implied)).unwrap_or_default();
+        }
+        let mut live = live.clone();
+        secrets::mark(inputs, &mut live, self.object());
+        match self.creation() {
+            Creation::Unread => LastWrite::implied(self.resource_type, inputs, &live),
+            _ => recorded.unwrap_or_default().with_tentative(self.resource_type, inputs, &live),
+        }
+    }
+
+    fn compare(&self, last_write: &LastWrite, live: &Map) -> Refreshed {
+        let mut inputs = self.inputs.clone().unwrap_or_default();
+        if let Some(sent) = &self.pending.sent {
+            sent.claim(&mut inputs, live, &self.outputs, self.resource_type);
+        }
+        refresh(self.resource_type, &inputs, &last_write.translate(self.resource_type, live), &self.returned(live))
+    }
+
+    /// The values that AWS is known or due to return. An input that is absent from `live` is drift only if it is among
+    /// them, because AWS never returns some values that it has applied.
+    fn returned(&self, live: &Map) -> Map {
+        let none = Map::new();
+        let inputs = self.inputs.as_ref().unwrap_or(&none);
+        match self.creation() {
+            Creation::Complete => {
+                let mut returned = self.expected.clone();
+                add_missing(self.outputs.clone(), &mut returned);
+                returned
+            }
+            _ if !self.object().marks().updatable() => none,
+            Creation::Unread => expected::after_create(inputs, live, self.object()),
+            Creation::Open | Creation::Failed => InterruptedUpdate::of(&none, inputs, self.object()).sent,
+        }
+    }
+
+    fn changes_write_only(&self, write: Write<'_>) -> bool {
+        write.changed().iter().any(|(name, value)| self.object().member(name).1.touches(value, Mark::WriteOnly))
+    }
+
+    /// Gives a read the secret marks that the state knows.
+    fn marked(&self, mut live: Map) -> Map {
+        secrets::mark(&self.outputs, &mut live, self.object());
+        if let Some(sent) = &self.pending.sent {
+            sent.mark(&mut live);
+        }
+        live
+    }
+
+    fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
+        checkpoint::collapse_secrets_in(&mut inputs);
+        write_only::carry(&inputs, &mut live, self.object());
+        secrets::mark(&inputs, &mut live, self.object());
+        Self { inputs: Some(inputs), outputs: live, ..self }
+    }
+}
+
+impl Write<'_> {
+    /// The top-level inputs that the update adds or changes.
+    fn changed(self) -> Map {
+        let changed = self.news.iter().filter(|(name, value)| self.applied.get(*name) != Some(value));
+        changed.map(|(name, value)| (name.clone(), value.clone())).collect()
+    }
+}
+
+fn is_same_read(one: Option<&Value>, other: Option<&Value>) -> bool {
+    match (one, other) {
+        (Some(one), Some(other)) => value::equality::equal_ignoring_secrets(one, other),
+        (one, other) => one.is_none() && other.is_none(),
+    }
+}

@@ -1,0 +1,116 @@
+//! Finds the parts of a successful write that had no effect.
+//!
+//! Handlers report SUCCESS for requests that they ignore in part. Adding `objectLockEnabled` to a bucket changes nothing,
+//! and removing `maxSessionDuration` from a role keeps its value. Only the read after the write shows that.
+
+use metadata::view::Property;
+use value::equality::equal_ignoring_secrets;
+use value::{Map, PropertyPath, Value};
+
+use super::last_write::is_another_value;
+use super::stored::StoredState;
+use super::{expected, is_empty};
+use crate::compare::{Comparison, Hidden, hints, is_default};
+use crate::model::marks::Mark;
+use crate::model::place::{Object, Place, Shape, present};
+use crate::model::resource_type::ResourceType;
+
+/// Property paths whose change AWS does not show.
+#[derive(Debug, Default, PartialEq)]
+pub(crate) struct Unapplied {
+    /// Added or changed inputs that AWS lacks or returns with another value.
+    pub(crate) ignored: Vec<String>,
+    /// Inputs of a create that a refresh accepts all the same: absent ones, which AWS may never return, and immutable ones.
+    pub(crate) unconfirmed: Vec<String>,
+    /// Removed inputs that AWS still returns, with the value if it is a scalar and not secret.
+    pub(crate) retained: Vec<(String, Option<String>)>,
+}
+
+/// One path around a write.
+#[derive(Clone, Copy)]
+struct Versions<'a> {
+    old: Option<&'a Value>,
+    new: Option<&'a Value>,
+    /// The input that a refresh would store.
+    applied: Option<&'a Value>,
+    live: Option<&'a Value>,
+}
+
+impl Unapplied {
+    /// Compares the state after a create with its inputs.
+    pub(crate) fn of_create(state: &StoredState, resource_type: ResourceType) -> Self {
+        let object = Object::of(resource_type);
+        let mut unapplied = Self::of_update(&Map::new(), state, object);
+        let (Some(inputs), live) = (state.inputs(), state.outputs()) else { return unapplied };
+        let absent = expected::after_create(inputs, live, object);
+        for (name, input) in inputs {
+            let place = object.member(name).1;
+            let differs = |actual: &Value| is_another_value(resource_type, input.unsecret(), actual.unsecret(), place);
+            if absent.contains_key(name) || (place.is_immutable() && live.get(name).is_some_and(differs)) {
+                unapplied.unconfirmed.push(name.clone());
+            }
+        }
+        unapplied
+    }
+
+    /// Compares the state after an update with the inputs that were applied before it.
+    pub(crate) fn of_update(olds: &Map, state: &StoredState, object: Object) -> Self {
+        let mut unapplied = Self::default();
+        let (Some(news), live) = (state.inputs(), state.outputs()) else { return unapplied };
+        // Fast path: most reads repeat the inputs.
+        let is_repeated = news.iter().all(|(name, input)| live.get(name) == Some(input));
+        let applied = if is_repeated { None } else { Some(state.applied(live)) };
+        let maps = [olds, news, applied.as_ref().unwrap_or(news), live];
+        unapplied.members(maps, Shape::Declared(object), &PropertyPath::new());
+        unapplied
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.ignored.is_empty() && self.retained.is_empty()
+    }
+
+    fn members(&mut self, maps: [&Map; 4], shape: Shape, path: &PropertyPath) {
+        let [olds, news, ..] = maps;
+        for name in news.keys().chain(olds.keys().filter(|name| !news.contains_key(*name))) {
+            let Some(place) = shape.part(name) else { continue };
+            let property = if let Shape::Declared(object) = shape { object.member(name).0 } else { None };
+            let [old, new, applied, live] = maps.map(|members| present(members.get(name)));
+            self.value(Versions { old, new, applied, live }, place, property, &path.join(name.as_str()));
+        }
+    }
+
+    fn value(&mut self, versions: Versions<'_>, place: Place, property: Option<Property>, path: &PropertyPath) {
+        let Versions { old, new, applied, live } = versions;
+        let is_unchanged = old.zip(new).is_some_and(|(old, new)| equal_ignoring_secrets(old, new));
+        if is_unchanged || place.hidden() || place.marks.covered(Mark::ReadOnly) {
+            return;
+        }
+        // The keys of a secret object stay out of messages, because it does not match these patterns.
+        if let (Some(input @ Value::Object(_)), Some(Value::Object(_))) = (new.or(old), live)
+            && let shape @ Shape::Declared(_) = place.shape(input)
+            && !old.is_some_and(Value::is_secret)
+        {
+            let none = Map::new();
+            let maps = [old, new, applied, live].map(|value| value.and_then(|value| value.unsecret().as_object()));
+            return self.members(maps.map(|members| members.unwrap_or(&none)), shape, path);
+        }
+        match (old, new, live) {
+            (_, Some(new), _) if applied.is_none_or(|applied| !equal_ignoring_secrets(applied, new)) => {
+                self.ignored.push(path.to_string());
+            }
+            (Some(old), None, Some(live)) if is_retained(old, live, place, property) => {
+                let is_public = !old.contains_secret() && !live.contains_secret();
+                self.retained.push((path.to_string(), hints::as_text(live).filter(|_| is_public).map(Into::into)));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Whether a removed input is still in effect, other than by being the default.
+fn is_retained(old: &Value, live: &Value, place: Place, property: Option<Property>) -> bool {
+    !is_empty(old.unsecret())
+        && !is_default(old, place, property)
+        && !is_empty(live.unsecret())
+        && Comparison::live(Hidden::Assumed).matches(old, live, place)
+}
