@@ -12,7 +12,7 @@ use changes::{BROKEN_IN_GO, CHANGES, LOG_GROUP, expected, paths_of, sent};
 
 mod changes;
 
-/// The Go provider version that wrote the recorded states.
+/// The version under which the Go provider is installed. The recorded states come from its source 1.74.1.
 pub const GO_VERSION: &str = "1.84.0";
 /// A secret that must never appear as plaintext in our state.
 const API_KEY: &str = "made-up-interop-key";
