@@ -13,7 +13,7 @@ fn composite_identifiers_are_accepted_in_every_format() {
     let parts = |schema: &Value| schema["primaryIdentifier"].as_array().map_or(0, Vec::len);
     let composites: Vec<&Value> =
         schemas.iter().filter(|schema| schema["handlers"].get("create").is_some() && parts(schema) > 1).collect();
-    assert!(!composites.is_empty());
+    assert!(composites.len() * 100 >= schemas.len() * 16, "only {} composite identifiers", composites.len());
     let problems: Vec<String> =
         composites.iter().filter_map(|schema| check_identifier(&client, schema).err()).collect();
     assert!(problems.is_empty(), "{}", problems.join("\n"));

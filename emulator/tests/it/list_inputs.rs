@@ -220,7 +220,7 @@ fn published_lists_accept_alternative_and_mapped_inputs() {
             }
         }
     }
-    assert!(!either.is_empty());
+    assert!(either.len() * 10_000 >= schemas.len() * 45, "too few alternatives were tested: {either:?}");
     assert!(mapped.len() > MAPPED.len(), "{mapped:?}");
     assert_few_stale(&unmapped, schemas.len());
 }

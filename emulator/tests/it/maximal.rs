@@ -39,7 +39,7 @@ fn maximal_states_round_trip() {
     let values = values.into_inner();
     eprintln!("{} types, {values} values sent, {recursive} recursive types", schemas.len());
     assert!(values > schemas.len() * 11, "the states are too small: {values} values");
-    assert!(recursive > 0, "no recursive type was tested");
+    assert!(recursive * 1000 >= schemas.len() * 12, "only {recursive} recursive types were tested");
 }
 
 /// Returns the number of values that round-tripped.

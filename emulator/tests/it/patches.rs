@@ -174,7 +174,9 @@ fn parents_cannot_be_written_over_protected_children() {
         }
     }
     eprintln!("{types:?} types; {written} values overwritten, {taken} omitted; without update: {without_update:?}");
-    assert!(!types.contains(&0) && taken > 0, "too few cases: {types:?}, {taken}");
+    assert!(types[0] * 1000 >= schemas.len() * 50, "only {} types have read-only children", types[0]);
+    assert!(types[1] * 1000 >= schemas.len() * 38, "only {} types have create-only children", types[1]);
+    assert!(taken * 100 >= written * 45, "only {taken} of {written} values could be omitted");
     assert!(without_update.len() * 10 < types[0] + types[1], "too many types were skipped: {without_update:?}");
     assert!(
         invalid.is_empty(),

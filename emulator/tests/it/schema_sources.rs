@@ -267,5 +267,5 @@ fn recursive_types_are_supported() {
         let event = client.create(type_name, &desired);
         assert_eq!(event["OperationStatus"], "SUCCESS", "{type_name}: {event}");
     }
-    assert!(seen > 0, "no recursive type was tested");
+    assert!(seen * 1000 >= types.as_array().unwrap().len() * 11, "only {seen} recursive types were tested");
 }
