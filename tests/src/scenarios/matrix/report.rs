@@ -30,6 +30,19 @@ impl Step {
         use Step::*;
         [Create, Refresh, Diff, Update, Replace, Import, Adopt, Getter, List, Delete]
     };
+
+    /// The percentage of models that must pass the step in a run of all types, within two points of the actual one.
+    /// Without it, a step that no longer applies to any model would fail nothing.
+    fn floor(self) -> usize {
+        match self {
+            Self::Create | Self::Refresh | Self::Diff | Self::Adopt | Self::Delete => 99,
+            Self::Update => 85,
+            Self::Replace => 86,
+            Self::Import => 97,
+            Self::Getter => 95,
+            Self::List => 94,
+        }
+    }
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -77,6 +90,10 @@ pub(super) struct TypeReport {
 }
 
 impl TypeReport {
+    fn is_unpatchable(&self) -> bool {
+        self.runs.iter().any(|(_, outcomes)| outcomes.contains(&UNPATCHABLE))
+    }
+
     /// The model, step and message of each failure.
     fn failures(&self) -> impl Iterator<Item = (&str, Step, &str)> {
         self.runs.iter().flat_map(|(model, outcomes)| {
@@ -92,7 +109,8 @@ impl TypeReport {
 pub struct Report(pub(super) Vec<TypeReport>);
 
 impl Report {
-    /// Describes the failures that are not expected, and the expected failures that did not occur.
+    /// Describes the failures that are not expected, and the expected failures that did not occur. After a run of all
+    /// types, it also describes the steps that too few models passed.
     #[must_use]
     pub fn unexpected(&self) -> Vec<String> {
         let mut unexpected = Vec::new();
@@ -106,14 +124,31 @@ impl Report {
                 failures.find(|(_, step, message)| expected.is_none_or(|expected| !expected.matches(*step, message)));
             unexpected.extend(other.map(|(_, step, _)| format!("{type_name} fails at {step:?}")));
         }
+        if self.0.len() == generated::resources().count() {
+            unexpected.extend(self.steps_below_floor());
+        }
         unexpected
+    }
+
+    fn steps_below_floor(&self) -> Vec<String> {
+        let mut below = Vec::new();
+        for step in Step::ALL {
+            let (passed, models, floor) = (self.passed(step), self.outcomes(step).count(), step.floor());
+            if passed * 100 < models * floor {
+                below.push(format!("only {passed} of {models} models pass {step:?}; expected at least {floor}%"));
+            }
+        }
+        below
+    }
+
+    fn passed(&self, step: Step) -> usize {
+        self.outcomes(step).filter(|outcome| *outcome == Some(&Outcome::Passed)).count()
     }
 
     /// The fraction of models that passed the step with the fewest passes.
     #[must_use]
     pub fn lowest_pass_rate(&self) -> f64 {
-        let passed =
-            Step::ALL.map(|step| self.outcomes(step).filter(|outcome| *outcome == Some(&Outcome::Passed)).count());
+        let passed = Step::ALL.map(|step| self.passed(step));
         passed.into_iter().min().unwrap_or_default() as f64 / self.outcomes(Step::Create).count() as f64
     }
 
@@ -146,9 +181,8 @@ impl Report {
     }
 
     fn write_unpatchable(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let is_unpatchable =
-            |report: &&TypeReport| report.runs.iter().any(|(_, outcomes)| outcomes.contains(&UNPATCHABLE));
-        let names: Vec<_> = self.0.iter().filter(is_unpatchable).map(|report| report.type_name).collect();
+        let names: Vec<_> =
+            self.0.iter().filter(|report| report.is_unpatchable()).map(|report| report.type_name).collect();
         if names.is_empty() {
             return Ok(());
         }
@@ -189,7 +223,10 @@ impl fmt::Display for Report {
             f,
             "\nIn {models} models, the emulator filled in {filled_in} properties, reordered {reordered} lists and rewrote {rewritten} values."
         )?;
-        writeln!(f, "{} of {} types pass", self.0.len() - failed.len(), self.0.len())
+        let others = self.0.iter().filter(|report| report.failures().next().is_none());
+        let unpatchable = others.filter(|report| report.is_unpatchable()).count();
+        writeln!(f, "{} types fail, and {unpatchable} others cannot be updated", failed.len())?;
+        writeln!(f, "{} of {} types pass", self.0.len() - failed.len() - unpatchable, self.0.len())
     }
 }
 
@@ -215,5 +252,18 @@ mod tests {
         assert_eq!(report.unexpected().len(), 3);
         assert!(report.to_string().starts_with("A::B::Failing\n  minimal model, Create: broken\n"));
         assert!(report.to_string().ends_with("2 of 4 types pass\n"));
+    }
+
+    #[test]
+    fn step_that_stops_applying_fails_a_run_of_all_types() {
+        let report = |resource: metadata::view::Resource| {
+            let outcomes = Step::ALL.map(|step| if step == Step::Update { UNPATCHABLE } else { Outcome::Passed });
+            let runs = vec![("minimal", outcomes.into())];
+            TypeReport { type_name: resource.cfn_type(), runs, coverage: Coverage::default() }
+        };
+        let report = Report(generated::resources().map(report).collect());
+        let below: Vec<_> = report.unexpected().into_iter().filter(|line| line.starts_with("only 0 of ")).collect();
+        assert!(below.len() == 1 && below[0].contains("Update"), "{below:?}");
+        assert!(report.to_string().lines().last().unwrap().starts_with("0 of "));
     }
 }
