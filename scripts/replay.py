@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Sends recorded requests to the provider and compares its answers with the published provider's. `make replay` runs it.
 
-usage: replay.py PROVIDER FACTS [--group NAME]... [--list N]
+usage: replay.py PROVIDER FACTS [--group NAME]... [--only REGEX] [--list N]
   PROVIDER  the plugin
-  FACTS     folder with tools/record.py, tools/replay.py and reference/recorded.jsonl.gz
+  FACTS     folder with tools/{record,replay,wire}.py and reference/{recorded.jsonl,metadata-facts.json}.gz
   --group   only these groups, the first parts of the ids (default: all)
+  --only    only the records whose id matches, e.g. s3:Bucket/
   --list    print the first N differences that are not allowed (default 40)
 
 Differences are allowed by provider/compat/differences.tsv: a regular expression, searched in the line
@@ -19,6 +20,8 @@ import json
 import pathlib
 import re
 import sys
+
+import replay_updates
 
 GROUPS = ["check", "tags", "naming", "crud", "diff", "config", "invoke", "list"]
 ALLOWED = pathlib.Path(__file__).resolve().parent.parent / "provider/compat/differences.tsv"
@@ -53,39 +56,34 @@ def allowances():
             yield re.compile(pattern)
 
 
-def changed_types() -> set[str]:
-    """Returns the tokens whose schema has changed since the recording."""
-    schemas = ALLOWED.parents[2] / "cf-schemas/download/resources"
-    rows = [row.split("\t") for row in ALLOWED.with_name("recorded-schemas.tsv").read_text().splitlines() if "\t" in row]
-    changed = {token for token, file in rows if not (schemas / file).exists()}
-    if len(changed) == len(rows):
-        sys.exit("no schema matches the recording; run `make generate`, or record again")
-    return changed
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("provider")
     parser.add_argument("facts", type=pathlib.Path)
     parser.add_argument("--group", action="append", choices=GROUPS)
+    parser.add_argument("--only", default="")
     parser.add_argument("--list", type=int, default=40)
     options = parser.parse_args()
     sys.path.insert(0, str(options.facts / "tools"))
     import record
     import replay
+    import wire
 
     record.plain = lambda message: plain(record, message)
     wanted, rules = options.group or GROUPS, list(allowances())
-    changed = changed_types()
     verdicts, kinds, used, left = collections.defaultdict(collections.Counter), collections.Counter(), set(), []
     with gzip.open(options.facts / "reference/recorded.jsonl.gz", "rt", encoding="utf-8") as corpus:
         runner = record.Runner(options.provider, json.loads(next(corpus))["configs"])
+        updates = replay_updates.Updates(options.facts, runner.stub, wire)
         try:
             for line in corpus:
                 group = line[len('{"id":"'):].split("/", 1)[0]
                 if group not in wanted:
                     continue
                 recorded = json.loads(line)
+                updates.prepare(recorded)
+                if not re.search(options.only, recorded["id"]):
+                    continue
                 try:
                     got = runner.send(recorded)
                 except SystemExit as refused:
@@ -94,14 +92,12 @@ def main():
                     verdicts[group]["not run"] += 1
                     left.append(f"{recorded['id']}: {refused}")
                     continue
+                updates.align(recorded, got)
                 verdict = "identical"
                 for kind, path, theirs, ours in replay.compare(recorded, got):
                     text = f"{recorded['id']}: {kind}: {path}: {replay.short(theirs)} => {replay.short(ours)}"
                     rule = next((rule for rule in rules if rule.search(text)), None)
                     used.add(rule)
-                    if rule is None and kind not in ("crash", "timeout") and recorded["id"].split("/")[1] in changed:
-                        verdict = "differs with a changed schema"
-                        continue
                     kinds[group, kind, "allowed" if rule else "not allowed"] += 1
                     if rule is None:
                         left.append(text)
@@ -115,10 +111,11 @@ def main():
         print(f"{group}: {', '.join(f'{verdict} {count}' for verdict, count in sorted(counts.items()))}")
     for (group, kind, verdict), count in sorted(kinds.items(), key=lambda item: (item[0][0], -item[1])):
         print(f"  {group}: {kind}, {verdict}: {count}")
+    print(f"{updates.compared} patches compared")
     for text in left[: options.list]:
         print(f"  {text[:600]}")
     # An entry can only be judged when everything that it may be for was sent.
-    idle = [rule.pattern for rule in rules if rule not in used] if set(wanted) >= set(GROUPS) else []
+    idle = [rule.pattern for rule in rules if rule not in used] if set(wanted) >= set(GROUPS) and not options.only else []
     for pattern in idle:
         print(f"without effect: {pattern}")
     sys.exit(bool(left or idle or not verdicts))

@@ -5,7 +5,7 @@
 //! `make replay` compares responses line by line. These tests check properties that its patterns cannot express.
 #![cfg(feature = "embedded")]
 #![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, reason = "tests panic on failure")]
-#![allow(clippy::print_stdout, reason = "prints counts and skip notices")]
+#![allow(clippy::print_stdout, reason = "prints counts")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -24,8 +24,7 @@ use tokio_util::sync::CancellationToken;
 use tonic::Request;
 use value::{PropertyPath, Segment, Value};
 
-use crate::support::recording;
-use recording::{records, schema_changed};
+use crate::support::recording::records;
 
 /// A recorded Diff with our response.
 struct Compared {
@@ -51,31 +50,29 @@ impl Compared {
     }
 }
 
-/// Replays every successful recorded Diff. Returns `None` without the recording.
-fn diffs() -> Option<&'static [Compared]> {
-    static DIFFS: OnceLock<Option<Vec<Compared>>> = OnceLock::new();
-    DIFFS
-        .get_or_init(|| {
-            let records = records("{\"id\":\"diff/")?;
-            let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
-            Some(runtime.block_on(async {
-                let provider = provider();
-                let mut compared = Vec::new();
-                for record in records.filter(|record| record["res"]["ok"].is_object()) {
-                    let ours = provider.diff(Request::new(diff_request(&record["req"]))).await;
-                    let ours = ours.unwrap_or_else(|status| panic!("{}: {status}", record["id"])).into_inner();
-                    compared.push(Compared {
-                        id: record["id"].as_str().unwrap().to_owned(),
-                        old_inputs: record["req"].get("old_inputs").cloned(),
-                        news: record["req"]["news"].clone(),
-                        theirs: record["res"]["ok"]["changes"].as_str().unwrap().to_owned(),
-                        ours,
-                    });
-                }
-                compared
-            }))
+/// Replays every successful recorded Diff.
+fn diffs() -> &'static [Compared] {
+    static DIFFS: OnceLock<Vec<Compared>> = OnceLock::new();
+    DIFFS.get_or_init(|| {
+        let records = records("{\"id\":\"diff/");
+        let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
+        runtime.block_on(async {
+            let provider = provider();
+            let mut compared = Vec::new();
+            for record in records.filter(|record| record["res"]["ok"].is_object()) {
+                let ours = provider.diff(Request::new(diff_request(&record["req"]))).await;
+                let ours = ours.unwrap_or_else(|status| panic!("{}: {status}", record["id"])).into_inner();
+                compared.push(Compared {
+                    id: record["id"].as_str().unwrap().to_owned(),
+                    old_inputs: record["req"].get("old_inputs").cloned(),
+                    news: record["req"]["news"].clone(),
+                    theirs: record["res"]["ok"]["changes"].as_str().unwrap().to_owned(),
+                    ours,
+                });
+            }
+            compared
         })
-        .as_deref()
+    })
 }
 
 fn provider() -> Provider {
@@ -111,17 +108,18 @@ fn listed(file: &str) -> BTreeMap<String, String> {
 
 /// Asserts that the allowlist contains exactly these IDs.
 fn assert_listed(what: &str, found: &BTreeSet<String>, listed: &BTreeMap<String, String>) {
-    let missing: Vec<_> = found.iter().filter(|id| !listed.contains_key(*id) && !schema_changed(id)).collect();
+    let missing: Vec<_> = found.iter().filter(|id| !listed.contains_key(*id)).collect();
     assert!(missing.is_empty(), "{what}, {} times: {missing:#?}", missing.len());
-    let stale: Vec<_> = listed.keys().filter(|id| !found.contains(*id) && !schema_changed(id)).collect();
+    let stale: Vec<_> = listed.keys().filter(|id| !found.contains(*id)).collect();
     assert!(stale.is_empty(), "stale entries: {stale:#?}");
 }
 
 /// The Go provider usually returns `DIFF_UNKNOWN`, and the engine compares the inputs. Equal inputs must therefore have
 /// no diff, and suppressing any other diff needs a listed reason.
 #[test]
+#[ignore = "needs FACTS=DIR"]
 fn unknown_becomes_none_only_where_inputs_are_equal() {
-    let Some(diffs) = diffs() else { return };
+    let diffs = diffs();
     let quiet = listed("recorded-quiet.tsv");
     let (mut equal, mut found) = (0, BTreeSet::new());
     for diff in diffs.iter().filter(|diff| diff.theirs == "DIFF_UNKNOWN") {
@@ -141,8 +139,9 @@ fn unknown_becomes_none_only_where_inputs_are_equal() {
 
 /// Exceptions: secretness changes, which the Go provider fails to record, and edits hidden by constant transforms.
 #[test]
+#[ignore = "needs FACTS=DIR"]
 fn none_stays_none() {
-    let Some(diffs) = diffs() else { return };
+    let diffs = diffs();
     let loud = listed("recorded-loud.tsv");
     let (mut kept, mut recorded, mut found) = (0, 0, BTreeSet::new());
     for diff in diffs.iter().filter(|diff| diff.theirs == "DIFF_NONE") {
@@ -166,8 +165,9 @@ fn none_stays_none() {
 
 /// Each path exists on the side that its kind implies, and only immutable properties force a replacement.
 #[test]
+#[ignore = "needs FACTS=DIR"]
 fn detailed_diff_paths_are_valid() {
-    let Some(diffs) = diffs() else { return };
+    let diffs = diffs();
     let mut paths = 0;
     for diff in diffs {
         let value = |json: &Json| value::json::from_json(json);
@@ -214,6 +214,7 @@ fn present(value: &Value, path: &PropertyPath) -> bool {
 
 /// A mutated request may fail only as a caller error.
 #[test]
+#[ignore = "needs FACTS=DIR"]
 fn invariant_11_mutated_requests_cause_no_internal_error() {
     const ODD: [&str; 12] = [
         "null",
@@ -229,7 +230,7 @@ fn invariant_11_mutated_requests_cause_no_internal_error() {
         r#"{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","value":[{}]}"#,
         r#"{"4dabf18193072939515e22adb298388d":"c44067f5952c0a294b673a41bacd8c17"}"#,
     ];
-    let Some(records) = records("\"rpc\":\"") else { return };
+    let records = records("\"rpc\":\"");
     let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
     runtime.block_on(async {
         let provider = provider();

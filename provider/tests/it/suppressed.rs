@@ -3,7 +3,7 @@
 //! Set `FACTS` to the directory that contains `reference/recorded.jsonl.gz`.
 #![cfg(feature = "embedded")]
 #![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, reason = "tests panic on failure")]
-#![allow(clippy::print_stdout, reason = "prints counts and skip notices")]
+#![allow(clippy::print_stdout, reason = "prints counts")]
 
 use std::collections::BTreeSet;
 
@@ -12,8 +12,7 @@ use provider::state::refresh::refresh;
 use serde_json::Value as Json;
 use value::Map;
 
-use crate::support::recording;
-use recording::{records, schema_changed};
+use crate::support::recording::records;
 
 const CONSTANT: &str = "the transform is a constant that matches neither value";
 const WRITE_ONLY: &str = "the schema calls it write-only, and yet it is returned";
@@ -55,8 +54,9 @@ const NOT_SUPPRESSED: [(&str, &str); 26] = [
 ];
 
 #[test]
+#[ignore = "needs FACTS=DIR"]
 fn suppresses_the_same_diffs_as_the_go_provider() {
-    let Some(records) = records("{\"id\":\"diff/") else { return };
+    let records = records("{\"id\":\"diff/");
     let (mut explained, mut left, mut used) = (0, Vec::new(), BTreeSet::new());
     for record in records.filter(|record| record["id"].as_str().unwrap().contains("/transform-")) {
         let (id, request) = (record["id"].as_str().unwrap(), &record["req"]);
@@ -73,7 +73,6 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
         let path = id.rsplit_once('-').unwrap().0.trim_start_matches("diff/aws-native:");
         match NOT_SUPPRESSED.iter().find(|(known, _)| *known == path) {
             Some((known, _)) => drop(used.insert(*known)),
-            None if schema_changed(id) => explained += 1,
             None => left.push(id.to_owned()),
         }
     }
@@ -81,7 +80,7 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
     assert!(left.is_empty(), "{left:#?}");
     assert!(explained >= 233, "{explained}");
     for (path, _) in NOT_SUPPRESSED {
-        assert!(used.contains(path) || schema_changed(&format!("diff/aws-native:{path}")), "stale entry {path}");
+        assert!(used.contains(path), "stale entry {path}");
     }
 }
 
