@@ -76,10 +76,11 @@ tools: ## Do the same for the CLI and the reference YAML host
 ##@ Maintainers
 
 .PHONY: test
-test: pulumi generate $(GRPC_PYTHON) ## Run the test suite
+test: pulumi generate $(GRPC_PYTHON) ## Run the test suite [FACTS=DIR adds the tests of recordings]
 	@scripts/tools.sh gen-sdk
-	$(TEST) --workspace --no-fail-fast
+	$(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast$(if $(FACTS), -- --include-ignored)
 	$(TEST) $(TYPED)
+	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 
 .PHONY: lint
 lint: generate ## Check formatting and run the linters
@@ -149,11 +150,10 @@ parity: ## Compare the schema with the Go provider's: FACTS=DIR [SNAPSHOT=DIR]
 	@python3 scripts/parity.py $(TARGET)/debug/pulumi-gen-aws-native "$(FACTS)" $(if $(SNAPSHOT),"$(SNAPSHOT)")
 
 .PHONY: replay
-replay: generate $(GRPC_PYTHON) ## Replay RPCs recorded from the Go provider: FACTS=DIR [GROUP=NAME]
+replay: generate $(GRPC_PYTHON) ## Replay RPCs recorded from the Go provider: FACTS=DIR [GROUP=NAME] [ONLY=REGEX]
 	@test -n "$(FACTS)" || { echo "replay: set FACTS=DIR, see scripts/replay.py" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
-	@FACTS="$(abspath $(FACTS))" $(CARGO) test $(QUIET) --workspace --test it recorded:: -- --nocapture
-	@$(TARGET)/replay/bin/python scripts/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" $(if $(GROUP),--group $(GROUP))
+	@$(TARGET)/replay/bin/python -B scripts/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" $(if $(GROUP),--group $(GROUP)) $(if $(ONLY),--only "$(ONLY)")
 
 .PHONY: live-models
 live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS: FACTS=DIR
@@ -161,6 +161,12 @@ live-models: generate $(GRPC_PYTHON) ## Check the provider against models record
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@$(TARGET)/replay/bin/python "$(FACTS)/tools/live-models.py" $(TARGET)/debug/pulumi-resource-aws-native \
 		"$(FACTS)/reference/live-models.jsonl.gz" --at-least 99.5
+
+.PHONY: desired-states
+desired-states: generate $(GRPC_PYTHON) ## Check the provider against public templates and handler tests: FACTS=DIR
+	@test -n "$(FACTS)" || { echo "desired-states: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(BUILD) --bin pulumi-resource-aws-native
+	@scripts/desired-states.sh $(TARGET)/replay/bin/python $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)"
 
 .PHONY: interop
 interop: pulumi generate ## Switch stacks to the Go provider and back: PEER=DIR [RECORD=1]

@@ -33,6 +33,10 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
+      - uses: ./.github/actions/facts
+        with:
+          repository: ${{ vars.FACTS_REPOSITORY }}
+          token: ${{ secrets.FACTS_TOKEN }}
       - run: .ci/run
       - run: make check-git-install
 

@@ -1,6 +1,7 @@
 //! Stock clients against the emulator as a process: the AWS SDK for Rust here; boto3, the AWS CLI and the documented Python
 //! and shell examples through `scripts/python-clients.sh`.
 
+use std::io::Write as _;
 use std::process::Command;
 use std::sync::OnceLock;
 use std::time::Duration;
@@ -203,5 +204,8 @@ fn boto3_the_aws_cli_and_the_documented_examples_work() {
     let output = Command::new(repository().join("scripts/python-clients.sh")).arg(&emulator).output().unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{stdout}\n{}", String::from_utf8_lossy(&output.stderr));
-    println!("{stdout}");
+    // Cargo hides `eprintln!` in a passing test.
+    if stdout.starts_with("python-clients: skipped") {
+        std::io::stderr().write_all(&output.stdout).unwrap();
+    }
 }
