@@ -4,11 +4,12 @@ use value::Map;
 
 use super::CustomResource;
 use super::invocation::{Call, EventError, new_request};
-use super::messages::{Event, Inputs, Route};
+use super::messages::{Event, Inputs, PROPERTIES, Route};
 use super::state::{self, Creation, Physical, State};
 use crate::diagnostics::redact::Secrets;
 use crate::model::requests::{Failure, UpdateRequest};
 use crate::process::clock;
+use crate::resources::inputs::changes;
 
 impl CustomResource<'_> {
     pub(crate) async fn update(self, request: UpdateRequest) -> Result<Map, Failure> {
@@ -57,6 +58,10 @@ impl Call<'_> {
         {
             let mut message =
                 error.to_failure("failed to roll back an earlier update of the custom resource").to_string();
+            let paths: Vec<_> = changes(&[PROPERTIES], state.inputs(), failed).into_keys().collect();
+            if !paths.is_empty() {
+                message.push_str(&format!("\n  may still have the values of that update: {}", paths.join(", ")));
+            }
             if plan.update && error.was_sent() {
                 state.rollback_skipped();
             } else {

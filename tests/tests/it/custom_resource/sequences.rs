@@ -173,6 +173,7 @@ fn m11_failed_update_is_rolled_back_after_a_revert() {
     stack.write("A", None, "{}");
     let output = stack.succeeds(REFRESH_WITH_PROGRAM, [Reaction::Upload(vec![reason])], &["f Update x B>A"]);
     assert!(output.contains("[secret] is too weak") && output.contains("retries the rollback"), "{output}");
+    assert!(output.contains("that update: customResourceProperties.Name, customResourceProperties.Password"));
     stack.succeeds(UP, [respond("SUCCESS", "x")], &["f Update x B>A"]);
     stack.assert_settled("x");
 }
