@@ -21,6 +21,7 @@ import pathlib
 import re
 import sys
 
+import replay_creates
 import replay_updates
 
 GROUPS = ["check", "tags", "naming", "crud", "diff", "config", "invoke", "list"]
@@ -75,6 +76,7 @@ def main():
     with gzip.open(options.facts / "reference/recorded.jsonl.gz", "rt", encoding="utf-8") as corpus:
         runner = record.Runner(options.provider, json.loads(next(corpus))["configs"])
         updates = replay_updates.Updates(options.facts, runner.stub, wire)
+        creates = replay_creates.Creates(runner.stub)
         try:
             for line in corpus:
                 group = line[len('{"id":"'):].split("/", 1)[0]
@@ -82,6 +84,7 @@ def main():
                     continue
                 recorded = json.loads(line)
                 updates.prepare(recorded)
+                creates.prepare(recorded)
                 if not re.search(options.only, recorded["id"]):
                     continue
                 try:
@@ -111,7 +114,7 @@ def main():
         print(f"{group}: {', '.join(f'{verdict} {count}' for verdict, count in sorted(counts.items()))}")
     for (group, kind, verdict), count in sorted(kinds.items(), key=lambda item: (item[0][0], -item[1])):
         print(f"  {group}: {kind}, {verdict}: {count}")
-    print(f"{updates.compared} patches compared")
+    print(f"{updates.compared} patches compared, {creates.count} reads before a create")
     for text in left[: options.list]:
         print(f"  {text[:600]}")
     # An entry can only be judged when everything that it may be for was sent.

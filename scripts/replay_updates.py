@@ -68,6 +68,9 @@ class Updates:
         theirs = record["aws"]
         # Sending nothing is equivalent to an empty patch.
         ours = got["aws"] = ours[1:] or [theirs[0] | {"PatchDocument": []}, ours[0]]
+        # A read that does not show the change is repeated once.
+        if len(ours) == 3 and ours[1] == ours[2]:
+            ours.pop()
         olds, news = record["req"].get("old_inputs"), record["req"]["news"]
         # The Go provider resends write-only values even if nothing changed. This provider must then send nothing.
         expected = self.apply_go_patch(before, [] if olds == news else theirs[0]["PatchDocument"] or [])
