@@ -95,6 +95,8 @@ impl Oracle {
                 !turn.looks_afresh() && !turn.seen.operations.iter().any(|operation| operation == "import");
             for write in ledger.writes.iter().filter(|write| write.id == object.id && object.exists) {
                 object.is_unconfirmed |= write.changed_existence && (is_unanswered || turn.was_cut_off());
+                // Custom resources have no journal. Only the engine's warning about a pending operation points to this one.
+                object.is_accounted_for |= write.changed_existence && kind.is_custom() && turn.was_cut_off();
                 // Nothing records a killed update, nor a killed create that overwrote the state's resource.
                 if turn.was_cut_off() && !write.changed_existence {
                     object.excused.extend(&write.changed);
