@@ -22,6 +22,6 @@ pub fn assert_few_stale(stale: &[impl Debug], total: usize) {
     if !stale.is_empty() {
         // Cargo hides `eprintln!` in a passing test.
         let place = std::panic::Location::caller();
-        writeln!(std::io::stderr(), "warning: {place}: {summary}; SCHEMA_REVIEW=required lists them").unwrap();
+        let _ = writeln!(std::io::stderr(), "warning: {place}: {summary}; SCHEMA_REVIEW=required lists them");
     }
 }
