@@ -16,22 +16,26 @@ use super::{fixture_text, load};
 const SECRET: &str = "AWS::SecretsManager::Secret";
 
 /// The resources that the next `pulumi up` changes: name, operation and patched paths. All others stay as they are.
-const CHANGES: [(&str, &str, &[&str]); 16] = [
+const CHANGES: [(&str, &str, &[&str]); 19] = [
     ("custom-replaced", "update", &[]),
     ("custom-unconfirmed", "replace", &[]),
     ("extension-imported", "update", &["/SecretString"]),
     ("extension-imported-update-failed", "update", &["/SecretString"]),
     ("extension-unsent", "update", &["/SecretString"]),
+    ("extension-update-failed", "update", &[]),
     ("imported", "update", &[]),
     ("imported-tags-update-failed", "update", &["/SecretString"]),
     ("imported-update-failed", "update", &["/SecretString"]),
     ("imported-write-only", "update", &["/SecretString"]),
     ("other-name", "replace", &[]),
+    ("rewritten-update-failed", "update", &[]),
     ("unsent", "update", &["/SecretString"]),
     ("unsent-other-name", "replace", &[]),
     ("unsent-refreshed", "update", &["/SecretString"]),
     ("unsent-unread", "update", &["/SecretString"]),
     ("unsent-update-failed", "update", &["/SecretString"]),
+    // The failed update applied an input that its checkpoint lacks, so the next one records it.
+    ("update-failed", "update", &[]),
     ("update-unknown", "update", &["/Description", "/KmsKeyId", "/SecretString"]),
 ];
 
