@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/schemas/writes.json
+#
 # Facts about how handlers treat writes; see docs/dev/stored-state.md.
 #
 # The entries are model-written from the services' API behavior and have not been verified against AWS.

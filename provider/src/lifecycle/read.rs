@@ -91,7 +91,7 @@ async fn refresh(
     if let Some(token) = state.open_request() {
         match cloud.request_status(call, token, None).await {
             // A read would show nothing final, and NotFound would drop a resource that is about to appear.
-            RequestStatus::Running => return Ok(Some((id, state))),
+            RequestStatus::Running | RequestStatus::Unavailable => return Ok(Some((id, state))),
             RequestStatus::Collided if state.creation() == Creation::Open => {
                 control.warn(call.urn, &unfinished::collided(&id)).await;
                 return Ok(None);

@@ -89,7 +89,7 @@ impl<A: Api> Client<A> {
         let entry = self.journal.unfinished(operation.urn);
         let journaled = entry.filter(|entry| entry.identifier.as_deref() == Some(identifier));
         let token = create.open_request.or_else(|| journaled.as_ref()?.request_token.as_deref())?;
-        self.last_event(operation, token, Some(Handler::Create)).await
+        self.last_event(operation, token, Some(Handler::Create)).await.ok()
     }
 
     /// Warns if `verifyDeletes` is set and the deleted resource is still readable.

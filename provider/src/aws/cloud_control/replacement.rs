@@ -5,6 +5,8 @@
 //! protected; this covers `--replace` and renamed resources, for which the engine calls no Diff. Other callers may create
 //! and delete in one session, so for them a Diff must have carried the identifier before the create.
 //!
+//! Types that are known to overwrite never get this far; see `name_check`.
+//!
 //! If that run fails, a later one deletes the old resource. The new state therefore records the time of its create. The
 //! engine compares the new state before it deletes the old one, and a state with an earlier time or none is not deleted.
 

@@ -43,7 +43,9 @@ pub(crate) enum RequestStatus {
     /// It failed with AlreadyExists.
     Collided,
     Failed,
-    /// AWS does not report it: the token has expired, or the call is denied.
+    /// The poll failed, so the request may still be running.
+    Unavailable,
+    /// AWS no longer reports it.
     Unknown,
 }
 
@@ -143,7 +145,10 @@ impl<A: Api> Tracking for Client<A> {
     }
 
     async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> RequestStatus {
-        let Some(event) = self.last_event(operation, token, wait).await else { return RequestStatus::Unknown };
+        let event = match self.last_event(operation, token, wait).await {
+            Ok(event) => event,
+            Err(status) => return status,
+        };
         match End::of(&event.status) {
             None => RequestStatus::Running,
             Some(End::Succeeded) => RequestStatus::Succeeded,
@@ -168,10 +173,14 @@ impl<A: Api> Client<A> {
         operation: &Operation<'_>,
         token: &str,
         wait: Option<Handler>,
-    ) -> Option<Event> {
+    ) -> Result<Event, RequestStatus> {
         let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
         let poll = self.interruptible(deadline.min(Instant::now() + BEST_EFFORT_TIMEOUT), self.api.status(token));
-        let mut awaiter = Awaiter::new(poll.await.ok()?.ok()?);
+        let mut awaiter = match poll.await {
+            Ok(Ok(event)) => Awaiter::new(event),
+            Ok(Err(error)) if error.is_unknown_request() => return Err(RequestStatus::Unknown),
+            Ok(Err(_)) | Err(_) => return Err(RequestStatus::Unavailable),
+        };
         if let Some(handler) = wait.filter(|_| End::of(&awaiter.last().status).is_none()) {
             let deadline = self.request_deadline(operation, handler, deadline);
             let name = if handler == Handler::Create { "create" } else { "update" };
@@ -180,6 +189,6 @@ impl<A: Api> Client<A> {
             // An interruption of this wait also ends the caller's next request.
             let _ = self.wait(&mut awaiter, deadline, None).await;
         }
-        Some(awaiter.into_last().0)
+        Ok(awaiter.into_last().0)
     }
 }

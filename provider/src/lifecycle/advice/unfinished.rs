@@ -4,7 +4,7 @@
 pub(in crate::lifecycle) const FAILED_CREATE: &str = "its create did not finish; run `pulumi up` to complete it";
 
 pub(in crate::lifecycle) fn still_running(token: &str) -> String {
-    format!("an interrupted request is still running (request token {token}); `pulumi up` waits for it")
+    format!("an interrupted request may still be running (request token {token}); `pulumi up` waits for it")
 }
 
 /// For a name that someone else took between the read before a create and the create.

@@ -235,10 +235,10 @@ async fn forced_replacement_does_not_delete_the_resumed_resource() {
         "{notice}"
     );
     // Another resource of that name is deleted normally, as is this one in the next process.
-    let next = Harness::with_journal("delete SUCCESS\nstatus SUCCESS\ndelete SUCCESS", folder.path());
+    let next = Harness::with_journal("delete SUCCESS\ndelete SUCCESS", folder.path());
     next.client.delete(&operation(HOUR), "q-0").await.unwrap();
     next.client.delete(&operation(HOUR), "q-1").await.unwrap();
-    assert_eq!(next.calls(), "delete status delete");
+    assert_eq!(next.calls(), "delete delete");
 }
 
 #[tokio::test(start_paused = true)]

@@ -141,11 +141,11 @@ async fn early_refresh_does_not_forget_a_pending_create() {
     let _guard = SERIAL.lock();
     let server = Server::start(|target, before| match (target, before) {
         // The first provider loses the request; the second one finds it running, then done.
-        ("createresource", _) | ("getresourcerequeststatus", 1) => Reply::json(
+        ("createresource", _) | ("getresourcerequeststatus", 2) => Reply::json(
             200,
             r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","Identifier":"q","RequestToken":"t"}}"#,
         ),
-        ("getresourcerequeststatus", 2..) => {
+        ("getresourcerequeststatus", 3..) => {
             Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"SUCCESS","Identifier":"q","RequestToken":"t"}}"#)
         }
         ("getresource", 0 | 1) => Reply::json(400, r#"{"__type":"ResourceNotFoundException"}"#),
@@ -162,7 +162,7 @@ async fn early_refresh_does_not_forget_a_pending_create() {
     first.cancel(Request::new(())).await.unwrap();
     drop(first);
 
-    // The next run refreshes while the request is running.
+    // The next run refreshes while its poll is denied, and again while the request is running.
     let second = provider(&server.url).await;
     let read = || {
         Request::new(pb::ReadRequest {
@@ -173,7 +173,9 @@ async fn early_refresh_does_not_forget_a_pending_create() {
             ..Default::default()
         })
     };
-    assert!(second.read(read()).await.unwrap_err().message().contains("still running (request token t)"));
+    for _ in 0..2 {
+        assert!(second.read(read()).await.unwrap_err().message().contains("still be running (request token t)"));
+    }
     // Once it has succeeded, a stale read does not drop the resource, and nothing is left to finish.
     let found = second.read(read()).await.unwrap().into_inner();
     assert_eq!((found.id.as_str(), plain(&found.properties).get("__pending")), ("q", None));
