@@ -23,6 +23,9 @@ use crate::aws::journal::Entry;
 use crate::aws::journal::entry::next_token;
 use crate::aws::rate_limit;
 
+/// How long to wait for a pending submission after cancellation, so that its resource is not orphaned.
+const SUBMIT_GRACE: Duration = Duration::from_millis(400);
+
 /// The request to submit or follow.
 pub(super) struct Submission {
     /// The idempotency token.
@@ -100,9 +103,10 @@ impl<A: Api> Client<A> {
         });
         let (first, interrupt) = match self.interruptible(deadline, sent.as_mut()).await {
             Ok(response) => (response, None),
-            Err(interrupt) => match self.late_response(mutation, deadline, sent).await {
-                Some(response) => (response, Some(interrupt)),
-                None => {
+            // AWS may already have accepted the request, and only the response identifies it.
+            Err(interrupt) => match timeout(SUBMIT_GRACE, sent).await {
+                Ok(response) => (response, Some(interrupt)),
+                Err(_) => {
                     return Err(OperationFailure::without_event(interrupted(
                         &context,
                         interrupt,

@@ -19,28 +19,10 @@ use super::notices::NoticeKind;
 use super::outcome::Interrupt;
 use super::ownership::{Claim, ReportedResource};
 
-/// How long to wait for a pending submission after cancellation, so that its resource is not orphaned.
-const SUBMIT_GRACE: Duration = Duration::from_millis(400);
 /// The timeout of the final poll and CancelResourceRequest after cancellation.
 const CANCEL_GRACE: Duration = Duration::from_millis(400);
 
 impl<A: Api> Client<A> {
-    /// Waits for the response to an interrupted submission. AWS may have accepted it, and only the response identifies it.
-    pub(super) async fn late_response<T>(
-        &self,
-        mutation: Mutation<'_>,
-        deadline: Instant,
-        response: impl Future<Output = T>,
-    ) -> Option<T> {
-        let mut response = std::pin::pin!(response);
-        if let Mutation::Create { .. } = mutation
-            && let Some(response) = self.until_shutdown(deadline, response.as_mut()).await
-        {
-            return Some(response);
-        }
-        timeout(SUBMIT_GRACE, response).await.ok()
-    }
-
     /// Follows a create as far as necessary, and asks AWS to cancel a request whose end proves nothing more.
     pub(super) async fn wind_down(
         &self,
