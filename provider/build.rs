@@ -27,6 +27,7 @@ struct Replacement {
 struct Writes {
     overwriting: Vec<String>,
     adjusted: BTreeMap<String, Vec<String>>,
+    extended: BTreeMap<String, Vec<String>>,
 }
 
 /// `stable-outputs.yaml`, which explains each field.
@@ -94,7 +95,7 @@ fn emit_replacement(table: &Replacement) -> Vec<String> {
 }
 
 fn emit_writes(table: &Writes) -> Vec<String> {
-    vec![list("OVERWRITING", &table.overwriting), map("ADJUSTED", &table.adjusted)]
+    vec![list("OVERWRITING", &table.overwriting), map("ADJUSTED", &table.adjusted), map("EXTENDED", &table.extended)]
 }
 
 fn emit_stable_outputs(table: &StableOutputs) -> Vec<String> {

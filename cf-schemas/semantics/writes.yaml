@@ -18,3 +18,15 @@ overwriting:
 adjusted:
   # A rule for all protocols has no ports and reads as -1.
   AWS::EC2::SecurityGroup: [fromPort, toPort]
+
+# Top-level properties to whose lists or maps AWS adds entries of its own, as recorded reads or the emulator's data show.
+# After an import, a program that omits such entries does not remove them.
+extended:
+  AWS::Cognito::UserPool: [schema]
+  AWS::Cognito::UserPoolIdentityProvider: [providerDetails]
+  AWS::EC2::VPNConnection: [vpnTunnelOptionsSpecifications]
+  AWS::ElasticBeanstalk::ConfigurationTemplate: [optionSettings]
+  AWS::ElasticLoadBalancingV2::Listener: [listenerAttributes]
+  AWS::ElasticLoadBalancingV2::LoadBalancer: [loadBalancerAttributes]
+  AWS::ElasticLoadBalancingV2::TargetGroup: [targetGroupAttributes]
+  AWS::KinesisFirehose::DeliveryStream: [extendedS3DestinationConfiguration]

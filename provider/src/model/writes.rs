@@ -10,7 +10,16 @@ pub(crate) fn overwrites(cfn_type: &str) -> bool {
 
 /// Whether AWS may store another value than it was given for a property with this SDK name, at any depth.
 pub(crate) fn is_adjusted(cfn_type: &str, property: &str) -> bool {
-    ADJUSTED.iter().any(|(name, properties)| *name == cfn_type && properties.contains(&property))
+    lists(&ADJUSTED, cfn_type, property)
+}
+
+/// Whether AWS adds entries to the lists or maps in a top-level property.
+pub(crate) fn is_extended(cfn_type: &str, property: &str) -> bool {
+    lists(&EXTENDED, cfn_type, property)
+}
+
+fn lists(table: &[(&str, &[&str])], cfn_type: &str, property: &str) -> bool {
+    table.iter().any(|(name, properties)| *name == cfn_type && properties.contains(&property))
 }
 
 #[cfg(all(test, feature = "embedded"))]
@@ -22,7 +31,7 @@ mod tests {
         for name in OVERWRITING {
             assert!(generated::resource_by_cfn(name).is_some(), "{name}");
         }
-        for (name, properties) in ADJUSTED {
+        for (name, properties) in ADJUSTED.into_iter().chain(EXTENDED) {
             let resource = generated::resource_by_cfn(name).unwrap_or_else(|| unreachable!("{name}"));
             let nested = resource.object_types().iter().map(|object| object.properties());
             let all: Vec<_> = nested.chain([resource.properties()]).collect();

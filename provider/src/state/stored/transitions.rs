@@ -9,6 +9,7 @@ use value::{Map, Value};
 use super::{Creation, Origin, Pending, StoredState};
 use crate::model::marks::Mark;
 use crate::model::resource_type::ResourceType;
+use crate::model::writes;
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
@@ -95,8 +96,9 @@ impl StoredState {
         let claimed = std::mem::take(&mut adoption.inputs);
         let origin = Origin::ClaimedImport;
         // A program that repeats every imported property is the code that `pulumi import` printed. That code had every
-        // entry of its lists and maps too, so the user has removed those that are missing.
-        if adoption.gap == Gap::Entries {
+        // entry of its lists and maps too, so the user has removed those that are missing, unless AWS adds its own.
+        let is_extended = |name: &String| writes::is_extended(self.resource_type.cfn_type(), name);
+        if adoption.gap == Gap::Entries && !adoption.unmanaged.iter().any(is_extended) {
             let last_write = LastWrite::default().with_tentative(self.resource_type, &claimed, &self.outputs);
             return (Self { origin, last_write: Some(last_write), ..self }, None);
         }

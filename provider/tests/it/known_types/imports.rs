@@ -77,14 +77,13 @@ async fn l7_only_a_value_that_the_program_wrote_is_removed() {
 
 #[tokio::test]
 async fn l7_imported_entries_are_not_drift_and_imported_tags_survive_updates() {
-    // Each program also omits a default. One that repeats every imported property owns the whole list.
-    let (program, mut live) = (attributes("a=1"), live_attributes("x=0 a=1"));
-    live["TargetType"] = "instance".into();
+    let (program, live) = (attributes("a=1"), live_attributes("x=0 a=1"));
     let mut stack = Stack::imported("elasticloadbalancingv2:TargetGroup", &live).await;
     assert_eq!(stack.update(&program, &live).await, json!([]));
     assert_eq!(stack.refresh(&live).await.plan(&program), NOTHING);
     assert!(stack.diff(&attributes("a=2")).warnings[0].starts_with("targetGroupAttributes is sent as a whole"));
 
+    // The program also omits a default. One that repeats every imported property owns all the tags.
     let foreign = json!({ "Key": "theirs", "Value": "t" });
     let mut stack = Stack::imported("sqs:Queue", &json!({ "Tags": [foreign], "DelaySeconds": 0 })).await;
     for value in ["1", "2"] {
@@ -104,7 +103,7 @@ async fn an_imported_alternative_gives_way_to_the_one_in_the_program() {
 
 #[tokio::test]
 async fn imported_elements_are_matched_through_property_transforms() {
-    let live = json!({ "Schema": [{ "Name": "email" }, { "Name": "custom:team" }], "MfaConfiguration": "OFF" });
+    let live = json!({ "Schema": [{ "Name": "email" }, { "Name": "custom:team" }] });
     let stack = Stack::imported("cognito:UserPool", &live).await;
     assert_eq!(stack.plan(&json!({ "schema": [{ "name": "team" }] })), NOTHING);
     assert_ne!(stack.plan(&json!({ "schema": [{ "name": "other" }] })), NOTHING);
