@@ -268,8 +268,8 @@ fn custom_timeout_stops_the_wait_and_the_next_run_resumes() {
     assert!(!output.ok && text.contains("operation CREATE did not finish within 2 s"), "{text}");
     let token = cloud.accepted().unwrap()[0]["token"].as_str().unwrap().to_owned();
     assert!(text.contains(&token), "{text}");
-    // The program chose the name, so an unfinished request does not prove that the role is ours.
-    assert!(sandbox.state().unwrap().is_empty() && text.contains("not added to the state"), "{text}");
+    // The name was free before the create, so the state has the role and its open request.
+    assert_eq!(sandbox.state().unwrap()[0]["outputs"]["__pending"]["request"], token.as_str());
     cloud.clear_rules().unwrap();
     sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
     assert!(sandbox.preview().unwrap().is_empty());
