@@ -9,9 +9,12 @@ use tokio::time::{Instant, sleep};
 use super::api::Api;
 use super::awaiter::{Awaiter, End};
 use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
-use super::event::Event;
+use super::event::{Event, Status};
 use super::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure, backoff};
 use crate::state::outline::Outline;
+
+/// How long a refresh waits for a request that AWS is canceling.
+const CANCELLATION_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The facts of a create that its result does not show.
 #[derive(Debug, Default)]
@@ -188,6 +191,9 @@ impl<A: Api> Client<A> {
             self.show_status(operation, deadline, &text).await;
             // An interruption of this wait also ends the caller's next request.
             let _ = self.wait(&mut awaiter, deadline, None).await;
+        } else if awaiter.last().status == Status::CancelInProgress {
+            // It is about to end, and a run that knows the result can create the resource again instead of failing.
+            let _ = self.wait(&mut awaiter, deadline.min(Instant::now() + CANCELLATION_TIMEOUT), None).await;
         }
         Ok(awaiter.into_last().0)
     }
