@@ -75,6 +75,11 @@ impl Fixture {
         let engine = Engine::start(&self.sandbox, &["up", "--yes", "--skip-preview"]).unwrap();
         loop {
             let call = self.delivered.recv_timeout(TIMEOUT).expect("the provider polls the create");
+            // A program may create other resources first.
+            let accepted = self.cloud.accepted().unwrap();
+            if !accepted.iter().any(|request| request["event"]["TypeName"] == "AWS::IAM::Role") {
+                continue;
+            }
             // If the connection has already closed, wait for the next poll.
             let plugin = (call.operation == "GetResourceRequestStatus").then(|| plugin_behind(call.peer)).flatten();
             if let Some(plugin) = plugin {
