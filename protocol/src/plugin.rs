@@ -5,14 +5,18 @@
 //!
 //! `Cancel` does not end the process: the engine waits for the response and then sends an interrupt.
 
+mod access;
 pub mod arguments;
+#[cfg(unix)]
+mod authority;
 mod error;
 pub mod listen;
 mod process;
 mod serve;
 pub mod shutdown;
 
+pub use access::Access;
 pub use arguments::Arguments;
 pub use error::PluginError;
-pub use process::{Plugin, main, main_with_arguments};
-pub use serve::{Drained, GRACE, GrpcService, resource_provider, serve};
+pub use process::{Plugin, main, main_restricted, main_with_arguments};
+pub use serve::{Drained, GRACE, GrpcService, resource_provider, serve, serve_restricted};

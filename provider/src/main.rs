@@ -26,9 +26,9 @@ fn main() -> ExitCode {
     }
     install_panic_hook();
     let code = match provider::rpc::lumi::arguments(std::env::args_os()) {
-        Some(arguments) => {
-            plugin::main_with_arguments(PROGRAM, arguments, |plugin| new_provider(plugin).into_lumi_service())
-        }
+        Some(arguments) => plugin::main_restricted(PROGRAM, arguments, "LUMI_AWS_NATIVE_TOKEN", |plugin| {
+            new_provider(plugin).into_lumi_service()
+        }),
         None => plugin::main(PROGRAM, start),
     };
     finish_run();

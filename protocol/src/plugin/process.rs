@@ -8,9 +8,9 @@ use std::time::Duration;
 use tokio_util::sync::CancellationToken;
 
 use super::arguments::usage;
-use super::listen::{self, ADDRESS_VARIABLE};
+use super::listen::{self, ADDRESS_VARIABLE, Listener};
 use super::shutdown::{self, HEALTH_INTERVAL};
-use super::{Arguments, GrpcService, PluginError, serve};
+use super::{Access, Arguments, GrpcService, PluginError, serve_restricted};
 use crate::engine::EngineClient;
 
 /// The context passed to a plugin's service.
@@ -34,10 +34,37 @@ pub fn main<S: GrpcService>(program: &str, start: impl FnOnce(Plugin) -> S) -> E
 }
 
 /// Like [`main`], for a plugin that has removed its own flags from the command line.
-#[allow(clippy::disallowed_methods, reason = "this is the edge of every plugin program")]
 pub fn main_with_arguments<S: GrpcService>(
     program: &str,
     arguments: impl IntoIterator<Item = String>,
+    start: impl FnOnce(Plugin) -> S,
+) -> ExitCode {
+    main_with_access(program, arguments, Access::ANYONE, start)
+}
+
+/// Like [`main_with_arguments`], but accepts only this process's user, or the token in `token_variable` if that is set.
+#[allow(clippy::disallowed_methods, reason = "this is the edge of every plugin program")]
+pub fn main_restricted<S: GrpcService>(
+    program: &str,
+    arguments: impl IntoIterator<Item = String>,
+    token_variable: &'static str,
+    start: impl FnOnce(Plugin) -> S,
+) -> ExitCode {
+    let token = env::var_os(token_variable).filter(|token| !token.is_empty());
+    match Access::new(token.as_ref().map(|token| token.to_string_lossy()).as_deref(), token_variable) {
+        Ok(access) => main_with_access(program, arguments, access, start),
+        Err(error) => {
+            report(format_args!("{program}: {error}\n"));
+            ExitCode::FAILURE
+        }
+    }
+}
+
+#[allow(clippy::disallowed_methods, reason = "this is the edge of every plugin program")]
+fn main_with_access<S: GrpcService>(
+    program: &str,
+    arguments: impl IntoIterator<Item = String>,
+    access: Access,
     start: impl FnOnce(Plugin) -> S,
 ) -> ExitCode {
     let arguments = match Arguments::parse(arguments) {
@@ -54,7 +81,7 @@ pub fn main_with_arguments<S: GrpcService>(
         .build()
         .map_err(|source| PluginError::Runtime { source });
     let result = runtime.and_then(|runtime| {
-        let result = runtime.block_on(run(arguments, listen_address, start));
+        let result = runtime.block_on(run(arguments, listen_address, access, start));
         // Do not wait for remaining tasks or blocking threads.
         runtime.shutdown_timeout(Duration::ZERO);
         result
@@ -71,6 +98,7 @@ pub fn main_with_arguments<S: GrpcService>(
 async fn run<S: GrpcService>(
     arguments: Arguments,
     listen_address: Option<String>,
+    access: Access,
     start: impl FnOnce(Plugin) -> S,
 ) -> Result<(), PluginError> {
     let shutdown = CancellationToken::new();
@@ -88,11 +116,17 @@ async fn run<S: GrpcService>(
         });
     }
     let service = start(Plugin { arguments, engine, shutdown: shutdown.clone() });
-    let listener = listen::bind(listen_address.as_deref()).await?;
-    let local = listener.local_addr().map_err(|source| PluginError::Listen { address: "a socket".into(), source })?;
+    let address = listen_address.as_deref();
+    let listener = Listener::bind(address, &access).await.map_err(|source| listen::error(address, source))?;
+    if let Some(notice) = access.notice(&listener) {
+        report(format_args!("{notice}\n"));
+    }
     // Early connections wait in the listen backlog.
-    listen::announce(local, io::stdout().lock())?;
-    serve(listener, service, shutdown).await;
+    match listener.tcp_address() {
+        Some(local) => listen::announce(local, io::stdout().lock())?,
+        None => writeln!(io::stdout(), "{}", listener.target()).map_err(|source| PluginError::Announce { source })?,
+    }
+    serve_restricted(listener, access, service, shutdown).await;
     Ok(())
 }
 

@@ -10,12 +10,15 @@ use hyper::server::conn::http2;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::graceful::GracefulShutdown;
+use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpListener;
 use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 use tonic::body::Body;
 use tonic::codegen::{Service, http};
 
+use super::Access;
+use super::listen::{Listener, Stream};
 use crate::MAX_MESSAGE_BYTES;
 use crate::pulumirpc::resource_provider_server::{ResourceProvider, ResourceProviderServer};
 
@@ -48,6 +51,10 @@ impl<S> GrpcService for S where
 {
 }
 
+trait Io: AsyncRead + AsyncWrite + Send + Unpin {}
+
+impl<T: AsyncRead + AsyncWrite + Send + Unpin> Io for T {}
+
 /// The service of a resource provider, with the message limits of the protocol.
 pub fn resource_provider<P: ResourceProvider>(provider: P) -> ResourceProviderServer<P> {
     ResourceProviderServer::new(provider)
@@ -59,6 +66,16 @@ pub fn resource_provider<P: ResourceProvider>(provider: P) -> ResourceProviderSe
 ///
 /// Long-running handlers should also watch `shutdown`.
 pub async fn serve(listener: TcpListener, service: impl GrpcService, shutdown: CancellationToken) -> Drained {
+    serve_restricted(listener.into(), Access::ANYONE, service, shutdown).await
+}
+
+/// Like [`serve()`], but rejects the callers that `access` does not accept.
+pub async fn serve_restricted(
+    listener: Listener,
+    access: Access,
+    service: impl GrpcService,
+    shutdown: CancellationToken,
+) -> Drained {
     let mut connections = http2::Builder::new(TokioExecutor::new());
     // The engine limits concurrency itself and ignores the date header.
     connections.timer(TokioTimer::new()).max_concurrent_streams(None).auto_date_header(false);
@@ -69,20 +86,35 @@ pub async fn serve(listener: TcpListener, service: impl GrpcService, shutdown: C
             accepted = listener.accept() => accepted,
         };
         let stream = match accepted {
-            Ok((stream, _)) => stream,
+            Ok(stream) => stream,
             Err(error) => {
                 tracing::debug!(%error, "a connection was not accepted");
                 sleep(ACCEPT_PAUSE).await;
                 continue;
             }
         };
-        // Avoids 40 ms delayed-ACK stalls. If this fails, serving the connection will report the error.
-        let _ = stream.set_nodelay(true);
-        let service = service.clone();
-        let service = service_fn(move |request: http::Request<_>| service.clone().call(request.map(Body::new)));
-        let connection = open.watch(connections.serve_connection(TokioIo::new(stream), service));
+        let (connections, watcher) = (connections.clone(), open.watcher());
+        let (service, access) = (service.clone(), access.clone());
         tokio::spawn(async move {
-            if let Err(error) = connection.await {
+            let access = access.of_connection(&stream).await;
+            let stream: Box<dyn Io> = match stream {
+                Stream::Tcp(stream) => Box::new(stream),
+                #[cfg(unix)]
+                Stream::Unix(stream) => {
+                    let (reader, writer) = stream.into_split();
+                    Box::new(tokio::io::join(super::authority::PlainAuthority::new(reader), writer))
+                }
+            };
+            let service = service_fn(move |request: http::Request<_>| {
+                let call = access.check(request.headers()).map(|()| service.clone().call(request.map(Body::new)));
+                async move {
+                    match call {
+                        Ok(call) => call.await,
+                        Err(status) => Ok(status.into_http()),
+                    }
+                }
+            });
+            if let Err(error) = watcher.watch(connections.serve_connection(TokioIo::new(stream), service)).await {
                 tracing::debug!(%error, "a connection ended early");
             }
         });
