@@ -47,9 +47,36 @@ async fn children_of_a_parent_are_listed_in_pages_with_ids_that_import() {
     assert_error(page(&provider, ListRequest { limit: 4, ..next.clone() }).await, "different limit");
     let (last_ids, end) = page(&provider, next.clone()).await.unwrap();
     assert_eq!((first_ids.len(), last_ids.len(), end), (2, 1, None));
-    assert_error(page(&provider, next).await, "invalid or expired continuation_token");
+    let unknown = ListRequest { continuation_token: "other".to_owned(), ..next };
+    assert_error(page(&provider, unknown).await, "invalid or expired continuation_token");
     for id in first_ids.iter().chain(&last_ids) {
         assert_eq!(provider.resource("apigateway:Stage").import(id).await.unwrap().inputs["restApiId"], "api");
+    }
+}
+
+#[tokio::test]
+async fn p05_repeated_list_request_returns_the_same_page() {
+    let (cloud, provider) = Provider::on_emulator(json!({})).await;
+    let create = |name| cloud.create_resource(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": name})).unwrap();
+    let all: Vec<_> = (10..50).map(|index| create(format!("group-{index}"))).collect();
+    let mut next = Some(ListRequest { page_size: 2, ..request("aws-native:logs:LogGroup", &json!({})) });
+    let mut pages = Vec::new();
+    while let Some(request) = next {
+        let (one, other) =
+            tokio::try_join!(page(&provider, request.clone()), page(&provider, request.clone())).unwrap();
+        assert_eq!(one.0, other.0);
+        if !pages.is_empty() {
+            assert_eq!((&other, &page(&provider, request.clone()).await.unwrap()), (&one, &one));
+        }
+        next = one.1;
+        pages.push((request, one.0));
+    }
+    let mut listed: Vec<_> = pages.iter().flat_map(|(_, ids)| ids.clone()).collect();
+    listed.sort();
+    assert_eq!(listed, all);
+    // The first responses are no longer in memory.
+    for (request, ids) in pages {
+        assert_eq!(page(&provider, request).await.unwrap().0, ids);
     }
 }
 

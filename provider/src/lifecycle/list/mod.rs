@@ -1,12 +1,13 @@
 //! Lists the identifiers of one resource type, a page at a time.
 
-use std::collections::VecDeque;
+use std::sync::Arc;
 
 use crate::aws::cloud_control::AwsCloud;
 use crate::lifecycle::advice;
 use crate::model::requests::{Code, Failure};
 
 pub(crate) use query::{Query, unsupported};
+use sessions::Position;
 pub(crate) use sessions::Sessions;
 
 mod query;
@@ -23,35 +24,52 @@ pub(crate) struct ListRequest {
     pub continuation_token: Option<String>,
 }
 
+#[derive(Clone)]
 pub(crate) struct ListResponse {
     pub ids: Vec<String>,
     pub continuation_token: Option<String>,
 }
 
-/// Returns one page. After a failed call, the same continuation token can be used again.
+/// Returns one page. A continuation token names a position, so a request can be repeated whether or not it failed.
 pub(crate) async fn list(request: ListRequest, sessions: &Sessions, cloud: &AwsCloud) -> Result<ListResponse, Failure> {
-    let mut session = match &request.continuation_token {
-        Some(token) => sessions.resume(token, &request.query, request.limit)?,
-        None => Sessions::start(request.query, request.limit).await,
+    let ListRequest { query, limit, page_size, continuation_token } = request;
+    let Some(token) = continuation_token else {
+        return page(Position { cursor: Cursor::new(query), returned: 0, limit }, page_size, sessions, cloud).await;
     };
-    let page_size = session.remaining().into_iter().chain(request.page_size).min().map(|size| size.min(MAX_PAGE_SIZE));
-    session.cursor.fill(cloud, page_size).await?;
-    let ids = session.cursor.take(page_size.unwrap_or(usize::MAX));
-    session.returned += ids.len();
-    Ok(ListResponse { ids, continuation_token: sessions.suspend(session) })
+    let (position, repeated) = sessions.resume(&token, &query, limit, page_size)?;
+    match repeated {
+        Some(response) => Ok(response),
+        None => Ok(sessions.record(&token, page_size, page(position, page_size, sessions, cloud).await?)),
+    }
+}
+
+async fn page(
+    mut position: Position,
+    page_size: Option<usize>,
+    sessions: &Sessions,
+    cloud: &AwsCloud,
+) -> Result<ListResponse, Failure> {
+    let page_size = position.remaining().into_iter().chain(page_size).min().map(|size| size.min(MAX_PAGE_SIZE));
+    position.cursor.fill(cloud, page_size).await?;
+    let ids = position.cursor.take(page_size.unwrap_or(usize::MAX));
+    position.returned += ids.len();
+    Ok(ListResponse { ids, continuation_token: sessions.suspend(position) })
 }
 
 /// A position in a listing. It buffers at most one Cloud Control page, which can be longer than requested.
+#[derive(Clone)]
 pub(crate) struct Cursor {
     query: Query,
-    buffer: VecDeque<String>,
+    /// Shared by the positions within one page.
+    buffer: Arc<[String]>,
+    taken: usize,
     next_token: Option<String>,
     has_more_pages: bool,
 }
 
 impl Cursor {
     pub(crate) fn new(query: Query) -> Self {
-        Self { query, buffer: VecDeque::new(), next_token: None, has_more_pages: true }
+        Self { query, buffer: Arc::default(), taken: 0, next_token: None, has_more_pages: true }
     }
 
     pub(crate) fn is_finished(&self) -> bool {
@@ -79,6 +97,11 @@ impl Cursor {
 
     /// Removes up to `count` identifiers from the buffer.
     pub(crate) fn take(&mut self, count: usize) -> Vec<String> {
-        self.buffer.drain(..count.min(self.buffer.len())).collect()
+        let ids: Vec<_> = self.buffer.iter().skip(self.taken).take(count).cloned().collect();
+        self.taken += ids.len();
+        if self.taken == self.buffer.len() {
+            (self.buffer, self.taken) = (Arc::default(), 0);
+        }
+        ids
     }
 }

@@ -14,6 +14,7 @@ use crate::model::requests::{Code, Failure};
 use crate::model::{convert, dynamic_type};
 
 /// A resource type that supports List, with the parent keys and filters for its list handler.
+#[derive(Clone)]
 pub(crate) struct Query {
     pub(super) resource: Resource,
     /// The `ResourceModel` as JSON; `None` for an empty query.

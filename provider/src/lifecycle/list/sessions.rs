@@ -1,100 +1,124 @@
-//! Stores unfinished listings under their continuation tokens, bounded in number and age.
+//! Stores the positions of listings under their continuation tokens, bounded in number and age.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard};
 use tokio::time::Instant;
 
-use super::{Cursor, Query};
-use crate::model::requests::{Code, Failure};
+use super::{Cursor, ListResponse, Query};
+use crate::model::requests::Failure;
 
 const IDLE_TIMEOUT: Duration = Duration::from_secs(5 * 60);
-const MAX_SESSIONS: usize = 1024;
+const MAX_POSITIONS: usize = 1024;
+/// The latest responses are repeated from memory. An older page is requested from AWS again.
+const MAX_RESPONSES: usize = 16;
 
-/// Unfinished listings, least recently used first.
+/// The positions and latest responses of listings.
 #[derive(Default)]
-pub(crate) struct Sessions(Mutex<VecDeque<Entry>>);
+pub(crate) struct Sessions(Mutex<Store>);
+
+#[derive(Default)]
+struct Store {
+    /// Least recently used first.
+    entries: VecDeque<Entry>,
+    /// By continuation token and page size, oldest first.
+    responses: VecDeque<(String, Option<usize>, ListResponse)>,
+}
 
 struct Entry {
     token: String,
     last_used: Instant,
-    /// Locked while a call uses the session.
-    session: Arc<AsyncMutex<Session>>,
+    position: Position,
+    /// Whether the page at this position has been returned.
+    is_served: bool,
 }
 
-pub(super) struct Session {
+#[derive(Clone)]
+pub(super) struct Position {
     pub cursor: Cursor,
     pub returned: usize,
-    limit: Option<usize>,
-    token: String,
+    pub limit: Option<usize>,
 }
 
-impl Session {
+impl Position {
     /// Returns how many more identifiers the limit allows.
     pub(super) fn remaining(&self) -> Option<usize> {
         self.limit.map(|limit| limit.saturating_sub(self.returned))
     }
 }
 
-impl Sessions {
-    /// Starts a session. It is stored only when it is suspended.
-    pub(super) async fn start(query: Query, limit: Option<usize>) -> OwnedMutexGuard<Session> {
-        let token = uuid::Uuid::new_v4().simple().to_string();
-        Arc::new(AsyncMutex::new(Session { cursor: Cursor::new(query), returned: 0, limit, token })).lock_owned().await
+impl Store {
+    fn response(&self, token: &str, page_size: Option<usize>) -> Option<ListResponse> {
+        let found = self.responses.iter().find(|(other, size, _)| other == token && *size == page_size);
+        found.map(|(_, _, response)| response.clone())
     }
+}
 
+impl Sessions {
+    /// Returns the position of a token, and the response if the same request was served recently.
     pub(super) fn resume(
         &self,
         token: &str,
         query: &Query,
         limit: Option<usize>,
-    ) -> Result<OwnedMutexGuard<Session>, Failure> {
-        let session = self.unexpired().iter().find(|entry| entry.token == token).map(|entry| entry.session.clone());
-        let session = session.ok_or_else(|| {
+        page_size: Option<usize>,
+    ) -> Result<(Position, Option<ListResponse>), Failure> {
+        let mut store = self.unexpired();
+        let index = store.entries.iter().position(|entry| entry.token == token);
+        let entry = index.and_then(|index| store.entries.remove(index)).ok_or_else(|| {
             Failure::invalid_argument("invalid or expired continuation_token; restart the listing without a token")
         })?;
-        let session = session.try_lock_owned().map_err(|_| Failure::Refused {
-            code: Code::FailedPrecondition,
-            message: "continuation_token is already in use".to_owned(),
-        })?;
+        let position = entry.position.clone();
+        store.entries.push_back(Entry { last_used: Instant::now(), ..entry });
         let differences = [
-            ("resource type", session.cursor.query.resource.token() != query.resource.token()),
-            ("query", session.cursor.query.model != query.model),
-            ("limit", session.limit != limit),
+            ("resource type", position.cursor.query.resource.token() != query.resource.token()),
+            ("query", position.cursor.query.model != query.model),
+            ("limit", position.limit != limit),
         ];
         match differences.into_iter().find(|(_, differs)| *differs) {
             Some((field, _)) => {
                 Err(Failure::invalid_argument(format!("continuation_token was created for a different {field}")))
             }
-            None => Ok(session),
+            None => Ok((position, store.response(token, page_size))),
         }
     }
 
-    /// Stores the session and returns its continuation token, or drops it if the listing is complete.
-    pub(super) fn suspend(&self, session: OwnedMutexGuard<Session>) -> Option<String> {
-        let mut entries = self.unexpired();
-        entries.retain(|entry| entry.token != session.token);
-        if session.cursor.is_finished() || session.remaining() == Some(0) {
+    /// Stores the response to a request. Of concurrent equal requests, all get the first response.
+    pub(super) fn record(&self, token: &str, page_size: Option<usize>, response: ListResponse) -> ListResponse {
+        let mut store = self.unexpired();
+        if let Some(first) = store.response(token, page_size) {
+            return first;
+        }
+        if let Some(entry) = store.entries.iter_mut().find(|entry| entry.token == token) {
+            entry.is_served = true;
+        }
+        if store.responses.len() >= MAX_RESPONSES {
+            store.responses.pop_front();
+        }
+        store.responses.push_back((token.to_owned(), page_size, response.clone()));
+        response
+    }
+
+    /// Stores a position and returns its continuation token, unless the listing is complete.
+    pub(super) fn suspend(&self, position: Position) -> Option<String> {
+        if position.cursor.is_finished() || position.remaining() == Some(0) {
             return None;
         }
-        if entries.len() >= MAX_SESSIONS {
-            entries.pop_front();
+        let entries = &mut self.unexpired().entries;
+        if entries.len() >= MAX_POSITIONS {
+            // The served pages of a long listing must not displace the next page of another.
+            entries.remove(entries.iter().position(|entry| entry.is_served).unwrap_or(0));
         }
-        let token = session.token.clone();
-        entries.push_back(Entry {
-            token: token.clone(),
-            last_used: Instant::now(),
-            session: OwnedMutexGuard::mutex(&session).clone(),
-        });
+        let token = uuid::Uuid::new_v4().simple().to_string();
+        entries.push_back(Entry { token: token.clone(), last_used: Instant::now(), position, is_served: false });
         Some(token)
     }
 
-    fn unexpired(&self) -> MutexGuard<'_, VecDeque<Entry>> {
-        let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        while entries.pop_front_if(|entry| entry.last_used.elapsed() >= IDLE_TIMEOUT).is_some() {}
-        entries
+    fn unexpired(&self) -> MutexGuard<'_, Store> {
+        let mut store = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        while store.entries.pop_front_if(|entry| entry.last_used.elapsed() >= IDLE_TIMEOUT).is_some() {}
+        store
     }
 }
 
@@ -109,35 +133,36 @@ mod tests {
         }
     }
 
-    async fn open(sessions: &Sessions) -> String {
-        sessions.suspend(Sessions::start(query(), None).await).unwrap()
+    fn open(sessions: &Sessions) -> String {
+        sessions.suspend(Position { cursor: Cursor::new(query()), returned: 0, limit: None }).unwrap()
     }
 
     fn resume_error(sessions: &Sessions, token: &str) -> Option<String> {
-        sessions.resume(token, &query(), None).err().map(|error| error.to_string())
+        sessions.resume(token, &query(), None, None).err().map(|error| error.to_string())
     }
 
     #[tokio::test(start_paused = true)]
     async fn list_sessions_are_bounded_in_number_and_age() {
         let sessions = Sessions::default();
-        let (oldest, second) = (open(&sessions).await, open(&sessions).await);
-        for _ in 1..MAX_SESSIONS {
-            open(&sessions).await;
+        let (oldest, second) = (open(&sessions), open(&sessions));
+        for _ in 1..MAX_POSITIONS {
+            open(&sessions);
         }
         assert!(resume_error(&sessions, &oldest).unwrap().starts_with("invalid or expired"));
         assert_eq!(resume_error(&sessions, &second), None);
         tokio::time::advance(IDLE_TIMEOUT).await;
         assert!(resume_error(&sessions, &second).unwrap().starts_with("invalid or expired"));
-        assert!(sessions.unexpired().is_empty());
+        assert!(sessions.unexpired().entries.is_empty());
     }
 
     #[tokio::test]
-    async fn session_serves_one_call_at_a_time_and_survives_a_dropped_call() {
+    async fn long_listing_does_not_displace_a_waiting_one() {
         let sessions = Sessions::default();
-        let token = open(&sessions).await;
-        let call = sessions.resume(&token, &query(), None).unwrap();
-        assert_eq!(resume_error(&sessions, &token).unwrap(), "continuation_token is already in use");
-        drop(call);
-        assert_eq!(resume_error(&sessions, &token), None);
+        let waiting = open(&sessions);
+        for _ in 0..MAX_POSITIONS {
+            sessions.record(&open(&sessions), None, ListResponse { ids: Vec::new(), continuation_token: None });
+        }
+        assert_eq!(resume_error(&sessions, &waiting), None);
+        assert_eq!(sessions.unexpired().responses.len(), MAX_RESPONSES);
     }
 }
