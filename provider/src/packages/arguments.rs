@@ -21,7 +21,10 @@ pub(crate) struct Arguments {
     /// The package's version [default: derived from the schemas]
     #[arg(long)]
     pub version: Option<String>,
-    /// A schema file, or a folder or zip archive of them
+    /// Build an extension of the aws-native provider; needed inside `pulumi package add aws-native --extension "…"`
+    #[arg(long)]
+    pub extension: bool,
+    /// A schema file, a saved DescribeType response, a handler project, or a folder or zip archive of them
     #[arg(value_name = "PATH", required_unless_present = "types")]
     pub paths: Vec<PathBuf>,
     /// A type in the account's CloudFormation registry; repeatable

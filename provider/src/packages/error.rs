@@ -24,8 +24,11 @@ pub(crate) enum PackageError {
     InvalidVersion(String),
     #[error("failed to read {origin}: {cause}; pass a JSON schema file, or a folder or zip archive of them")]
     Unreadable { origin: String, cause: String },
-    #[error("{0} contains no resource schema; subfolders are not searched, and type configurations are skipped")]
-    NoSchemas(String),
+    #[error(
+        "{path} contains no resource schema; only subfolders with an .rpdk-config are searched, and type configurations \
+         are skipped{skipped}"
+    )]
+    NoSchemas { path: String, skipped: String },
     #[error(
         "failed to get the schema of {type_name}: {cause}; check that the type is registered or activated in the \
          account and region, which `--profile` and `--region` select"

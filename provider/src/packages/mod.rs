@@ -10,6 +10,8 @@ pub(crate) use package::Package;
 
 mod arguments;
 mod error;
+mod formats;
+mod layout;
 mod loaded;
 mod package;
 mod parameter;

@@ -26,6 +26,8 @@ const SEMANTICS: [(&str, &str); 3] = [
 pub(crate) struct Package {
     pub name: String,
     pub version: String,
+    /// Whether the built-in package's provider manages the resources, instead of a provider of this package.
+    pub is_extension: bool,
     pub(super) types: Vec<Arc<PackageType>>,
     parameter: Vec<u8>,
     lowered: Standalone,
@@ -41,7 +43,7 @@ pub(crate) struct PackageType {
 
 impl Package {
     pub(crate) fn from_documents(arguments: Arguments, documents: Vec<Document>) -> Result<Self, PackageError> {
-        let (parameter, derived_version) = parameter::encode(&arguments.name, &documents)?;
+        let (parameter, derived_version) = parameter::encode(&arguments.name, arguments.extension, &documents)?;
         Self::lower(arguments.name, arguments.version.unwrap_or(derived_version), parameter, documents)
     }
 
@@ -73,14 +75,17 @@ impl Package {
             let json = json_by_type.remove(&model.cfn_type).unwrap_or_default();
             types.push(Arc::new(PackageType { resource, json, validator: OnceLock::new() }));
         }
-        Ok(Self { name, version, types, parameter, lowered })
+        Ok(Self { name, version, is_extension: parameter::is_extension(&parameter), types, parameter, lowered })
     }
 
     /// Returns the package schema.
     pub(crate) fn schema(&self) -> String {
         let mut schema = self.lowered.schema();
         schema["version"] = json!(self.version);
-        schema["parameterization"] = json!({
+        if let Some(fields) = schema.as_object_mut().filter(|_| self.is_extension) {
+            fields.retain(|key, _| key != "provider" && key != "config");
+        }
+        schema[if self.is_extension { "extensionParameterization" } else { "parameterization" }] = json!({
             "baseProvider": {"name": PACKAGE, "version": env!("CARGO_PKG_VERSION")},
             "parameter": BASE64_STANDARD.encode(&self.parameter),
         });

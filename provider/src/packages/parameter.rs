@@ -10,15 +10,21 @@ use sha2::{Digest as _, Sha256};
 use super::{Document, MAX_PARAMETER_BYTES, MAX_SCHEMA_BYTES, PackageError};
 
 const HEADER: &[u8] = b"cfn-schemas/1\n";
+/// The engine does not tell a provider whether a parameter belongs to an extension.
+const EXTENSION_HEADER: &[u8] = b"cfn-extension/1\n";
 const COMPRESSION_LEVEL: i32 = 6;
 
 /// Returns the parameter and the default package version. Neither depends on file names, order or formatting.
-pub(super) fn encode(name: &str, documents: &[Document]) -> Result<(Vec<u8>, String), PackageError> {
+pub(super) fn encode(
+    name: &str,
+    is_extension: bool,
+    documents: &[Document],
+) -> Result<(Vec<u8>, String), PackageError> {
     let mut schemas: Vec<&Json> = documents.iter().map(|document| &document.json).collect();
     schemas.sort_by_key(|schema| schema["typeName"].as_str());
     let json = serde_json::to_vec(&schemas).map_err(|error| corrupt(name, error))?;
     let compressed = zstd::bulk::compress(&json, COMPRESSION_LEVEL).map_err(|error| corrupt(name, error))?;
-    let parameter = [HEADER, &compressed].concat();
+    let parameter = [header(is_extension), &compressed].concat();
     check_json_size(name, &json)?;
     check_parameter_size(name, &parameter)?;
     Ok((parameter, version(&json)))
@@ -26,7 +32,9 @@ pub(super) fn encode(name: &str, documents: &[Document]) -> Result<(Vec<u8>, Str
 
 pub(super) fn decode(name: &str, parameter: &[u8]) -> Result<Vec<Document>, PackageError> {
     check_parameter_size(name, parameter)?;
-    let compressed = parameter.strip_prefix(HEADER).ok_or_else(|| PackageError::UnknownFormat(name.to_owned()))?;
+    let compressed = parameter
+        .strip_prefix(header(is_extension(parameter)))
+        .ok_or_else(|| PackageError::UnknownFormat(name.to_owned()))?;
     let mut json = Vec::new();
     zstd::Decoder::with_buffer(compressed)
         .and_then(|decoder| decoder.take(MAX_SCHEMA_BYTES as u64 + 1).read_to_end(&mut json))
@@ -34,6 +42,14 @@ pub(super) fn decode(name: &str, parameter: &[u8]) -> Result<Vec<Document>, Pack
     check_json_size(name, &json)?;
     let schemas: Vec<Json> = serde_json::from_slice(&json).map_err(|error| corrupt(name, error))?;
     Ok(schemas.into_iter().map(|json| Document { origin: format!("package {name}"), json }).collect())
+}
+
+pub(super) fn is_extension(parameter: &[u8]) -> bool {
+    parameter.starts_with(EXTENSION_HEADER)
+}
+
+fn header(is_extension: bool) -> &'static [u8] {
+    if is_extension { EXTENSION_HEADER } else { HEADER }
 }
 
 /// Derives a version from the schemas. The engine identifies a default provider by its version, and would otherwise

@@ -6,21 +6,17 @@ use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
 
-use cfn::schema::{document, faults, is_type_configuration};
-
-use super::{Arguments, Document, MAX_SCHEMA_BYTES, PackageError};
+use super::formats::Contents;
+use super::layout::{self, PROJECT_FILE};
+use super::{Arguments, MAX_SCHEMA_BYTES, PackageError};
 use crate::aws::identity::{self, Resolver};
 use crate::aws::services::Services;
 use crate::config::{self, Connection};
 
-/// An object with none of these keys is some other JSON file, such as a test input in a handler archive.
-const SCHEMA_KEYS: [&str; 4] = ["typeName", "properties", "primaryIdentifier", "handlers"];
-
 /// The schemas that have been read.
 #[derive(Debug, Default)]
 pub(crate) struct Sources {
-    pub documents: Vec<Document>,
-    pub warnings: Vec<String>,
+    pub contents: Contents,
     bytes_read: usize,
 }
 
@@ -33,11 +29,11 @@ impl Sources {
         let mut sources = Self::default();
         let Some(first) = arguments.types.first() else { return Ok(sources) };
         let failed = |type_name: &str, cause| PackageError::Registry { type_name: type_name.to_owned(), cause };
-        let services = connect(arguments, variables, &mut sources.warnings)
+        let services = connect(arguments, variables, &mut sources.contents.warnings)
             .map_err(|error| failed(first.as_str(), error.to_string()))?;
         for type_name in BTreeSet::from_iter(arguments.types.iter().map(cfn::TypeName::as_str)) {
             let json = services.describe_type(type_name).await.map_err(|error| failed(type_name, error.to_string()))?;
-            sources.add(format!("--type {type_name}"), json.as_bytes())?;
+            sources.add(&format!("--type {type_name}"), json.as_bytes())?;
         }
         Ok(sources)
     }
@@ -45,69 +41,106 @@ impl Sources {
     /// Reads files, folders and archives. A file may be skipped, so that a shell pattern can match more than schemas.
     pub(crate) fn add_paths(&mut self, paths: &[PathBuf]) -> Result<(), PackageError> {
         for path in paths {
-            let count = self.documents.len();
+            let (count, warnings) = (self.count(), self.contents.warnings.len());
             if path.is_dir() {
                 self.add_folder(path)?;
-            } else if has_extension(path, "zip") {
+            } else if is_archive(path) {
                 self.add_archive(path)?;
             } else {
-                self.add(path.display().to_string(), open(path)?)?;
+                self.add_file(path)?;
                 continue;
             }
-            self.require_more_than(count, path)?;
+            if self.count() == count {
+                return Err(self.no_schemas(path, warnings));
+            }
         }
-        paths.first().map_or(Ok(()), |path| self.require_more_than(0, path))
+        paths.first().filter(|_| self.count() == 0).map_or(Ok(()), |path| Err(self.no_schemas(path, 0)))
     }
 
-    fn require_more_than(&self, count: usize, path: &Path) -> Result<(), PackageError> {
-        if self.documents.len() > count { Ok(()) } else { Err(PackageError::NoSchemas(path.display().to_string())) }
+    fn count(&self) -> usize {
+        self.contents.documents.len()
     }
 
+    fn no_schemas(&self, path: &Path, first_warning: usize) -> PackageError {
+        let skipped = self.contents.warnings.iter().skip(first_warning).map(|warning| format!("\n  {warning}"));
+        PackageError::NoSchemas { path: path.display().to_string(), skipped: skipped.collect() }
+    }
+
+    /// Reads the first of these that gives a schema: the folder as a project, its JSON files, the projects below
+    /// it, and its archives.
     fn add_folder(&mut self, folder: &Path) -> Result<(), PackageError> {
-        let paths: io::Result<BTreeSet<_>> =
-            fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-        let paths = paths.map_err(|error| PackageError::unreadable(folder.display(), error))?;
-        paths
-            .iter()
-            .filter(|path| is_visible_json(path))
-            .try_for_each(|path| self.add(path.display().to_string(), open(path)?))
+        let settings = folder.join(PROJECT_FILE);
+        if settings.is_file() {
+            let settings = self.read(&settings.display().to_string(), open(&settings)?)?;
+            if let Some(schema) = layout::project_schema(folder, &settings, Path::is_file) {
+                return self.add_file(&schema);
+            }
+        }
+        let count = self.count();
+        let paths = layout::entries(folder).map_err(|error| PackageError::unreadable(folder.display(), error))?;
+        for path in paths.iter().filter(|path| layout::may_be_schema(path)) {
+            self.add_file(path)?;
+        }
+        if self.count() == count {
+            for project in layout::projects_below(folder) {
+                self.add_folder(&project)?;
+            }
+        }
+        if self.count() == count {
+            for path in paths.iter().filter(|path| layout::has_extension(path, "zip")) {
+                self.add_archive(path)?;
+            }
+        }
+        Ok(())
     }
 
+    /// Reads the schemas of an archive's projects, or all its JSON files if it has no project.
     fn add_archive(&mut self, path: &Path) -> Result<(), PackageError> {
         let failed = |error| PackageError::unreadable(path.display(), error);
         let mut archive = zip::ZipArchive::new(BufReader::new(open(path)?)).map_err(failed)?;
+        let mut entries = BTreeMap::new();
         for index in 0..archive.len() {
-            let entry = archive.by_index(index).map_err(failed)?;
-            let name = entry.name().map_err(failed)?.into_owned();
-            if is_visible_json(Path::new(&name)) {
-                self.add(format!("{}: {name}", path.display()), entry)?;
+            let entry = archive.by_index_raw(index).map_err(failed)?;
+            // Windows PowerShell's Compress-Archive separates folders with backslashes.
+            entries.insert(PathBuf::from(entry.name().map_err(failed)?.replace('\\', "/")), index);
+        }
+        // An archive of a `build` folder has nothing else.
+        if entries.keys().any(|name| layout::may_be_schema(name) && !layout::is_in_ignored_folder(name)) {
+            entries.retain(|name, _| !layout::is_in_ignored_folder(name));
+        }
+        let origin = |name: &Path| format!("{}: {}", path.display(), name.display());
+        let mut schemas = BTreeSet::new();
+        for (name, index) in entries.iter().filter(|(name, _)| name.ends_with(PROJECT_FILE)) {
+            let settings = self.read(&origin(name), archive.by_index(*index).map_err(failed)?)?;
+            let folder = name.parent().unwrap_or(name);
+            schemas.extend(layout::project_schema(folder, &settings, |schema| entries.contains_key(schema)));
+        }
+        for (name, index) in &entries {
+            if schemas.contains(name) || (schemas.is_empty() && layout::may_be_schema(name)) {
+                self.add(&origin(name), archive.by_index(*index).map_err(failed)?)?;
             }
         }
         Ok(())
     }
 
-    fn add(&mut self, origin: String, reader: impl Read) -> Result<(), PackageError> {
+    fn add_file(&mut self, path: &Path) -> Result<(), PackageError> {
+        self.add(&path.display().to_string(), open(path)?)
+    }
+
+    fn add(&mut self, origin: &str, reader: impl Read) -> Result<(), PackageError> {
+        let bytes = self.read(origin, reader)?;
+        self.contents.add_file(origin, &bytes)
+    }
+
+    fn read(&mut self, origin: &str, reader: impl Read) -> Result<Vec<u8>, PackageError> {
         let mut bytes = Vec::new();
         let read = reader.take(MAX_SCHEMA_BYTES as u64 + 1).read_to_end(&mut bytes);
-        self.bytes_read += read.map_err(|error| PackageError::unreadable(&origin, error))?;
+        self.bytes_read += read.map_err(|error| PackageError::unreadable(origin, error))?;
         if self.bytes_read > MAX_SCHEMA_BYTES {
-            return Err(PackageError::SchemasTooLarge(origin));
+            Err(PackageError::SchemasTooLarge(origin.to_owned()))
+        } else {
+            Ok(bytes)
         }
-        if is_type_configuration(&origin, &bytes) {
-            return Ok(());
-        }
-        if std::str::from_utf8(&bytes).is_err() {
-            return Err(PackageError::schema(&origin, "the schema is not encoded as UTF-8"));
-        }
-        let (json, duplicate_keys) = document(&bytes).map_err(|error| PackageError::schema(&origin, error))?;
-        if json.is_object() && SCHEMA_KEYS.iter().all(|key| json.get(key).is_none()) {
-            self.warnings.push(format!("skipped {origin}, which is not a resource schema"));
-            return Ok(());
-        }
-        let faults = duplicate_keys.into_iter().chain(faults(&json));
-        self.warnings.extend(faults.map(|fault| format!("{origin} at {}: {}", fault.pointer, fault.what)));
-        self.documents.push(Document { origin, json });
-        Ok(())
     }
 }
 
@@ -139,11 +172,9 @@ fn open(path: &Path) -> Result<File, PackageError> {
     file.map_err(|error| PackageError::unreadable(path.display(), error))
 }
 
-/// Excludes hidden files, such as the `._*` companions that macOS adds to archives.
-fn is_visible_json(path: &Path) -> bool {
-    has_extension(path, "json") && path.file_name().is_some_and(|name| !name.as_encoded_bytes().starts_with(b"."))
-}
-
-fn has_extension(path: &Path, expected: &str) -> bool {
-    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(expected))
+/// Also recognizes a handler package that was downloaded without its extension.
+fn is_archive(path: &Path) -> bool {
+    let mut start = [0; 4];
+    layout::has_extension(path, "zip")
+        || (open(path).is_ok_and(|mut file| file.read_exact(&mut start).is_ok()) && start == *b"PK\x03\x04")
 }

@@ -2,18 +2,32 @@
 //!
 //! Events of the AWS SDK and the HTTP stack are never logged: they include bodies and headers, which contain secrets.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use tracing::Subscriber;
 use tracing::level_filters::LevelFilter;
 use tracing_subscriber::filter::Targets;
 use tracing_subscriber::fmt::MakeWriter;
+use tracing_subscriber::fmt::writer::EitherWriter;
 use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
 
 const LOGGED_CRATES: [&str; 3] = ["provider", "protocol", "pulumi_resource_aws_native"];
 
+static USES_STDOUT: AtomicBool = AtomicBool::new(false);
+
 /// Installs the global subscriber, unless one is already installed.
 pub fn install(verbosity: u8) {
-    let _ = subscriber(verbosity, std::io::stderr).try_init();
+    let writer = || match USES_STDOUT.load(Ordering::Relaxed) {
+        true => EitherWriter::A(std::io::stdout()),
+        false => EitherWriter::B(std::io::stderr()),
+    };
+    let _ = subscriber(verbosity, writer).try_init();
+}
+
+/// Sends later events to stdout, whose first line must already have announced the port.
+pub(crate) fn use_stdout() {
+    USES_STDOUT.store(true, Ordering::Relaxed);
 }
 
 /// Returns a subscriber that logs to `writer` at the given `-v` level.

@@ -57,7 +57,7 @@ impl Kind {
 impl Provider {
     /// Resolves a resource token. `noun` starts the `NotFound` message, whose capitalization follows the Go provider.
     pub(super) fn kind(&self, token: &str, noun: &str) -> Result<Kind, Status> {
-        let tags = self.configured.get().map_or(TagRules::AWS, |configured| configured.tags);
+        let tags = self.run().configured.get().map_or(TagRules::AWS, |configured| configured.tags);
         match (self.resource(token), token) {
             (Some(resource), _) => Ok(Kind::Standard(ResourceType { resource, tags })),
             (None, extension::TOKEN) => Ok(Kind::Extension(Extension { tags, embedded_schema: self.knowledge.schema })),
@@ -73,18 +73,18 @@ impl Provider {
 
     /// Finds a type of the built-in package or of a parameterized one by its token.
     pub(super) fn resource(&self, token: &str) -> Option<Resource> {
-        (self.catalog.resource)(token).or_else(|| Some(self.packages.find_type(token)?.resource))
+        (self.catalog.resource)(token).or_else(|| Some(self.run().packages.find_type(token)?.resource))
     }
 
     /// Returns a lookup by CloudFormation type name, which prefers a parameterized package's version of a type.
     pub(super) fn cfn_type_index(&self) -> impl Fn(&str) -> Option<Resource> + Send + Sync + use<> {
-        let (packages, built_in) = (self.packages.clone(), self.resource_by_cfn_type);
+        let (packages, built_in) = (self.run().packages.clone(), self.resource_by_cfn_type);
         move |name| packages.find_type(name).map(|ty| ty.resource).or_else(|| built_in(name))
     }
 
     /// Returns a type's CloudFormation schema as JSON.
     pub(super) fn resource_schema(&self, resource: Resource) -> Option<String> {
-        match self.packages.find_type(resource.token()) {
+        match self.run().packages.find_type(resource.token()) {
             Some(ty) => Some(ty.json.clone()),
             None => (self.knowledge.schema)(resource.cfn_type()),
         }
@@ -92,14 +92,14 @@ impl Provider {
 
     /// Returns a type's CloudFormation schema, parsed for Check.
     pub(super) fn validator(&self, resource: Resource) -> Option<Arc<Schema>> {
-        match self.packages.find_type(resource.token()) {
+        match self.run().packages.find_type(resource.token()) {
             Some(ty) => ty.validator(),
             None => self.schemas.get(resource.cfn_type()),
         }
     }
 
     pub(super) fn unknown_token(&self, noun: &str, token: &str) -> Status {
-        Status::not_found(match token.split_once(':').and_then(|(name, _)| self.packages.get(name)) {
+        Status::not_found(match token.split_once(':').and_then(|(name, _)| self.run().packages.get(name)) {
             Some(package) => format!(
                 "{noun} {token} not found in version {} of its package; check the spelling, or run \
                  `pulumi package add` again with the type's schema",

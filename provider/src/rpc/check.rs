@@ -21,6 +21,7 @@ impl Provider {
     pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "resource")?;
+        self.run().packages.note_use(urn.type_token());
         let mut check = CheckRequest {
             urn,
             olds: match (kind, decode::field(&request.olds, decode::RECORDED, "malformed old inputs")) {
@@ -43,7 +44,7 @@ impl Provider {
             Kind::Extension(extension) => {
                 extension.check(check, |resource_type, check| self.check_with(resource_type, check, Facts::default()))
             }
-            Kind::Custom => Ok(custom::check(check, &self.custom_owners)),
+            Kind::Custom => Ok(custom::check(check, &self.run().custom_owners)),
         };
         let checked = checked.map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;
         self.warn(&request.urn, &checked.warnings).await;
@@ -53,7 +54,7 @@ impl Provider {
     }
 
     fn check_against_schema(&self, resource_type: ResourceType, check: CheckRequest) -> Result<CheckResult, Failure> {
-        let configured = self.configured.get();
+        let configured = self.run().configured.get();
         let schema = self.validator(*resource_type);
         let region = configured.as_ref().map(|configured| configured.session.region.as_str());
         let offered_in = self.knowledge.elsewhere(*resource_type, region);
@@ -68,7 +69,7 @@ impl Provider {
         mut check: CheckRequest,
         facts: Facts<'_>,
     ) -> Result<CheckResult, Failure> {
-        let Some(configured) = self.configured.get() else {
+        let Some(configured) = self.run().configured.get() else {
             return lifecycle::check_with(resource_type, check, &Settings::default(), facts);
         };
         let tracker =

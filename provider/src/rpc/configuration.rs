@@ -6,6 +6,7 @@ use tonic::Status;
 
 use super::configured::Configured;
 use super::notices::EngineNotices;
+use super::run::Run;
 use super::{Cloud, Provider, decode, diff, pb, status};
 use crate::aws::cloud_control::failure::Location;
 use crate::aws::cloud_control::sdk::SdkApi;
@@ -61,11 +62,12 @@ impl Provider {
         // A new provider's ID is unknown in a preview. The empty ID matches no journal entry.
         let unknown = value::Unknown::String.sentinel();
         let provider = request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
-        let _configuring = self.configured.configuring.lock().await;
-        match self.configured.get() {
-            None => {
-                self.configured.set(Box::pin(self.configure_with(configuration, connection, provider.clone())).await?)
-            }
+        let run = self.run();
+        let _configuring = run.configured.configuring.lock().await;
+        match run.configured.get() {
+            None => run
+                .configured
+                .set(Box::pin(self.configure_with(&run, configuration, connection, provider.clone())).await?),
             Some(current) if current.configuration == configuration && current.connection == connection => {
                 current.journal.reopen(provider.clone())
             }
@@ -76,7 +78,7 @@ impl Provider {
                 ));
             }
         }
-        if let Some(configured) = self.configured.get() {
+        if let Some(configured) = run.configured.get() {
             configured.cloud.replacements.begin_run(provider.as_deref());
             configured.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
         }
@@ -91,6 +93,7 @@ impl Provider {
 
     async fn configure_with(
         &self,
+        run: &Run,
         configuration: Configuration,
         connection: Connection,
         provider: Option<String>,
@@ -102,7 +105,7 @@ impl Provider {
         // Account restrictions apply even when validation is skipped, which is the SDKs' default.
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {
             let account = tokio::select! {
-                () = self.operations.cancelled() => return Err(Status::cancelled("Configure was canceled")),
+                () = run.operations.cancelled() => return Err(Status::cancelled("Configure was canceled")),
                 account = session.account() => account.map_err(|error| status::identity(&error))?,
             };
             configuration.guard.admit(account).map_err(|error| status::configuration(&error))?;
@@ -115,24 +118,29 @@ impl Provider {
         let cloud = Cloud::new(
             Tapped(SdkApi::new(session.cloud_control.clone(), configuration.role_arn.clone())),
             location,
-            Arc::new(EngineNotices(self.engine.clone(), self.inflight.clone())),
-            self.operations.clone(),
+            Arc::new(EngineNotices {
+                engine: self.engine.clone(),
+                inflight: self.inflight.clone(),
+                logs_warnings: self.logs_warnings(),
+            }),
+            run.operations.clone(),
             configuration.attempts(),
         );
-        // The leak is bounded, because a process is configured once.
+        // The leak is small, because a run is configured once.
         let tags = configuration.settings.ignore_tags.leaked();
         let journal = Arc::new(self.open_journal(&configuration, &session.region, provider).await);
         self.inflight.set_journal(journal.clone());
-        let cloud = cloud.with_journal(journal.clone()).with_warning_filter(self.once.clone());
+        let cloud = cloud.with_journal(journal.clone()).with_warning_filter(run.once.clone());
         let cloud = cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.cfn_type_index());
         let cloud = cloud.with_rate_limiter(session.rate_limiter.clone()).with_shutdown(self.shutdown.clone());
+        let cloud = cloud.with_rollbacks(self.is_lumi);
         let services = Services::new(&session, &configuration, connection.s3_use_path_style);
         Ok(Configured { configuration, connection, cloud, session, services, tags, journal })
     }
 
     /// Opens the create journal for this program, backend, region and endpoint.
     async fn open_journal(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> Journal {
-        let folder = journal::location::folder(&self.variables).filter(|_| self.uses_journal);
+        let folder = journal::location::folder(&self.variables).filter(|_| !self.is_lumi);
         let configured = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
         let place = Place {
             // The engine starts plugins in the program's directory. Handshake reports the plugin's own directory.

@@ -91,6 +91,14 @@ impl InFlight {
         self.lock().journal = Some(journal);
     }
 
+    /// Ends and drops the journal of a run whose engine is gone.
+    pub(super) fn release_journal(&self, journal: &Arc<Journal>) {
+        self.lock().journal.take_if(|current| Arc::ptr_eq(current, journal));
+        for warning in journal.finish() {
+            tracing::warn!("{warning}");
+        }
+    }
+
     fn lock(&self) -> std::sync::MutexGuard<'_, List> {
         self.list.lock().unwrap_or_else(PoisonError::into_inner)
     }

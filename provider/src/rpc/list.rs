@@ -32,8 +32,8 @@ impl Provider {
             page_size,
             continuation_token: Some(request.continuation_token.clone()).filter(|token| !token.is_empty()),
         };
-        let page =
-            self.cancelable(list::list(request, &self.list_sessions, &configured.cloud)).await.map_err(failed)?;
+        let run = self.run();
+        let page = self.cancelable(list::list(request, &run.list_sessions, &configured.cloud)).await.map_err(failed)?;
         let results =
             page.ids.into_iter().map(|id| Response::Result(list_response::Result { id, name: String::new() }));
         let continuation =

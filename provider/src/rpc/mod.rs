@@ -9,13 +9,10 @@ use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
 use crate::aws::cloud_control::client::Client;
-use crate::aws::cloud_control::notices::Once;
 use crate::aws::cloud_control::sdk::SdkApi;
 use crate::aws::cloud_control::tap::{self, Tapped};
 use crate::inputs::validate::Schemas;
-use crate::lifecycle::list::Sessions;
 use crate::model::requests::{Code, Failure};
-use crate::packages::Packages;
 
 pub use catalog::Catalog;
 pub use catch_panic::install_panic_hook;
@@ -38,6 +35,7 @@ mod notices;
 mod parameterize;
 mod record;
 mod resource;
+mod run;
 pub mod schema;
 mod service;
 mod status;
@@ -51,22 +49,17 @@ pub type ReadVariable = fn(&str) -> Option<String>;
 /// The provider of one process.
 pub struct Provider {
     catalog: Catalog,
-    packages: Packages,
     engine: EngineClient,
-    /// Ends every wait on Cancel or shutdown. It is never reset.
-    operations: CancellationToken,
+    current_run: run::CurrentRun,
     shutdown: CancellationToken,
     variables: ReadVariable,
-    configured: configured::Slot,
     inflight: InFlight,
     recorder: record::Recorder,
-    custom_owners: crate::resources::custom::Owners,
     knowledge: Knowledge,
     schemas: Schemas,
-    once: Arc<Once>,
     resource_by_cfn_type: fn(&str) -> Option<Resource>,
-    list_sessions: Sessions,
-    uses_journal: bool,
+    /// Whether the service is `lumirpc`, which has no journal and rolls back failed creates.
+    is_lumi: bool,
 }
 
 impl Provider {
@@ -76,21 +69,16 @@ impl Provider {
     pub fn new(catalog: Catalog, engine: EngineClient, shutdown: &CancellationToken, variables: ReadVariable) -> Self {
         Self {
             catalog,
-            packages: Packages::default(),
             engine,
-            operations: shutdown.child_token(),
+            current_run: run::CurrentRun::new(shutdown),
             shutdown: shutdown.clone(),
             variables,
-            configured: configured::Slot::default(),
             inflight: InFlight::default(),
             recorder: record::Recorder::open(variables(record::VARIABLE)),
-            custom_owners: Default::default(),
             knowledge: Knowledge::NONE,
             schemas: Schemas::new(Knowledge::NONE.schema),
-            once: Arc::default(),
             resource_by_cfn_type: |_| None,
-            list_sessions: Sessions::default(),
-            uses_journal: true,
+            is_lumi: false,
         }
     }
 
@@ -116,10 +104,10 @@ impl Provider {
         &self,
     ) -> impl Fn(pb::GetSchemaRequest) -> Result<protocol::schema::SchemaText, Status> + Send + Sync + use<> {
         let (recorder, schema) = (self.recorder.clone(), self.catalog.package_schema);
-        let packages = self.packages.clone();
+        let current_run = self.current_run.clone();
         move |request| {
             let line = recorder.line("GetSchema", &request);
-            let result = schema::of_package(&packages, &request).and_then(|json| match json {
+            let result = schema::of_package(&current_run.get(), &request).and_then(|json| match json {
                 Some(json) => Ok(protocol::schema::SchemaText::new(json.len(), std::io::Cursor::new(json))),
                 None => schema::open(schema, &request),
             });
@@ -129,7 +117,7 @@ impl Provider {
     }
 
     fn configured(&self) -> Result<Arc<configured::Configured>, Status> {
-        self.configured.get().ok_or_else(|| {
+        self.run().configured.get().ok_or_else(|| {
             Status::failed_precondition(
                 "provider is not configured: Configure must succeed before resources can be created, read, updated or \
                  deleted",
@@ -140,18 +128,27 @@ impl Provider {
     /// Runs a read-only call until it completes or the provider is canceled.
     async fn cancelable<T>(&self, call: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
         let canceled = || Failure::Refused { code: Code::Canceled, message: "the call was canceled".to_owned() };
-        self.operations.run_until_cancelled(call).await.ok_or_else(canceled)?
+        self.run().operations.run_until_cancelled(call).await.ok_or_else(canceled)?
     }
 
     /// Shows warnings on a resource, as one message: each message waits for the engine. Cancel ends the wait.
     async fn warn(&self, urn: &str, warnings: &[String]) {
         let Some(text) = merge(warnings) else { return };
         tap::record_message("warning", &text);
+        if self.logs_warnings() {
+            tracing::warn!("{text}");
+        }
+        let run = self.run();
         tokio::select! {
             biased;
             () = Box::pin(self.engine.warning(urn, &text)) => {}
-            () = self.operations.cancelled() => {}
+            () = run.operations.cancelled() => {}
         }
+    }
+
+    /// Whether warnings go to the log, because the 2017 engine has passed no address.
+    fn logs_warnings(&self) -> bool {
+        self.is_lumi && self.engine.address().is_none()
     }
 }
 

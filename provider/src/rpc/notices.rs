@@ -9,7 +9,11 @@ use crate::aws::cloud_control::event::Event;
 use crate::aws::cloud_control::notices::{NoticeKind, Notices};
 use crate::aws::cloud_control::tap;
 
-pub(super) struct EngineNotices(pub(super) EngineClient, pub(super) InFlight);
+pub(super) struct EngineNotices {
+    pub(super) engine: EngineClient,
+    pub(super) inflight: InFlight,
+    pub(super) logs_warnings: bool,
+}
 
 impl Notices for EngineNotices {
     fn show<'a>(
@@ -21,18 +25,21 @@ impl Notices for EngineNotices {
         match kind {
             NoticeKind::Status => {
                 tap::record_message("info status", text);
-                Box::pin(self.0.status(urn, text))
+                Box::pin(self.engine.status(urn, text))
             }
             // Not captured: the RPC log already has the request that this message describes.
-            NoticeKind::Debug => Box::pin(self.0.debug(urn, text)),
+            NoticeKind::Debug => Box::pin(self.engine.debug(urn, text)),
             NoticeKind::Warning => {
                 tap::record_message("warning", text);
-                Box::pin(self.0.warning(urn, text))
+                if self.logs_warnings {
+                    tracing::warn!("{text}");
+                }
+                Box::pin(self.engine.warning(urn, text))
             }
         }
     }
 
     fn observed(&self, urn: &str, event: &Event) {
-        self.1.observe(urn, event.request_token.as_deref(), event.identifier.as_deref());
+        self.inflight.observe(urn, event.request_token.as_deref(), event.identifier.as_deref());
     }
 }

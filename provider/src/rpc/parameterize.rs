@@ -24,9 +24,10 @@ impl Provider {
                 None => self.build_package(&[]).await,
             }
         };
-        let package = self.operations.run_until_cancelled(Box::pin(load)).await.ok_or_else(canceled)??;
+        let run = self.run();
+        let package = run.operations.run_until_cancelled(Box::pin(load)).await.ok_or_else(canceled)??;
         let response = pb::ParameterizeResponse { name: package.name.clone(), version: package.version.clone() };
-        self.packages.insert(package);
+        run.packages.insert(package);
         Ok(response)
     }
 
@@ -35,7 +36,7 @@ impl Provider {
         let mut sources = Sources::from_registry(&arguments, self.variables).await.map_err(to_status)?;
         let build = move || {
             sources.add_paths(&arguments.paths)?;
-            Ok((Package::from_documents(arguments, sources.documents)?, sources.warnings))
+            Ok((Package::from_documents(arguments, sources.contents.documents)?, sources.contents.warnings))
         };
         let (package, warnings) = blocking(build).await?;
         self.warn("", &warnings).await;
@@ -45,7 +46,12 @@ impl Provider {
     /// Returns a provider's inputs, with the stack's `aws-native:*` settings if it is a package's default provider.
     pub(super) fn with_inherited_settings(&self, urn: &str, inputs: &Field) -> Result<Field, Status> {
         let urn = Urn::parse(urn).ok();
-        if urn.as_ref().and_then(inherit::default_provider_package).and_then(|name| self.packages.get(name)).is_none() {
+        if urn
+            .as_ref()
+            .and_then(inherit::default_provider_package)
+            .and_then(|name| self.run().packages.get(name))
+            .is_none()
+        {
             return Ok(inputs.clone());
         }
         let mut inputs = decode::field(inputs, DecodeOptions::KEEP, "malformed provider configuration")?;

@@ -6,6 +6,7 @@ use value::Map;
 
 use super::catalog::Kind;
 use super::configured::Configured;
+use super::run::Run;
 use super::{Field, Provider, decode, diff, pb, status};
 use crate::lifecycle::{
     self, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
@@ -20,7 +21,7 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
-        let configured = self.configured.get();
+        let configured = self.run().configured.get();
         if let Some(configured) = &configured {
             configured.journal.settle(&request.urn, &request.id);
             configured.cloud.replacements.compared(&request.urn, &request.id);
@@ -35,7 +36,7 @@ impl Provider {
         let result = match kind {
             Kind::Standard(resource_type) => Ok(lifecycle::diff_with(resource_type, &diff, name)),
             Kind::Extension(extension) => extension.diff(&diff, name),
-            Kind::Custom => custom::diff(&diff, &self.custom_owners),
+            Kind::Custom => custom::diff(&diff, &self.run().custom_owners),
         };
         let mut result =
             result.map_err(|failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]))?;
@@ -46,7 +47,7 @@ impl Provider {
         }
         result
             .warnings
-            .extend(std::mem::take(&mut result.warnings_once).into_iter().filter(|text| self.once.is_new(text)));
+            .extend(std::mem::take(&mut result.warnings_once).into_iter().filter(|text| self.run().once.is_new(text)));
         self.warn(&request.urn, &result.warnings).await;
         Ok(diff::result(&result))
     }
@@ -66,7 +67,7 @@ impl Provider {
         let result = match kind {
             Kind::Standard(resource_type) => lifecycle::create_with(resource_type, create, &configured.cloud).await,
             Kind::Extension(extension) => Box::pin(extension.create(create, &configured.cloud)).await,
-            Kind::Custom => Box::pin(self.custom_resource(&configured).create(create)).await,
+            Kind::Custom => Box::pin(custom_resource(&self.run(), &configured).create(create)).await,
         };
         let result =
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
@@ -138,7 +139,7 @@ impl Provider {
                 lifecycle::update_with(resource_type, update, name, &configured.cloud).await
             }
             Kind::Extension(extension) => Box::pin(extension.update(update, name, &configured.cloud)).await,
-            Kind::Custom => Box::pin(self.custom_resource(&configured).update(update)).await,
+            Kind::Custom => Box::pin(custom_resource(&self.run(), &configured).update(update)).await,
         };
         let outputs = result.map_err(|failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
@@ -170,7 +171,9 @@ impl Provider {
             Kind::Extension(extension) => {
                 Box::pin(extension.delete(delete, &state()?, &inputs()?, &configured.cloud)).await
             }
-            Kind::Custom => Box::pin(self.custom_resource(&configured).delete(delete, &state()?, &inputs()?)).await,
+            Kind::Custom => {
+                Box::pin(custom_resource(&self.run(), &configured).delete(delete, &state()?, &inputs()?)).await
+            }
         };
         deleted.map_err(|failure| self.failed(failure, kind, &None, &[&request.old_inputs, &request.properties]))?;
         configured.journal.settle(&request.urn, &request.id);
@@ -185,14 +188,14 @@ impl Provider {
         };
         status::failure(failure, request_inputs, request)
     }
+}
 
-    fn custom_resource<'a>(&'a self, configured: &'a Configured) -> CustomResource<'a> {
-        CustomResource {
-            services: &configured.services,
-            cloud: &configured.cloud,
-            cancellation: &self.operations,
-            owners: &self.custom_owners,
-        }
+fn custom_resource<'a>(run: &'a Run, configured: &'a Configured) -> CustomResource<'a> {
+    CustomResource {
+        services: &configured.services,
+        cloud: &configured.cloud,
+        cancellation: &run.operations,
+        owners: &run.custom_owners,
     }
 }
 

@@ -1,12 +1,14 @@
 //! GetSchema: the embedded package schema, decompressed while it is sent, or that of a parameterized package.
 
 use std::io::Read as _;
+use std::sync::atomic::Ordering;
 
+use lowering::package::tokens::PACKAGE;
 use protocol::pulumirpc::GetSchemaRequest;
 use protocol::schema::SchemaText;
 use tonic::Status;
 
-use crate::packages::Packages;
+use super::run::Run;
 
 /// Opens the package schema in `frame` (one zstd frame with the size of its content) for the request.
 ///
@@ -26,14 +28,32 @@ pub(super) fn read(frame: &'static [u8], request: &GetSchemaRequest) -> Result<b
     Ok(text.into())
 }
 
-/// Returns the schema of the requested package, by default the latest, or `None` before any Parameterize.
-pub(super) fn of_package(packages: &Packages, request: &GetSchemaRequest) -> Result<Option<String>, Status> {
-    let Some(latest) = packages.latest() else { return Ok(None) };
+/// Returns the schema of the requested package, or `None` for the built-in one.
+pub(super) fn of_package(run: &Run, request: &GetSchemaRequest) -> Result<Option<String>, Status> {
     check_version(request)?;
-    let name = &request.subpackage_name;
-    let package = if name.is_empty() { Some(latest) } else { packages.get(name) };
-    let not_loaded = || Status::not_found(format!("package {name:?} is not loaded; call Parameterize first"));
-    Ok(Some(package.ok_or_else(not_loaded)?.schema()))
+    let name = match request.subpackage_name.as_str() {
+        // A request without a name means the package that has replaced the built-in one, if there is one.
+        "" => match run.packages.latest() {
+            Some(latest) if !latest.is_extension && !run.is_attached.load(Ordering::Relaxed) => latest.name.clone(),
+            _ => return Ok(None),
+        },
+        PACKAGE => return Ok(None),
+        name => name.to_owned(),
+    };
+    let version = request.subpackage_version.trim_start_matches('v');
+    let loaded = run.packages.versions(&name);
+    match loaded.iter().rfind(|package| version.is_empty() || package.version == version) {
+        Some(package) => Ok(Some(package.schema())),
+        None if loaded.is_empty() => Err(not_found(format!("package {name:?} is not loaded; call Parameterize first"))),
+        None => {
+            let versions = loaded.iter().map(|package| package.version.as_str()).collect::<Vec<_>>().join(", ");
+            Err(not_found(format!("package {name:?} is not loaded in version {version:?}, only in {versions}")))
+        }
+    }
+}
+
+fn not_found(message: String) -> Status {
+    Status::not_found(super::status::truncate(message))
 }
 
 fn check_version(request: &GetSchemaRequest) -> Result<(), Status> {

@@ -1,6 +1,7 @@
 //! Implements `pulumirpc.ResourceProvider`, wrapping every method with panic handling and logging.
 
 use std::pin::Pin;
+use std::sync::atomic::Ordering;
 
 use protocol::pulumirpc::resource_provider_server::ResourceProvider;
 use tonic::{Request, Response, Status};
@@ -34,9 +35,7 @@ impl ResourceProvider for Provider {
         request: Request<pb::ProviderHandshakeRequest>,
     ) -> Result<Response<pb::ProviderHandshakeResponse>, Status> {
         let handler = async |request: pb::ProviderHandshakeRequest| {
-            if !request.engine_address.is_empty() {
-                self.engine.attach(&request.engine_address);
-            }
+            self.connect_engine(&request.engine_address).await;
             Ok(pb::ProviderHandshakeResponse {
                 accept_secrets: true,
                 accept_resources: true,
@@ -50,7 +49,8 @@ impl ResourceProvider for Provider {
 
     async fn attach(&self, request: Request<pb::PluginAttach>) -> Result<Response<()>, Status> {
         let handler = async |request: pb::PluginAttach| {
-            self.engine.attach(&request.address);
+            self.connect_engine(&request.address).await;
+            self.run().is_attached.store(true, Ordering::Relaxed);
             Ok(())
         };
         self.handle("Attach", "", request.into_inner(), handler).await
@@ -66,7 +66,7 @@ impl ResourceProvider for Provider {
         request: Request<pb::GetSchemaRequest>,
     ) -> Result<Response<pb::GetSchemaResponse>, Status> {
         let handler = async |request: pb::GetSchemaRequest| {
-            let schema = match schema::of_package(&self.packages, &request)? {
+            let schema = match schema::of_package(&self.run(), &request)? {
                 Some(json) => json.into(),
                 None => schema::read(self.catalog.package_schema, &request)?,
             };
@@ -137,7 +137,7 @@ impl ResourceProvider for Provider {
     async fn cancel(&self, request: Request<()>) -> Result<Response<()>, Status> {
         // The engine signals the process after this response. Canceling runs wakers, which could panic.
         let handler = async |()| {
-            self.operations.cancel();
+            self.run().operations.cancel();
             self.inflight.finish_run(&self.engine).await;
             Ok(())
         };

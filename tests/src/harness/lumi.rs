@@ -54,10 +54,11 @@ impl Lumi {
         Ok(self.client.clone().create(request).await?.into_inner().id)
     }
 
-    /// Returns the live properties.
+    /// Returns the live properties, or null if the response has none.
     pub async fn get(&self, id: &str) -> Result<Json> {
         let response = self.client.clone().get(rpc::GetRequest { id: id.into(), r#type: self.token.clone() }).await?;
-        Ok(value::json::map_to_json(&properties(response.get_ref().properties.as_ref())?)?)
+        let Some(wire) = &response.get_ref().properties else { return Ok(Json::Null) };
+        Ok(value::json::map_to_json(&properties(Some(wire))?)?)
     }
 
     /// Returns the `replaces` and `changes` of InspectChange.

@@ -44,7 +44,7 @@ async fn lifecycle(token: &str, inputs: Json, (mutable, new_value): (&str, Json)
     let live = lumi.get(&id).await.unwrap();
     assert!(live[mutable] == new_value && !live.to_string().contains("__"), "{live}");
     lumi.delete(&id).await.unwrap();
-    assert_eq!(status(lumi.get(&id).await).code(), Code::NotFound);
+    assert_eq!(lumi.get(&id).await.unwrap(), Json::Null);
     lumi.delete(&id).await.unwrap();
 }
 

@@ -3,6 +3,7 @@
 
 mod architecture;
 mod assets;
+mod attached;
 mod bad_input;
 mod chaos;
 mod cli;
@@ -23,6 +24,7 @@ mod layers;
 mod list;
 mod load;
 mod lumi;
+mod lumi_engine;
 mod manual;
 mod matrix;
 mod ministack;

@@ -15,6 +15,7 @@ use super::api::{Api, Mutation};
 use super::attempt::Submission;
 use super::error::{CloudError, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
+use super::name_check::Rollbacks;
 use super::new_roles::NewRoles;
 use super::notices::{NoticeKind, Notices, Once};
 use super::outcome::{Finished, OperationFailure, RequestState, read_interrupted};
@@ -54,6 +55,8 @@ pub struct Client<A> {
     pub(super) new_roles: NewRoles,
     pub(crate) replacements: Replacements,
     pub(super) types: TypeIndex,
+    /// Set if the caller deletes the resource of a failed create at once.
+    pub(super) rollbacks: Option<Rollbacks>,
 }
 
 impl<A: Api> Client<A> {
@@ -81,6 +84,7 @@ impl<A: Api> Client<A> {
             new_roles: NewRoles::default(),
             replacements: Replacements::default(),
             types: Box::new(|_| None),
+            rollbacks: None,
         }
     }
 
@@ -106,7 +110,12 @@ impl<A: Api> Client<A> {
     ) -> Claim {
         let name = self.journal.names.random(operation.urn);
         let region = self.location.region.as_deref();
-        claim(reported, Origin { desired, region, random_name: name.as_deref(), free_identifier })
+        let origin = Origin { desired, region, random_name: name.as_deref(), free_identifier };
+        match claim(reported, origin) {
+            // An unreviewed deletion needs proof in the identifier; NotStabilized is not enough.
+            Claim::Ours if self.rollbacks.is_some() => claim(&ReportedResource::running(&reported.identifier), origin),
+            claim => claim,
+        }
     }
 
     /// Distinguishes the end of the process from the engine's Cancel, after which the engine still takes results.

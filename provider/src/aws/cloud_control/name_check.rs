@@ -3,6 +3,9 @@
 //! AWS repeats such an identifier in every response, whether or not the create made the resource. If it did not exist
 //! before and exists after a failure, the create did.
 
+use std::collections::HashSet;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
 use metadata::view::{Operation as Handler, Properties, Resource, Type};
 use serde_json::Value as Json;
 use tokio::time::Instant;
@@ -35,7 +38,38 @@ impl NameCheck {
     }
 }
 
+/// The type names and identifiers that the latest read before a create found, which a rollback must not delete.
+#[derive(Debug, Default)]
+pub(super) struct Rollbacks(Mutex<HashSet<(String, String)>>);
+
+impl Rollbacks {
+    fn taken(&self) -> MutexGuard<'_, HashSet<(String, String)>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
 impl<A: Api> Client<A> {
+    /// Demands stronger proof of ownership, for a caller that deletes the resource of a failed create at once.
+    pub(crate) fn with_rollbacks(mut self, rolls_back: bool) -> Self {
+        self.rollbacks = rolls_back.then(Rollbacks::default);
+        self
+    }
+
+    /// Whether the resource existed before its latest create, which may have succeeded by overwriting it.
+    pub(crate) fn existed_before(&self, type_name: &str, identifier: &str) -> bool {
+        let key = (type_name.to_owned(), identifier.to_owned());
+        self.rollbacks.as_ref().is_some_and(|rollbacks| rollbacks.taken().contains(&key))
+    }
+
+    fn note_name(&self, type_name: &str, name: NameCheck) -> NameCheck {
+        match (&self.rollbacks, &name) {
+            (Some(rollbacks), NameCheck::Taken(id)) => _ = rollbacks.taken().insert((type_name.to_owned(), id.clone())),
+            (Some(rollbacks), NameCheck::Free(id)) => _ = rollbacks.taken().remove(&(type_name.to_owned(), id.clone())),
+            (None, _) | (_, NameCheck::Unknown) => {}
+        }
+        name
+    }
+
     /// Reads the resource that `desired` names, unless its identifier is proof enough.
     ///
     /// # Errors
@@ -55,13 +89,15 @@ impl<A: Api> Client<A> {
         if self.claim(operation, &ReportedResource::running(&identifier), desired, None) == Claim::Ours {
             return Ok(NameCheck::Unknown);
         }
-        let must_be_free =
-            writes::overwrites(operation.type_name) && self.replacements.protects(operation.type_name, &identifier);
+        let type_name = operation.type_name;
+        let is_protected = self.replacements.protects(type_name, &identifier)
+            || (self.rollbacks.is_some() && !self.replacements.was_freed(type_name, &identifier));
+        let must_be_free = writes::overwrites(type_name) && is_protected;
         for repeats in 0.. {
             let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
             match self.interruptible(deadline, self.read_once(operation, &identifier)).await {
-                Ok(Ok(None)) => return Ok(NameCheck::Free(identifier)),
-                Ok(Ok(Some(_))) if !must_be_free => return Ok(NameCheck::Taken(identifier)),
+                Ok(Ok(None)) => return Ok(self.note_name(type_name, NameCheck::Free(identifier))),
+                Ok(Ok(Some(_))) if !must_be_free => return Ok(self.note_name(type_name, NameCheck::Taken(identifier))),
                 Ok(Ok(Some(_))) if self.may_read_again(repeats).await => {}
                 Ok(Ok(Some(_))) => break,
                 Ok(Err(())) | Err(_) => return Ok(NameCheck::Unknown),

@@ -17,7 +17,7 @@ pub enum NoticeKind {
     Debug,
 }
 
-/// Deduplicates warnings within a process.
+/// Deduplicates warnings within a run.
 #[derive(Debug, Default)]
 pub struct Once(Mutex<HashSet<String>>);
 

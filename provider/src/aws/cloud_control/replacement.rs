@@ -90,8 +90,11 @@ impl Replacements {
 
     /// Whether a resource that a read finds must not be overwritten. Other callers than a deployment have no `import`.
     pub(super) fn protects(&self, type_name: &str, identifier: &str) -> bool {
-        let run = self.run();
-        run.is_deployment && !run.freed.contains(&key(type_name, identifier))
+        self.is_deployment() && !self.was_freed(type_name, identifier)
+    }
+
+    pub(super) fn was_freed(&self, type_name: &str, identifier: &str) -> bool {
+        self.run().freed.contains(&key(type_name, identifier))
     }
 
     fn run(&self) -> MutexGuard<'_, Run> {

@@ -13,7 +13,7 @@ const REGION_LOCATIONS: [&str; 2] = ["aws-native:config:region", "aws:config:reg
 
 /// Concurrent calls are safe, because Configure accepts the same settings again.
 pub(super) async fn ensure_configured(provider: &Provider) -> Result<(), Status> {
-    if provider.configured.get().is_some() {
+    if provider.run().configured.get().is_some() {
         return Ok(());
     }
     let json = (provider.variables)(VARIABLE).filter(|json| !json.is_empty());

@@ -2,11 +2,14 @@
 //!
 //! That contract has no Configure, URNs, checked inputs or stored state, so each call reconstructs them.
 
+mod change;
 mod configuration;
+mod olds;
+mod references;
 mod resource;
 mod service;
 
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -15,23 +18,36 @@ use protocol::lumirpc::resource_provider_server::ResourceProviderServer;
 use protocol::plugin::GrpcService;
 
 use super::Provider;
+use crate::process::log;
 
-const PROGRAM: &str = "lumi-resource-aws-native";
+/// The engine appends the package of a type's token: `aws-native`, or `aws` for the tokens of 2017.
+const PROGRAM_PREFIX: &str = "lumi-resource-";
 const FLAG: &str = "--lumi";
 
 /// Returns the remaining arguments if the program's name or `--lumi` selects this service.
 pub fn arguments(mut command_line: impl Iterator<Item = OsString>) -> Option<Vec<String>> {
-    let by_name = Path::new(&command_line.next()?).file_stem().is_some_and(|name| name == PROGRAM);
+    let by_name = is_lumi_program(&command_line.next()?);
     let arguments = command_line.map(|argument| argument.to_string_lossy().into_owned());
     let (flags, rest): (Vec<_>, _) = arguments.partition(|argument| argument == FLAG);
     (by_name || !flags.is_empty()).then_some(rest)
 }
 
+fn is_lumi_program(program: &OsStr) -> bool {
+    Path::new(program).file_name().is_some_and(|name| name.to_string_lossy().starts_with(PROGRAM_PREFIX))
+}
+
+/// The engine, which starts a plugin by its name, counts every line on stderr as an error and shows those on stdout.
+/// Called for a request, because the first line must be the port.
+fn route_log() {
+    if std::env::args_os().next().is_some_and(|program| is_lumi_program(&program)) {
+        log::use_stdout();
+    }
+}
+
 impl Provider {
     /// Serves this provider as `lumirpc.ResourceProvider`.
     pub fn into_lumi_service(self) -> impl GrpcService {
-        // The journal matches a retried Create by its URN, which this contract lacks.
-        let provider = Self { engine: self.engine.clone().into_lumi(), uses_journal: false, ..self };
+        let provider = Self { engine: self.engine.clone().into_lumi(), is_lumi: true, ..self };
         ResourceProviderServer::new(service::Service(Arc::new(provider))).max_decoding_message_size(MAX_MESSAGE_BYTES)
     }
 }

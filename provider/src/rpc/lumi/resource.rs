@@ -11,21 +11,24 @@ use tonic::{Request, Status};
 use value::{Map, Unknown, Value};
 
 use super::configuration::ensure_configured;
+use super::olds;
+use crate::model::resource_type::ResourceType;
 use crate::rpc::catalog::Kind;
 use crate::rpc::{Field, Provider, decode, status};
 use crate::state::checkpoint;
 
 /// The property that holds a resource's logical name.
-const NAME: &str = "name";
+pub(super) const NAME: &str = "name";
 
 pub(super) struct Resource {
     provider: Arc<Provider>,
-    metadata: metadata::view::Resource,
-    urn: String,
+    pub(super) metadata: ResourceType,
+    pub(super) urn: String,
 }
 
 impl Resource {
     pub(super) fn new(provider: &Arc<Provider>, token: &str, properties: &Map) -> Result<Self, Status> {
+        super::route_log();
         let token = current_token(token);
         let Kind::Standard(subject) = provider.kind(&token, "resource")? else {
             return Err(Status::unimplemented(format!("{token} needs state that lumirpc does not store; use Pulumi")));
@@ -34,7 +37,7 @@ impl Resource {
         let name = properties.get(NAME).and_then(Value::as_str).filter(|name| !name.is_empty()).unwrap_or(&type_name);
         // A unique stack name keeps the handlers from relating calls that only share a name.
         let urn = format!("urn:pulumi:{}::lumi::{token}::{name}", uuid::Uuid::new_v4());
-        Ok(Self { provider: provider.clone(), metadata: subject.resource, urn })
+        Ok(Self { provider: provider.clone(), metadata: subject, urn })
     }
 
     pub(super) fn name(&self, properties: &Map) -> Result<String, Status> {
@@ -60,7 +63,15 @@ impl Resource {
         reject_failures(self.metadata.token(), &checked.failures)?;
         let request = pb::CreateRequest { urn: self.urn.clone(), properties: checked.inputs, ..Default::default() };
         let error = match self.provider().await?.create(Request::new(request)).await {
-            Ok(response) => return Ok(response.into_inner().id),
+            Ok(response) => {
+                let id = response.into_inner().id;
+                self.provider.configured()?.cloud.replacements.created(
+                    self.metadata.token(),
+                    self.metadata.cfn_type(),
+                    &id,
+                );
+                return Ok(id);
+            }
             Err(error) => error,
         };
         // The lifecycle reports an identifier only if it is proven to belong to this request.
@@ -72,6 +83,9 @@ impl Resource {
     /// Deletes the resource of a failed Create and describes the outcome.
     pub(super) async fn roll_back(&self, id: &str) -> String {
         let resource = format!("{} {id:?}", self.metadata.token());
+        if self.provider.configured().is_ok_and(|it| it.cloud.existed_before(self.metadata.cfn_type(), id)) {
+            return format!("{resource} existed before the Create and was not deleted");
+        }
         match self.delete(id.to_owned()).await {
             Ok(()) => format!("Create was rolled back: {resource} was deleted"),
             Err(error) => {
@@ -80,62 +94,34 @@ impl Resource {
         }
     }
 
-    pub(super) async fn get(&self, id: String) -> Result<Map, Status> {
-        let not_found = Status::not_found(status::truncate(format!("{} {id:?} does not exist", self.metadata.token())));
+    /// Returns `None` if the resource does not exist.
+    pub(super) async fn get(&self, id: String) -> Result<Option<Map>, Status> {
         // With a checkpoint, Read is a refresh and omits the warnings of an import.
-        let request =
-            pb::ReadRequest { id, urn: self.urn.clone(), properties: state(Map::new()), ..Default::default() };
+        let properties = field(&state(Map::new()));
+        let request = pb::ReadRequest { id: id.clone(), urn: self.urn.clone(), properties, ..Default::default() };
         let response = self.provider().await?.read(Request::new(request)).await?.into_inner();
-        let mut properties = decode::optional(&response.properties, DecodeOptions::PLAIN, "state")?.ok_or(not_found)?;
+        let Some(mut properties) = decode::optional(&response.properties, DecodeOptions::PLAIN, "state")? else {
+            return Ok(None);
+        };
         properties.retain(|key, _| self.metadata.properties().get(key).is_some());
-        Ok(properties)
-    }
-
-    /// Checks both sides of a change, so that both have the default tags.
-    pub(super) async fn change(&self, id: String, mut olds: Map, news: Map) -> Result<pb::DiffRequest, Status> {
-        olds.retain(|key, _| self.is_input(key));
-        // Check generates a name if the old inputs are empty, so they get a placeholder.
-        let existing =
-            if olds.is_empty() { [(String::new(), true.into())].into_iter().collect() } else { olds.clone() };
-        let checked = self.check(&existing, news).await?;
-        reject_failures(self.metadata.token(), &checked.failures)?;
-        let checked_olds = self.check(&existing, olds.clone()).await?.inputs;
-        let olds = state(decode::optional(&checked_olds, decode::INPUTS, "olds")?.unwrap_or(olds));
-        Ok(pb::DiffRequest { id, urn: self.urn.clone(), olds, news: checked.inputs, ..Default::default() })
-    }
-
-    pub(super) async fn diff(&self, change: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
-        Ok(self.provider().await?.diff(Request::new(change)).await?.into_inner())
-    }
-
-    pub(super) async fn update(&self, change: pb::DiffRequest) -> Result<(), Status> {
-        let replaces = self.diff(change.clone()).await?.replaces.join(", ");
-        if !replaces.is_empty() {
-            return Err(Status::failed_precondition(format!(
-                "{replaces} cannot change in place; use Create and Delete"
-            )));
+        if !olds::include_outputs(*self.metadata, &properties) {
+            properties.insert(olds::ID.to_owned(), id.into());
         }
-        let pb::DiffRequest { id, urn, olds, news, .. } = change;
-        let request = Request::new(pb::UpdateRequest { id, urn, olds, news, ..Default::default() });
-        // The details of a partial update are a pulumirpc message.
-        self.provider()
-            .await?
-            .update(request)
-            .await
-            .map(drop)
-            .map_err(|error| Status::new(error.code(), error.message()))
+        Ok(Some(properties))
     }
 
-    pub(super) async fn delete(&self, id: String) -> Result<(), Status> {
-        let request = pb::DeleteRequest { id, urn: self.urn.clone(), ..Default::default() };
-        self.provider().await?.delete(Request::new(request)).await.map(drop)
-    }
-
-    async fn provider(&self) -> Result<&Provider, Status> {
+    pub(super) async fn provider(&self) -> Result<&Provider, Status> {
         ensure_configured(&self.provider).await.and(Ok(&self.provider))
     }
 
-    fn is_input(&self, key: &str) -> bool {
+    pub(super) async fn delete(&self, id: String) -> Result<(), Status> {
+        let request = pb::DeleteRequest { id: id.clone(), urn: self.urn.clone(), ..Default::default() };
+        self.provider().await?.delete(Request::new(request)).await?;
+        self.provider.configured()?.cloud.replacements.deleted(self.metadata.token(), &id);
+        Ok(())
+    }
+
+    pub(super) fn is_input(&self, key: &str) -> bool {
         self.metadata.properties().get(key).is_some_and(|property| property.input())
     }
 }
@@ -174,12 +160,12 @@ fn current_token(token: &str) -> String {
 }
 
 /// Returns the state of a resource whose outputs equal its inputs.
-fn state(inputs: Map) -> Field {
+pub(super) fn state(inputs: Map) -> Map {
     let mut state = inputs.clone();
     checkpoint::put(&mut state, inputs);
-    field(&state)
+    state
 }
 
-fn field(properties: &Map) -> Field {
+pub(super) fn field(properties: &Map) -> Field {
     Some(encode(properties, EncodeOptions::KEEP))
 }

@@ -8,6 +8,7 @@ use tokio::sync::oneshot;
 use tonic::{Request, Response, Status};
 use value::{Map, Value};
 
+use super::references;
 use super::resource::{Resource, from_wire, to_wire, with_unknowns};
 use crate::rpc::Provider;
 
@@ -19,7 +20,8 @@ pub(super) struct Service(pub(super) Arc<Provider>);
 impl ResourceProvider for Service {
     async fn check(&self, request: Request<pb::CheckRequest>) -> Reply<pb::CheckResponse> {
         let request = request.into_inner();
-        let properties = with_unknowns(from_wire(&request.properties)?, request.unknowns);
+        let mut properties = with_unknowns(from_wire(&request.properties)?, request.unknowns);
+        references::resolve(&mut properties, None);
         let checked = Resource::new(&self.0, &request.r#type, &properties)?.check(&Map::new(), properties).await?;
         let failures = checked.failures.into_iter();
         let failures = failures.map(|failure| pb::CheckFailure { property: failure.property, reason: failure.reason });
@@ -54,18 +56,18 @@ impl ResourceProvider for Service {
     async fn get(&self, request: Request<pb::GetRequest>) -> Reply<pb::GetResponse> {
         let request = request.into_inner();
         let properties = Resource::new(&self.0, &request.r#type, &Map::new())?.get(request.id).await?;
-        Ok(Response::new(pb::GetResponse { properties: to_wire(&properties) }))
+        Ok(Response::new(pb::GetResponse { properties: properties.as_ref().and_then(to_wire) }))
     }
 
     async fn inspect_change(&self, request: Request<pb::InspectChangeRequest>) -> Reply<pb::InspectChangeResponse> {
         let request = request.into_inner();
         let (olds, news) = (from_wire(&request.olds)?, from_wire(&request.news)?);
         let resource = Resource::new(&self.0, &request.r#type, &Map::new())?;
-        let change = resource.change(request.id, olds, with_unknowns(news.clone(), request.unknowns)).await?;
-        let diff = resource.diff(change).await?;
-        let in_place = diff.diffs.iter().filter(|key| !diff.replaces.contains(key));
-        let changes = in_place.map(|key| (key.clone(), news.get(key).cloned().unwrap_or(Value::Null))).collect();
-        Ok(Response::new(pb::InspectChangeResponse { replaces: diff.replaces, changes: to_wire(&changes) }))
+        let mut resolved = with_unknowns(news.clone(), request.unknowns);
+        references::resolve(&mut resolved, Some(&olds));
+        let (replaces, in_place) = resource.inspect(&resource.change(request.id, olds, resolved).await?).await?;
+        let changes = in_place.iter().map(|key| (key.clone(), news.get(key).cloned().unwrap_or(Value::Null))).collect();
+        Ok(Response::new(pb::InspectChangeResponse { replaces, changes: to_wire(&changes) }))
     }
 
     async fn update(&self, request: Request<pb::UpdateRequest>) -> Reply<()> {

@@ -70,6 +70,29 @@ fn regenerated_package_updates_an_existing_stack_in_place() {
 }
 
 #[test]
+fn p14_extension_is_managed_by_the_built_in_provider() {
+    let (cloud, sandbox) = start().unwrap();
+    let add = ["package", "add", "aws-native", "--extension", "--extension --name acme ./schemas"];
+    sandbox.succeed(&add).unwrap();
+    sandbox.configure("aws-native:defaultTags", r#"{"tags": {"team": "a"}}"#, false).unwrap();
+    sandbox.up().unwrap();
+    let (id, model) = monitor(&cloud).unwrap();
+    assert_eq!(model["Tags"], json!([{"Key": "team", "Value": "a"}]));
+    for resource in sandbox.state().unwrap() {
+        assert!(resource["provider"].as_str().unwrap().contains("pulumi:providers:aws-native::"), "{resource}");
+    }
+
+    let path = sandbox.program().join("schemas/acme-status-monitor.json");
+    fs::write(&path, fs::read_to_string(&path).unwrap().replace("The urgency", "The level")).unwrap();
+    sandbox.edit("intervalSeconds: 60", "intervalSeconds: 30").unwrap();
+    sandbox.succeed(&add).unwrap();
+    sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
+    let (updated_id, model) = monitor(&cloud).unwrap();
+    assert_eq!((updated_id, &model["IntervalSeconds"]), (id, &json!(30)));
+    assert_destroys(&sandbox, &cloud);
+}
+
+#[test]
 fn import_command_uses_the_stack_region() {
     let (cloud, sandbox) = start().unwrap();
     let id = cloud.create_resource("eu-north-1", MONITOR, &json!({"Name": "a", "TargetURL": "https://a"})).unwrap();

@@ -1,5 +1,6 @@
 //! Packages that Parameterize builds from a user's schemas, and slim SDKs.
 
 mod engine;
+mod formats;
 mod parameterize;
 mod sdks;

@@ -14,7 +14,7 @@ use tonic::Status;
 
 use crate::support::{Provider, assert_error};
 
-const SCHEMA: &str = include_str!("../../../../examples/package/schemas/acme-status-monitor.json");
+pub(super) const SCHEMA: &str = include_str!("../../../../examples/package/schemas/acme-status-monitor.json");
 const HEADER: &[u8] = b"cfn-schemas/1\n";
 
 /// Returns the package schema.
@@ -35,13 +35,17 @@ fn value(version: &str, value: Vec<u8>) -> Parameters {
 }
 
 /// Writes `files` to a folder and loads `path` in it.
-async fn load_files(provider: &Provider, path: &str, files: &[(&str, &[u8])]) -> Result<Json, Status> {
+pub(super) async fn load_files(provider: &Provider, path: &str, files: &[(&str, &[u8])]) -> Result<Json, Status> {
     let folder = tempfile::tempdir().unwrap();
-    files.iter().for_each(|(name, content)| fs::write(folder.path().join(name), content).unwrap());
+    for (name, content) in files {
+        let file = folder.path().join(name);
+        fs::create_dir_all(file.parent().unwrap()).unwrap();
+        fs::write(file, content).unwrap();
+    }
     load(provider, arguments(&["--name", "acme", folder.path().join(path).to_str().unwrap()])).await
 }
 
-fn archive(files: &[(&str, &[u8])]) -> Vec<u8> {
+pub(super) fn archive(files: &[(&str, &[u8])]) -> Vec<u8> {
     let mut writer = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in files {
         writer.start_file(*name, zip::write::SimpleFileOptions::default()).unwrap();
@@ -91,7 +95,8 @@ async fn bad_schemas_are_reported_by_file() {
     for (content, expected) in [
         (SCHEMA[..200].into(), "the schema is not valid JSON"),
         (b"[]".into(), "not an object"),
-        (b"\xff\xfe{\0".into(), "not encoded as UTF-8"),
+        (b"\xff\xfe{\0\0\xd8".into(), "not encoded as UTF-8 or UTF-16"),
+        (b"\r\n".into(), "the file is empty"),
         (b"[".repeat(100_000), "nests deeper"),
         (b" ".repeat(16 << 20), "exceed 16 MiB"),
         (SCHEMA.into(), "a.json describes the same type"),
@@ -136,6 +141,61 @@ async fn bad_arguments_and_values_are_rejected() {
     ] {
         assert_error(load(&provider, parameters).await, expected);
     }
+}
+
+#[tokio::test]
+async fn p14_get_schema_serves_the_requested_version() {
+    let (_cloud, provider) = Provider::on_emulator(json!({})).await;
+    for (version, resource) in [("1.0.0", "::Monitor"), ("2.0.0", "::Probe")] {
+        let json = format!("[{}]", SCHEMA.replace("::Monitor", resource));
+        let parameter = [HEADER, &zstd::bulk::compress(json.as_bytes(), 1).unwrap()].concat();
+        load(&provider, value(version, parameter)).await.unwrap();
+    }
+    let get = async |name: &str, version: &str| {
+        let request =
+            rpc::GetSchemaRequest { subpackage_name: name.into(), subpackage_version: version.into(), version: 0 };
+        let schema: Json =
+            serde_json::from_slice(&provider.client().get_schema(request).await?.get_ref().schema).unwrap();
+        Ok::<_, Status>(format!(
+            "{} {}",
+            schema["version"],
+            schema["resources"].as_object().unwrap().keys().next().unwrap()
+        ))
+    };
+    assert_eq!(get("acme", "1.0.0").await.unwrap(), r#""1.0.0" acme:acmestatus:Monitor"#);
+    for (name, version) in [("acme", "2.0.0"), ("acme", ""), ("", "")] {
+        assert_eq!(get(name, version).await.unwrap(), r#""2.0.0" acme:acmestatus:Probe"#);
+    }
+    assert_error(get("acme", "3.0.0").await, "only in 1.0.0, 2.0.0");
+    assert_error(get("other", "1.0.0").await, "is not loaded");
+    // A type that has left the package can still be deleted.
+    provider
+        .resource_of("acme", "acmestatus:Monitor")
+        .check(&json!({}), &json!({"targetUrl": "https://a"}))
+        .await
+        .unwrap();
+
+    provider.client().cancel(()).await.unwrap();
+    provider.client().handshake(rpc::ProviderHandshakeRequest::default()).await.unwrap();
+    assert_error(get("acme", "1.0.0").await, "is not loaded");
+}
+
+#[tokio::test]
+async fn p14_extension_from_the_state_does_not_displace_the_one_in_use() {
+    let (_cloud, provider) = Provider::on_emulator(json!({})).await;
+    let extension = |version, property| {
+        let json = format!("[{}]", SCHEMA.replace("IntervalSeconds", property));
+        value(version, [b"cfn-extension/1\n", &zstd::bulk::compress(json.as_bytes(), 1).unwrap()[..]].concat())
+    };
+    let monitor = provider.resource_of("acme", "acmestatus:Monitor");
+    let inputs = json!({"targetUrl": "https://a", "period": 60});
+    // A refresh loads the state's version first, and a deletion loads it later.
+    load(&provider, extension("1.0.0", "Interval")).await.unwrap();
+    load(&provider, extension("2.0.0", "Period")).await.unwrap();
+    monitor.check(&json!({}), &inputs).await.unwrap();
+    load(&provider, extension("1.1.0", "Interval")).await.unwrap();
+    monitor.check(&json!({}), &inputs).await.unwrap();
+    assert_error(monitor.check(&json!({}), &json!({"targetUrl": "https://a", "interval": 60})).await, "interval");
 }
 
 /// Never regenerate these files: users' stacks store such parameters, and their programs use these names.

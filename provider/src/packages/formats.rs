@@ -1,0 +1,136 @@
+//! Extracts resource schemas from a file, in the encodings and wrappers that AWS's tools and shells produce.
+
+use std::borrow::Cow;
+
+use cfn::schema::{document, faults, is_type_configuration};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use serde::de::IgnoredAny;
+use serde_json::{Deserializer, Value as Json};
+
+use super::{Document, PackageError};
+
+/// An object with none of these keys is some other JSON file, such as a test input in a handler archive.
+const SCHEMA_KEYS: [&str; 4] = ["typeName", "properties", "primaryIdentifier", "handlers"];
+/// The field of a DescribeType response that holds the schema.
+const SCHEMA_FIELD: &str = "Schema";
+/// A response in a list in a string is the deepest form that any tool writes.
+const MAX_WRAPPERS: usize = 4;
+
+/// The schemas that have been read.
+#[derive(Debug, Default)]
+pub(crate) struct Contents {
+    pub documents: Vec<Document>,
+    pub warnings: Vec<String>,
+}
+
+impl Contents {
+    pub(super) fn add_file(&mut self, origin: &str, bytes: &[u8]) -> Result<(), PackageError> {
+        let text = self.decode(origin, bytes)?;
+        if is_type_configuration(origin, text.as_bytes()) {
+            return Ok(());
+        }
+        if text.trim().is_empty() {
+            return Err(PackageError::schema(
+                origin,
+                "the file is empty; check that the command that wrote it succeeded",
+            ));
+        }
+        match schema_in_cli_output(&text) {
+            Some(schema) => self.add_text(origin, &schema, 1),
+            None => concatenated(&text).into_iter().try_for_each(|part| self.add_text(origin, part, 0)),
+        }
+    }
+
+    /// Windows PowerShell redirects as UTF-16, and `cmd.exe` in the system's code page.
+    fn decode<'a>(&mut self, origin: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, PackageError> {
+        let (encoding, mark_length) = Encoding::for_bom(bytes).unwrap_or_else(|| match bytes {
+            [_, 0, ..] => (UTF_16LE, 0),
+            [0, _, ..] => (UTF_16BE, 0),
+            _ if std::str::from_utf8(bytes).is_ok() => (UTF_8, 0),
+            _ => (WINDOWS_1252, 0),
+        });
+        if encoding == WINDOWS_1252 {
+            self.warnings.push(format!("{origin} is not UTF-8 and was read as Windows-1252; check its non-ASCII text"));
+        }
+        let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes[mark_length..]);
+        text.ok_or_else(|| PackageError::schema(origin, "the schema is not encoded as UTF-8 or UTF-16"))
+    }
+
+    fn add_text(&mut self, origin: &str, text: &str, wrappers: usize) -> Result<(), PackageError> {
+        let (json, duplicate_keys) = document(text.as_bytes()).map_err(|error| PackageError::schema(origin, error))?;
+        self.warnings
+            .extend(duplicate_keys.iter().map(|fault| format!("{origin} at {}: {}", fault.pointer, fault.what)));
+        self.add_json(origin, json, wrappers)
+    }
+
+    fn add_json(&mut self, origin: &str, json: Json, wrappers: usize) -> Result<(), PackageError> {
+        let may_unwrap = wrappers < MAX_WRAPPERS;
+        match json {
+            // `--query Schema` prints the schema as a JSON string.
+            Json::String(text) if may_unwrap => self.add_text(origin, &text, wrappers + 1)?,
+            Json::Array(items) if may_unwrap && !items.is_empty() => {
+                for (index, item) in items.into_iter().enumerate() {
+                    self.add_json(&format!("{origin}[{index}]"), item, wrappers + 1)?;
+                }
+            }
+            Json::Object(mut fields) if SCHEMA_KEYS.iter().all(|key| !fields.contains_key(*key)) => {
+                let schema = fields.remove(SCHEMA_FIELD).filter(|schema| may_unwrap && may_be_schema(schema));
+                match schema {
+                    Some(schema) => self.add_json(origin, schema, wrappers + 1)?,
+                    None => self.warnings.push(format!("skipped {origin}, which is not a resource schema")),
+                }
+            }
+            json if is_hook_or_module(&json) => {
+                self.warnings.push(format!("skipped {origin}, which describes a hook or module, not a resource"));
+            }
+            json => {
+                let faults = faults(&json).into_iter();
+                self.warnings.extend(faults.map(|fault| format!("{origin} at {}: {}", fault.pointer, fault.what)));
+                self.documents.push(Document { origin: origin.to_owned(), json });
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Test inputs of a resource can have a property named `Schema` too.
+fn may_be_schema(json: &Json) -> bool {
+    json.as_str().map_or_else(|| json.get("typeName").is_some(), |text| text.contains("\"typeName\""))
+}
+
+/// Returns the schema in the output of `describe-type` with `--output text` or `--output yaml`.
+fn schema_in_cli_output(text: &str) -> Option<String> {
+    if text.starts_with("arn:") {
+        let rest = &text[text.find("\t{")?..];
+        let mut values = Deserializer::from_str(rest).into_iter::<IgnoredAny>();
+        return values.next()?.ok().map(|_| rest[..values.byte_offset()].to_owned());
+    }
+    #[derive(serde::Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct Response {
+        schema: String,
+    }
+    let is_yaml = text.lines().any(|line| line.starts_with("Schema:"));
+    is_yaml.then(|| serde_saphyr::from_str::<Response>(text).ok()).flatten().map(|response| response.schema)
+}
+
+/// Splits the JSON values that a loop has appended to one file. Anything else stays whole, so that errors have its lines.
+fn concatenated(text: &str) -> Vec<&str> {
+    let mut values = Deserializer::from_str(text).into_iter::<IgnoredAny>();
+    let (mut parts, mut start) = (Vec::new(), 0);
+    while let Some(value) = values.next() {
+        if value.is_err() {
+            return vec![text];
+        }
+        parts.push(&text[start..values.byte_offset()]);
+        start = values.byte_offset();
+    }
+    parts
+}
+
+/// The registry and vendors' repositories keep these beside resource types.
+fn is_hook_or_module(json: &Json) -> bool {
+    let mut handlers = json["handlers"].as_object().into_iter().flatten();
+    json["typeName"].as_str().is_some_and(|name| name.ends_with("::MODULE"))
+        || handlers.any(|(name, _)| matches!(name.as_str(), "preCreate" | "preUpdate" | "preDelete"))
+}

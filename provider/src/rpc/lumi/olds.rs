@@ -1,0 +1,80 @@
+//! Recovers a program's old inputs from the properties that the 2017 engine has stored.
+//!
+//! After Create, the engine overwrites the properties with the result of Get. After any later deployment it stores the
+//! program's properties alone. It never stores empty lists or objects.
+
+use metadata::view::Resource;
+use value::{Map, Value};
+
+use crate::model::marks::Mark;
+use crate::model::place::{Object, present};
+use crate::model::resource_type::ResourceType;
+use crate::model::writes;
+use crate::state::adoption::{Adoption, Gap};
+use crate::state::import;
+
+/// Added to the result of Get for a type without a string output. No type has a property of this name.
+pub(super) const ID: &str = "id";
+
+/// Whether the properties include a result of Get. An output that has no value yet is stored as an object or not at all.
+pub(super) fn include_outputs(resource: Resource, properties: &Map) -> bool {
+    properties.iter().any(|(key, value)| {
+        let is_output = key == ID || resource.properties().get(key).is_some_and(|property| !property.input());
+        is_output && key != super::resource::NAME && value.as_str().is_some_and(|text| !text.is_empty())
+    })
+}
+
+/// Narrows a result of Get to what the program mentions, as after an import.
+///
+/// Unlike an imported resource, this one was created from the program. Its write-only values and tags are therefore the
+/// program's, and so are the entries of a list or map that the program sets, unless AWS is known to add its own.
+pub(super) fn adopt(resource_type: ResourceType, olds: &Map, news: &Map) -> Adoption {
+    let object = Object::of(resource_type);
+    let live = import::project(olds, object);
+    let mut adoption = Adoption::new(resource_type, &live, news);
+    for (key, old) in olds {
+        let place = object.member(key).1;
+        // The projection drops write-only values at any depth, and empty containers.
+        if place.hidden() || news.get(key) == Some(old) {
+            adoption.inputs.insert(key.clone(), old.clone());
+            continue;
+        }
+        let Some(projected) = live.get(key) else { continue };
+        let is_owned = match present(news.get(key)) {
+            Some(_) => {
+                let alone = Map::from([(key.clone(), projected.clone())]);
+                Adoption::new(resource_type, &alone, news).gap == Gap::Entries
+            }
+            None => place.tags.is_some() && !place.is_immutable(),
+        };
+        if is_owned && !writes::is_extended(resource_type.cfn_type(), key) {
+            adoption.inputs.insert(key.clone(), projected.clone());
+            adoption.unmanaged.remove(key);
+        }
+    }
+    adoption
+}
+
+/// Restores the empty containers of create-only properties, whose loss would replace the resource in every deployment.
+pub(super) fn restore_empty_containers(resource_type: ResourceType, olds: &mut Map, news: &Map) {
+    for (key, new) in news {
+        let place = Object::of(resource_type).member(key).1;
+        if (place.is_immutable() || place.touches(new, Mark::CreateOnly)) && as_stored(new).as_ref() == olds.get(key) {
+            olds.insert(key.clone(), new.clone());
+        }
+    }
+}
+
+fn as_stored(value: &Value) -> Option<Value> {
+    match value {
+        Value::Null => None,
+        Value::Array(items) => {
+            Some(items.iter().filter_map(as_stored).collect::<Vec<_>>()).filter(|it| !it.is_empty()).map(Value::from)
+        }
+        Value::Object(fields) => {
+            let fields: Map = fields.iter().filter_map(|(key, field)| Some((key.clone(), as_stored(field)?))).collect();
+            (!fields.is_empty()).then(|| fields.into())
+        }
+        other => Some(other.clone()),
+    }
+}

@@ -1,0 +1,96 @@
+//! The memory of one engine run. A provider that engines attach to serves one run after another.
+
+use std::sync::atomic::AtomicBool;
+use std::sync::{Arc, PoisonError, RwLock};
+use std::time::Duration;
+
+use tokio::net::TcpStream;
+use tokio_util::sync::CancellationToken;
+
+use super::{Provider, configured};
+use crate::aws::cloud_control::notices::Once;
+use crate::lifecycle::list::Sessions;
+use crate::packages::Packages;
+use crate::resources::custom::Owners;
+
+/// Windows takes two seconds to reject a connection.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// Everything that must not outlive a run. A call that is still winding down keeps the run in which it began.
+#[derive(Default)]
+pub(super) struct Run {
+    /// Ends every wait on Cancel or shutdown.
+    pub(super) operations: CancellationToken,
+    pub(super) configured: configured::Slot,
+    pub(super) packages: Packages,
+    pub(super) custom_owners: Owners,
+    pub(super) once: Arc<Once>,
+    pub(super) list_sessions: Sessions,
+    /// Set by Attach: this process then stands for every plugin instance that the engine needs.
+    pub(super) is_attached: AtomicBool,
+}
+
+/// A shared handle to the latest run.
+#[derive(Clone)]
+pub(super) struct CurrentRun(Arc<RwLock<Arc<Run>>>);
+
+impl Run {
+    fn new(shutdown: &CancellationToken) -> Arc<Self> {
+        Arc::new(Self { operations: shutdown.child_token(), ..Self::default() })
+    }
+}
+
+impl CurrentRun {
+    pub(super) fn new(shutdown: &CancellationToken) -> Self {
+        Self(Arc::new(RwLock::new(Run::new(shutdown))))
+    }
+
+    pub(super) fn get(&self) -> Arc<Run> {
+        self.0.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Starts a new run, unless a concurrent call has already replaced `ended`.
+    fn replace(&self, ended: &Arc<Run>, shutdown: &CancellationToken) {
+        let mut current = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        if Arc::ptr_eq(&current, ended) {
+            *current = Run::new(shutdown);
+        }
+    }
+}
+
+impl Provider {
+    pub(super) fn run(&self) -> Arc<Run> {
+        self.current_run.get()
+    }
+
+    /// Handles Handshake and Attach, which start a new run if the last one has ended.
+    ///
+    /// They do not end a run themselves: one engine repeats them for each provider resource and each schema that it
+    /// loads, and a second engine must not change the region under the first.
+    pub(super) async fn connect_engine(&self, address: &str) {
+        let run = self.run();
+        // An engine that was killed, or is older than 3.231, has sent no Cancel.
+        if let Some(previous) = self.engine.address().filter(|previous| !address.is_empty() && previous != address)
+            && !run.operations.is_cancelled()
+            && run.configured.get().is_some()
+            && has_exited(&previous).await
+        {
+            run.operations.cancel();
+        }
+        if run.operations.is_cancelled() && !self.shutdown.is_cancelled() {
+            // The journal's file stays locked while anything holds it, and the next run could not take it over.
+            if let Some(configured) = run.configured.get() {
+                self.inflight.release_journal(&configured.journal);
+            }
+            self.current_run.replace(&run, &self.shutdown);
+        }
+        if !address.is_empty() {
+            self.engine.attach(address);
+        }
+    }
+}
+
+async fn has_exited(engine: &str) -> bool {
+    let connection = tokio::time::timeout(PROBE_TIMEOUT, TcpStream::connect(engine)).await;
+    matches!(connection, Ok(Err(error)) if error.kind() == std::io::ErrorKind::ConnectionRefused)
+}
