@@ -222,9 +222,9 @@ histories: pulumi generate ## Check random sequences of commands and faults [COU
 		$(if $(PEER),--peer "$(PEER)") $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(REPLAY),--verbose "$(REPLAY)")
 
 .PHONY: kill-ubx
-kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client during Apply [COUNT=20] [SEED=N]
+kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client, then a server, during Apply [COUNT=20] [SEED=N]
 	@$(BUILD) --bins
-	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test it after_a_killed_client -- --nocapture
+	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test it -- after_a_killed_client p07_killed_server --nocapture
 
 ##@ Emulator checks
 

@@ -1,6 +1,6 @@
 //! The artifact: a Pulumi project and a manifest, identified by the digest of its files.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use ring::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
@@ -27,7 +27,7 @@ pub(crate) struct Artifact {
     pub files: Files,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Manifest {
     pub format: u32,
     pub stack: String,
@@ -36,6 +36,12 @@ pub(crate) struct Manifest {
     pub backend: Option<String>,
     /// Type tokens by name.
     pub resources: BTreeMap<String, String>,
+    /// The canonical `stack_dir`, empty if the request had none. `None` in the artifacts of release 45cd0f6.
+    pub folder: Option<String>,
+    pub moved_from: Option<String>,
+    /// Compile has no way to return warnings, so Plan and Apply report them.
+    #[serde(default)]
+    pub warnings: Vec<String>,
 }
 
 impl Artifact {
@@ -49,14 +55,31 @@ impl Artifact {
 }
 
 impl Manifest {
-    /// Converts resource names to URNs. A URN may name a resource that is only in the state, so the engine checks it.
+    /// Converts resource names to URNs. A URN may name a resource that is only in the state.
     pub(crate) fn target_urns(&self, targets: &[String]) -> Result<Vec<String>> {
         let resolve = |target: &String| match self.resources.get(target) {
-            Some(token) => Ok(format!("urn:pulumi:{}::{PROJECT}::{token}::{target}", self.stack)),
+            Some(token) => Ok(self.urn(target, token)),
             None if Urn::parse(target).is_ok() && !target.contains('*') => Ok(target.clone()),
             None => Err(Error::unknown("targets", "resource", target, self.resources.keys().map(String::as_str))),
         };
         targets.iter().map(resolve).collect()
+    }
+
+    /// Rejects a URN that is neither in the program nor in the state.
+    pub(crate) fn check_targets<'a>(&self, urns: &[String], in_state: impl Iterator<Item = &'a str>) -> Result<()> {
+        if urns.is_empty() {
+            return Ok(());
+        }
+        let declared = self.resources.iter().map(|(name, token)| self.urn(name, token));
+        let known: BTreeSet<_> = declared.chain(in_state.map(String::from)).collect();
+        match urns.iter().find(|urn| !known.contains(*urn)) {
+            Some(urn) => Err(Error::unknown("targets", "resource", urn, known.iter().map(String::as_str))),
+            None => Ok(()),
+        }
+    }
+
+    fn urn(&self, name: &str, token: &str) -> String {
+        format!("urn:pulumi:{}::{PROJECT}::{token}::{name}", self.stack)
     }
 }
 

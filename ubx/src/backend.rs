@@ -58,9 +58,14 @@ pub(crate) fn from_ir(backend: &Backend, stack_dir: &Path) -> Result<Option<Stri
 }
 
 /// Applies a request's `backend_uri`. If it names the location of `configured`, the options of that URL are preserved.
-pub(crate) fn select(backend_uri: &str, configured: Option<String>) -> Result<Option<String>> {
+pub(crate) fn select(backend_uri: &str, configured: Option<String>, stack_dir: &Path) -> Result<Option<String>> {
     if backend_uri.is_empty() {
         return Ok(configured);
+    }
+    // The Pulumi CLI's notation for a relative folder.
+    if backend_uri == "file://." || backend_uri.starts_with("file://./") {
+        let path = percent_decode_str(backend_uri["file://.".len()..].trim_start_matches('/')).decode_utf8_lossy();
+        return file_url("meta.backend_uri", &stack_dir.join(&*path)).map(Some);
     }
     let requested = validate("meta.backend_uri", backend_uri)?;
     Ok(configured.filter(|url| url.split('?').next() == Some(&requested)).or(Some(requested)))
@@ -72,7 +77,7 @@ pub(crate) fn file_url(location: &str, folder: &Path) -> Result<String> {
     reject_parent_segments(location, &path)?;
     // The engine parses the path as part of a URL.
     if !folder.is_absolute() || path.contains(['?', '#', '%']) || path.contains(char::is_control) {
-        let reason = "expected an absolute path without `?`, `#`, `%` or control characters";
+        let reason = "expected a path without `?`, `#`, `%` or control characters, and `stack_dir` if it is relative";
         return Err(Error::invalid(location, reason));
     }
     Ok(format!("file://{path}"))

@@ -5,8 +5,40 @@ use std::env::{self, consts::EXE_SUFFIX};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::SystemTime;
 
 use crate::error::{Error, Result};
+
+pub(crate) const TOKEN_VARIABLE: &str = "UBX_TOKEN";
+
+/// Returns the access token. No flag takes it, because other users can read a command line.
+pub(crate) fn token(file: Option<&Path>) -> Result<Option<String>> {
+    let token = match file {
+        Some(path) => Some(fs::read_to_string(path).map_err(Error::io(path))?),
+        None => variable(TOKEN_VARIABLE).map(|token| token.to_string_lossy().into_owned()),
+    };
+    Ok(token.map(|token| token.trim_start_matches('\u{feff}').trim().to_owned()))
+}
+
+/// Returns the name that the engine writes into its locks, or an empty string.
+pub(crate) fn host_name() -> String {
+    let uname = |_| Command::new("uname").arg("-n").output().map(|output| output.stdout);
+    String::from_utf8_lossy(&fs::read("/proc/sys/kernel/hostname").or_else(uname).unwrap_or_default()).trim().to_owned()
+}
+
+pub(crate) fn unix_time() -> i64 {
+    time::OffsetDateTime::from(SystemTime::now()).unix_timestamp()
+}
+
+/// Returns the name that identifies a folder, which need not exist. A relative path starts at the server's folder.
+pub(crate) fn canonical_folder(path: &str) -> String {
+    let absolute = std::path::absolute(path).unwrap_or_default();
+    // The links above a folder are still resolved after it has moved away.
+    let resolve = |parent: &Path| Some(parent.canonicalize().ok()?.join(absolute.strip_prefix(parent).ok()?));
+    let resolved = absolute.ancestors().find_map(resolve).unwrap_or_else(|| absolute.clone());
+    resolved.components().collect::<PathBuf>().to_string_lossy().trim_start_matches(r"\\?\").to_owned()
+}
 
 pub(crate) fn passphrase() -> Result<String> {
     env::var("PULUMI_CONFIG_PASSPHRASE").or_else(|_| {

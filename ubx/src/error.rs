@@ -17,6 +17,13 @@ pub(crate) enum Error {
     Schema(#[from] package_schema::Error),
     #[error("stack {0:?} is locked by another operation; wait for it to finish, then retry")]
     Locked(String),
+    #[error("stack {0:?} is locked by the engine of a server that was killed; wait for it to stop, then retry")]
+    EngineRunning(String),
+    /// `locks` has one line for each.
+    #[error(
+        "stack {stack:?} is locked by a process that may be running; wait for it, or run `pulumi cancel` if it is gone: {locks}"
+    )]
+    BackendLocked { stack: String, locks: String },
     #[error("stack {stack:?} does not exist in {backend}; check the stack name and the backend")]
     MissingStack { stack: String, backend: String },
     #[error("no passphrase is set; start the server with PULUMI_CONFIG_PASSPHRASE or PULUMI_CONFIG_PASSPHRASE_FILE")]

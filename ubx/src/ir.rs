@@ -37,6 +37,8 @@ pub(crate) struct Ir {
     pub resources: Vec<Resource>,
     pub outputs: Option<Vec<Output>>,
     pub backend: Option<Backend>,
+    /// The folder that deployed the stack until now, to confirm a move. `*` accepts every folder.
+    pub moved_from: Option<String>,
 }
 
 /// The deployment engine.
@@ -46,13 +48,15 @@ enum Engine {
     Pulumi,
 }
 
-/// The language of the generated program.
+/// The language of the generated program. `typescript` and `go` are deployed as `yaml`, with a warning.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Runtime {
     #[default]
     Yaml,
     Python,
+    Typescript,
+    Go,
 }
 
 /// A parameter of the stack.
@@ -107,6 +111,8 @@ pub(crate) struct Provider {
     pub name: String,
     /// The name by which resources select this provider. Without one, it is the package's default.
     pub alias: Option<String>,
+    /// Ignored with a warning, here or in `config`: the installed plugin is used.
+    pub version: Option<String>,
     pub config: Option<BTreeMap<String, Operand>>,
 }
 

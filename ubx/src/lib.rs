@@ -7,6 +7,7 @@
 //! | `error`, `ir`, `backend` | errors, the input format, state backend URLs |
 //! | `program`, `compile` | the checked program, and the passes that produce it |
 //! | `artifact`, `emit` | the stored format, and the YAML and Python generators |
+//! | `stack` | a stack's record in its backend, and the folder that owns it |
 //! | `report` | engine events to plan summaries and progress events |
 //! | `environment`, `store`, `engine` | settings, files and child processes |
 //! | `operations` | Compile, Plan, Apply and Destroy |
@@ -29,6 +30,7 @@ mod operations;
 mod program;
 mod report;
 mod rpc;
+mod stack;
 mod store;
 #[cfg(test)]
 mod tests;

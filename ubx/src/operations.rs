@@ -6,7 +6,7 @@ use std::time::Instant;
 use tokio::task::block_in_place;
 use tokio_util::sync::CancellationToken;
 
-use crate::artifact::{Artifact, SECRETS_FILE};
+use crate::artifact::{Artifact, Manifest, SECRETS_FILE};
 use crate::compile::{self, Packages};
 use crate::engine::{Action, Engine};
 use crate::error::{Error, Result};
@@ -43,10 +43,25 @@ pub(crate) struct Deployment {
 pub(crate) fn build(store: &Store, source: &Source, ir: &Ir, packages: &Packages) -> Result<Artifact> {
     let stack = compile::stack_name(ir, &source.meta.name)?;
     backend::reject_parent_segments("stack_dir", &source.stack_dir)?;
-    let configured = ir.backend.as_ref().map(|backend| backend::from_ir(backend, Path::new(&source.stack_dir)));
-    let backend = backend::select(&source.meta.backend_uri, configured.transpose()?.flatten())?;
+    let stack_dir = std::path::absolute(&source.stack_dir).unwrap_or_default();
+    let configured = ir.backend.as_ref().map(|backend| backend::from_ir(backend, &stack_dir));
+    let folder = environment::canonical_folder(&source.stack_dir);
+    if folder.contains('\0') {
+        return Err(Error::invalid("stack_dir", "the path contains NUL; remove it"));
+    }
+    // `*` and the folders of other platforms stay as they are.
+    let resolve =
+        |path: &String| if path.starts_with('/') { environment::canonical_folder(path) } else { path.clone() };
+    let manifest = Manifest {
+        stack: stack.to_owned(),
+        runtime: ir.runtime,
+        backend: backend::select(&source.meta.backend_uri, configured.transpose()?.flatten(), Path::new(&folder))?,
+        folder: Some(folder),
+        moved_from: ir.moved_from.as_ref().map(resolve),
+        ..Manifest::default()
+    };
     let program = compile::compile(ir, packages)?;
-    let mut artifact = emit::emit(&program, ir.runtime, stack, backend);
+    let mut artifact = emit::emit(&program, manifest);
     if !program.secrets.is_empty() {
         let secrets = serde_json::json!(program.secrets).to_string();
         let encrypted = encryption::encrypt(&environment::passphrase()?, &store.salt()?, secrets.into());
@@ -64,7 +79,7 @@ pub(crate) async fn plan(
 ) -> Result<String> {
     let targets = artifact.manifest.target_urns(targets)?;
     let engine = open(store, artifact, "", cancel).await?;
-    let mut plan = Plan::default();
+    let mut plan = Plan::new(&targets);
     engine.run(Action::Preview, &targets, &mut |event| plan.record(event)).await?;
     Ok(plan.to_string())
 }
@@ -83,6 +98,7 @@ pub(crate) async fn deploy(
         send(Event::phase("prepare", "verifying the artifact and locking the stack"));
         let artifact = block_in_place(|| load(store, request))?;
         let targets = artifact.manifest.target_urns(&request.targets)?;
+        progress = Progress::new(&targets);
         let engine = open(store, &artifact, &request.meta.backend_uri, cancel).await?;
         let phase = if request.action == Action::Destroy { "destroy" } else { "apply" };
         send(Event::phase(phase, format!("stack {} in {}", artifact.manifest.stack, engine.workspace.backend)));
@@ -109,7 +125,7 @@ async fn open<'a>(
     backend_uri: &str,
     cancel: &'a CancellationToken,
 ) -> Result<Engine<'a>> {
-    let backend = backend::select(backend_uri, artifact.manifest.backend.clone())?;
-    let backend = backend.map_or_else(|| store.default_backend(), Ok)?;
+    let stack_dir = Path::new(artifact.manifest.folder.as_deref().unwrap_or_default());
+    let backend = backend::select(backend_uri, artifact.manifest.backend.clone(), stack_dir)?;
     Ok(Engine { artifact, workspace: store.workspace(artifact, backend, cancel).await?, cancel })
 }

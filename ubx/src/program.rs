@@ -19,6 +19,7 @@ pub(crate) struct Program {
     pub outputs: BTreeMap<String, Expr>,
     /// The values of [`Expr::Encrypted`], by key.
     pub secrets: BTreeMap<String, Json>,
+    pub warnings: Vec<String>,
 }
 
 pub(crate) struct Node {
@@ -37,6 +38,7 @@ pub(crate) struct Resource {
     pub secret_outputs: Vec<String>,
 }
 
+#[derive(Clone, PartialEq)]
 pub(crate) enum Expr {
     /// Null, a boolean, a number or a string.
     Scalar(Json),
@@ -67,7 +69,12 @@ impl Expr {
 
     /// Replaces this expression with `wrapper(self)`.
     pub(crate) fn wrap(&mut self, wrapper: fn(Box<Self>) -> Self) {
-        *self = wrapper(Box::new(std::mem::replace(self, Self::Scalar(Json::Null))));
+        *self = wrapper(Box::new(self.take()));
+    }
+
+    /// Leaves null in its place.
+    pub(crate) fn take(&mut self) -> Self {
+        std::mem::replace(self, Self::Scalar(Json::Null))
     }
 }
 

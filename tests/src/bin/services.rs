@@ -62,12 +62,12 @@ async fn demo_lumi() -> Result<()> {
     Ok(())
 }
 
-/// Both sides create `count` resources in an existing, empty stack.
+/// Both sides create `count` resources in an existing, empty stack, and then run again without changes.
 fn bench_ubx(count: usize) -> Result<()> {
     let props = json!([{"key": "retention_in_days", "value": 7}]);
     let resource = |n| json!({"name": format!("logs{n}"), "type_path": ["aws", "logs", "LogGroup"], "props": props});
     let ubx = Ubx::start(&json!({"stack_name": "dev", "resources": []}))?;
-    ubx.run(&["plan", IR_FILE])?;
+    ubx.run(&["apply", IR_FILE])?;
     ubx.write(&json!({"stack_name": "dev", "resources": (0..count).map(resource).collect::<Json>()}))?;
     let (first_compile, _) = timed(|| ubx.run(&["compile", IR_FILE]))?;
     let (compile, uri) = timed(|| ubx.run(&["compile", IR_FILE]))?;
@@ -78,14 +78,15 @@ fn bench_ubx(count: usize) -> Result<()> {
     }
     ubx.sandbox.succeed(&["stack", "init", "dev"])?;
     let (preview, _) = timed(|| ubx.sandbox.succeed(&["preview"]))?;
-    let (up, _) = timed(|| ubx.sandbox.up())?;
-    let (apply, _) = timed(|| ubx.run(&["apply", &uri]))?;
-
-    println!("{count} resources: pulumi preview {preview:.2} s, pulumi up {up:.2} s");
+    println!("{count} resources: pulumi preview {preview:.2} s");
     for (name, seconds) in [("first Compile", first_compile), ("Compile", compile)] {
         println!("{name}: {seconds:.3} s, {:.1}% of preview", 100.0 * seconds / preview);
     }
-    println!("Apply: {apply:.2} s, {:+.1}% over up", 100.0 * (apply / up - 1.0));
+    for name in ["Apply", "Apply without changes"] {
+        let (up, _) = timed(|| ubx.sandbox.succeed(&["up", "--json", "--yes", "--skip-preview", "--refresh"]))?;
+        let (apply, _) = timed(|| ubx.run(&["apply", &uri]))?;
+        println!("{name}: {apply:.2} s, {:+.1}% over the same pulumi up ({up:.2} s)", 100.0 * (apply / up - 1.0));
+    }
     Ok(())
 }
 

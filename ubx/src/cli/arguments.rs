@@ -18,15 +18,21 @@ pub(super) struct Arguments {
     /// The protobuf package of the service, such as ubx.v1
     #[arg(long, global = true, env = "UBX_PROTO_PACKAGE", default_value = "", value_name = "NAME")]
     pub proto_package: ProtoPackage,
+    /// A file with the token that every call must carry; UBX_TOKEN can hold the token itself
+    #[arg(long, global = true, env = "UBX_TOKEN_FILE", value_name = "FILE")]
+    pub token_file: Option<PathBuf>,
 }
 
 #[derive(Subcommand)]
 pub(super) enum Command {
-    /// Serve on 127.0.0.1 and print the address
+    /// Serve the current user, or the holders of a token, and print the address
     Serve {
-        /// The port; 0 selects a free one
+        /// The port on 127.0.0.1; 0 selects a free one
         #[arg(long, default_value_t = 0)]
         port: u16,
+        /// A Unix socket or another address; one that other machines can reach needs a token
+        #[arg(long, conflicts_with = "port", value_name = "unix:PATH|HOST:PORT")]
+        listen: Option<String>,
     },
     #[command(flatten)]
     Call(Call),
@@ -60,7 +66,7 @@ pub(super) struct Stack {
     /// The IR file; apply and destroy also accept an artifact URI
     pub source: String,
     /// The server to call; without it, one runs inside this process
-    #[arg(long, env = "UBX_SERVER", value_name = "HOST:PORT")]
+    #[arg(long, env = "UBX_SERVER", value_name = "unix:PATH|HOST:PORT")]
     pub server: Option<String>,
     /// Override the IR's stack name
     #[arg(long = "stack")]

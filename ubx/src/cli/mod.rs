@@ -5,24 +5,27 @@ mod display;
 
 use std::fs::File;
 use std::io::{self, Read as _, Write as _};
-use std::net::Ipv4Addr;
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
 use clap::Parser as _;
+use protocol::plugin::Access;
+use protocol::plugin::listen::Listener;
 use protocol::plugin::shutdown::on_signals;
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use self::arguments::{Arguments, Call, Command, Stack};
 use self::display::Display;
 use crate::engine::Action;
+use crate::environment::{self, TOKEN_VARIABLE};
 use crate::ir::{self, Ir};
 use crate::operations::{Deployment, Source, StackMeta};
 use crate::rpc::client::Client;
 use crate::rpc::{ProtoPackage, server};
-use crate::store::Store;
+use crate::store::{Store, encryption};
+
+const LOOPBACK: &str = "127.0.0.1";
 
 /// Runs the command line of this process.
 #[tokio::main]
@@ -34,10 +37,12 @@ pub async fn main() -> ExitCode {
 
 async fn run(arguments: &Arguments) -> Result<()> {
     let package = &arguments.proto_package;
-    match arguments.command.as_ref().unwrap_or(&Command::Serve { port: 0 }) {
+    let token = || environment::token(arguments.token_file.as_deref());
+    match arguments.command.as_ref().unwrap_or(&Command::Serve { port: 0, listen: None }) {
         Command::Schema => Ok(writeln!(io::stdout(), "{}", Ir::schema())?),
-        Command::Serve { port } => {
-            with_server(arguments, *port, async |address, shutdown| {
+        Command::Serve { port, listen } => {
+            let address = listen.clone().unwrap_or_else(|| format!("{LOOPBACK}:{port}"));
+            with_server(arguments, &address, token()?.as_deref(), async |address, shutdown| {
                 writeln!(io::stdout(), "{address}")?;
                 shutdown.cancelled().await;
                 Ok(())
@@ -45,25 +50,53 @@ async fn run(arguments: &Arguments) -> Result<()> {
             .await
         }
         Command::Call(call) => match &call.stack().server {
-            Some(address) => send(call, address, package).await,
-            None => with_server(arguments, 0, async |address, _| send(call, address, package).await).await,
+            Some(address) => {
+                let token = token()?;
+                access(token.as_deref())?;
+                send(call, address, package, token.as_deref()).await
+            }
+            None => {
+                // A token that only this process knows protects the port on every platform.
+                let token = hex::encode(encryption::random_salt()?);
+                let token = Some(token.as_str());
+                with_server(arguments, LOOPBACK, token, async |address, _| send(call, address, package, token).await)
+                    .await
+            }
         },
     }
+}
+
+fn access(token: Option<&str>) -> Result<Access> {
+    Access::new(token, TOKEN_VARIABLE).map_err(anyhow::Error::msg)
 }
 
 /// Serves while `task` runs. `task` receives the address and the token that a signal cancels.
 async fn with_server(
     arguments: &Arguments,
-    port: u16,
+    address: &str,
+    token: Option<&str>,
     task: impl AsyncFnOnce(&str, &CancellationToken) -> Result<()>,
 ) -> Result<()> {
-    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await;
-    let listener = listener.with_context(|| format!("cannot listen on port {port}; choose another with --port"))?;
-    let address = listener.local_addr()?.to_string();
+    let access = access(token)?;
+    let failure = || format!("cannot listen on {address}; change --port or --listen");
+    if !access.has_token() && !address.starts_with("unix:") {
+        let is_local = tokio::net::lookup_host(address).await.with_context(failure)?.all(|it| it.ip().is_loopback());
+        ensure!(is_local, "other machines can reach {address}; set {TOKEN_VARIABLE} or --token-file");
+    }
+    let listener = Listener::bind(Some(address), &access).await.with_context(failure)?;
+    if let Some(notice) = access.notice(&listener) {
+        writeln!(io::stderr(), "{notice}")?;
+    }
+    let address = listener.target();
     let shutdown = CancellationToken::new();
     on_signals(shutdown.clone())?;
-    let server =
-        server::serve(listener, Store::new(&arguments.store)?, arguments.proto_package.clone(), shutdown.clone());
+    let server = server::serve(
+        listener,
+        access,
+        Store::new(&arguments.store)?,
+        arguments.proto_package.clone(),
+        shutdown.clone(),
+    );
     let task = async {
         let _stop_server = shutdown.clone().drop_guard();
         task(&address, &shutdown).await
@@ -79,12 +112,12 @@ async fn second_signal(shutdown: &CancellationToken) -> Result<()> {
     let again = CancellationToken::new();
     on_signals(again.clone())?;
     again.cancelled().await;
-    bail!("stopped without waiting for the engine; if a stack stays locked, run `pulumi cancel` for it")
+    bail!("stopped without waiting for the engine; the next Apply waits for it and finishes its work")
 }
 
-async fn send(call: &Call, address: &str, package: &ProtoPackage) -> Result<()> {
+async fn send(call: &Call, address: &str, package: &ProtoPackage, token: Option<&str>) -> Result<()> {
     let stack = call.stack();
-    let mut client = Client::connect(address, package).await?;
+    let mut client = Client::connect(address, package, token).await?;
     let mut display = Display::new(stack.json);
     let (action, targets) = match call {
         Call::Compile(_) => {

@@ -30,7 +30,22 @@ struct Cursor<'a> {
 pub(super) fn lower(ir: &Ir, scope: &Scope<'_>) -> Result<Program> {
     let nodes = scope.declarations.iter().map(|declaration| node(declaration, scope)).collect::<Result<_>>()?;
     let outputs = ir.outputs.iter().flatten().map(|output| (&output.name, &output.value.0));
-    Ok(Program { nodes, outputs: Cursor::new(scope, "outputs".to_owned()).entries(outputs)?, ..Program::default() })
+    let outputs = Cursor::new(scope, "outputs".to_owned()).entries(outputs)?;
+    let warnings = scope.declarations.iter().filter_map(version_warning).collect();
+    Ok(Program { nodes, outputs, warnings, ..Program::default() })
+}
+
+/// ubx authors write the versions of other providers, such as `~> 6.0` for the classic AWS provider.
+fn version_warning(Declaration { location, source, .. }: &Declaration<'_>) -> Option<String> {
+    let Source::Provider(provider, ty) = source else { return None };
+    let in_config = provider.config.iter().flatten().any(|(key, _)| is_plugin_version(key, ty));
+    let name = &ty.package.header.name;
+    (in_config || provider.version.as_ref().is_some_and(|version| !version.is_empty()))
+        .then(|| format!("{location}: `version` is ignored; the installed {name} plugin is used"))
+}
+
+fn is_plugin_version(key: &str, provider: &ResourceType<'_>) -> bool {
+    key == "version" && !provider.schema.inputs.properties.contains_key(key)
 }
 
 fn node(Declaration { name, location, source }: &Declaration<'_>, scope: &Scope<'_>) -> Result<Node> {
@@ -44,7 +59,8 @@ fn node(Declaration { name, location, source }: &Declaration<'_>, scope: &Scope<
         }
         Source::Local(operand) => (cursor("").operand(&operand.0)?, None),
         Source::Provider(provider, ty) => {
-            let config = provider.config.iter().flatten().map(|(key, value)| (key, &value.0));
+            let config = provider.config.iter().flatten().filter(|(key, _)| !is_plugin_version(key, ty));
+            let config = config.map(|(key, value)| (key, &value.0));
             (Expr::Object(cursor(".config").entries(config)?), Some(schema_options(ty)))
         }
         Source::Resource(resource, ty) => {

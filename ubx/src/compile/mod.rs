@@ -4,7 +4,9 @@ mod lower;
 mod order;
 mod scope;
 mod secrets;
+mod tags;
 mod types;
+mod variables;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

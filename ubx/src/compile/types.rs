@@ -1,9 +1,9 @@
 //! Checks values against declared types and package schemas.
 //!
 //! This pass also normalizes property names, marks the properties that a schema declares secret, and formats numbers and
-//! booleans where a string is expected. Unions, enum values and the contents of variables are left to the provider.
+//! booleans where a string is expected. Unions and enum values are left to the provider.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use package_schema::{NamedType, Object, Package, Property, Type};
@@ -11,41 +11,68 @@ use serde_json::Value as Json;
 use value::Segment;
 
 use super::scope::{Declaration, Scope, Source, duplicate};
+use super::tags;
+use super::variables::Variables;
 use crate::error::{Error, Result};
-use crate::ir::ValueType;
+use crate::ir::{MAX_DEPTH, ValueType};
 use crate::program::{Expr, NodeId, Program};
+
+/// Variables can nest without limit. Below this depth, their contents are left to the provider.
+const MAX_VARIABLE_DEPTH: usize = 2 * MAX_DEPTH;
 
 struct Checker<'a> {
     scope: &'a Scope<'a>,
-    /// The types of the nodes checked so far.
-    variables: Vec<ValueType>,
+    variables: Variables<'a>,
+    /// The variable to use in place of another, by expected type.
+    conformed: HashMap<(NodeId, String), NodeId>,
+    depth: usize,
 }
 
 pub(super) fn check(program: &mut Program, scope: &Scope<'_>) -> Result<()> {
-    let mut checker = Checker { scope, variables: vec![ValueType::Any; program.nodes.len()] };
-    for &id in &program.order {
-        checker.variables[id] = checker.node(&mut program.nodes[id].value, &scope.declarations[id])?;
+    let mut outputs = std::mem::take(&mut program.outputs);
+    let (variables, order) = Variables::new(program);
+    let mut checker = Checker { scope, variables, conformed: HashMap::new(), depth: 0 };
+    for id in order {
+        let mut value = checker.variables.value(id).take();
+        let ty = checker.node(&mut value, &scope.declarations[id])?;
+        checker.variables.define(id, value, ty);
     }
-    program.outputs.iter_mut().try_for_each(|(name, value)| checker.infer(value, &format!("outputs.{name}")).map(drop))
+    for (name, value) in &mut outputs {
+        checker.infer(value, &format!("outputs.{name}"))?;
+    }
+    checker.variables.finish();
+    program.outputs = outputs;
+    Ok(())
 }
 
 impl Checker<'_> {
-    fn node(&self, value: &mut Expr, Declaration { location, source, .. }: &Declaration<'_>) -> Result<ValueType> {
+    fn node(&mut self, value: &mut Expr, Declaration { location, source, .. }: &Declaration<'_>) -> Result<ValueType> {
         match (source, value) {
             (Source::Input(input), value) => return self.expect(value, input.value_type, location),
             (Source::Resource(_, ty), Expr::Object(props)) => {
-                self.object(props, &ty.schema.inputs, ty.package, &format!("{location}.props"))?;
+                let at = format!("{location}.props");
+                self.properties(props, &ty.schema.inputs, ty.package, &at)?;
+                add_required(props, &ty.schema.inputs, &at)?;
             }
-            // A provider without configuration takes even its required settings from the environment.
             (Source::Provider(_, ty), Expr::Object(config)) if !config.is_empty() => {
-                self.object(config, &ty.schema.inputs, ty.package, &format!("{location}.config"))?;
+                self.properties(config, &ty.schema.inputs, ty.package, &format!("{location}.config"))?;
+                // A provider takes even its required settings from the environment. A YAML host allows that for null.
+                for (name, _) in ty.schema.inputs.properties.iter().filter(|(_, property)| property.required) {
+                    config.entry(name.clone()).or_insert(Expr::Scalar(Json::Null));
+                }
             }
             (_, value) => return self.infer(value, location),
         }
         Ok(ValueType::Map)
     }
 
-    fn object(&self, entries: &mut BTreeMap<String, Expr>, object: &Object, package: &Package, at: &str) -> Result<()> {
+    fn properties(
+        &mut self,
+        entries: &mut BTreeMap<String, Expr>,
+        object: &Object,
+        package: &Package,
+        at: &str,
+    ) -> Result<()> {
         for (key, mut value) in std::mem::take(entries) {
             let (name, property) = property(object, &key, at)?;
             let at = format!("{at}.{key}");
@@ -60,29 +87,65 @@ impl Checker<'_> {
                 return Err(duplicate(&at));
             }
         }
-        for (name, property) in object.properties.iter().filter(|(_, property)| property.required) {
-            if !entries.contains_key(name) {
-                let implied = property.constant.as_ref().or(property.default.as_ref());
-                let missing = || Error::invalid(at, format!("missing required property {name:?}; add it"));
-                entries.insert(name.clone(), Expr::Scalar(implied.ok_or_else(missing)?.clone()));
-            }
-        }
         Ok(())
     }
 
-    fn value(&self, value: &mut Expr, ty: &Type, package: &Package, at: &str) -> Result<()> {
-        match (value, ty, definition(ty, package)?.as_deref()) {
-            (Expr::Secret(inner), ..) => self.value(inner, ty, package, at),
-            (Expr::Object(entries), _, Some(NamedType::Object(object))) => self.object(entries, object, package, at),
+    fn value(&mut self, value: &mut Expr, ty: &Type, package: &Package, at: &str) -> Result<()> {
+        if let (Expr::Object(entries), Type::Array(element)) = (&*value, ty)
+            && let Some(NamedType::Object(element)) = definition(element, package)?.as_deref()
+            && let Some(list) = tags::to_list(entries, element)
+        {
+            *value = list;
+        }
+        let named = definition(ty, package)?;
+        let expected = value_type(ty, named.as_deref());
+        self.depth += 1;
+        match (value, ty, named.as_deref()) {
+            (Expr::Secret(inner), ..) => self.value(inner, ty, package, at)?,
+            (Expr::Variable(id), ..) if matches!(expected, ValueType::List | ValueType::Map) => {
+                if self.depth <= MAX_VARIABLE_DEPTH {
+                    *id = self.conform(*id, ty, expected, package, at)?;
+                }
+            }
+            (Expr::Object(entries), _, Some(NamedType::Object(object))) => {
+                self.properties(entries, object, package, at)?;
+                add_required(entries, object, at)?;
+            }
             (Expr::Object(entries), Type::Map(ty), _) => {
-                entries.iter_mut().try_for_each(|(key, value)| self.value(value, ty, package, &format!("{at}.{key}")))
+                for (key, value) in entries {
+                    self.value(value, ty, package, &format!("{at}.{key}"))?;
+                }
             }
             (Expr::List(items), Type::Array(ty), _) => {
-                let mut items = items.iter_mut().enumerate();
-                items.try_for_each(|(index, item)| self.value(item, ty, package, &format!("{at}[{index}]")))
+                for (index, item) in items.iter_mut().enumerate() {
+                    self.value(item, ty, package, &format!("{at}[{index}]"))?;
+                }
             }
-            (value, _, named) => self.expect(value, value_type(ty, named), at).map(drop),
+            (value, ..) => _ = self.expect(value, expected, at)?,
         }
+        self.depth -= 1;
+        Ok(())
+    }
+
+    /// Checks the contents of a variable. Returns the variable, or a copy if the check has changed them.
+    fn conform(&mut self, id: NodeId, ty: &Type, expected: ValueType, package: &Package, at: &str) -> Result<NodeId> {
+        let id = self.variables.definition(id);
+        let key = (id, format!("{} {ty:?}", package.header.name));
+        if let Some(conformed) = self.conformed.get(&key) {
+            return Ok(*conformed);
+        }
+        let at = self.scope.declarations.get(id).map_or_else(|| at.to_owned(), |it| format!("{at} -> {}", it.location));
+        let mut copy = self.variables.value(id).clone();
+        self.value(&mut copy, ty, package, &at)?;
+        let mut conformed = id;
+        if copy != *self.variables.value(id) {
+            self.variables.share_literals(id);
+            copy = self.variables.value(id).clone();
+            self.value(&mut copy, ty, package, &at)?;
+            conformed = self.variables.add_copy(id, copy, expected);
+        }
+        self.conformed.insert(key, conformed);
+        Ok(conformed)
     }
 
     /// Returns the value's type after any conversion.
@@ -114,7 +177,7 @@ impl Checker<'_> {
                 entries.iter_mut().try_for_each(|(key, value)| self.infer(value, &format!("{at}.{key}")).map(drop))?;
                 Ok(ValueType::Map)
             }
-            Expr::Variable(id) => Ok(self.variables[*id]),
+            Expr::Variable(id) => Ok(self.variables.value_type(*id)),
             Expr::Attribute(id, path) => self.attribute(*id, path, at),
             Expr::Secret(inner) => self.infer(inner, at),
         }
@@ -145,6 +208,18 @@ impl Checker<'_> {
         }
         Ok(value_type(&ty, definition(&ty, resource.package)?.as_deref()))
     }
+}
+
+/// Adds the required properties that have only one value or a default, and reports any other that is missing.
+fn add_required(entries: &mut BTreeMap<String, Expr>, object: &Object, at: &str) -> Result<()> {
+    for (name, property) in object.properties.iter().filter(|(_, property)| property.required) {
+        if !entries.contains_key(name) {
+            let implied = property.constant.as_ref().or(property.default.as_ref());
+            let missing = || Error::invalid(at, format!("missing required property {name:?}; add it"));
+            entries.insert(name.clone(), Expr::Scalar(implied.ok_or_else(missing)?.clone()));
+        }
+    }
+    Ok(())
 }
 
 /// Finds a property by its name in camelCase or snake_case.

@@ -1,22 +1,24 @@
 //! Runs the Pulumi CLI on a workspace.
 
+mod command;
+mod inspect;
+pub(crate) mod lock;
 pub(crate) mod process;
+mod recovery;
 
-use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
-use tokio::process::{Child, Command};
+use tokio::process::Command;
 use tokio_util::sync::CancellationToken;
 
 use self::process::ChildServer;
-use crate::artifact::{Artifact, SECRETS_FILE, SECRETS_KEY};
+use crate::artifact::{Artifact, PROJECT, SECRETS_FILE, SECRETS_KEY};
 use crate::environment;
 use crate::error::{Error, Result};
 use crate::ir::Runtime;
-use crate::report::engine_event::EngineEvent;
+use crate::report::engine_event::{EngineEvent, STACK_TYPE};
+use crate::report::refresh::Refresh;
+use crate::stack::{FOLDER_TAG, Stack};
 use crate::store::encryption;
 use crate::store::workspace::Workspace;
-
-/// The number of error diagnostics that the error of a run repeats.
-const MAX_ERRORS: usize = 10;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Action {
@@ -38,20 +40,103 @@ impl Engine<'_> {
     /// Runs `action`, on the URNs in `targets` if there are any. Preview and Apply create a missing stack.
     pub(crate) async fn run(&self, action: Action, targets: &[String], sink: EventSink<'_>) -> Result<()> {
         let passphrase = environment::passphrase()?;
+        let stack = self.prepare(action, targets, sink).await?;
         let mut arguments = match action {
             Action::Preview => vec!["preview", "--json"],
             Action::Apply => vec!["up", "--json", "--yes", "--skip-preview"],
-            Action::Destroy => return self.pulumi(&["destroy", "--json", "--yes", "--skip-preview"], &[], sink).await,
+            Action::Destroy => return self.locking(&["destroy", "--json", "--yes", "--skip-preview"], sink).await,
         };
         if let Some(encrypted) = self.artifact.files.get(SECRETS_FILE) {
             let secrets = encryption::decrypt(&passphrase, encrypted).ok_or(Error::WrongPassphrase("the artifact"))?;
             // Other users can read a command line, so the value goes through stdin.
-            self.pulumi_with_stack(&["config", "set", "--secret", SECRETS_KEY], &secrets, sink).await?;
+            self.output(&["config", "set", "--secret", SECRETS_KEY], &secrets).await?;
+        }
+        if let Some(folder) = self.artifact.manifest.folder.as_ref().filter(|folder| !folder.is_empty())
+            && action == Action::Apply
+            && stack.folder.as_ref() != Some(folder)
+        {
+            self.output(&["stack", "tag", "set", FOLDER_TAG, folder], &[]).await?;
         }
         let host = self.inline_host().await?;
         arguments.extend(host.iter().flat_map(|host| ["--client", &host.address]));
-        arguments.extend(targets.iter().flat_map(|urn| ["--target", urn]));
-        self.pulumi_with_stack(&arguments, &[], sink).await
+        // A refresh rejects a literal target that is not in the state yet. This pattern matches only its URN.
+        let patterns: Vec<_> = targets.iter().map(|urn| format!("*{urn}")).collect();
+        arguments.extend(patterns.iter().flat_map(|pattern| ["--target", pattern]));
+        self.refresh_and_run(action, &arguments, sink).await?;
+        if action == Action::Apply && targets.is_empty() && stack.state.pending_creates().next().is_some() {
+            self.clear_pending_creates(sink).await;
+        }
+        Ok(())
+    }
+
+    /// Opens the stack, checks the request against it and sends the warnings that are known before the run.
+    async fn prepare(&self, action: Action, targets: &[String], sink: EventSink<'_>) -> Result<Stack> {
+        let manifest = &self.artifact.manifest;
+        self.remove_partial_files();
+        let stack = match self.inspect().await {
+            Err(Error::MissingStack { .. }) if action != Action::Destroy => {
+                self.locking(&["stack", "init", "--no-select"], sink).await?;
+                Stack::default()
+            }
+            result => result?,
+        };
+        let mut warnings = Vec::from_iter(stack.check_folder(manifest)?);
+        manifest.check_targets(targets, stack.state.urns())?;
+        if action != Action::Destroy {
+            warnings.extend(manifest.warnings.iter().cloned());
+        }
+        // With `--refresh`, the engine does not report these itself.
+        let outcome = match action {
+            Action::Destroy => "Destroy cannot delete what the state lacks",
+            _ => "the provider resumes that request if it has a record of it and the IR still has the resource",
+        };
+        warnings.extend(stack.state.pending_creates().map(|urn| {
+            let (name, token) = (urn.name(), urn.type_token());
+            format!(
+                "{name}: an earlier run was killed during its create; {outcome}; check for a {token} outside the stack"
+            )
+        }));
+        for warning in warnings {
+            sink(EngineEvent::warning(warning));
+        }
+        Ok(stack)
+    }
+
+    /// A refresh uses the provider settings in the state. If those no longer work, only a run without it can fix them.
+    async fn refresh_and_run(&self, action: Action, arguments: &[&str], sink: EventSink<'_>) -> Result<()> {
+        let mut refresh = Refresh::default();
+        let mut filter = |event| refresh.record(event).into_iter().for_each(&mut *sink);
+        let result = self.deploy(action, &[arguments, &["--refresh"]].concat(), &mut filter).await;
+        match result {
+            Err(Error::Process(cause)) if refresh.has_failed(&cause) => {
+                sink(EngineEvent::warning(format!(
+                    "the refresh failed, so this run may miss changes that were made outside the stack: {cause}"
+                )));
+                self.deploy(action, arguments, sink).await
+            }
+            result => {
+                refresh.finish().into_iter().for_each(sink);
+                result
+            }
+        }
+    }
+
+    async fn deploy(&self, action: Action, arguments: &[&str], sink: EventSink<'_>) -> Result<()> {
+        if action == Action::Preview {
+            self.events(arguments, false, sink).await
+        } else {
+            self.locking(arguments, sink).await
+        }
+    }
+
+    /// The engine keeps pending creates forever. A complete Apply has created or reported each of them.
+    async fn clear_pending_creates(&self, sink: EventSink<'_>) {
+        let stack = &self.artifact.manifest.stack;
+        let root = format!("urn:pulumi:{stack}::{PROJECT}::{STACK_TYPE}::{PROJECT}-{stack}");
+        let arguments = ["refresh", "--json", "--yes", "--skip-preview", "--clear-pending-creates", "--target", &root];
+        if let Err(error) = self.locking(&arguments, &mut drop).await {
+            sink(EngineEvent::warning(format!("the next Apply will report the interrupted creates again: {error}")));
+        }
     }
 
     /// Starts a host for a Python program if the official language plugin is not installed.
@@ -69,99 +154,5 @@ impl Engine<'_> {
                 python.display()
             ))
         })
-    }
-
-    /// Creates the stack only after a command has missed it, which saves a process in every later run.
-    async fn pulumi_with_stack(&self, arguments: &[&str], stdin: &[u8], sink: EventSink<'_>) -> Result<()> {
-        match self.pulumi(arguments, stdin, sink).await {
-            Err(Error::MissingStack { .. }) => {
-                self.pulumi(&["stack", "init", "--no-select"], &[], sink).await?;
-                self.pulumi(arguments, stdin, sink).await
-            }
-            result => result,
-        }
-    }
-
-    async fn pulumi(&self, arguments: &[&str], stdin: &[u8], sink: EventSink<'_>) -> Result<()> {
-        if self.cancel.is_cancelled() {
-            return Err(Error::Canceled);
-        }
-        let mut child = self.spawn(arguments)?;
-        let stderr = tokio::spawn(process::read_all(child.stderr.take()));
-        if let Some(mut pipe) = child.stdin.take() {
-            // If the engine exits before reading, its own error is more useful than a broken pipe.
-            let _ = pipe.write_all(stdin).await;
-        }
-        let errors = self.forward_events(&mut child, sink).await;
-        match child.wait().await.map_err(Error::io("pulumi"))? {
-            status if status.success() => Ok(()),
-            _ if self.cancel.is_cancelled() => Err(Error::Canceled),
-            _ if !errors.is_empty() => Err(Error::Process(errors.join("\n"))),
-            status => Err(match stderr.await.unwrap_or_default().trim() {
-                "" => Error::Process(format!("the engine stopped with {status}")),
-                stderr => self.classify(stderr.trim_start_matches("error: ")),
-            }),
-        }
-    }
-
-    fn spawn(&self, arguments: &[&str]) -> Result<Child> {
-        let program = environment::pulumi()?;
-        let mut command = process::interruptible(&program);
-        command
-            .args(arguments)
-            .args(["--non-interactive", "--color=never", &format!("--stack={}", self.artifact.manifest.stack)])
-            .current_dir(&self.workspace.folder)
-            .env("PULUMI_BACKEND_URL", &self.workspace.backend)
-            .env("PULUMI_SKIP_UPDATE_CHECK", "true")
-            .env("PULUMI_ENABLE_STREAMING_JSON_PREVIEW", "true")
-            // A stack that was created from another store has no settings file in this one.
-            .env("PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER", "true");
-        process::spawn(&mut command).map_err(Error::io(&program))
-    }
-
-    /// Reads events until the engine closes stdout, and returns its first errors.
-    async fn forward_events(&self, child: &mut Child, sink: EventSink<'_>) -> Vec<String> {
-        let mut lines = BufReader::new(child.stdout.take().expect("stdout is piped")).split(b'\n');
-        let (mut errors, mut plugin_stderr) = (Vec::new(), Vec::new());
-        // The first event shows that the engine has installed its signal handler.
-        let (mut handles_signals, mut interrupted) = (false, false);
-        loop {
-            tokio::select! {
-                () = self.cancel.cancelled(), if handles_signals && !interrupted => {
-                    process::interrupt(child).await;
-                    interrupted = true;
-                }
-                line = lines.next_segment() => {
-                    let Ok(Some(line)) = line else { break };
-                    let Ok(event) = serde_json::from_slice::<EngineEvent>(&line) else { continue };
-                    handles_signals = true;
-                    for (severity, messages) in [("error", &mut errors), ("info#err", &mut plugin_stderr)] {
-                        let found = event.diagnostic.as_ref().filter(|diagnostic| diagnostic.severity == severity);
-                        messages.extend(found.filter(|_| messages.len() < MAX_ERRORS).map(|found| found.text()));
-                    }
-                    sink(event);
-                }
-            }
-        }
-        // A YAML host reports type errors only on stderr.
-        if errors.is_empty() { plugin_stderr } else { errors }
-    }
-
-    /// Interprets an error that the CLI printed outside a deployment.
-    fn classify(&self, message: &str) -> Error {
-        let (stack, backend) = (self.artifact.manifest.stack.clone(), self.workspace.backend.clone());
-        if message.contains("no stack named") {
-            Error::MissingStack { stack, backend }
-        } else if message.contains("incorrect passphrase") {
-            Error::WrongPassphrase("the stack")
-        } else if ["unable to open", "could not list bucket", "meta.yaml"]
-            .iter()
-            .any(|pattern| message.contains(pattern))
-        {
-            let hint = "check that it exists and that the server has access to it";
-            Error::Process(format!("cannot open the backend {backend}: {message}; {hint}"))
-        } else {
-            Error::Process(message.to_owned())
-        }
     }
 }

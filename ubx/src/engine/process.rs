@@ -1,10 +1,14 @@
 //! Starts and interrupts child processes.
 
+use std::fs::File;
+use std::io::{self, BufRead as _, Read as _};
 use std::path::Path;
 use std::process::Stdio;
 
 use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncReadExt as _, BufReader};
 use tokio::process::{Child, Command};
+
+use crate::environment::TOKEN_VARIABLE;
 
 /// A child that serves gRPC on loopback. Dropping it kills the process.
 pub(crate) struct ChildServer {
@@ -27,15 +31,83 @@ impl ChildServer {
     }
 }
 
+/// The output of a child, in a file without a name.
+///
+/// With a pipe, the engine would die of SIGPIPE at its first event after the server is killed. It reports a finished
+/// create just before it saves it, so that would orphan the resource.
+pub(super) struct Spool {
+    reader: io::BufReader<File>,
+    line: Vec<u8>,
+}
+
+impl Spool {
+    /// Also returns the end that the child writes to.
+    pub(super) fn new(folder: &Path) -> io::Result<(Self, File)> {
+        let file = tempfile::NamedTempFile::new_in(folder)?;
+        Ok((Self { reader: io::BufReader::new(file.reopen()?), line: Vec::new() }, file.into_file()))
+    }
+
+    /// Returns `None` until the child has written another complete line.
+    pub(super) fn next_line(&mut self) -> Option<Vec<u8>> {
+        self.reader.read_until(b'\n', &mut self.line).ok()?;
+        self.line.ends_with(b"\n").then(|| std::mem::take(&mut self.line))
+    }
+
+    pub(super) fn rest(&mut self) -> Vec<u8> {
+        // After a read error, the output so far is still useful.
+        let _ = self.reader.read_to_end(&mut self.line);
+        std::mem::take(&mut self.line)
+    }
+}
+
+/// A shell that sends the engine one SIGINT when its stdin closes: on request, or because the server was killed.
+///
+/// Without signals the engine runs to completion, because killing it could orphan resources.
+pub(super) struct Interrupter {
+    shell: Option<Child>,
+    is_armed: bool,
+}
+
+impl Interrupter {
+    pub(super) fn start(engine: &Child) -> Self {
+        let start = |pid| spawn(Command::new("/bin/sh").args(["-c", &format!("read -r line; kill -INT {pid}")])).ok();
+        Self { shell: engine.id().filter(|_| cfg!(unix)).and_then(start), is_armed: false }
+    }
+
+    /// Records that the engine has installed its signal handler, which its first event shows.
+    pub(super) fn arm(&mut self) {
+        self.is_armed = true;
+    }
+
+    /// Does nothing before [`Self::arm`], when the signal would be lost, or a second time.
+    pub(super) fn interrupt(&mut self) {
+        if let Some(shell) = self.shell.as_mut().filter(|_| self.is_armed) {
+            shell.stdin = None;
+        }
+    }
+
+    /// Ends the shell without a signal to the engine, whose id may be reused.
+    pub(super) async fn stop(self) {
+        if let Some(mut shell) = self.shell {
+            // It may have exited already.
+            let _ = shell.kill().await;
+        }
+    }
+}
+
 /// Starts a child with piped streams.
-pub(super) fn spawn(command: &mut Command) -> std::io::Result<Child> {
+pub(super) fn spawn(command: &mut Command) -> io::Result<Child> {
+    isolate(command).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()
+}
+
+fn isolate(command: &mut Command) -> &mut Command {
     // Ctrl-C in the terminal must not reach the engine as well: a second interrupt makes it abandon its operations.
     #[cfg(unix)]
     command.process_group(0);
-    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()
+    command.env_remove(TOKEN_VARIABLE)
 }
 
-pub(super) async fn read_all(stream: Option<impl AsyncRead + Unpin>) -> String {
+async fn read_all(stream: Option<impl AsyncRead + Unpin>) -> String {
     let mut bytes = Vec::new();
     if let Some(mut stream) = stream {
         // After a read error, the output so far is still useful.
@@ -48,17 +120,16 @@ pub(super) async fn read_all(stream: Option<impl AsyncRead + Unpin>) -> String {
 ///
 /// The engine holds the stack's lock for longer than it handles the signal, and would otherwise die without releasing it.
 pub(super) fn interruptible(program: &Path) -> Command {
-    if cfg!(not(unix)) {
-        return Command::new(program);
+    let mut command = Command::new(if cfg!(unix) { Path::new("/bin/sh") } else { program });
+    if cfg!(unix) {
+        command.args(["-c", r#"trap '' INT; exec "$0" "$@""#]).arg(program);
     }
-    let mut command = Command::new("/bin/sh");
-    command.args(["-c", r#"trap '' INT; exec "$0" "$@""#]).arg(program);
+    isolate(&mut command);
     command
 }
 
-/// Sends SIGINT. Without signals the engine runs to completion, because killing it could orphan resources.
-pub(super) async fn interrupt(child: &Child) {
-    if let Some(id) = child.id().filter(|_| cfg!(unix)) {
-        let _ = Command::new("/bin/sh").args(["-c", &format!("kill -INT {id}")]).output().await;
-    }
+/// Whether this machine has no process with the id. A process of another user causes a different error.
+pub(super) async fn has_exited(pid: u32) -> bool {
+    let probe = Command::new("/bin/sh").args(["-c", &format!("kill -0 {pid}")]).env("LC_ALL", "C").output().await;
+    probe.is_ok_and(|probe| String::from_utf8_lossy(&probe.stderr).contains("No such process"))
 }

@@ -68,6 +68,14 @@ pub(crate) struct State {
     outputs: Box<RawValue>,
 }
 
+impl EngineEvent {
+    /// Returns a warning of the server, to be reported like those of the engine.
+    pub(crate) fn warning(message: String) -> Self {
+        let diagnostic = Diagnostic { severity: "warning".to_owned(), urn: String::new(), message };
+        Self { diagnostic: Some(diagnostic), started: None, completed: None, failed: None }
+    }
+}
+
 impl Diagnostic {
     /// Returns the message, prefixed with the name of its resource.
     pub(crate) fn text(&self) -> String {

@@ -3,3 +3,5 @@
 pub(crate) mod engine_event;
 pub(crate) mod plan;
 pub(crate) mod progress;
+pub(crate) mod refresh;
+pub(crate) mod targets;

@@ -6,6 +6,7 @@ use std::fmt;
 use value::{PropertyPath, Value};
 
 use super::engine_event::{EngineEvent, STACK_TYPE, State, Step, display, is_masked};
+use super::targets::Targets;
 
 /// The engine's operations that change a resource, and their symbols.
 const OPERATIONS: [(&str, &str); 4] = [("create", "+"), ("update", "~"), ("replace", "+-"), ("delete", "-")];
@@ -17,9 +18,14 @@ pub(crate) struct Plan {
     counts: BTreeMap<String, usize>,
     outputs: Vec<String>,
     warnings: BTreeSet<String>,
+    targets: Targets,
 }
 
 impl Plan {
+    pub(crate) fn new(targets: &[String]) -> Self {
+        Self { targets: Targets::new(targets), ..Self::default() }
+    }
+
     pub(crate) fn record(&mut self, event: EngineEvent) {
         if let Some(warning) = event.diagnostic.filter(|diagnostic| diagnostic.severity == "warning") {
             self.warnings.insert(warning.text());
@@ -32,7 +38,7 @@ impl Plan {
 
     fn record_step(&mut self, step: &Step) {
         // A changed provider is listed because it explains replacements.
-        if step.is_internal() && !matches!(step.op.as_str(), "update" | "replace") {
+        if step.is_internal() && !matches!(step.op.as_str(), "update" | "replace") || self.targets.skips(step) {
             return;
         }
         *self.counts.entry(step.op.clone()).or_default() += 1;
@@ -56,6 +62,7 @@ impl fmt::Display for Plan {
             writeln!(f, "Plan: {}, {} unchanged.", counts.join(", "), count("same"))?;
         }
         self.changes.values().chain(&self.outputs).try_for_each(|change| write!(f, "\n{change}"))?;
+        self.targets.message().iter().try_for_each(|skipped| write!(f, "\n{skipped}"))?;
         self.warnings.iter().try_for_each(|warning| write!(f, "\nwarning: {warning}"))
     }
 }

@@ -6,6 +6,7 @@ use std::collections::btree_map::Entry;
 use serde::Serialize;
 
 use super::engine_event::{EngineEvent, STACK_TYPE, State, Step, display};
+use super::targets::Targets;
 
 /// An event of Apply or Destroy. The client's `--json` option prints this form.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -59,6 +60,7 @@ pub(crate) struct Progress {
     /// By URN and operation.
     pending: BTreeMap<(String, Operation), Pending>,
     stack: Option<State>,
+    targets: Targets,
 }
 
 struct Pending {
@@ -75,6 +77,10 @@ impl Event {
 }
 
 impl Progress {
+    pub(crate) fn new(targets: &[String]) -> Self {
+        Self { targets: Targets::new(targets), ..Self::default() }
+    }
+
     pub(crate) fn record(&mut self, event: EngineEvent, now_ms: i64) -> Option<Event> {
         match event {
             EngineEvent { started: Some(step), .. } => self.start(&step.metadata, now_ms),
@@ -104,6 +110,7 @@ impl Progress {
         let success = error.is_none();
         let status = if success { Status::Complete } else { Status::Failed };
         let mut events: Vec<_> = self.pending.into_values().map(|pending| pending.end(status, now_ms)).collect();
+        events.extend(self.targets.message().map(|message| Event::Diagnostic { severity: Severity::Info, message }));
         let outputs = self.stack.filter(|_| success).map(|stack| stack.outputs()).unwrap_or_default();
         events.extend(outputs.iter().map(|(name, value)| Event::Diagnostic {
             severity: Severity::Info,
@@ -114,7 +121,7 @@ impl Progress {
     }
 
     fn start(&mut self, step: &Step, now_ms: i64) -> Option<Event> {
-        let operation = operation(step)?;
+        let operation = operation(step).filter(|_| !self.targets.skips(step))?;
         let Entry::Vacant(entry) = self.pending.entry((step.urn.clone(), operation)) else { return None };
         let (token, name) = (step.token.clone(), step.name().to_owned());
         let event = ResourceEvent { token, name, operation, status: Status::Pending, elapsed_ms: 0 };

@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, anyhow, ensure};
 use protocol::ubx as pb;
 use protocol::ubx::ubx_plugin_client::UbxPluginClient;
 use tonic::body::Body;
-use tonic::codegen::http::{Request, Response};
+use tonic::codegen::http::{HeaderValue, Request, Response, header};
 use tonic::transport::{self, Endpoint};
 use tonic::{Code, Status};
 use tower::ServiceExt as _;
@@ -18,12 +18,20 @@ use crate::report::progress::Event;
 pub(crate) struct Client(UbxPluginClient<BoxService<Request<Body>, Response<Body>, transport::Error>>);
 
 impl Client {
-    pub(crate) async fn connect(address: &str, package: &ProtoPackage) -> Result<Self> {
-        let channel = async { Endpoint::from_shared(format!("http://{address}"))?.connect().await }.await;
-        let hint = "use the HOST:PORT that `ubx-pulumi serve` printed";
+    pub(crate) async fn connect(address: &str, package: &ProtoPackage, token: Option<&str>) -> Result<Self> {
+        let url = if address.starts_with("unix:") { address.to_owned() } else { format!("http://{address}") };
+        let channel = async { Endpoint::from_shared(url)?.connect().await }.await;
+        let hint = "use the address that `ubx-pulumi serve` printed";
         let channel = channel.ok().with_context(|| format!("cannot connect to {address}; {hint}"))?;
+        let mut authorization = token.map(|token| HeaderValue::try_from(format!("Bearer {token}"))).transpose()?;
+        authorization.iter_mut().for_each(|value| value.set_sensitive(true));
         let service = package.service_name();
-        let channel = channel.map_request(move |request| redirect(request, &service)).boxed();
+        let channel = channel
+            .map_request(move |mut request: Request<Body>| {
+                request.headers_mut().extend(authorization.clone().map(|value| (header::AUTHORIZATION, value)));
+                redirect(request, &service)
+            })
+            .boxed();
         Ok(Self(UbxPluginClient::new(channel).max_decoding_message_size(protocol::MAX_MESSAGE_BYTES)))
     }
 
@@ -68,6 +76,10 @@ impl Client {
 fn call_error(status: Status) -> anyhow::Error {
     match status.code() {
         Code::Unimplemented => anyhow!("the server has no such service; use the same --proto-package as the server"),
+        Code::Unauthenticated => {
+            anyhow!("the token is missing or incorrect; set UBX_TOKEN or --token-file to the server's")
+        }
+        Code::PermissionDenied => anyhow!("{}", status.message()),
         code => anyhow!("the call failed ({code:?}): {}; check that the server is running", status.message()),
     }
 }

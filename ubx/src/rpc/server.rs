@@ -2,9 +2,9 @@
 
 use prost::Message as _;
 use prost_types::FileDescriptorSet;
-use protocol::plugin::{self, GrpcService};
+use protocol::plugin::listen::Listener;
+use protocol::plugin::{self, Access, GrpcService};
 use protocol::ubx::ubx_plugin_server::{SERVICE_NAME, UbxPluginServer};
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use tonic::body::Body;
 use tonic::codegen::http::Request;
@@ -17,10 +17,16 @@ use crate::store::Store;
 const VALID_DESCRIPTOR: &str = "the build script wrote a valid descriptor";
 
 /// Serves until `shutdown` is canceled and every running operation has sent its summary.
-pub(crate) async fn serve(listener: TcpListener, store: Store, package: ProtoPackage, shutdown: CancellationToken) {
+pub(crate) async fn serve(
+    listener: Listener,
+    access: Access,
+    store: Store,
+    package: ProtoPackage,
+    shutdown: CancellationToken,
+) {
     let service = Service::new(store, shutdown);
     let drained = CancellationToken::new();
-    let server = plugin::serve(listener, router(service.clone(), &package), drained.clone());
+    let server = plugin::serve_restricted(listener, access, router(service.clone(), &package), drained.clone());
     tokio::join!(server, async {
         service.drained().await;
         drained.cancel();

@@ -13,7 +13,7 @@ const ITERATIONS: NonZeroU32 = NonZeroU32::new(220_000).expect("the count is not
 
 pub(crate) type Salt = [u8; 16];
 
-pub(super) fn random_salt() -> io::Result<Salt> {
+pub(crate) fn random_salt() -> io::Result<Salt> {
     let salt = rand::generate(&rand::SystemRandom::new());
     salt.map(rand::Random::expose).map_err(|_| io::Error::other("the system's random generator failed"))
 }

@@ -62,7 +62,7 @@ impl Store {
         }
     }
 
-    pub(crate) fn default_backend(&self) -> Result<String> {
+    fn default_backend(&self) -> Result<String> {
         backend::file_url("--store", &self.folder("state")?)
     }
 

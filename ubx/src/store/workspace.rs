@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use std::fs::{File, TryLockError};
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use tokio_util::sync::CancellationToken;
 
@@ -16,6 +16,8 @@ use crate::artifact::{Artifact, digest};
 use crate::error::{Error, Result};
 
 const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(50);
+/// The wait for an engine whose server was killed. It has been interrupted, but may still be finishing a create.
+const ENGINE_EXIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The cancellation token of each operation in this process, by the folder that it has locked.
 #[derive(Default)]
@@ -24,6 +26,10 @@ pub(super) struct Holders(Mutex<HashMap<PathBuf, CancellationToken>>);
 pub(crate) struct Workspace<'a> {
     pub folder: PathBuf,
     pub backend: String,
+    /// Whether the backend is the one in the store.
+    pub has_own_backend: bool,
+    /// A second lock, which each engine inherits. It is never unlocked, only closed, so it outlasts a killed server.
+    pub engine_lock: File,
     lock: File,
     holders: &'a Holders,
 }
@@ -32,15 +38,18 @@ impl Store {
     /// Locks the stack and copies the artifact into its folder.
     ///
     /// Fails if another operation has the lock, unless that was canceled: then it waits for the engine to stop.
+    /// `backend` is `None` for the store's own.
     pub(crate) async fn workspace(
         &self,
         artifact: &Artifact,
-        backend: String,
+        backend: Option<String>,
         cancel: &CancellationToken,
     ) -> Result<Workspace<'_>> {
-        let stack = &artifact.manifest.stack;
+        let (stack, has_own_backend) = (&artifact.manifest.stack, backend.is_none());
+        let backend = backend.map_or_else(|| self.default_backend(), Ok)?;
         let folder = self.folder(&format!("stacks/{stack}-{:.16}", digest([stack.as_str(), &backend])))?;
         let lock = File::create(folder.join("lock")).map_err(Error::io(&folder))?;
+        let engine_lock = File::create(folder.join("engine.lock")).map_err(Error::io(&folder))?;
         let try_lock = || {
             let mut holders = self.holders.lock();
             match lock.try_lock() {
@@ -56,12 +65,25 @@ impl Store {
             }
         };
         while !try_lock()? {
-            cancel.run_until_cancelled(tokio::time::sleep(LOCK_POLL_INTERVAL)).await.ok_or(Error::Canceled)?;
+            pause(cancel).await?;
         }
-        let workspace = Workspace { folder, backend, lock, holders: &self.holders };
+        let workspace = Workspace { folder, backend, has_own_backend, engine_lock, lock, holders: &self.holders };
+        let start = Instant::now();
+        loop {
+            match workspace.engine_lock.try_lock() {
+                Ok(()) => break,
+                Err(TryLockError::WouldBlock) if start.elapsed() < ENGINE_EXIT_TIMEOUT => pause(cancel).await?,
+                Err(TryLockError::WouldBlock) => return Err(Error::EngineRunning(stack.clone())),
+                Err(TryLockError::Error(error)) => return Err(Error::io(&workspace.folder)(error)),
+            }
+        }
         write_files(&workspace.folder, &artifact.files)?;
         Ok(workspace)
     }
+}
+
+async fn pause(cancel: &CancellationToken) -> Result<()> {
+    cancel.run_until_cancelled(tokio::time::sleep(LOCK_POLL_INTERVAL)).await.ok_or(Error::Canceled)
 }
 
 impl Holders {

@@ -29,8 +29,13 @@ fn ir_backends_map_to_engine_urls() {
 #[test]
 fn request_overrides_the_backend_but_keeps_options_for_the_same_location() {
     let configured = "s3://b/k?region=r";
-    for (requested, expected) in [("", configured), ("s3://b/k", configured), ("gs://other", "gs://other")] {
-        assert_eq!(select(requested, Some(configured.to_owned())).unwrap().unwrap(), expected);
+    for (requested, expected) in [
+        ("", configured),
+        ("s3://b/k", configured),
+        ("gs://other", "gs://other"),
+        ("file://./my%20state", "file:///dev/my state"),
+    ] {
+        assert_eq!(select(requested, Some(configured.to_owned()), Path::new("/dev")).unwrap().unwrap(), expected);
     }
 }
 
@@ -41,10 +46,11 @@ fn escaping_paths_and_credentials_are_rejected() {
     assert_error(url(json!({"type": "s3", "bucket": "b/k"})), "put any path in `key`");
     for (uri, expected) in [
         ("file:///a/%2e%2e/b", "contains `..`"),
+        ("file://./../b", "contains `..`"),
         ("--help", "expected file:///FOLDER"),
         ("s3://user:hunter@b", "contains credentials"),
         ("azblob://c?sig=hunter", r#"unknown option "sig""#),
     ] {
-        assert_error(select(uri, None), expected);
+        assert_error(select(uri, None, Path::new("/dev")), expected);
     }
 }

@@ -82,6 +82,39 @@ fn errors_name_the_location_and_the_fix() {
     }
 }
 
+/// Returns an IR whose resource takes its tags from the input `0`.
+fn ir_with_tags(inputs: Json, wrap: fn(Json) -> Json) -> String {
+    let props = json!([{"key": "tags", "value": wrap(json!({"kind": "input_ref", "name": "0"}))}]);
+    let resources = json!([{"name": "q", "type_path": ["aws", "test", "WorkQueue"], "props": props}]);
+    json!({"stack_name": "s", "inputs": inputs, "resources": resources}).to_string()
+}
+
+#[test]
+fn variables_are_checked_where_they_are_used() {
+    for (tags, expected) in [
+        (json!([{"kye": "a"}]), r#".props.tags -> inputs["0"][0]: unknown property "kye""#),
+        (json!({"key": "a", "value": "b"}), "expected a list, found a map"),
+        (json!({"a": []}), "[0].value: expected a string, found a list"),
+    ] {
+        assert_error(build(&ir_with_tags(json!([{"name": "0", "value": tags}]), |tags| tags)), expected);
+    }
+}
+
+#[test]
+fn converted_variable_leaves_no_secret_in_the_original() {
+    let ir =
+        ir_with_tags(json!([{"name": "0", "value": {"a": "hunter"}}]), |tags| json!({"kind": "secret", "value": tags}));
+    let program = &build(&ir).unwrap().files["Main.yaml"];
+    assert!(program.contains(r#"[{"key": "#) && !program.contains("hunter"), "{program}");
+}
+
+#[test]
+fn long_chain_of_secret_variables_compiles() {
+    let link = |n: u32| json!({"name": n.to_string(), "secret": true, "value": {"kind": "input_ref", "name": (n + 1).to_string()}});
+    let inputs = (0..5_000).map(link).chain([json!({"name": "5000", "value": []})]).collect();
+    assert!(build(&ir_with_tags(inputs, |tags| tags)).is_ok());
+}
+
 #[test]
 fn long_reference_chain_compiles() {
     let link = |n: u32| json!({"name": n.to_string(), "value": {"kind": "input_ref", "name": (n + 1).to_string()}});

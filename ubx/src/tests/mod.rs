@@ -3,6 +3,7 @@
 mod backends;
 mod compiler;
 mod progress;
+mod recovery;
 mod store;
 
 use std::sync::Arc;
@@ -10,7 +11,7 @@ use std::sync::Arc;
 use package_schema::Package;
 use serde_json::Value as Json;
 
-use crate::artifact::Artifact;
+use crate::artifact::{Artifact, Manifest};
 use crate::compile::{Packages, compile, stack_name};
 use crate::emit::emit;
 use crate::error::Result;
@@ -30,7 +31,7 @@ fn build(json: &str) -> Result<Artifact> {
     let package = Package::parse(include_str!("../../fixtures/package.json"))?;
     let ir = Ir::parse(json.as_bytes(), "1")?;
     let program = compile(&ir, &Packages::from([("aws-native".to_owned(), Arc::new(package))]))?;
-    Ok(emit(&program, ir.runtime, stack_name(&ir, "")?, None))
+    Ok(emit(&program, Manifest { stack: stack_name(&ir, "")?.to_owned(), runtime: ir.runtime, ..Manifest::default() }))
 }
 
 #[track_caller]

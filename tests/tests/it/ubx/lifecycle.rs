@@ -48,10 +48,7 @@ fn changes_are_explained_targeted_and_applied() {
     assert_fails(&ubx, &["plan", "--target=publik"], "targets: unknown resource \"publik\"; did you mean \"public\"?");
     assert_fails(&ubx, &["plan", "--target=urn:pulumi:network::ubx::aws-native:ec2:Vpc::absent"], "absent");
     let targeted = deploy(&ubx, &["apply", "--target=private"]).operations;
-    assert_eq!(
-        targeted,
-        ["private replace complete", "public same complete", "vpc same complete", "web same complete"]
-    );
+    assert_eq!(targeted, ["private replace complete"]);
     let rest = deploy(&ubx, &["apply"]).operations;
     assert_eq!(rest, ["private same complete", "public update complete", "vpc same complete", "web delete complete"]);
 }
@@ -79,9 +76,9 @@ fn failures_name_their_cause() {
 
 #[test]
 fn plan_reports_errors_that_compile_cannot_see() {
-    let mut ir = example().unwrap();
-    ir["locals"][0]["bindings"][0]["value"] = json!([{"misspelled": "x"}]);
-    assert_fails(&Ubx::start(&ir).unwrap(), &["plan"], "misspelled");
+    let props = json!([{"key": "log_group_class", "value": "misspelled"}]);
+    let resources = json!([{"name": "logs", "type_path": ["aws", "logs", "LogGroup"], "props": props}]);
+    assert_fails(&Ubx::start(&json!({"stack_name": "s", "resources": resources})).unwrap(), &["plan"], "misspelled");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod interruption;
 mod lifecycle;
+mod python_client;
 mod values;
 
 use std::collections::BTreeSet;

@@ -1,0 +1,127 @@
+//! Runs one command of the Pulumi CLI.
+
+use std::process::Stdio;
+use std::time::Duration;
+
+use tokio::io::AsyncWriteExt as _;
+use tokio::process::Command;
+
+use super::process::{self, Interrupter, Spool};
+use super::{Engine, EventSink, lock};
+use crate::environment;
+use crate::error::{Error, Result};
+use crate::report::engine_event::EngineEvent;
+
+/// The number of error diagnostics that the error of a run repeats.
+const MAX_ERRORS: usize = 10;
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
+
+impl Engine<'_> {
+    /// Runs a short command that takes no lock, and returns its stdout.
+    pub(super) async fn output(&self, arguments: &[&str], stdin: &[u8]) -> Result<Vec<u8>> {
+        let mut child = process::spawn(&mut self.command(arguments)?).map_err(Error::io("pulumi"))?;
+        if let Some(mut pipe) = child.stdin.take() {
+            // If the engine exits before reading, its own error is more useful than a broken pipe.
+            let _ = pipe.write_all(stdin).await;
+        }
+        let output = child.wait_with_output().await.map_err(Error::io("pulumi"))?;
+        // The CLI only logs this error, and prints an empty set of tags.
+        let lacks_tags = String::from_utf8_lossy(&output.stderr).contains("failed to load stack tags");
+        if output.status.success() && !lacks_tags {
+            Ok(output.stdout)
+        } else {
+            Err(self.classify(output.status, &output.stderr))
+        }
+    }
+
+    /// Runs a command and forwards its events. `locks` is whether it takes the stack's lock in the backend.
+    pub(super) async fn events(&self, arguments: &[&str], locks: bool, sink: EventSink<'_>) -> Result<()> {
+        let io_error = Error::io(&self.workspace.folder);
+        let (mut stdout, stdout_file) = Spool::new(&self.workspace.folder).map_err(&io_error)?;
+        let (mut stderr, stderr_file) = Spool::new(&self.workspace.folder).map_err(&io_error)?;
+        // The engine shares this file's lock through its stdin, so the lock lasts as long as the engine does.
+        let stdin = Stdio::from(self.workspace.engine_lock.try_clone().map_err(&io_error)?);
+        let mut command = self.command(arguments)?;
+        let mut child =
+            command.stdin(stdin).stdout(stdout_file).stderr(stderr_file).spawn().map_err(Error::io("pulumi"))?;
+        let mut interrupter = Interrupter::start(&child);
+        if let Some(pid) = child.id().filter(|_| locks) {
+            self.record_start(pid);
+        }
+        let (mut errors, mut plugin_stderr) = (Vec::new(), Vec::new());
+        let mut exit = None;
+        let status = loop {
+            while let Some(line) = stdout.next_line() {
+                let Ok(event) = serde_json::from_slice::<EngineEvent>(&line) else { continue };
+                interrupter.arm();
+                for (severity, messages) in [("error", &mut errors), ("info#err", &mut plugin_stderr)] {
+                    let found = event.diagnostic.as_ref().filter(|diagnostic| diagnostic.severity == severity);
+                    messages.extend(found.filter(|_| messages.len() < MAX_ERRORS).map(|found| found.text()));
+                }
+                sink(event);
+            }
+            if let Some(status) = exit {
+                break status;
+            }
+            if self.cancel.is_cancelled() {
+                interrupter.interrupt();
+            }
+            exit = tokio::time::timeout(POLL_INTERVAL, child.wait()).await.ok();
+        };
+        interrupter.stop().await;
+        // A YAML host reports type errors only on stderr.
+        let errors = if errors.is_empty() { plugin_stderr } else { errors };
+        match status.map_err(Error::io("pulumi"))? {
+            status if status.success() => Ok(()),
+            _ if self.cancel.is_cancelled() => Err(Error::Canceled),
+            _ if !errors.is_empty() => Err(Error::Process(errors.join("\n"))),
+            status => Err(self.classify(status, &stderr.rest())),
+        }
+    }
+
+    fn command(&self, arguments: &[&str]) -> Result<Command> {
+        if self.cancel.is_cancelled() {
+            return Err(Error::Canceled);
+        }
+        let mut command = process::interruptible(&environment::pulumi()?);
+        command
+            .args(arguments)
+            .args(["--non-interactive", "--color=never", &format!("--stack={}", self.artifact.manifest.stack)])
+            .current_dir(&self.workspace.folder)
+            .env("PULUMI_BACKEND_URL", &self.workspace.backend)
+            .env("PULUMI_SKIP_UPDATE_CHECK", "true")
+            .env("PULUMI_ENABLE_STREAMING_JSON_PREVIEW", "true")
+            // A stack that was created from another store has no settings file in this one.
+            .env("PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER", "true");
+        Ok(command)
+    }
+
+    /// Interprets an error that the CLI printed outside a deployment.
+    fn classify(&self, status: std::process::ExitStatus, stderr: &[u8]) -> Error {
+        let stderr = String::from_utf8_lossy(stderr);
+        // Warnings may come first.
+        let message = stderr
+            .split_once("\nerror: ")
+            .filter(|_| !stderr.starts_with("error: "))
+            .map_or(&*stderr, |(_, error)| error);
+        let message = message.trim().trim_start_matches("error: ");
+        let (stack, backend) = (self.artifact.manifest.stack.clone(), self.workspace.backend.clone());
+        if message.is_empty() {
+            Error::Process(format!("the engine stopped with {status}"))
+        } else if let Some(locks) = lock::listed_in(message) {
+            Error::BackendLocked { stack, locks: locks.to_owned() }
+        } else if message.contains("no stack named") {
+            Error::MissingStack { stack, backend }
+        } else if message.contains("incorrect passphrase") {
+            Error::WrongPassphrase("the stack")
+        } else if ["unable to open", "could not list bucket", "meta.yaml"]
+            .iter()
+            .any(|pattern| message.contains(pattern))
+        {
+            let hint = "check that it exists and that the server has access to it";
+            Error::Process(format!("cannot open the backend {backend}: {message}; {hint}"))
+        } else {
+            Error::Process(message.to_owned())
+        }
+    }
+}

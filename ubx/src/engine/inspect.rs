@@ -1,0 +1,75 @@
+//! Reads a stack's record from its backend before a run.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::{fs, io};
+
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use tokio::task::block_in_place;
+
+use super::Engine;
+use crate::artifact::PROJECT;
+use crate::error::{Error, Result};
+use crate::stack::{FOLDER_TAG, Stack, State};
+
+type Tags = BTreeMap<String, String>;
+
+#[derive(Deserialize)]
+struct Export {
+    deployment: Option<State>,
+}
+
+#[derive(Deserialize)]
+struct StateFile {
+    checkpoint: Checkpoint,
+}
+
+#[derive(Deserialize)]
+struct Checkpoint {
+    latest: Option<State>,
+}
+
+#[derive(Deserialize)]
+struct TagsFile {
+    tags: Tags,
+}
+
+impl Engine<'_> {
+    pub(super) async fn inspect(&self) -> Result<Stack> {
+        let (state, mut tags) = match block_in_place(|| self.read_files()) {
+            Some(found) => found,
+            None => {
+                let (export, tags) = tokio::join!(
+                    self.query::<Export>(&["stack", "export"]),
+                    self.query::<Option<Tags>>(&["stack", "tag", "ls", "--json", "--logtostderr"])
+                );
+                (export?.deployment, tags?.unwrap_or_default())
+            }
+        };
+        Ok(Stack { folder: tags.remove(FOLDER_TAG), state: state.unwrap_or_default() })
+    }
+
+    /// Returns the engine's folder in a backend on this machine.
+    pub(super) fn local_backend(&self) -> Option<PathBuf> {
+        Some(PathBuf::from(self.workspace.backend.strip_prefix("file://")?).join(".pulumi"))
+    }
+
+    /// Saves two engine processes. Anything unexpected, such as a compressed state, is left to the engine.
+    fn read_files(&self) -> Option<(Option<State>, Tags)> {
+        let folder = self.local_backend()?.join("stacks").join(PROJECT);
+        let read = |extension: &str| fs::read(folder.join(format!("{}.{extension}", self.artifact.manifest.stack)));
+        let state = serde_json::from_slice::<StateFile>(&read("json").ok()?).ok()?.checkpoint.latest;
+        match read("pulumi-tags") {
+            Ok(json) => Some((state, serde_json::from_slice::<TagsFile>(&json).ok()?.tags)),
+            Err(error) => (error.kind() == io::ErrorKind::NotFound).then(|| (state, Tags::new())),
+        }
+    }
+
+    async fn query<T: DeserializeOwned>(&self, arguments: &[&str]) -> Result<T> {
+        // The parser's message could quote the state.
+        serde_json::from_slice(&self.output(arguments, &[]).await?).map_err(|_| {
+            Error::Process(format!("unexpected output of `pulumi {}`; update the Pulumi CLI", arguments.join(" ")))
+        })
+    }
+}
