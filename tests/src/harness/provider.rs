@@ -42,37 +42,32 @@ impl Process {
     /// defaults; an empty value unsets a variable.
     pub async fn start(binary: &Path, flags: &[&str], environment: &[(&str, &str)]) -> Result<Self> {
         let engine = crate::harness::endpoint::closed_url()?;
-        Self::spawn(binary, flags, engine.trim_start_matches("http://"), environment).await
+        Self::spawn(isolated(binary, flags, environment), engine.trim_start_matches("http://")).await
     }
 
     /// Like [`Self::start`], for long runs: a provider exits after five minutes if its engine is unreachable, so this
     /// serves one that implements no method.
     pub(crate) async fn start_with_stub_engine(binary: &Path, environment: &[(&str, &str)]) -> Result<Self> {
+        Self::start_command(isolated(binary, &[], environment)).await
+    }
+
+    /// Like [`Self::start_with_stub_engine`], with the environment of `command`, which may have real credentials.
+    pub(crate) async fn start_command(command: Command) -> Result<Self> {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await?;
         let engine = listener.local_addr()?.to_string();
         let service = tower::service_fn(|_| async { Ok(tonic::Status::unimplemented("stub engine").into_http()) });
         tokio::spawn(protocol::plugin::serve(listener, service, tokio_util::sync::CancellationToken::new()));
-        Self::spawn(binary, &[], &engine, environment).await
+        Self::spawn(command, &engine).await
     }
 
-    async fn spawn(binary: &Path, flags: &[&str], engine: &str, environment: &[(&str, &str)]) -> Result<Self> {
+    async fn spawn(mut command: Command, engine: &str) -> Result<Self> {
         let log = tempfile::tempfile().context("creating the log file")?;
-        let mut command = Command::new(binary);
-        command.args(flags).arg(engine).envs(ENVIRONMENT);
-        for name in UNSET {
-            command.env_remove(name);
-        }
-        for (name, value) in environment {
-            match *value {
-                "" => command.env_remove(name),
-                value => command.env(name, value),
-            };
-        }
         let mut child = command
+            .arg(engine)
             .stdout(Stdio::piped())
             .stderr(log.try_clone()?)
             .spawn()
-            .with_context(|| format!("starting {}", binary.display()))?;
+            .with_context(|| format!("starting {}", command.get_program().display()))?;
         let mut line = String::new();
         BufReader::new(child.stdout.take().context("no standard output")?).read_line(&mut line)?;
         let mut client = ResourceProviderClient::connect(format!("http://127.0.0.1:{}", line.trim()))
@@ -122,6 +117,22 @@ impl Drop for Process {
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
+}
+
+/// A command with the default environment and its overrides.
+fn isolated(binary: &Path, flags: &[&str], environment: &[(&str, &str)]) -> Command {
+    let mut command = Command::new(binary);
+    command.args(flags).envs(ENVIRONMENT);
+    for name in UNSET {
+        command.env_remove(name);
+    }
+    for (name, value) in environment {
+        match *value {
+            "" => command.env_remove(name),
+            value => command.env(name, value),
+        };
+    }
+    command
 }
 
 /// Encodes a JSON object as a `google.protobuf.Struct`. Secrets must be written as envelopes. Non-objects encode as

@@ -5,6 +5,7 @@ use bytes::Bytes;
 use protocol::codec::{EncodeOptions, encode};
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::list_response::Response as ListItem;
+use protocol::status::{Detail, detail};
 use tokio::runtime::Runtime;
 use tonic::{Response, Status};
 use value::Map;
@@ -18,6 +19,21 @@ pub struct State {
     pub inputs: Option<Bytes>,
     pub outputs: Option<Bytes>,
 }
+
+/// The error of a create that failed after AWS had created the resource.
+#[derive(Debug)]
+pub struct PartialCreate {
+    pub id: String,
+    message: String,
+}
+
+impl std::fmt::Display for PartialCreate {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Create: {}", self.message)
+    }
+}
+
+impl std::error::Error for PartialCreate {}
 
 pub struct Engine<'a> {
     pub runtime: &'a Runtime,
@@ -56,7 +72,13 @@ impl Engine<'_> {
     pub fn create(&self, inputs: Bytes) -> Result<State> {
         let request =
             pb::CreateRequest { urn: self.urn.clone(), properties: Some(inputs.clone()), ..Default::default() };
-        let response = self.wait("Create", self.client.clone().create(request))?;
+        let result = self.runtime.block_on(self.client.clone().create(request));
+        if let Err(status) = &result
+            && let Some(Detail::InitFailed(partial)) = detail(status)
+        {
+            return Err(PartialCreate { id: partial.id, message: status.message().to_owned() }.into());
+        }
+        let response = self.wait("Create", std::future::ready(result))?;
         Ok(State { id: response.id, inputs: Some(inputs), outputs: response.properties })
     }
 
@@ -107,21 +129,29 @@ impl Engine<'_> {
         properties(self.wait("Invoke", self.client.clone().invoke(request))?.r#return.as_ref())
     }
 
-    /// Returns the IDs on the first page.
+    /// Returns the IDs on all pages.
     pub fn list(&self, token: &str, query: &Map) -> Result<Vec<String>> {
-        let request = pb::ListRequest {
+        let mut request = pb::ListRequest {
             token: token.to_owned(),
             query: Some(encode(query, EncodeOptions::KEEP)),
             ..Default::default()
         };
         self.wait("List", async {
-            let (mut stream, mut ids) = (self.client.clone().list(request).await?.into_inner(), Vec::new());
-            while let Some(message) = stream.message().await? {
-                if let Some(ListItem::Result(result)) = message.response {
-                    ids.push(result.id);
+            let mut ids = Vec::new();
+            loop {
+                let mut stream = self.client.clone().list(request.clone()).await?.into_inner();
+                request.continuation_token.clear();
+                while let Some(message) = stream.message().await? {
+                    match message.response {
+                        Some(ListItem::Result(result)) => ids.push(result.id),
+                        Some(ListItem::Continuation(next)) => request.continuation_token = next.continuation_token,
+                        Some(ListItem::Computed(_)) | None => {}
+                    }
+                }
+                if request.continuation_token.is_empty() {
+                    return Ok(Response::new(ids));
                 }
             }
-            Ok(Response::new(ids))
         })
     }
 

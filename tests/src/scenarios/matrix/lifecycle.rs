@@ -11,25 +11,23 @@ use value::Map;
 
 use super::engine::{Engine, State};
 use super::report::{Coverage, Outcome, Step, UNPATCHABLE};
+use super::testbed::Testbed;
 use super::{ReplacedBy, lookups};
-use crate::harness::cloud::Cloud;
 use crate::harness::provider::properties;
+use crate::scenarios::models::Program;
 use crate::scenarios::models::edits::{self, Change};
 use crate::scenarios::models::oracle::{self, Write};
-use crate::scenarios::models::{Models, Program};
 
 /// Seeds for generated names.
 const FIRST_SEED: u8 = 1;
 const LATER_SEED: u8 = 2;
 
-/// One resource under test. It must be the only one of its type in `cloud`.
+/// One resource under test.
 pub struct Lifecycle<'a> {
     pub engine: &'a Engine<'a>,
     pub replaced_by: ReplacedBy,
-    pub cloud: &'a Cloud,
-    pub models: &'a Models,
+    pub testbed: &'a dyn Testbed,
     pub resource: Resource,
-    pub maximal: &'a Program,
     pub program: Program,
     pub state: State,
     /// The cloud's model after the last write.
@@ -42,14 +40,31 @@ impl Lifecycle<'_> {
     pub fn run(mut self) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
         for step in Step::ALL {
-            let result = self.step(step);
-            let is_lost = result.is_err() && self.observe().is_err();
-            outcomes.push(result.unwrap_or_else(|error| Outcome::Failed(format!("{error:#}"))));
-            if is_lost {
+            if !self.advance(step, &mut outcomes) {
                 break;
             }
         }
         outcomes
+    }
+
+    /// Runs one step and appends its outcome. Returns whether the run can continue.
+    pub fn advance(&mut self, step: Step, outcomes: &mut Vec<Outcome>) -> bool {
+        let result = self.step(step);
+        let is_lost = result.is_err() && self.observe().is_err();
+        outcomes.push(result.unwrap_or_else(|error| Outcome::Failed(format!("{error:#}"))));
+        !is_lost
+    }
+
+    /// Repeats a check for as long as the cloud's reads may be stale.
+    fn eventually<T>(&mut self, check: impl Fn(&mut Self) -> Result<T>) -> Result<T> {
+        let mut failures = 0;
+        loop {
+            let result = check(self);
+            if result.is_ok() || !self.testbed.wait_for_consistency(failures) {
+                return result;
+            }
+            failures += 1;
+        }
     }
 
     fn step(&mut self, step: Step) -> Result<Outcome> {
@@ -62,13 +77,16 @@ impl Lifecycle<'_> {
             Step::Import => self.import(),
             Step::Adopt => self.adopt(),
             Step::Getter => lookups::getter(self.engine, self.resource, &self.live),
-            Step::List => lookups::list(self.engine, self.resource, &self.state.id, &self.live),
+            Step::List => self.eventually(|this| {
+                lookups::list(this.engine, this.resource, &this.state.id, &this.live, this.testbed.is_shared())
+            }),
             Step::Delete => self.delete(),
         }
     }
 
     fn create(&mut self) -> Result<Outcome> {
-        self.state = self.engine.create(self.engine.check(&State::default(), &self.program.inputs, FIRST_SEED)?)?;
+        let inputs = self.engine.check(&State::default(), &self.program.inputs, FIRST_SEED)?;
+        self.state = self.testbed.create(self.engine, inputs)?;
         self.verify(Write::Create)?;
         self.coverage.add_fields(&self.program.inputs, &self.live);
         Ok(Outcome::Passed)
@@ -90,14 +108,14 @@ impl Lifecycle<'_> {
         if !self.has(Operation::Update) {
             return Ok(Outcome::NotApplicable("no update handler"));
         }
-        let Some(program) = self.models.changed(self.resource, &self.program, self.maximal, Change::Update)? else {
+        let Some(program) = self.testbed.changed(&self.program, Change::Update)? else {
             return Ok(Outcome::NotApplicable("no valid change of a mutable input was found"));
         };
         let (news, diff) = self.plan(&self.state, &program.inputs)?;
         ensure!(diff.changes() != DiffChanges::DiffNone, "Diff reported no change");
         ensure!(!is_replacement(&diff), "Diff reported a replacement for mutable inputs: {:?}", diff.replaces);
         match self.engine.update(&self.state, news) {
-            Err(error) if !self.models.is_patchable(self.resource, &program)? => return self.unpatchable(error),
+            Err(error) if !self.testbed.is_patchable(&program)? => return self.unpatchable(error),
             updated => (self.state, self.program) = (updated?, program),
         }
         self.verify(Write::Update)?;
@@ -118,8 +136,7 @@ impl Lifecycle<'_> {
         if self.has(Operation::Update) && self.resource.create_only().is_empty() {
             return Ok(Outcome::NotApplicable("no create-only property"));
         }
-        let Some(program) = self.models.changed(self.resource, &self.program, self.maximal, Change::Replacement)?
-        else {
+        let Some(program) = self.testbed.changed(&self.program, Change::Replacement)? else {
             return Ok(Outcome::NotApplicable("no valid change of a create-only input was found"));
         };
         let (_, diff) = self.plan(&self.state, &program.inputs)?;
@@ -132,9 +149,9 @@ impl Lifecycle<'_> {
         if diff.delete_before_replace {
             self.delete()?;
         }
-        let replacement = self.engine.create(news)?;
+        let replacement = self.testbed.create(self.engine, news)?;
         if !diff.delete_before_replace {
-            self.engine.delete(&self.state)?;
+            self.testbed.delete(self.engine, &self.state)?;
         }
         (self.state, self.program) = (replacement, program);
         self.verify(Write::Create)
@@ -175,11 +192,13 @@ impl Lifecycle<'_> {
         Ok(Outcome::Passed)
     }
 
-    fn delete(&self) -> Result<Outcome> {
-        self.engine.delete(&self.state)?;
-        let remaining = self.cloud.resources(self.resource.cfn_type())?.len();
-        ensure!(remaining == 0, "{remaining} resources remain in the cloud");
-        Ok(Outcome::Passed)
+    fn delete(&mut self) -> Result<Outcome> {
+        self.testbed.delete(self.engine, &self.state)?;
+        self.eventually(|this| {
+            let remaining = this.testbed.resources()?.len();
+            ensure!(remaining == 0, "{remaining} resources remain in the cloud");
+            Ok(Outcome::Passed)
+        })
     }
 
     fn imported(&self) -> Result<Option<State>> {
@@ -189,13 +208,11 @@ impl Lifecycle<'_> {
 
     /// Checks that the cloud, the state and the program agree after a write.
     fn verify(&mut self, write: Write) -> Result<Outcome> {
-        self.observe()?;
-        oracle::ensure_applied(
-            self.resource,
-            self.with_generated_name()?.as_ref().unwrap_or(&self.program),
-            &self.live,
-            write,
-        )?;
+        let named = self.with_generated_name()?;
+        self.eventually(|this| {
+            this.observe()?;
+            oracle::ensure_applied(this.resource, named.as_ref().unwrap_or(&this.program), &this.live, write)
+        })?;
         oracle::ensure_reported(self.resource, &properties(self.state.outputs.as_ref())?, &self.live)?;
         self.empty_diff(&self.state, &self.program.inputs)
     }
@@ -206,12 +223,12 @@ impl Lifecycle<'_> {
         let Some(spec) = spec else { return Ok(None) };
         let mut inputs = self.program.inputs.clone();
         inputs.extend(properties(self.state.inputs.as_ref())?.remove_entry(spec.property));
-        self.models.program(self.resource, inputs).map(Some)
+        self.testbed.program(inputs).map(Some)
     }
 
     /// Loads the cloud's model.
     fn observe(&mut self) -> Result<()> {
-        match self.cloud.resources(self.resource.cfn_type())?.as_slice() {
+        match self.testbed.resources()?.as_slice() {
             [(id, model)] if *id == self.state.id => self.live = from_cfn(model, self.resource.properties())?,
             other => bail!(
                 "the cloud has {:?}, expected {:?}",

@@ -21,19 +21,25 @@ pub fn getter(engine: &Engine<'_>, resource: Resource, live: &Map) -> Result<Out
     Ok(Outcome::Passed)
 }
 
-/// List must return exactly this resource, given the handler's inputs, such as the parent's key.
-pub fn list(engine: &Engine<'_>, resource: Resource, id: &str, live: &Map) -> Result<Outcome> {
+/// List must return exactly this resource, given the handler's inputs, such as the parent's key. In a shared account
+/// it may also return others.
+pub fn list(engine: &Engine<'_>, resource: Resource, id: &str, live: &Map, is_shared: bool) -> Result<Outcome> {
     if resource.handler(Operation::List).is_none() {
         return Ok(Outcome::NotApplicable("no list handler"));
     }
-    let schema = Bundle::open(generated::RESOURCE_SCHEMAS_ZST)?.read(resource.cfn_type())?.context("no schema")?;
-    let schema: Json = schema.parse()?;
-    let Some(query) = query(&schema["handlers"]["list"]["handlerSchema"], &with_function_names(resource, live)) else {
+    let Some(query) = query(&list_inputs(resource)?, &with_function_names(resource, live)) else {
         return Ok(Outcome::NotApplicable("the handler requires an input that the model lacks"));
     };
-    let ids = engine.list(resource.token(), &query)?;
+    let mut ids = engine.list(resource.token(), &query)?;
+    ids.retain(|listed| !is_shared || listed == id);
     ensure!(ids == [id], "List returned {ids:?}, expected {id:?}");
     Ok(Outcome::Passed)
+}
+
+/// The JSON Schema of the list handler's inputs.
+pub fn list_inputs(resource: Resource) -> Result<Json> {
+    let schema = Bundle::open(generated::RESOURCE_SCHEMAS_ZST)?.read(resource.cfn_type())?.context("no schema")?;
+    Ok(schema.parse::<Json>()?["handlers"]["list"]["handlerSchema"].clone())
 }
 
 /// Takes all inputs of a list handler from the model, but only one of its alternatives.
@@ -63,7 +69,7 @@ fn query(handler: &Json, live: &Map) -> Option<Map> {
     Some(query)
 }
 
-fn required(schema: &Json) -> impl Iterator<Item = &str> {
+pub fn required(schema: &Json) -> impl Iterator<Item = &str> {
     schema["required"].as_array().into_iter().flatten().filter_map(Json::as_str)
 }
 

@@ -1,12 +1,14 @@
 //! The lifecycle matrix: takes every resource type through its whole lifecycle, calling a provider process over gRPC.
 //!
 //! `lifecycle` and `lookups` define the steps and their assertions, `engine` sends the RPCs, and `report` counts outcomes.
+//! `testbed` is the cloud that the steps run in; `live` runs them in an AWS account.
 
-mod engine;
+pub(super) mod engine;
 mod expected_failures;
-mod lifecycle;
-mod lookups;
-mod report;
+pub(super) mod lifecycle;
+pub(super) mod lookups;
+pub(super) mod report;
+pub(super) mod testbed;
 
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -25,6 +27,7 @@ use engine::{Engine, State};
 use lifecycle::Lifecycle;
 pub use report::{Coverage, Report};
 use report::{Outcome, TypeReport};
+use testbed::Emulated;
 
 /// The number of types in progress, so that the provider's waits between polls overlap.
 const CONCURRENCY: usize = 64;
@@ -114,14 +117,13 @@ impl Matrix {
         programs.extend(self.models.variants(resource, &maximal)?.into_iter().map(|program| ("variant", Ok(program))));
         let urn = format!("urn:pulumi:dev::matrix::{}::thing", resource.token());
         let engine = Engine { runtime: &self.runtime, client: &self.provider.client, urn };
+        let testbed = Emulated { cloud: &self.cloud, models: &self.models, resource, maximal: &maximal };
         for (model, program) in programs {
             let lifecycle = program.map(|program| Lifecycle {
                 engine: &engine,
                 replaced_by,
-                cloud: &self.cloud,
-                models: &self.models,
+                testbed: &testbed,
                 resource,
-                maximal: &maximal,
                 program,
                 state: State::default(),
                 live: Map::new(),

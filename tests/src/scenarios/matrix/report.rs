@@ -12,7 +12,7 @@ const MAX_MESSAGE_LENGTH: usize = 400;
 
 /// A step of the lifecycle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Step {
+pub(crate) enum Step {
     Create,
     Refresh,
     Diff,
@@ -46,7 +46,7 @@ impl Step {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Outcome {
+pub(crate) enum Outcome {
     Passed,
     NotApplicable(&'static str),
     Failed(String),

@@ -104,9 +104,14 @@ pub fn with_required_write_only(resource: Resource, inputs: &Map) -> Map {
 
 /// Removes the values that are both write-only and create-only.
 pub(super) fn without_unpatchable(resource: Resource, inputs: &Map) -> Map {
+    without(resource, inputs, |place| place.hidden() && place.marks.covered(Mark::CreateOnly))
+}
+
+/// Removes the values at the selected places, at any depth.
+pub fn without(resource: Resource, inputs: &Map, is_selected: impl Fn(Place) -> bool) -> Map {
     let mut remaining = Value::Object(inputs.clone());
     for node in properties(resource, inputs).flat_map(Node::descendants) {
-        if node.place.hidden() && node.place.marks.covered(Mark::CreateOnly) {
+        if is_selected(node.place) {
             node.path.delete(&mut remaining);
         }
     }
