@@ -65,6 +65,14 @@ install: build pulumi ## Install the plugin into the Pulumi home
 sdk: generate ## Generate SDKs into sdk/ [SDK=python|nodejs|go|all] [SERVICES=s3,lambda,iam]
 	@SDK_SERVICES="$(SERVICES)" SDK_ADD="$(ADD)" scripts/sdk.sh "$(or $(SDK),all)"
 
+.PHONY: live
+live: ## Test the provider in your AWS account: ACCOUNT=ID REGION=NAME [TYPES=AWS::S3,...] [REPORT=FILE], or POLICY=1
+	@test -n "$(POLICY)" || test -n "$(ACCOUNT)" -a -n "$(REGION)" || \
+		{ echo "live: set ACCOUNT=ID and REGION=NAME, or POLICY=1 for the IAM policy; see docs/user/live.md" >&2; exit 1; }
+	@$(MAKE) generate >&2
+	@$(BUILD) --bin live --bin pulumi-resource-aws-native
+	@$(TARGET)/debug/live --types "$(TYPES)" $(if $(POLICY),--policy,--account "$(ACCOUNT)" --region "$(REGION)") $(if $(REPORT),--report "$(REPORT)")
+
 .PHONY: pulumi
 pulumi: ## Put the Pulumi CLI into bin/tools, from PATH or built from source
 	@scripts/tools.sh pulumi

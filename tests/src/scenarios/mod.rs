@@ -7,6 +7,7 @@ pub mod fuzz;
 pub mod histories;
 pub mod interop;
 pub mod kills;
+pub mod live;
 pub mod load;
 pub mod matrix;
 mod models;

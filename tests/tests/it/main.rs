@@ -22,6 +22,7 @@ mod hand_written_in_engine;
 mod interop;
 mod layers;
 mod list;
+mod live;
 mod load;
 mod lumi;
 mod lumi_engine;
