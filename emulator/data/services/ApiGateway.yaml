@@ -12,9 +12,10 @@ arns: # the service authorization reference
   VpcLink: "arn:{partition}:apigateway:{region}::/vpclinks/{VpcLinkId}"
 types:
   ApiKey:
-    reason: "Key ids have ten lowercase letters and digits (API Gateway API reference)."
+    reason: "Key ids have ten lowercase letters and digits (API Gateway API reference). An omitted value is generated."
     values:
       /properties/APIKeyId: "{lower:10}"
+      /properties/Value: "{lower:40}"
   Authorizer:
     reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."
     values:

@@ -8,12 +8,18 @@ arns: # the service authorization reference
   VpcLink: "arn:{partition}:apigateway:{region}::/vpclinks/{VpcLinkId}"
 types:
   Api:
-    reason: "API ids have ten lowercase letters and digits; endpoints of web socket APIs begin with wss."
+    reason: "API ids have ten lowercase letters and digits; endpoints of web socket APIs begin with wss. A definition gives an HTTP API its name (go-to-k/cdkd#5260)."
     values:
       /properties/ApiId: "{lower:10}"
       /properties/ApiEndpoint:
         - { value: "wss://{ApiId}.execute-api.{region}.{suffix}", when: { path: /properties/ProtocolType, is: WEBSOCKET } }
         - { value: "https://{ApiId}.execute-api.{region}.{suffix}" }
+      /properties/Name:
+        - { value: "{ref:Body/info/title}" }
+        - { value: "api-{lower:8}", when: { path: /properties/BodyS3Location, present: true } }
+      /properties/ProtocolType:
+        - { value: HTTP, when: { path: /properties/Body, present: true } }
+        - { value: HTTP, when: { path: /properties/BodyS3Location, present: true } }
       /properties/ExecuteApiArn: "arn:{partition}:execute-api:{region}:{account}:{ApiId}"
   Authorizer:
     reason: "Ids of parts of an API have six lowercase letters and digits (API Gateway API reference)."

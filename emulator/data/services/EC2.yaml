@@ -320,6 +320,11 @@ types:
       /properties/AvailabilityZone: "{zone}"
       /properties/AvailabilityZoneId: "{zone-id:AvailabilityZone}"
       /properties/NetworkAclAssociationId: "aclassoc-{hex:17}"
+  VPCCidrBlock:
+    reason: "Amazon provides a /56 block (test corpus of go-to-k/cdk-real-drift)."
+    values:
+      /properties/Ipv6CidrBlock:
+        - { value: "2600:1f18:2{hex:3}:6{hex:1}00::/56", when: { path: /properties/AmazonProvidedIpv6CidrBlock, is: true } }
   VPCGatewayAttachment:
     reason: "The type of an attachment is that of its gateway (return values of the type)."
     values:

@@ -6,10 +6,11 @@ arns: # the service authorization reference
   FileSystem: "arn:{partition}:elasticfilesystem:{region}:{account}:file-system/{FileSystemId}"
 types:
   AccessPoint:
-    reason: "Access point ids begin with fsap- (EFS user guide)."
+    reason: "Access point ids begin with fsap- (EFS user guide). An omitted client token is generated."
     values:
       /properties/AccessPointId: "fsap-{hex:17}"
       /properties/Arn: "arn:{partition}:elasticfilesystem:{region}:{account}:access-point/{AccessPointId}"
+      /properties/ClientToken: "{lower:12}"
   FileSystem:
     reason: "File system ids begin with fs-."
     values:

@@ -42,5 +42,6 @@ types:
   Version:
     reason: "ARNs end with name and version (Lambda developer guide)."
     values:
+      /properties/CodeSha256: "{lower:42}A="
       /properties/Version: "{same:digits:6}"
       /properties/FunctionArn: "arn:{partition}:lambda:{region}:{account}:function:{last:FunctionName}:{same:digits:6}"

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::{Admin, AdminError, Check, ResourceFilter, ResourceView};
 use crate::api::scope;
 use crate::api::scope::Scope;
+use crate::config::service_data::handler_rules::Write;
 use crate::engine::store::Cause;
 use crate::entropy::{Entropy, digest};
 use crate::model::synthesize::context::Context;
@@ -67,6 +68,9 @@ impl Admin {
         scope::check(&location.account, region).map_err(invalid)?;
         let desired = model.map_or_else(|| self.generate(&location.type_name, Size::Minimal), Ok)?;
         Validator::new(&resource, &core.patterns).model(&desired).map_err(invalid)?;
+        if let Some((code, message)) = core.handler_rules(&resource.name).rejection(Write::Create, &desired) {
+            return Err(invalid(message.unwrap_or_else(|| code.name().to_owned())));
+        }
         let is_global = core.service_data.is_global(&location.type_name);
         let region = match location.region.as_str() {
             "" | "-" if is_global => &core.options.region,

@@ -167,9 +167,12 @@ impl Admin {
         let scope = Scope::new(core.options.account.clone(), core.options.region.clone());
         let context =
             Context::new(&core.service_data, &scope, type_name, (core.options.seed, &Value::Null, 0), core.now());
-        crate::model::synthesize::sample::sample(&resource, &core.patterns, &context, size).ok_or_else(|| {
-            AdminError::Impossible { reason: format!("failed to generate a valid desired state for {type_name}") }
-        })
+        let mut desired = crate::model::synthesize::sample::sample(&resource, &core.patterns, &context, size)
+            .ok_or_else(|| AdminError::Impossible {
+                reason: format!("failed to generate a valid desired state for {type_name}"),
+            })?;
+        core.handler_rules(type_name).make_creatable(&mut desired);
+        Ok(desired)
     }
 
     /// Returns the handler names of a type, such as `CREATE`; empty for an unknown type.

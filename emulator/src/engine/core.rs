@@ -10,6 +10,7 @@ use tokio::sync::Semaphore;
 use crate::api::error::ApiError;
 use crate::api::scope::Scope;
 use crate::config::service_data::ServiceData;
+use crate::config::service_data::handler_rules::HandlerRule;
 use crate::config::{Options, Unprovisionable};
 use crate::engine::bus::Bus;
 use crate::engine::index_keys;
@@ -22,6 +23,7 @@ use crate::engine::store::{CallTrace, NewResource, State, TableKey, Txn};
 use crate::entropy::Entropy;
 use crate::error::EmulatorError;
 use crate::faults::unreachable_rules;
+use crate::model::handler_rules::HandlerRules;
 use crate::schema::library::SchemaSource;
 use crate::schema::patterns::Patterns;
 use crate::schema::regions::Regions;
@@ -205,6 +207,16 @@ impl Core {
             record.additional = record.additional.iter().copied().chain([Some(key)]).collect();
         }
         Ok(record)
+    }
+
+    /// Returns the handler rules of a type that the profile enables.
+    pub(crate) fn handler_rules(&self, type_name: &str) -> HandlerRules<'_> {
+        let rules = self.service_data.handler_rules.get(type_name).into_iter().flatten();
+        HandlerRules { rules: rules.filter(|rule| self.is_enabled(rule)).collect(), patterns: &self.patterns }
+    }
+
+    pub(crate) fn is_enabled(&self, rule: &HandlerRule) -> bool {
+        rule.always || self.options.profile.model_facts.is_some()
     }
 
     /// Returns the key of a type's resource table in a scope.

@@ -113,11 +113,14 @@ fn apply_rule(resource: &ResourceType, rule: &DefaultRule, model: &mut Value) {
     }
 }
 
-/// Whether a condition on another property holds.
+/// Whether a condition on another property holds. A list in `is` means any of its values.
 pub(crate) fn holds(when: &When, model: &Value) -> bool {
     let Some(path) = InstancePath::parse(&when.path) else { return false };
     let found = path.find(model);
-    let is_wanted = |wanted: &Value| found.iter().any(|(_, value)| json::equal(value, wanted));
+    let is_wanted = |wanted: &Value| {
+        let any_of = wanted.as_array().map_or(std::slice::from_ref(wanted), Vec::as_slice);
+        found.iter().any(|(_, value)| any_of.iter().any(|wanted| json::equal(value, wanted)))
+    };
     when.is.as_ref().is_none_or(is_wanted) && (!when.present || !found.is_empty()) && (!when.absent || found.is_empty())
 }
 

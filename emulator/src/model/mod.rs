@@ -3,6 +3,7 @@
 pub(crate) mod coerce;
 pub(crate) mod conditional;
 pub(crate) mod defaults;
+pub(crate) mod handler_rules;
 pub(crate) mod identifier;
 pub(crate) mod mask;
 pub(crate) mod normalize;

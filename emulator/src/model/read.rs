@@ -15,11 +15,6 @@ pub(crate) fn visible(resource: &ResourceType, model: &Value) -> Value {
     visible
 }
 
-/// Like [`visible`], for a serialized model.
-pub(crate) fn visible_from_json(resource: &ResourceType, model: &str) -> Value {
-    visible(resource, &json::stored(model))
-}
-
 /// Reduces a model to its primary identifier, as sparse handlers do.
 pub(crate) fn identifier_only(resource: &ResourceType, model: &Value) -> Value {
     let mut sparse = Value::Object(serde_json::Map::new());

@@ -11,6 +11,7 @@ use crate::api::error::ApiError;
 use crate::api::handler_error::{HandlerErrorCode, MessageContext};
 use crate::api::members::Members;
 use crate::codec::json;
+use crate::config::service_data::handler_rules::Write;
 use crate::config::{Coerce, ConflictReporting, Nulls, OnReadOnly};
 use crate::engine::core::Core;
 use crate::engine::lifecycle::plan;
@@ -122,5 +123,7 @@ fn desired_state(core: &Core, resource: &ResourceType, text: &str) -> Result<Des
         let message = Some(tags::RESERVED_TAG_MESSAGE.to_owned());
         rejection = Some(HandlerError { code: HandlerErrorCode::InvalidRequest, message });
     }
+    let by_rule = core.handler_rules(&resource.name).rejection(Write::Create, &desired);
+    let rejection = rejection.or(by_rule.map(|(code, message)| HandlerError { code, message }));
     Ok(Desired { model: desired, rejection })
 }

@@ -6,7 +6,7 @@ use super::get::resolve;
 use super::idempotency::IdempotencyKey;
 use super::submit::{content_digest, submit};
 use super::types::resource_type;
-use super::{Call, authorization};
+use super::{Call, authorization, blocked_delete};
 use crate::api::error::ApiError;
 use crate::api::members::Members;
 use crate::config::ConflictReporting;
@@ -17,7 +17,7 @@ use crate::schema::Handler;
 pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
     let resource = resource_type(call, members, Handler::Delete)?;
     let idempotency_key = IdempotencyKey::of(Operation::Delete, members, "");
-    let txn = call.txn();
+    let mut txn = call.txn();
     if let Some(previous_response) = idempotency_key.previous_response(call, &txn)? {
         return Ok(previous_response);
     }
@@ -29,6 +29,8 @@ pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         return Err(ApiError::not_found(&resource.name, &identifier, &call.core.next_request_id()));
     }
     let digest = content_digest(call, Operation::Delete, &resource.name, &identifier, "");
+    let rejection = authorization::rejection(call, members, &resource, Handler::Delete)
+        .or_else(|| blocked_delete::rejection(call, &mut txn, &table, &identifier));
     let submission = Submission {
         scope: call.scope,
         table,
@@ -40,7 +42,7 @@ pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         effect: Effect::Delete,
         digest,
         occurrence: txn.occurrence(digest),
-        rejection: authorization::rejection(call, members, &resource, Handler::Delete),
+        rejection,
     };
     submit(call, txn, submission, idempotency_key)
 }

@@ -9,12 +9,13 @@ use super::types::resource_type;
 use crate::api::error::ApiError;
 use crate::api::members::Members;
 use crate::codec::json;
+use crate::engine::core::Core;
 use crate::engine::injection;
 use crate::engine::injection::{ReadFault, Subject};
 use crate::engine::store::{Resource, TableKey, Txn};
 use crate::entropy::digest_values;
 use crate::model::identifier::{self, ParsedIdentifier};
-use crate::model::{mask, read};
+use crate::model::mask;
 use crate::schema::{Handler, ResourceType};
 
 pub(super) fn get(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
@@ -29,22 +30,27 @@ pub(super) fn get(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiEr
     let subject = call.subject(&resource.name, Some(&found.identifier), "");
     let read_fault = injection::read_fault(&mut txn, &subject, &found);
     drop(txn);
-    let visible = visible_model(&resource, &found, &read_fault)
+    let visible = visible_model(call.core, &resource, &found, &read_fault)
         .ok_or_else(|| ApiError::not_found(&resource.name, &found.identifier, &call.core.next_request_id()))?;
     let description = json!({"Identifier": found.identifier, "Properties": visible.to_string()});
     Ok(json!({"TypeName": resource.name, "ResourceDescription": description}))
 }
 
 /// Returns the model that a read sees, or `None` if a fault hides the resource.
-pub(super) fn visible_model(resource: &ResourceType, found: &Resource, read_fault: &ReadFault) -> Option<Value> {
-    match read_fault {
-        ReadFault::Missing => None,
-        ReadFault::Text(model) => Some(read::visible_from_json(resource, model)),
-        ReadFault::AsIs => Some(read::visible_from_json(resource, &found.model)),
-        ReadFault::With(forms) => {
-            Some(injection::apply_variations(resource, read::visible_from_json(resource, &found.model), forms))
-        }
-    }
+pub(super) fn visible_model(
+    core: &Core,
+    resource: &ResourceType,
+    found: &Resource,
+    read_fault: &ReadFault,
+) -> Option<Value> {
+    let (stored, variations) = match read_fault {
+        ReadFault::Missing => return None,
+        ReadFault::Text(model) => (model, &[][..]),
+        ReadFault::AsIs => (&found.model, &[][..]),
+        ReadFault::With(variations) => (&found.model, variations.as_slice()),
+    };
+    let visible = core.handler_rules(&resource.name).read(resource, &json::stored(stored));
+    Some(injection::apply_variations(resource, visible, variations))
 }
 
 /// Finds the resource for a request's identifier.
@@ -56,7 +62,9 @@ pub(super) fn find<'t>(
     given: &str,
 ) -> Result<&'t Resource, ApiError> {
     let identifier = resolve(txn, resource, table, given)?;
+    let rules = call.core.handler_rules(&resource.name);
     txn.resource(table, &identifier)
+        .filter(|found| !rules.is_not_found(|| json::stored(&found.model)))
         .ok_or_else(|| ApiError::not_found(&resource.name, &identifier, &call.core.next_request_id()))
 }
 

@@ -60,7 +60,7 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
         };
         for (found, read_fault) in batch {
             scanned = found.sequence;
-            let Some(visible) = visible_model(&resource, &found, &read_fault)
+            let Some(visible) = visible_model(core, &resource, &found, &read_fault)
                 .filter(|_| matches_inputs(core, &resource, &filters, &found))
             else {
                 continue;

@@ -5,6 +5,7 @@
 //! acceptance.
 
 mod authorization;
+mod blocked_delete;
 mod create;
 mod delete;
 mod get;

@@ -29,7 +29,7 @@ pub(super) fn content_digest(
 
 /// Returns the model for the final event of a create or update.
 pub(super) fn event_model(call: &Call<'_>, resource: &ResourceType, model: &Value) -> Box<str> {
-    let visible = read::visible(resource, model);
+    let visible = call.core.handler_rules(&resource.name).read(resource, model);
     let known = call.core.service_data.for_type(&resource.name).event;
     let is_full = call.core.options.switches.event_model.is_full(&resource.name, known, 3);
     let event_model = if is_full { visible } else { read::identifier_only(resource, &visible) };

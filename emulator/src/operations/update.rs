@@ -13,6 +13,7 @@ use crate::api::handler_error::HandlerErrorCode;
 use crate::api::members::Members;
 use crate::codec::json;
 use crate::config::service_data::file::TypeFacts;
+use crate::config::service_data::handler_rules::Write;
 use crate::config::{Coerce, Conditional};
 use crate::engine::core::Core;
 use crate::engine::injection;
@@ -20,7 +21,7 @@ use crate::engine::lifecycle::plan::{Effect, HandlerError, Submission};
 use crate::engine::store::{NewResource, Operation, Resource};
 use crate::model::protection::Violation;
 use crate::model::synthesize::context::Context;
-use crate::model::{coerce, conditional, patch, protection, read, tags};
+use crate::model::{coerce, conditional, patch, protection, tags};
 use crate::schema::validate::Validator;
 use crate::schema::{Handler, ResourceType};
 
@@ -92,13 +93,16 @@ fn patched(
 ) -> Result<Patched, ApiError> {
     let core: &Core = call.core;
     let switches = &core.options.switches;
-    let current = read::visible_from_json(resource, &found.model);
+    let rules = core.handler_rules(&resource.name);
+    let stored = json::stored(&found.model);
+    let current = rules.read(resource, &stored);
     let mut patched = patch::apply(members.text("PatchDocument"), &current).map_err(ApiError::validation)?;
     protection::check(resource, &current, &patched).map_err(|rejection| match rejection {
         Violation::ReadOnly(text) => ApiError::validation(text),
         Violation::CreateOnly(text) => ApiError::new(Code::NotUpdatable, text),
     })?;
-    let stored = json::stored(&found.model);
+    // Before write-only values are restored: the handler gets only those that the patch sends.
+    let by_rule = rules.rejection(Write::Update, &patched).map(|(code, message)| HandlerError { code, message });
     if switches.writeonly_merge {
         restore_write_only(resource, &stored, &mut patched);
     }
@@ -107,7 +111,7 @@ fn patched(
     }
     Validator::new(resource, &core.patterns).model(&patched).map_err(ApiError::validation)?;
     let facts = core.service_data.for_type(&resource.name);
-    let rejection = rejection(&facts, switches.conditional, resource, &current, &patched);
+    let rejection = rejection(&facts, switches.conditional, resource, &current, &patched).or(by_rule);
     tags::restore_reserved(resource, &stored, &mut patched);
     let subject = call.subject(&resource.name, Some(&found.identifier), members.text("PatchDocument"));
     if let Some(pointer) = injection::rejected_readback(&mut call.txn(), &subject, &patched) {
@@ -121,6 +125,7 @@ fn patched(
     let context =
         Context::new(&core.service_data, call.scope, &resource.name, (core.options.seed, &identity, 0), core.now());
     complete(core, resource, &context, Some(&stored), &mut model);
+    rules.restore(&stored, &patched, &mut model);
     crate::model::synthesize::refresh(resource, &core.patterns, &context, &mut model);
     let updated = core.record(resource, &model).map_err(ApiError::validation)?;
     if updated.identifier != found.identifier {

@@ -1,5 +1,6 @@
 //! Property transforms, defaults and normalization.
 
+mod handler_rules;
 mod realistic;
 use crate::support;
 

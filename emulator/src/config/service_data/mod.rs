@@ -5,6 +5,7 @@
 
 pub(crate) mod file;
 pub(crate) mod forms;
+pub(crate) mod handler_rules;
 mod json_schema;
 pub(crate) mod regions;
 pub(crate) mod template;
@@ -15,6 +16,7 @@ use std::sync::{Arc, OnceLock};
 
 use self::file::{CommonFacts, DefaultRule, Names, Protection, ServiceFacts, TypeFacts, ValueRule};
 use self::forms::ServiceForms;
+use self::handler_rules::RulesByType;
 use self::regions::Regions;
 use self::template::Template;
 use crate::codec::yaml;
@@ -31,6 +33,7 @@ pub(crate) struct ServiceData {
     common: CommonFacts,
     pub(crate) regions: Regions,
     pub(crate) unique_keys: UniqueKeys,
+    pub(crate) handler_rules: RulesByType,
     empty_facts: Arc<TypeFacts>,
     documented: OnceLock<BTreeMap<&'static str, Arc<[DefaultRule]>>>,
 }
@@ -51,6 +54,8 @@ impl ServiceData {
             .map_err(|error| EmulatorError::Data { file: "regions.yaml", reason: error.to_string() })?;
         let unique_keys = yaml::read("unique.yaml", include_str!("../../../data/unique.yaml"))
             .map_err(|error| EmulatorError::Data { file: "unique.yaml", reason: error.to_string() })?;
+        let handler_rules = yaml::read("handlers.yaml", include_str!("../../../data/handlers.yaml"))
+            .map_err(|error| EmulatorError::Data { file: "handlers.yaml", reason: error.to_string() })?;
         let mut services: BTreeMap<&'static str, Service> = BTreeMap::new();
         for (namespace, text) in SERVICES {
             services.entry(namespace).or_default().text = Some(text);
@@ -63,6 +68,7 @@ impl ServiceData {
             common,
             regions,
             unique_keys,
+            handler_rules,
             empty_facts: Arc::default(),
             documented: OnceLock::new(),
         })

@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::generate::Generator;
 use crate::config::service_data::file::{ValueRule, When};
 use crate::config::service_data::template::Template;
+use crate::model::defaults::holds;
 use crate::schema::InstancePath;
 
 /// The result of applying a value rule.
@@ -70,15 +71,4 @@ fn first_valid(generator: &Generator<'_>, path: &InstancePath, text: String) -> 
     let Some(node) = generator.resource.node(path) else { return Some(Value::String(text)) };
     let written = serde_json::from_str(&text).ok().filter(|value: &Value| !value.is_null());
     [Some(Value::String(text)), written].into_iter().flatten().find(|value| generator.validator.accepts(node, value))
-}
-
-/// Whether a condition on another property holds; a list of values means any of them.
-fn holds(when: &When, model: &Value) -> bool {
-    let Some(path) = InstancePath::parse(&when.path) else { return false };
-    let value = path.get(model);
-    let is = |wanted: &Value| match wanted {
-        Value::Array(any) => value.is_some_and(|value| any.contains(value)),
-        one => value == Some(one),
-    };
-    when.is.as_ref().is_none_or(is) && !(when.absent && value.is_some()) && !(when.present && value.is_none())
 }

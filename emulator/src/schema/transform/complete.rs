@@ -28,12 +28,13 @@ fn candidates(pattern: &str, given: &str, scope: &Scope, entropy: &Entropy) -> V
     let key = |id: &str| arn("kms", &scope.region, format!("key/{id}"));
     // An alias resolves to a key with a different ID.
     let is_id = !given.contains(['/', ':']) && !given.is_empty();
+    let is_account = given.len() == 12 && given.bytes().all(|byte| byte.is_ascii_digit());
     let has = |mark: &str| pattern.contains(mark);
     vec![
         (has(":kms:") && is_id).then(|| key(given)),
         has(":kms:").then(|| key(&entropy.within("key").uuid())),
         has(":iam:").then(|| arn("iam", "", format!("role/{given}"))),
-        has(":iam:").then(|| format!("arn:{}:iam::{given}:root", scope.partition())),
+        (has(":iam:") && is_account).then(|| format!("arn:{}:iam::{given}:root", scope.partition())),
         has(":ecs:").then(|| arn("ecs", &scope.region, format!("cluster/{given}"))),
         has(":ecs:").then(|| arn("ecs", &scope.region, format!("task-definition/{given}"))),
         has(":ecs:").then(|| arn("ecs", &scope.region, format!("task-definition/{given}:{}", number()))),

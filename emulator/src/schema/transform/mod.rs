@@ -130,6 +130,18 @@ fn may_change(resource: &ResourceType, path: &InstancePath) -> bool {
     !fixed.into_iter().any(overlaps)
 }
 
+/// Whether a result shows that its alternative is meant for inputs of another format. Transforms do not state that,
+/// because CloudFormation only needs one alternative to match.
+fn is_for_another_format(given: Option<&Value>, result: &Value) -> bool {
+    let (Some(given), Some(result)) = (given.and_then(Value::as_str), result.as_str()) else { return false };
+    let Some(resource) = given.strip_prefix("arn:").and_then(|rest| rest.splitn(5, ':').nth(4)) else { return false };
+    // An alternative that expands a name would give `arn:…:role/arn:…:role/app`.
+    let is_nested = result.starts_with("arn:") && !result.starts_with(given) && result.contains(given);
+    // One that extracts the name would turn `function:app:live` into its qualifier, `live`.
+    let is_qualifier = resource.splitn(3, ':').nth(2) == Some(result);
+    is_nested || is_qualifier
+}
+
 /// One value to transform.
 struct Leaf<'l> {
     resource: &'l ResourceType,
@@ -184,6 +196,7 @@ impl Leaf<'_> {
                     None
                 }
             };
+            let candidate = candidate.filter(|candidate| !is_for_another_format(self.value, candidate));
             candidates.extend(candidate.filter(|candidate| self.validator.accepts(self.node, candidate)));
         }
         if let (Some(reason), true) = (failure, candidates.is_empty()) {

@@ -8,18 +8,28 @@ use serde_json::{Value, json};
 
 const GROUP: &str = "AWS::EC2::SecurityGroup";
 const WITHOUT_DELAYS: &str = "extends: realistic\ntime-scale: 0\nlooks: 1\nswitches: { throttle: off }\n";
+/// Types whose minimal model is read with an empty value that their schema rejects, as on AWS.
+const READ_AS_INVALID: [&str; 7] = [
+    "AWS::KinesisVideo::SignalingChannel",
+    "AWS::KinesisVideo::Stream",
+    "AWS::Lambda::EventInvokeConfig",
+    "AWS::WAFv2::IPSet",
+    "AWS::WAFv2::RegexPatternSet",
+    "AWS::WAFv2::RuleGroup",
+    "AWS::WAFv2::WebACL",
+];
 
 fn start_with(profile: Profile) -> Client {
     let emulator = Emulator::builder().profile(profile).start_blocking().unwrap();
     Client { emulator, account: "123456789012", region: "eu-west-1" }
 }
 
-fn realistic() -> Client {
+pub(super) fn realistic() -> Client {
     start_with(Profile::parse("without-delays", WITHOUT_DELAYS).unwrap())
 }
 
 /// The minimal desired state of a type with some properties set.
-fn desired(client: &Client, type_name: &str, properties: &Value) -> Value {
+pub(super) fn desired(client: &Client, type_name: &str, properties: &Value) -> Value {
     let mut desired = client.emulator.admin().generate(type_name, Size::Minimal).unwrap();
     json_patch::merge(&mut desired, properties);
     desired
@@ -171,7 +181,8 @@ fn filled_in_models_of_every_type_survive_an_update_unchanged() {
         let schema = client.send("GET", &format!("/_emu/schemas/{type_name}"), "", "").json()["schema"].take();
         if response.status != 200 {
             // Required write-only values must be sent again, in every profile.
-            assert!(schema["writeOnlyProperties"].is_array(), "{type_name}: {}", response.text);
+            let is_expected = schema["writeOnlyProperties"].is_array() || READ_AS_INVALID.contains(&type_name);
+            assert!(is_expected, "{type_name}: {}", response.text);
             continue;
         }
         client.finish(&response);

@@ -1,0 +1,443 @@
+# Writes that AWS's handlers reject or ignore although the schema allows them, and values that only reads add.
+# docs/emulator/handler-rules.md describes the format. The provider's tables in cf-schemas/semantics/ are written
+# separately, so that each checks the other. An error code that a source does not give is assumed to be InvalidRequest.
+
+AWS::ApiGateway::RestApi:
+  - paths: [/DisableExecuteApiEndpoint, /ApiKeySourceType]
+    then: keep
+    source: &removal-has-no-effect go-to-k/cdk-real-drift, src/revert/plan.ts (REVERT_SET_DEFAULT_PATHS)
+    evidence: seen
+
+AWS::ApiGatewayV2::Api:
+  - paths: [/Body, /BodyS3Location]
+    when: [{ path: /Name, present: true }]
+    then:
+      reject: { message: "Redundant fields [name] provided when either Body or BodyS3Location is not empty" }
+    source: &redundant-fields aws/aws-cdk#15754; go-to-k/cdkd#5260
+    evidence: seen
+  - paths: [/Body, /BodyS3Location]
+    when: [{ path: /ProtocolType, present: true }]
+    then:
+      reject: { message: "Redundant fields [protocolType] provided when either Body or BodyS3Location is not empty" }
+    source: *redundant-fields
+    evidence: seen
+  - paths: [/Body, /BodyS3Location, /BasePath, /FailOnWarnings]
+    then: keep
+    always: true
+    source: go-to-k/cdkd#5260
+    evidence: seen
+  - paths: [/DisableExecuteApiEndpoint]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::Bedrock::Guardrail:
+  - paths: [/SensitiveInformationPolicyConfig/RegexesConfig]
+    then: { echo: { value: [] } }
+    source: go-to-k/cdk-real-drift, test corpus
+    evidence: seen
+
+AWS::CloudFront::Distribution:
+  - paths: [/DistributionConfig/ViewerCertificate/SslSupportMethod]
+    when: [{ path: /DistributionConfig/ViewerCertificate/CloudFrontDefaultCertificate, is: true }]
+    then:
+      reject:
+        on: update
+        message: IamCertificateId or AcmCertificateArn can be specified only if SslSupportMethod must also be specified and vice-versa
+    source: go-to-k/cdk-real-drift, src/revert/writers.ts
+    evidence: seen
+
+AWS::CloudFront::ResponseHeadersPolicy:
+  - paths: [/ResponseHeadersPolicyConfig/SecurityHeadersConfig/ContentSecurityPolicy]
+    then: { echo: { value: {} } }
+    source: go-to-k/cdk-real-drift, test corpus
+    evidence: seen
+
+AWS::Cognito::UserPool:
+  - paths: [/DeletionProtection, /Policies]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::Cognito::UserPoolClient:
+  - paths: [/RefreshTokenValidity, /EnableTokenRevocation, /AuthSessionValidity]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::EC2::CapacityReservation:
+  - paths: [/EndDate]
+    when: [{ path: /EndDateType, is: unlimited }]
+    then: { reject: { on: update, message: "EndDate cannot be specified if EndDateType is unlimited" } }
+    source: go-to-k/cdk-real-drift, src/revert/plan.ts
+    evidence: seen
+
+AWS::EC2::Instance:
+  - paths: [/MetadataOptions]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::EC2::SecurityGroup:
+  - paths: [/GroupName]
+    matching: ^sg-
+    then:
+      reject: { on: create, message: "Value for parameter GroupName is invalid. Group names may not be in the format sg-*." }
+    source: EC2 API reference, CreateSecurityGroup
+    evidence: inferred
+
+AWS::EC2::Subnet:
+  - paths: [/EnableDns64, /PrivateDnsNameOptionsOnLaunch]
+    then: keep
+    source: go-to-k/cdk-real-drift#651
+    evidence: seen
+
+AWS::EC2::TransitGatewayAttachment: &attachment
+  - paths: [/TransitGatewayId]
+    then:
+      blocks: { type: AWS::EC2::TransitGateway, message: "{identifier} has non-deleted VPC Attachments: {blocker}." }
+    source: carina-rs/carina#1523
+    evidence: seen
+
+AWS::EC2::TransitGatewayVpcAttachment: *attachment
+
+AWS::EC2::Volume:
+  - paths: [/Iops]
+    when: [{ path: /VolumeType, is: gp3 }]
+    then: { echo: { value: 3000 } }
+    source: go-to-k/cdk-real-drift#1471
+    evidence: seen
+  - paths: [/Throughput]
+    when: [{ path: /VolumeType, is: gp3 }]
+    then: { echo: { value: 125 } }
+    source: go-to-k/cdk-real-drift#1471
+    evidence: seen
+  - paths: [/Iops]
+    when: [{ path: /VolumeType, is: [gp2, standard, st1, sc1] }]
+    then: { reject: { message: "The parameter iops is not supported for this volume type." } }
+    source: go-to-k/cdk-real-drift#1717
+    evidence: seen
+  - paths: [/Throughput]
+    when: [{ path: /VolumeType, is: [gp2, standard, st1, sc1, io1, io2] }]
+    then: { reject: { message: "The parameter throughput is not supported for this volume type." } }
+    source: go-to-k/cdk-real-drift#1717
+    evidence: seen
+  - paths: [/VolumeType]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::ECR::Repository:
+  # The delete handler gets no write-only values, so EmptyOnDelete has no effect.
+  - paths: [/Images]
+    then:
+      contents: { message: "The repository with name '{identifier}' cannot be deleted because it still contains images" }
+    source: pulumi/pulumi-aws-native#1270; hashicorp/terraform-provider-awscc#1466
+    evidence: seen
+  - paths: [/ImageTagMutability, /ImageScanningConfiguration]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::ECS::Cluster:
+  - paths: [/ClusterSettings]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::ECS::Service:
+  - paths: [/DesiredCount]
+    when: [{ path: /SchedulingStrategy, is: DAEMON }]
+    then: { reject: { message: "The daemon scheduling strategy does not support a desired count for services" } }
+    source: go-to-k/cdk-real-drift#1740
+    evidence: seen
+
+AWS::ElasticLoadBalancingV2::Listener:
+  # Seen through CloudFormation.
+  - paths: [/SslPolicy]
+    when: [{ path: /Protocol, is: [HTTPS, TLS] }]
+    then: keep
+    source: go-to-k/cdkd, src/provisioning/providers/elbv2-provider.ts
+    evidence: inferred
+
+AWS::ElasticLoadBalancingV2::LoadBalancer:
+  - paths: [/Name]
+    matching: ^internal-
+    then: { reject: { on: create, message: "The load balancer name cannot begin with 'internal-'" } }
+    source: Elastic Load Balancing API reference, CreateLoadBalancer
+    evidence: inferred
+
+AWS::ElasticLoadBalancingV2::TargetGroup:
+  - paths: [/Matcher]
+    when: &network-group-with-http-check
+      - { path: /Protocol, is: &network-protocols [TCP, TLS, UDP, TCP_UDP, GENEVE] }
+      - { path: /HealthCheckProtocol, is: [HTTP, HTTPS] }
+    then: { echo: { value: { HttpCode: 200-399 } } }
+    source: go-to-k/cdk-real-drift#1717
+    evidence: seen
+  - paths: [/HealthCheckPath]
+    when: *network-group-with-http-check
+    then: { echo: { value: / } }
+    source: go-to-k/cdk-real-drift#1717
+    evidence: seen
+  - paths: [/Matcher]
+    when: [{ path: /Protocol, is: *network-protocols }, { path: /HealthCheckProtocol, is: TCP }]
+    then: { reject: { message: "Health check matchers are not supported for TCP health checks" } }
+    source: go-to-k/cdk-real-drift#1717
+    evidence: seen
+  # Seen through CloudFormation.
+  - paths: [/HealthCheckIntervalSeconds, /HealthCheckTimeoutSeconds, /HealthyThresholdCount, /UnhealthyThresholdCount]
+    then: keep
+    source: go-to-k/cdkd, src/provisioning/providers/elbv2-provider.ts
+    evidence: inferred
+
+AWS::Glue::Job:
+  # Seen on Glue's own API, not through Cloud Control.
+  - paths: [/MaxCapacity, /AllocatedCapacity]
+    when: [{ path: /WorkerType, present: true }]
+    then: { reject: { message: "Please do not set Max Capacity if using Worker Type and Number of Workers." } }
+    source: go-to-k/cdk-real-drift#266
+    evidence: inferred
+  - paths: [/AllocatedCapacity]
+    when: [{ path: /MaxCapacity, present: true }]
+    then: { reject: { message: "Please set only Allocated Capacity or Max Capacity." } }
+    source: go-to-k/cdk-real-drift#1568
+    evidence: inferred
+
+AWS::GuardDuty::Detector:
+  - paths: [/DataSources]
+    when: [{ path: /Features, present: true }]
+    then: { reject: { on: update, message: "DataSources and Features cannot both be specified" } }
+    source: go-to-k/cdk-real-drift#1752
+    evidence: seen
+
+AWS::IAM::Role:
+  - paths: [/MaxSessionDuration, /Description]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::ImageBuilder::DistributionConfiguration:
+  - paths: [/Distributions/*/AmiDistributionConfiguration/TargetAccountIds]
+    then: { echo: { value: [] } }
+    source: go-to-k/cdk-real-drift#506
+    evidence: seen
+  - paths: [/Distributions/*/AmiDistributionConfiguration/TargetAccountIds]
+    matching: ^\[\]$
+    then: { reject: { on: update, message: "The value supplied for parameter 'targetAccountIds' is not valid" } }
+    source: go-to-k/cdk-real-drift#506
+    evidence: seen
+
+AWS::Kinesis::Stream:
+  - paths: [/RetentionPeriodHours]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+
+AWS::KinesisVideo::SignalingChannel:
+  - paths: [/Tags]
+    then: { echo: { value: [] } }
+    source: go-to-k/cdk-real-drift, src/revert/writers.ts
+    evidence: seen
+
+AWS::KinesisVideo::Stream:
+  - paths: [/Tags]
+    then: { echo: { value: [] } }
+    source: go-to-k/cdk-real-drift, src/revert/writers.ts
+    evidence: seen
+
+AWS::KMS::Key:
+  - paths: [/RotationPeriodInDays]
+    then: keep
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kms, key/BaseHandlerStd.java
+    evidence: inferred
+
+AWS::Lambda::EventInvokeConfig:
+  - paths: [/DestinationConfig, /DestinationConfig/OnSuccess, /DestinationConfig/OnFailure]
+    then: { echo: { value: {} } }
+    source: go-to-k/cdk-real-drift#650
+    evidence: seen
+
+AWS::Lambda::EventSourceMapping:
+  # The schema allows this empty object, but the handler does not.
+  - paths: [/DestinationConfig, /DestinationConfig/OnFailure]
+    when: [{ path: /StartingPosition, present: true }]
+    then: { echo: { value: {} } }
+    source: go-to-k/cdk-real-drift#1611
+    evidence: seen
+  - paths: [/DestinationConfig/OnFailure]
+    matching: ^\{\}$
+    then: { reject: { message: "The Destination field is required for an OnFailure configuration" } }
+    source: go-to-k/cdk-real-drift#1611
+    evidence: seen
+
+AWS::Lambda::Function:
+  - paths: [/Code]
+    then: { echo: { value: {} } }
+    always: true
+    source: go-to-k/cdk-real-drift, test corpus
+    evidence: seen
+  - paths: [/Code]
+    then: keep
+    always: true
+    source: go-to-k/cdk-real-drift#1596
+    evidence: seen
+
+AWS::RDS::DBCluster:
+  - paths: [/MasterUserPassword]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbcluster/Translator.java
+    evidence: inferred
+  - paths: [/DeletionProtection, /AutoMinorVersionUpgrade, /CopyTagsToSnapshot]
+    then: keep
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbcluster/Translator.java
+    evidence: inferred
+
+AWS::RDS::DBInstance:
+  # The handler compares these with its previous model, which lacks them because they are write-only.
+  - paths: &restore-sources
+      - /DBSnapshotIdentifier
+      - /RestoreTime
+      - /SourceDBInstanceAutomatedBackupsArn
+      - /SourceDBInstanceIdentifier
+      - /SourceDbiResourceId
+    then: { reject: { on: update, code: NotUpdatable } }
+    source: &immutability aws-cloudformation/aws-cloudformation-resource-providers-rds, dbinstance/util/ImmutabilityHelper.java
+    evidence: inferred
+  - paths: [/UseLatestRestorableTime]
+    matching: ^true$
+    then: { reject: { on: update, code: NotUpdatable } }
+    source: *immutability
+    evidence: inferred
+  - paths: *restore-sources
+    then: keep
+    always: true
+    source: *immutability
+    evidence: inferred
+  - paths: [/UseLatestRestorableTime]
+    then: keep
+    always: true
+    source: *immutability
+    evidence: inferred
+  - paths: [/MasterUserPassword, /TdeCredentialPassword, /AutomaticBackupReplicationKmsKeyId]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbinstance/Translator.java
+    evidence: inferred
+  - paths: [/DeletionProtection, /PubliclyAccessible, /EnableIAMDatabaseAuthentication]
+    then: keep
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbinstance/Translator.java
+    evidence: inferred
+  - paths: [/AutoMinorVersionUpgrade, /BackupRetentionPeriod, /CACertificateIdentifier, /CopyTagsToSnapshot]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+  - paths: [/EnablePerformanceInsights, /MonitoringInterval, /MultiAZ]
+    then: keep
+    source: *removal-has-no-effect
+    evidence: seen
+  - paths: [/Iops]
+    when: [{ path: /Engine, is: postgres }, { path: /StorageType, is: gp3 }]
+    then: { echo: { value: 3000 } }
+    source: pulumi/pulumi-aws-native#968
+    evidence: seen
+  - paths: [/AllocatedStorage]
+    matching: ^[1-3]?\d?\d$
+    when: [{ path: /Engine, is: postgres }, { path: /StorageType, is: gp3 }, { path: /Iops, present: true }]
+    then: { reject: { message: "You can't specify IOPS or storage throughput for engine postgres and a storage size less than 400." } }
+    source: pulumi/pulumi-aws-native#968
+    evidence: seen
+
+AWS::S3::Bucket:
+  - paths: [/MetricsConfigurations/*/TagFilters, /IntelligentTieringConfigurations/*/TagFilters]
+    then: { echo: { value: [null], beside: Prefix } }
+    source: go-to-k/cdk-real-drift#641
+    evidence: seen
+  - paths: [/ObjectLockEnabled]
+    when: [{ path: /ObjectLockConfiguration, absent: true }]
+    then: ignore
+    source: carina-rs/carina-provider-awscc#419
+    evidence: seen
+
+AWS::Scheduler::Schedule:
+  # The identifier is only the name, and the handlers look for it in the default group.
+  - paths: [/GroupName]
+    matching: ^(?!default$)
+    then: not-found
+    source: go-to-k/cdkd#961
+    evidence: seen
+
+AWS::SecretsManager::Secret:
+  - paths: [/SecretString]
+    when: [{ path: /GenerateSecretString, absent: true }]
+    then: keep
+    always: true
+    source: Secrets Manager API reference, UpdateSecret
+    evidence: inferred
+  - paths: [/GenerateSecretString]
+    when: [{ path: /SecretString, absent: true }]
+    then: keep
+    always: true
+    source: Secrets Manager API reference, UpdateSecret
+    evidence: inferred
+
+AWS::SQS::Queue:
+  - paths: [/MaximumMessageSize]
+    then: keep
+    source: go-to-k/cdk-real-drift#1583
+    evidence: seen
+  - paths: [/SqsManagedSseEnabled]
+    when: [{ path: /KmsMasterKeyId, absent: true }]
+    then: keep
+    source: go-to-k/cdk-real-drift#1613
+    evidence: seen
+
+AWS::SSM::Parameter:
+  - paths: [/Name]
+    matching: (?i)^/?(aws|ssm)
+    then: { reject: { on: create, message: "Parameter name: can't be prefixed with \"aws\" or \"ssm\" (case-insensitive)." } }
+    source: Systems Manager API reference, PutParameter
+    evidence: inferred
+
+AWS::StepFunctions::StateMachine:
+  - paths: [/LoggingConfiguration]
+    then: keep
+    source: go-to-k/cdk-real-drift#1613
+    evidence: seen
+  - paths: [/TracingConfiguration]
+    then: keep
+    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions, statemachine/UpdateHandler.java
+    evidence: inferred
+  - paths: [/DefinitionString]
+    then: { echo-json: /Definition }
+    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions, statemachine/ResourceModelUtils.java
+    evidence: inferred
+  - paths: [/Definition, /DefinitionS3Location]
+    when: [{ path: /DefinitionString, present: true }]
+    then: { reject: { message: "Please use one of [DefinitionS3Location], [DefinitionString] or [Definition]" } }
+    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions, statemachine/DefinitionProcessor.java
+    evidence: inferred
+
+AWS::VpcLattice::Rule:
+  - paths: [/Match/HttpMatch/HeaderMatches]
+    then: { echo: { value: [] } }
+    source: go-to-k/cdk-real-drift#481
+    evidence: seen
+  - paths: [/Match/HttpMatch/HeaderMatches]
+    matching: ^\[\]$
+    then: { reject: { on: update, message: "headerMatches must not be empty" } }
+    source: go-to-k/cdk-real-drift#481
+    evidence: seen
+
+AWS::WAFv2::IPSet: &empty-description
+  - paths: [/Description]
+    then: { echo: { value: "" } }
+    source: go-to-k/cdk-real-drift, test corpus
+    evidence: seen
+
+AWS::WAFv2::RegexPatternSet: *empty-description
+
+AWS::WAFv2::RuleGroup: *empty-description
+
+AWS::WAFv2::WebACL: *empty-description

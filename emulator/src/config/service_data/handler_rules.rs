@@ -1,0 +1,115 @@
+//! The format of `data/handlers.yaml`: writes that AWS's handlers reject or ignore although the schema allows them.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Deserializer};
+use serde_json::Value;
+
+use super::file::When;
+use crate::api::handler_error::HandlerErrorCode;
+use crate::schema::InstancePath;
+
+/// The rules of each type, in the order in which they apply.
+pub(crate) type RulesByType = BTreeMap<String, Vec<HandlerRule>>;
+
+/// One behavior of a type's handlers.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[allow(dead_code, reason = "`source` and `evidence` only document the data")]
+pub(crate) struct HandlerRule {
+    /// The rule applies to each of these properties.
+    #[serde(deserialize_with = "paths")]
+    pub(crate) paths: Vec<InstancePath>,
+    /// A pattern that restricts `reject` and `not-found` to some values. Values other than strings are matched as JSON.
+    #[serde(default)]
+    pub(crate) matching: Option<String>,
+    /// Conditions on other properties, which must all hold.
+    #[serde(default)]
+    pub(crate) when: Vec<When>,
+    pub(crate) then: Action,
+    /// Whether the rule also applies in profiles without model facts.
+    #[serde(default)]
+    pub(crate) always: bool,
+    source: String,
+    evidence: Evidence,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub(crate) enum Action {
+    /// Reads return `value` in place of a missing property or an empty list, even if the schema rejects it. With
+    /// `beside`, only in objects that have that property.
+    Echo { value: Value, beside: Option<String> },
+    /// Reads return the write-only document at this pointer, serialized, in place of a missing property.
+    EchoJson(String),
+    /// A write fails if the handler's model has the property. `on` restricts this to creates or to updates.
+    Reject { on: Option<Write>, code: Option<HandlerErrorCode>, message: Option<String> },
+    /// An update without the property, or with an empty object in its place, preserves the stored value.
+    Keep,
+    /// An update succeeds without changing the property.
+    Ignore,
+    /// A resource with the property can be created, but reads, updates and deletes do not find it.
+    NotFound,
+    /// The property is not in the schema. It stands for contents that only the admin API can see, and blocks a delete.
+    Contents { message: String },
+    /// The property identifies a resource of `type`, which cannot be deleted until this one has been gone for a moment.
+    Blocks { r#type: String, message: String },
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Write {
+    Create,
+    Update,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Evidence {
+    /// Someone observed it on AWS.
+    Seen,
+    /// It follows from a handler's source, an API reference or the service's own API.
+    Inferred,
+}
+
+fn paths<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<InstancePath>, D::Error> {
+    let pointers = Vec::<String>::deserialize(deserializer)?;
+    let paths: Option<Vec<InstancePath>> = pointers.iter().map(|pointer| InstancePath::parse(pointer)).collect();
+    paths.ok_or_else(|| serde::de::Error::custom("expected paths like /Rules/*/Name"))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
+
+    use super::*;
+    use crate::config::service_data::ServiceData;
+    use crate::schema::Library;
+    use crate::schema::library::SchemaSource;
+    use crate::schema::stale::assert_few_stale;
+
+    #[test]
+    fn handler_rules_match_the_schemas() {
+        let library = Library::load(&SchemaSource::Embedded).expect("run `make generate` first");
+        let (mut total, mut stale) = (0, Vec::new());
+        for (type_name, rules) in &ServiceData::load().unwrap().handler_rules {
+            for rule in rules {
+                total += 1;
+                assert!(!rule.source.is_empty() && !rule.paths.is_empty(), "{type_name}");
+                assert!(rule.matching.iter().all(|text| cfn::java_pattern::compile(text).is_some()), "{type_name}");
+                let mut paths: Vec<_> = rule.when.iter().map(|when| InstancePath::parse(&when.path).unwrap()).collect();
+                if !matches!(rule.then, Action::Contents { .. }) {
+                    paths.extend(rule.paths.iter().cloned());
+                }
+                paths.retain(|path| library.get(type_name).is_none_or(|resource| resource.node(path).is_none()));
+                stale.extend(paths.iter().map(|path| format!("{type_name} has no {}", path.pointer())));
+                if let Action::Blocks { r#type, .. } = &rule.then
+                    && library.get(r#type).is_none()
+                {
+                    stale.push(format!("unknown type {type}"));
+                }
+            }
+        }
+        assert_few_stale(&stale, total);
+    }
+}
