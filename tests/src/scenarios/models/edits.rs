@@ -45,11 +45,26 @@ pub(super) fn candidates(resource: Resource, inputs: &Map, maximal: &Map, change
         edits.extend((change == Change::Replacement).then(|| (path.clone(), sibling(value, place))));
         edits.push((path, value.clone()));
     }
+    edits.retain(|(path, _)| !is_restore_source(resource, &path.to_string()));
     edits.sort_by_cached_key(|(path, _)| {
         let name = path.to_string();
         resource.primary_identifier().contains(&name) || resource.auto_name().is_some_and(|spec| spec.property == name)
     });
     edits
+}
+
+/// Whether an input names the origin of a database. The schema allows changing it, but AWS's handler rejects any value
+/// in an update, so no such change is valid.
+fn is_restore_source(resource: Resource, name: &str) -> bool {
+    const INPUTS: [&str; 6] = [
+        "dbSnapshotIdentifier",
+        "restoreTime",
+        "sourceDbInstanceAutomatedBackupsArn",
+        "sourceDbInstanceIdentifier",
+        "sourceDbiResourceId",
+        "useLatestRestorableTime",
+    ];
+    resource.cfn_type() == "AWS::RDS::DBInstance" && INPUTS.contains(&name)
 }
 
 pub(super) fn one_per_property(edits: &[Edit]) -> Vec<Edit> {
