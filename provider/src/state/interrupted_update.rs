@@ -1,7 +1,7 @@
 //! Inputs that may have been applied by an update whose outcome is unknown.
 //!
-//! The engine refreshes such a resource before the next diff, but a refresh covers only checkpointed paths. The
-//! checkpoint is therefore adjusted so that the next plan is correct whether or not the update was applied:
+//! The provider uses only `sent`, the added inputs that a read can show; see `stored::transitions`. The rest is released API,
+//! which adjusts a checkpoint so that the plan after a refresh is correct whether or not the update was applied:
 //!
 //! | input | checkpoint |
 //! |---|---|

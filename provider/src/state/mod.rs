@@ -34,12 +34,16 @@ pub fn outputs(resource_type: impl Into<ResourceType>, model: &Json, inputs: &Ma
 
 /// Like [`outputs`], for an already converted model.
 pub fn outputs_of(resource_type: impl Into<ResourceType>, mut live: Map, mut inputs: Map) -> Map {
-    let object = Object::of(resource_type);
-    checkpoint::collapse_secrets_in(&mut inputs);
-    write_only::carry(&inputs, &mut live, object);
-    secrets::mark(&inputs, &mut live, object);
+    complete_read(&mut inputs, &mut live, Object::of(resource_type));
     checkpoint::put(&mut live, inputs);
     live
+}
+
+/// Adds to a read what only the inputs know: write-only values and secret marks.
+fn complete_read(inputs: &mut Map, live: &mut Map, object: Object) {
+    checkpoint::collapse_secrets_in(inputs);
+    write_only::carry(inputs, live, object);
+    secrets::mark(inputs, live, object);
 }
 
 /// Whether a value is an empty list, object or string, which services omit.
