@@ -23,11 +23,41 @@ struct Replacement {
 
 /// `writes.yaml`, which explains each field.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Writes {
-    overwriting: Vec<String>,
+    overwriting: Vec<OverwritingType>,
     adjusted: BTreeMap<String, Vec<String>>,
     extended: BTreeMap<String, Vec<String>>,
+    delete_only: Vec<UnseenInput>,
+    unreadable: Vec<UnseenInput>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+#[expect(dead_code, reason = "the provenance is required, but not compiled")]
+struct OverwritingType {
+    r#type: String,
+    source: String,
+    evidence: Provenance,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+#[expect(dead_code, reason = "the provenance is required, but not compiled")]
+struct UnseenInput {
+    r#type: String,
+    property: String,
+    assumed: Option<String>,
+    advice: String,
+    source: String,
+    evidence: Provenance,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Provenance {
+    Seen,
+    Inferred,
 }
 
 /// `stable-outputs.yaml`, which explains each field.
@@ -95,7 +125,23 @@ fn emit_replacement(table: &Replacement) -> Vec<String> {
 }
 
 fn emit_writes(table: &Writes) -> Vec<String> {
-    vec![list("OVERWRITING", &table.overwriting), map("ADJUSTED", &table.adjusted), map("EXTENDED", &table.extended)]
+    let overwriting: Vec<_> = table.overwriting.iter().map(|row| row.r#type.clone()).collect();
+    vec![
+        list("OVERWRITING", &overwriting),
+        map("ADJUSTED", &table.adjusted),
+        map("EXTENDED", &table.extended),
+        unseen_inputs("DELETE_ONLY", &table.delete_only),
+        unseen_inputs("UNREADABLE", &table.unreadable),
+    ]
+}
+
+fn unseen_inputs(name: &str, rows: &[UnseenInput]) -> String {
+    let rows = rows.iter().map(|UnseenInput { r#type, property, assumed, advice, .. }| {
+        format!(
+            "UnseenInput {{ cfn_type: {type:?}, property: {property:?}, assumed: {assumed:?}, advice: {advice:?} }}"
+        )
+    });
+    array(name, "UnseenInput", rows)
 }
 
 fn emit_stable_outputs(table: &StableOutputs) -> Vec<String> {

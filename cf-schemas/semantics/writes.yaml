@@ -2,16 +2,15 @@
 #
 # Facts about how handlers treat writes; see docs/dev/stored-state.md.
 #
-# The entries are model-written from the services' API behavior and have not been verified against AWS.
+# The entries are model-written. `evidence` is `seen` if the source reports the behavior on AWS, and `inferred` if it follows
+# from source code or documentation. Entries without a source are inferred from the services' API behavior.
 # provider/build.rs compiles this file, and the provider's tests check every type and property against the metadata.
 
 # Types whose create calls an API that also updates. The provider does not send the create if the name is taken.
 overwriting:
-  - AWS::CloudWatch::Alarm # PutMetricAlarm
-  - AWS::CloudWatch::CompositeAlarm # PutCompositeAlarm
-  - AWS::CloudWatch::Dashboard # PutDashboard
-  - AWS::Logs::MetricFilter # PutMetricFilter
-  - AWS::Logs::SubscriptionFilter # PutSubscriptionFilter
+  - { type: "AWS::CloudWatch::Alarm", source: "CloudWatch API reference, PutMetricAlarm", evidence: inferred }
+  - { type: "AWS::CloudWatch::CompositeAlarm", source: "CloudWatch API reference, PutCompositeAlarm", evidence: inferred }
+  - { type: "AWS::CloudWatch::Dashboard", source: "CloudWatch API reference, PutDashboard", evidence: inferred }
 
 # Numbers, booleans and enums for which AWS stores another value than it was given, by SDK name at any depth.
 # For any other such property, another value after a write is reported as ignored.
@@ -30,3 +29,151 @@ extended:
   AWS::ElasticLoadBalancingV2::LoadBalancer: [loadBalancerAttributes]
   AWS::ElasticLoadBalancingV2::TargetGroup: [targetGroupAttributes]
   AWS::KinesisFirehose::DeliveryStream: [extendedS3DestinationConfiguration]
+
+# Write-only inputs that only a delete handler uses. Cloud Control passes that handler the identifier alone, so it behaves
+# as with the value `assumed`. Any other value gets a warning with `advice`.
+delete-only:
+  - type: AWS::AppConfig::ConfigurationProfile
+    property: deletionProtectionCheck
+    assumed: "ACCOUNT_DEFAULT"
+    advice: the account's deletion protection setting applies
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::AppConfig::Environment
+    property: deletionProtectionCheck
+    assumed: "ACCOUNT_DEFAULT"
+    advice: the account's deletion protection setting applies
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::Athena::WorkGroup
+    property: recursiveDeleteOption
+    assumed: "false"
+    advice: delete the workgroup's queries first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::Bedrock::Agent
+    property: skipResourceInUseCheckOnDelete
+    assumed: "false"
+    advice: delete the agent's aliases first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::Bedrock::AutomatedReasoningPolicy
+    property: forceDelete
+    assumed: "false"
+    advice: delete the policy's versions and test cases first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::CodeBuild::ReportGroup
+    property: deleteReports
+    assumed: "false"
+    advice: delete the group's reports first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::ECR::Repository
+    property: emptyOnDelete
+    assumed: "false"
+    advice: delete the images first, for example with `aws ecr batch-delete-image`
+    source: "pulumi/pulumi-aws-native#1270, hashicorp/terraform-provider-awscc#1466"
+    evidence: seen
+  - type: AWS::EKS::Addon
+    property: preserveOnDelete
+    assumed: "false"
+    advice: to keep the software in the cluster, use `retainOnDelete` and `aws eks delete-addon --preserve`
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::ElastiCache::ServerlessCache
+    property: finalSnapshotName
+    advice: take a snapshot yourself first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::FMS::Policy
+    property: deleteAllPolicyResources
+    assumed: "false"
+    advice: delete what the policy created yourself
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::GameLift::GameServerGroup
+    property: deleteOption
+    assumed: "SAFE_DELETE"
+    advice: use `aws gamelift delete-game-server-group` for another option
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::ImageBuilder::Image
+    property: deletionSettings
+    advice: delete the image's AMIs and snapshots yourself
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::KMS::Key
+    property: pendingWindowInDays
+    assumed: "30"
+    advice: the waiting period is 30 days
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::KMS::ReplicaKey
+    property: pendingWindowInDays
+    assumed: "30"
+    advice: the waiting period is 30 days
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::Location::APIKey
+    property: forceDelete
+    assumed: "false"
+    advice: use `aws location delete-key --force-delete`
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::MemoryDB::Cluster
+    property: finalSnapshotName
+    advice: take a snapshot yourself first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::NetworkFirewall::Firewall
+    property: deleteAssociatedNatGateways
+    assumed: "true"
+    advice: to keep the gateways, use `retainOnDelete` and the service's own API
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::ODB::OdbNetwork
+    property: deleteAssociatedResources
+    assumed: "false"
+    advice: delete the associated resources yourself
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::RDS::DBCluster
+    property: deleteAutomatedBackups
+    assumed: "true"
+    advice: the automated backups are deleted too, so take a snapshot first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::RDS::DBInstance
+    property: deleteAutomatedBackups
+    assumed: "true"
+    advice: the automated backups are deleted too, so take a snapshot first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::Redshift::EndpointAuthorization
+    property: force
+    assumed: "false"
+    advice: delete the managed endpoints first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::RedshiftServerless::Namespace
+    property: finalSnapshotName
+    advice: take a snapshot yourself first
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::Synthetics::Canary
+    property: deleteLambdaResourcesOnCanaryDeletion
+    assumed: "false"
+    advice: use `provisionedResourceCleanup` instead
+    source: the type's resource schema
+    evidence: inferred
+
+# Inputs that are needed to find the resource but are not part of its identifier. With another value than `assumed`,
+# the create succeeds, and every read and delete answers NotFound.
+unreadable:
+  - type: AWS::Scheduler::Schedule
+    property: groupName
+    assumed: "default"
+    advice: use the default group, or `aws:scheduler:Schedule` of the `aws` package
+    source: "go-to-k/cdkd#961"
+    evidence: seen

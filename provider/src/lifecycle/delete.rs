@@ -41,10 +41,15 @@ pub(crate) async fn delete_with(
     // A handler that cannot read its resource cannot delete it either, and answers NotFound.
     let is_unreadable =
         state.creation() == Creation::Unread && matches!(cloud.find_resource(&call, &request.id).await, Ok(None));
-    cloud.delete_tracked(&call, &request.id, create).await.map_err(|error| {
-        let text = advice::delete(resource, &request.id, &error);
-        advice::to_failure(&error, format!("deleting resource: {text}"))
-    })?;
+    let unseen = state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
+    if let Err(error) = cloud.delete_tracked(&call, &request.id, create).await {
+        let mut text = advice::delete(resource, &request.id, &error);
+        text.extend(unseen.iter().map(|note| format!("\n  note: {note}")));
+        return Err(advice::to_failure(&error, format!("deleting resource: {text}")));
+    }
+    for warning in unseen {
+        cloud.control().warn(call.urn, &warning).await;
+    }
     if is_unreadable {
         cloud.control().warn(call.urn, &advice::unfinished::never_read(&request.id)).await;
     }

@@ -59,6 +59,9 @@ pub(crate) async fn update_with(
     let resource = resource_type.resource;
     let state = (&request.olds, request.old_inputs.as_ref());
     let sides = Sides::new(resource_type, &request.urn, state, &request.news, name, &request.ignore_changes);
+    for warning in advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news) {
+        cloud.control().warn(request.urn.as_str(), &warning).await;
+    }
     if request.preview {
         return Ok(preview(resource_type, &sides));
     }

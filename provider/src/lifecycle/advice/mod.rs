@@ -22,6 +22,7 @@ mod mentions;
 mod service_errors;
 pub(super) mod unapplied;
 pub(super) mod unfinished;
+pub(super) mod unseen_inputs;
 
 use service_errors::may_need_replacement;
 

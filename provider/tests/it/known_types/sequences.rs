@@ -144,3 +144,37 @@ async fn e03_the_first_update_of_go_state_records_what_aws_adds() {
     stack.update(&program, &drifted).await;
     assert_ne!(stack.refresh(&drifted).await.plan(&program), NOTHING);
 }
+
+#[tokio::test]
+async fn g14_an_input_for_the_delete_handler_is_reported_when_it_is_set() {
+    let (live, set) = (json!({}), json!({ "emptyOnDelete": true }));
+    let mut stack = Stack::created("ecr:Repository", &json!({ "emptyOnDelete": false }), &live).await;
+    assert_eq!(stack.warnings(), "");
+    stack.update(&set, &live).await;
+    assert!(stack.warnings().starts_with("emptyOnDelete has no effect"), "{}", stack.warnings());
+    let live = json!({ "ImageTagMutability": "IMMUTABLE" });
+    stack.update(&json!({ "emptyOnDelete": true, "imageTagMutability": "IMMUTABLE" }), &live).await;
+    assert_eq!(stack.warnings(), "");
+
+    for (token, program) in [
+        ("ecr:Repository", set),
+        ("rds:DbInstance", json!({ "deleteAutomatedBackups": false })),
+        ("kms:Key", json!({ "pendingWindowInDays": 7 })),
+        ("memorydb:Cluster", json!({ "finalSnapshotName": { "$secret": "canary" } })),
+    ] {
+        let warnings = Stack::created(token, &program, &json!({})).await.warnings();
+        assert!(
+            warnings.contains("does not pass it to the delete handler") && !warnings.contains("canary"),
+            "{warnings}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn g12_an_input_that_hides_the_resource_is_reported_before_the_create() {
+    for (group, is_reported) in [("batch", true), ("default", false)] {
+        let (program, live) = (json!({ "groupName": group }), json!({ "GroupName": group }));
+        let warnings = Stack::created("scheduler:Schedule", &program, &live).await.warnings();
+        assert_eq!(warnings.starts_with("with this groupName"), is_reported, "{warnings}");
+    }
+}
