@@ -16,6 +16,7 @@ use super::attempt::Submission;
 use super::error::{CloudError, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
 use super::name_check::Rollbacks;
+use super::neighbors::Neighbors;
 use super::new_roles::NewRoles;
 use super::notices::{NoticeKind, Notices, Once};
 use super::outcome::{Finished, OperationFailure, RequestState, read_interrupted};
@@ -53,6 +54,7 @@ pub struct Client<A> {
     pub(super) waits: Arc<()>,
     once: Arc<Once>,
     pub(super) new_roles: NewRoles,
+    pub(super) neighbors: Neighbors,
     pub(crate) replacements: Replacements,
     pub(super) types: TypeIndex,
     /// Set if the caller deletes the resource of a failed create at once.
@@ -82,6 +84,7 @@ impl<A: Api> Client<A> {
             waits: Arc::default(),
             once: Arc::default(),
             new_roles: NewRoles::default(),
+            neighbors: Neighbors::default(),
             replacements: Replacements::default(),
             types: Box::new(|_| None),
             rollbacks: None,
@@ -211,6 +214,7 @@ impl<A: Api> Client<A> {
         match self.run(operation, Mutation::Update { identifier, patch: &patch }, Submission::new()).await {
             Ok(Finished { event, .. }) => {
                 self.new_roles.record(operation.type_name, identifier, &Json::Null);
+                self.neighbors.updated();
                 let mut context = self.context(operation, "UPDATE", Some(identifier));
                 context.request_token = event.request_token.as_deref();
                 self.read_back(operation, &context, deadline).await.map_err(|ReadBackError { mut error, .. }| {

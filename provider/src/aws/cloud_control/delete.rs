@@ -52,6 +52,7 @@ impl<A: Api> Client<A> {
                 }
             }
         }
+        self.neighbors.deleted(operation.urn, identifier);
         self.replacements.deleted(operation.urn, identifier);
         self.replacements.freed(operation.type_name, identifier);
         Ok(())

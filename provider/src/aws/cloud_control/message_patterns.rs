@@ -86,6 +86,68 @@ pub(super) const CALLER_IAM_ACTIONS: &[&str] =
 /// The SQS and ECR messages for a policy with an unknown principal.
 pub(super) const UNKNOWN_PRINCIPALS: &[&str] = &["invalid value for the parameter policy", "invalid repository policy"];
 
+/// A resource that the request refers to is unknown or not ready.
+pub(super) const NOT_SEEN_YET: &[&str] = &[
+    "does not exist",
+    "doesn't exist",
+    "not found",
+    "notfound",
+    "not be found",
+    "not find",
+    "cannot find",
+    "unable to find",
+    "no such",
+    "nosuch",
+    "unable to validate",
+    "not available",
+    "not ready",
+    "not active",
+    "incorrectstate",
+    "incorrectinstancestate",
+    "invalid state",
+    "still being created",
+    "are invalid",
+    "available state",
+    "does not have an associated",
+    "missing a source resource",
+    "concurrent modification",
+];
+
+/// Another resource depends on the one to delete.
+pub(super) const STILL_IN_USE: &[&str] = &[
+    "dependenc",
+    "dependent",
+    "non-deleted",
+    "in use",
+    "in-use",
+    "inuse",
+    "being used",
+    "attached",
+    "attachment",
+    "associated",
+    "association",
+    "referenced",
+    "mapped public address",
+    "cannot be deleted while",
+    "still has",
+    "still contains",
+    "has active",
+];
+
+/// A name, range or slot belongs to a resource that is being deleted.
+pub(super) const STILL_TAKEN: &[&str] = &[
+    "already exists",
+    "already associated",
+    "already attached",
+    "in use",
+    "conflict",
+    "being deleted",
+    "recently deleted",
+    "deletedrecently",
+    "after deleting",
+    "for deletion",
+];
+
 /// A policy denied the request, under any error code.
 pub(crate) const DENIALS: &[&str] = &[
     "not authorized to perform",

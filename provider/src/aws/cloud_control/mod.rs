@@ -30,6 +30,7 @@ pub mod failure;
 pub(crate) mod message_patterns;
 pub mod model;
 mod name_check;
+mod neighbors;
 mod new_roles;
 pub mod notices;
 mod outcome;

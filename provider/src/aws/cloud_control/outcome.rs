@@ -93,7 +93,7 @@ impl OperationFailure {
         })
     }
 
-    fn is_collision(&self) -> bool {
+    pub(super) fn is_collision(&self) -> bool {
         self.code.as_deref().and_then(Conflict::of) == Some(Conflict::AlreadyExists)
     }
 

@@ -21,11 +21,22 @@ pub enum Retry {
     Within(Duration),
 }
 
-/// The maximum propagation delay of new IAM principals.
-const PROPAGATION_WINDOW: Duration = Duration::from_secs(90);
+impl Retry {
+    /// Returns `other` if it is a longer window than this policy allows.
+    pub(super) fn or_longer(self, other: Self) -> Self {
+        match (self, other) {
+            (Self::Within(one), Self::Within(other)) => Self::Within(one.max(other)),
+            (Self::No, other) => other,
+            _ => self,
+        }
+    }
+}
+
+/// The maximum propagation delay of a new IAM principal or another change.
+pub(super) const PROPAGATION_WINDOW: Duration = Duration::from_secs(90);
 
 /// The retry window for failures that are as likely to be permanent as temporary.
-const SHORT_WINDOW: Duration = Duration::from_secs(30);
+pub(super) const SHORT_WINDOW: Duration = Duration::from_secs(30);
 
 /// Where a failed request refers to a role that was created or changed moments ago.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

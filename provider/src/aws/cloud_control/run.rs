@@ -12,6 +12,7 @@ use super::codes::handler_code;
 use super::event::Event;
 use super::failure::seconds;
 use super::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
+use super::neighbors::Rejected;
 use super::notices::NoticeKind;
 use super::outcome::{Finished, OperationFailure, RequestState, names};
 use super::ownership::{Claim, ReportedResource, is_explicit};
@@ -112,7 +113,9 @@ impl<A: Api> Client<A> {
                 // The original failure is more informative than the interruption.
                 return Err(failure.after(earlier));
             }
-            earlier.extend(failure.reported.take());
+            if !failure.is_collision() {
+                earlier.extend(failure.reported.take());
+            }
             attempt += 1;
             submission = submission.next();
         }
@@ -183,12 +186,17 @@ impl<A: Api> Client<A> {
         };
         let message = &failure.message;
         let by_role = self.role_verdict(mutation, code, message);
+        let by_neighbor = self.neighbors.verdict(Rejected { operation, mutation, code, message, started });
         let retry = match retry::verdict(mutation, code, message, false) {
-            Retry::No => by_role,
-            retry => retry,
+            Retry::No => by_role.or_longer(by_neighbor),
+            retry => retry.or_longer(by_neighbor),
         };
         if !history.allows(retry, code, started.elapsed()) {
             return false;
+        }
+        // A collision has created nothing, and a read may still find the resource that this run deleted.
+        if failure.is_collision() && by_neighbor != Retry::No {
+            return true;
         }
         let free_identifier = submission.name.free_identifier();
         let (Mutation::Create { desired }, Some(reported)) = (mutation, failure.resource(free_identifier)) else {

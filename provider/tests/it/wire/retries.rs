@@ -95,3 +95,72 @@ async fn f05_a_failure_that_involves_a_new_role_is_retried_in_any_wording() {
         harness.calls();
     }
 }
+
+/// Deletes the attachment, waits for `age` seconds, and deletes the gateway. Returns whether that succeeded.
+async fn delete_after_a_neighbor(script: &str, age: u64) -> (bool, f64) {
+    let harness = Harness::new(&format!("delete SUCCESS\n{script}"), 25);
+    harness.client.delete(&operation(HOUR), "tgw-attach-1").await.unwrap();
+    tokio::time::sleep(Duration::from_secs(age)).await;
+    let is_deleted = harness.client.delete(&operation(HOUR), "tgw-1").await.is_ok();
+    harness.calls();
+    (is_deleted, harness.seconds().round())
+}
+
+#[tokio::test(start_paused = true)]
+async fn g15_a_delete_is_retried_while_aws_still_sees_a_deleted_neighbor() {
+    for (failure, age, retried) in [
+        ("InvalidRequest#tgw-1 has non-deleted VPC Attachments: tgw-attach-1.", 0, true),
+        ("GeneralServiceException#Blocked by tgw-attach-1", 0, true),
+        ("InvalidRequest#The vpc 'tgw-1' has dependencies and cannot be deleted.", 0, true),
+        ("InvalidRequest#tgw-1 has non-deleted VPC Attachments: tgw-attach-1.", 121, false),
+        ("InvalidRequest#The bucket tgw-1 is not empty", 0, false),
+        ("AccessDenied#tgw-attach-1 is in use", 0, false),
+    ] {
+        let next = if retried { "delete SUCCESS" } else { "get {}" };
+        let (is_deleted, _) =
+            delete_after_a_neighbor(&format!("delete IN_PROGRESS\nstatus FAILED/{failure}\n{next}"), age).await;
+        assert_eq!(is_deleted, retried, "{failure}");
+    }
+    for (message, attempts, seconds) in [("it is in use", 6, 103.0), ("tgw-attach-1 is attached", 10, 185.0)] {
+        let script =
+            format!("delete IN_PROGRESS\nstatus FAILED/InvalidRequest+20#{message}\n").repeat(attempts) + "get {}";
+        assert_eq!(delete_after_a_neighbor(&script, 0).await, (false, seconds));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn g15_a_create_is_retried_while_aws_does_not_see_a_new_neighbor() {
+    for (failure, subnet, retried) in [
+        ("InvalidRequest#The subnet ID 'subnet-1' does not exist", "", true),
+        ("NotFound#Invalid reference", "arn:aws:ec2:eu-west-1:111122223333:subnet/subnet-1", true),
+        ("InvalidRequest#The subnet ID 'subnet-2' does not exist", "subnet-2", false),
+        ("InvalidRequest#The range is outside subnet-1", "subnet-1", false),
+    ] {
+        let retry = if retried { "create SUCCESS@q-1\nget {}" } else { "" };
+        let harness = Harness::new(
+            &format!("create SUCCESS@subnet-1\nget {{}}\ncreate IN_PROGRESS\nstatus FAILED/{failure}\n{retry}"),
+            25,
+        );
+        harness.client.create(&operation(HOUR), &json!({})).await.unwrap();
+        let created = harness.client.create(&operation(HOUR), &json!({"SubnetId": subnet})).await;
+        assert_eq!(created.is_ok(), retried, "{failure}");
+        harness.calls();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn g15_a_replacement_is_retried_while_aws_still_sees_the_old_resource() {
+    for (failure, name, retried) in [
+        ("FAILED@orders/AlreadyExists#exists", "orders", true),
+        ("FAILED/InvalidRequest#You must wait 60 seconds after deleting a queue", "orders", true),
+        ("FAILED@other/AlreadyExists#exists", "other", false),
+    ] {
+        let retry = if retried { "create SUCCESS@q-1\nget {}" } else { "" };
+        let harness = Harness::new(&format!("delete SUCCESS\ncreate IN_PROGRESS\nstatus {failure}\n{retry}"), 25);
+        harness.client.delete(&operation(HOUR), "https://sqs.example/111122223333/orders").await.unwrap();
+        let created = harness.client.create(&operation(HOUR), &json!({"QueueName": name})).await;
+        assert_eq!(created.is_ok(), retried, "{failure}");
+        assert!(!harness.notices().join("\n").contains("left"), "{:?}", harness.notices());
+        harness.calls();
+    }
+}

@@ -1,0 +1,163 @@
+//! Resources that this process created or deleted so recently that AWS may not see the change everywhere.
+//!
+//! The engine starts the next request as soon as a handler reports success. A transit gateway is then deleted while EC2 still
+//! lists its attachment, and fails with "non-deleted VPC Attachments". Such a failure is retried for a bounded time, but only if a
+//! recent change can explain it: the same message is final when somebody else's attachment causes it.
+
+use std::collections::HashMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use super::Operation;
+use super::api::Mutation;
+use super::classify::ErrorClass;
+use super::message_patterns::{DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, contains_any};
+use super::retry::{PROPAGATION_WINDOW, Retry, SHORT_WINDOW};
+
+/// How long before a call a change counts as recent.
+const MAX_AGE: Duration = Duration::from_secs(120);
+/// Network interfaces, attachments and associations take minutes to disappear.
+const RELEASE_WINDOW: Duration = Duration::from_secs(180);
+
+#[derive(Debug, Default)]
+pub(super) struct Neighbors(Mutex<Changes>);
+
+#[derive(Debug, Default)]
+struct Changes {
+    /// By the words of their identifiers.
+    created: HashMap<String, Instant>,
+    deleted: HashMap<String, Instant>,
+    /// The URNs of deleted resources, which a replacement creates next.
+    vacated: HashMap<String, Instant>,
+    /// The latest delete or update. Either can release another resource.
+    released: Option<Instant>,
+}
+
+/// A failed request.
+#[derive(Clone, Copy)]
+pub(super) struct Rejected<'a> {
+    pub(super) operation: &'a Operation<'a>,
+    pub(super) mutation: Mutation<'a>,
+    pub(super) code: &'a str,
+    pub(super) message: &'a str,
+    /// The start of the call, so that a slow handler does not outlast the change that explains its failure.
+    pub(super) started: Instant,
+}
+
+impl Neighbors {
+    pub(super) fn created(&self, identifier: &str) {
+        self.changes().created.extend(names(identifier).map(|name| (name.to_owned(), Instant::now())));
+    }
+
+    pub(super) fn updated(&self) {
+        self.changes().released = Some(Instant::now());
+    }
+
+    pub(super) fn deleted(&self, urn: &str, identifier: &str) {
+        let (mut changes, now) = (self.changes(), Instant::now());
+        changes.deleted.extend(names(identifier).map(|name| (name.to_owned(), now)));
+        changes.vacated.insert(urn.to_owned(), now);
+        changes.released = Some(now);
+    }
+
+    /// Returns the policy for a failure that a recent change may explain.
+    pub(super) fn verdict(&self, rejected: Rejected<'_>) -> Retry {
+        let Rejected { mutation, code, message, .. } = rejected;
+        let class = if code.is_empty() { ErrorClass::GeneralService } else { ErrorClass::of(code) };
+        let may_be_stale = matches!(
+            class,
+            ErrorClass::AlreadyExists
+                | ErrorClass::GeneralService
+                | ErrorClass::InvalidRequest
+                | ErrorClass::NotFound
+                | ErrorClass::ResourceConflict
+        );
+        if !may_be_stale || contains_any(message, DENIALS) || contains_any(message, INVALID_MODEL) {
+            return Retry::No;
+        }
+        let changes = self.changes();
+        let window = match mutation {
+            Mutation::Delete { .. } => changes.delete_window(rejected, class),
+            // In an update, the updated resource itself may be the missing one.
+            Mutation::Update { .. } if class == ErrorClass::NotFound && !rejected.names(&changes.created, message) => {
+                None
+            }
+            Mutation::Create { desired: request } | Mutation::Update { patch: request, .. } => changes
+                .missing_window(rejected, class, request)
+                .or_else(|| changes.conflict_window(rejected, class, request)),
+        };
+        window.map_or(Retry::No, Retry::Within)
+    }
+
+    fn changes(&self) -> MutexGuard<'_, Changes> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Changes {
+    /// For a resource that a deleted or changed one still seems to use.
+    fn delete_window(&self, rejected: Rejected<'_>, class: ErrorClass) -> Option<Duration> {
+        if class == ErrorClass::NotFound {
+            return None;
+        }
+        if rejected.names(&self.deleted, rejected.message) {
+            return Some(RELEASE_WINDOW);
+        }
+        let is_in_use = class == ErrorClass::ResourceConflict || contains_any(rejected.message, STILL_IN_USE);
+        (is_in_use && rejected.is_recent(self.released.as_ref())).then_some(PROPAGATION_WINDOW)
+    }
+
+    /// For a reference to a new resource.
+    fn missing_window(&self, rejected: Rejected<'_>, class: ErrorClass, request: &str) -> Option<Duration> {
+        if class != ErrorClass::NotFound && !contains_any(rejected.message, NOT_SEEN_YET) {
+            return None;
+        }
+        if rejected.names(&self.created, rejected.message) {
+            return Some(PROPAGATION_WINDOW);
+        }
+        rejected.names(&self.created, request).then_some(SHORT_WINDOW)
+    }
+
+    /// For a name, range or priority that a deleted resource had.
+    fn conflict_window(&self, rejected: Rejected<'_>, class: ErrorClass, request: &str) -> Option<Duration> {
+        let is_replacement = rejected.is_recent(self.vacated.get(rejected.operation.urn));
+        let is_conflict = class == ErrorClass::ResourceConflict || contains_any(rejected.message, STILL_TAKEN);
+        match class {
+            // Another name than the deleted one is taken for good.
+            ErrorClass::AlreadyExists if is_replacement && rejected.names(&self.deleted, request) => {
+                Some(PROPAGATION_WINDOW)
+            }
+            ErrorClass::AlreadyExists => None,
+            _ if is_conflict && (is_replacement || rejected.names(&self.deleted, rejected.message)) => {
+                Some(PROPAGATION_WINDOW)
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Rejected<'_> {
+    fn is_recent(self, change: Option<&Instant>) -> bool {
+        change.is_some_and(|time| *time + MAX_AGE > self.started)
+    }
+
+    /// Whether `text` refers to one of the recent `changes`, other than by the identifier of the request itself.
+    fn names(self, changes: &HashMap<String, Instant>, text: &str) -> bool {
+        let own: Vec<_> = names(self.mutation.identifier().unwrap_or_default()).collect();
+        words(text).any(|word| self.is_recent(changes.get(word)) && !own.contains(&word))
+    }
+}
+
+/// The last word of each part of an identifier. Messages and requests have it in a name, an ARN or a URL.
+fn names(identifier: &str) -> impl Iterator<Item = &str> {
+    // A short number, such as a revision or a prefix length, identifies nothing.
+    let is_name = |word: &&str| word.len() > 3 || !word.bytes().all(|byte| byte.is_ascii_digit());
+    identifier.split('|').filter_map(move |part| words(part).filter(is_name).last())
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"_.-".contains(c));
+    words.map(|word| word.trim_end_matches('.')).filter(|word| !word.is_empty())
+}
