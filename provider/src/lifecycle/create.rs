@@ -38,6 +38,9 @@ pub(crate) async fn create_with(
 ) -> Result<CreateResult, Failure> {
     let (resource, object) = (resource_type.resource, Object::of(resource_type));
     let CreateRequest { urn, properties: inputs, timeout, preview, .. } = request;
+    for warning in advice::unseen_inputs::warnings(resource, None, &inputs) {
+        cloud.control().warn(urn.as_str(), &warning).await;
+    }
     if preview {
         return Ok(CreateResult { id: String::new(), properties: predict::create(resource_type, &inputs) });
     }
@@ -51,11 +54,8 @@ pub(crate) async fn create_with(
             Ok(live) => {
                 let transition = if receipt.resumed { StoredState::resumed } else { StoredState::created };
                 let state = transition(resource_type, &inputs, live).with_creation_time(receipt.created_at);
-                // After a resumed create, a difference may be drift or AWS's form as well.
-                if !receipt.resumed {
-                    for warning in advice::unapplied::warnings(&Unapplied::of_create(&state, resource_type)) {
-                        cloud.control().warn(urn.as_str(), &warning).await;
-                    }
+                for warning in advice::unapplied::warnings(&Unapplied::of_create(&state, resource_type)) {
+                    cloud.control().warn(urn.as_str(), &warning).await;
                 }
                 return Ok(CreateResult { id: identifier, properties: state.serialize() });
             }
@@ -89,7 +89,9 @@ fn partial_state(resource_type: ResourceType, inputs: &Map, live: Option<Map>, r
         (false, None) => Creation::Failed,
     };
     let state = match (&receipt.earlier_inputs, live) {
-        (Some(sent), Some(live)) => StoredState::created_from(resource_type, sent, inputs, live),
+        (Some(sent), Some(live)) => {
+            StoredState::created_from(resource_type, sent, inputs, live).with_open_create(receipt.open_request)
+        }
         (_, live) => StoredState::create_failed(resource_type, inputs, live, creation, receipt.open_request),
     };
     state.with_creation_time(receipt.created_at)

@@ -1,6 +1,7 @@
 //! Handles Diff, Create, Read, Update and Delete.
 
 use protocol::codec::{EncodeOptions, encode};
+use tokio_util::sync::CancellationToken;
 use tonic::Status;
 use value::Map;
 
@@ -23,9 +24,10 @@ impl Provider {
         let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
         let configured = self.run().configured.get();
         if let Some(configured) = &configured {
-            configured.journal.settle(&request.urn, &request.id);
+            let created_at = StoredState::creation_time(&olds);
+            configured.journal.settle_unless_older(&request.urn, &request.id, created_at);
             configured.cloud.replacements.compared(&request.urn, &request.id);
-            if let Some(created_at) = StoredState::creation_time(&olds)
+            if let Some(created_at) = created_at
                 && let Some(type_name) = kind.type_name(&olds)
             {
                 configured.cloud.replacements.note_creation_time(type_name, &request.id, created_at);
@@ -67,8 +69,11 @@ impl Provider {
         let result = match kind {
             Kind::Standard(resource_type) => lifecycle::create_with(resource_type, create, &configured.cloud).await,
             Kind::Extension(extension) => Box::pin(extension.create(create, &configured.cloud)).await,
-            Kind::Custom => Box::pin(custom_resource(&self.run(), &configured).create(create)).await,
+            Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).create(create)).await,
         };
+        if let Err(Failure::Refused { .. }) = result {
+            configured.cloud.replacements.not_created(&request.urn);
+        }
         let result =
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
         Ok(pb::CreateResponse {
@@ -89,6 +94,7 @@ impl Provider {
             inputs: decode::optional(&request.inputs, decode::RECORDED, "malformed recorded inputs")?,
             timeout: decode::timeout(request.timeout),
         };
+        let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let _entry = self.inflight.enter("Read", &request.urn);
         let result = match kind {
             Kind::Standard(resource_type) => lifecycle::read_with(resource_type, read, &configured.cloud).await,
@@ -98,7 +104,7 @@ impl Provider {
             Kind::Custom => custom::read(read),
         };
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
-            configured.journal.settle(&request.urn, id);
+            configured.journal.settle_unless_older(&request.urn, id, created_at);
         }
         let result = result
             .map_err(|failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]))?;
@@ -139,7 +145,7 @@ impl Provider {
                 lifecycle::update_with(resource_type, update, name, &configured.cloud).await
             }
             Kind::Extension(extension) => Box::pin(extension.update(update, name, &configured.cloud)).await,
-            Kind::Custom => Box::pin(custom_resource(&self.run(), &configured).update(update)).await,
+            Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).update(update)).await,
         };
         let outputs = result.map_err(|failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
@@ -154,6 +160,13 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let configured = self.configured()?;
         let kind = self.kind(urn.type_token(), "Resource")?;
+        if configured.cloud.replacements.is_current_unknown(&request.urn) {
+            return Err(Status::failed_precondition(format!(
+                "{} was not deleted: the replacement failed, and the current resource may have the same identifier; run \
+                 `pulumi up` without `--replace` to finish the clean-up",
+                request.id
+            )));
+        }
         // A standard resource needs only its identifier, so malformed state does not prevent its deletion.
         let delete = DeleteRequest {
             id: request.id.clone(),
@@ -172,7 +185,12 @@ impl Provider {
                 Box::pin(extension.delete(delete, &state()?, &inputs()?, &configured.cloud)).await
             }
             Kind::Custom => {
-                Box::pin(custom_resource(&self.run(), &configured).delete(delete, &state()?, &inputs()?)).await
+                Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).delete(
+                    delete,
+                    &state()?,
+                    &inputs()?,
+                ))
+                .await
             }
         };
         deleted.map_err(|failure| self.failed(failure, kind, &None, &[&request.old_inputs, &request.properties]))?;
@@ -190,11 +208,17 @@ impl Provider {
     }
 }
 
-fn custom_resource<'a>(run: &'a Run, configured: &'a Configured) -> CustomResource<'a> {
+fn custom_resource<'a>(
+    run: &'a Run,
+    shutdown: &'a CancellationToken,
+    configured: &'a Configured,
+) -> CustomResource<'a> {
     CustomResource {
         services: &configured.services,
         cloud: &configured.cloud,
         cancellation: &run.operations,
+        shutdown,
+        journal: &configured.journal,
         owners: &run.custom_owners,
     }
 }

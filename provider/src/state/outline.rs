@@ -37,6 +37,12 @@ impl Outline {
         to_json(&self.0)
     }
 
+    /// The paths of both outlines. A value is secret if it was in either.
+    pub(crate) fn union(mut self, other: &Self) -> Self {
+        union(&mut self.0, &other.0);
+        self
+    }
+
     /// Returns the parts of `inputs` at the outline's paths.
     pub(super) fn select(&self, inputs: &Map) -> Map {
         select(&self.0, inputs)
@@ -77,6 +83,16 @@ fn outline(inputs: &Map, shape: Shape, depth: usize) -> Map {
 fn to_json(paths: &Map) -> Json {
     let node = |node: &Value| node.as_object().map_or_else(|| has_secret(node).into(), to_json);
     Json::Object(paths.iter().map(|(name, value)| (name.clone(), node(value))).collect())
+}
+
+fn union(paths: &mut Map, others: &Map) {
+    for (name, other) in others {
+        match (paths.get_mut(name), other) {
+            (Some(Value::Object(paths)), Value::Object(others)) => union(paths, others),
+            (Some(node), other) => *node = (has_secret(node) || has_secret(other)).into(),
+            (None, other) => _ = paths.insert(name.clone(), other.clone()),
+        }
+    }
 }
 
 fn select(paths: &Map, inputs: &Map) -> Map {

@@ -10,12 +10,12 @@ use metadata::view::{Operation as Handler, Properties, Resource, Type};
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
-use super::Operation;
 use super::api::Api;
 use super::client::Client;
 use super::error::{CloudError, CloudErrorKind};
 use super::ownership::{Claim, ReportedResource};
 use super::tracking::Tracking as _;
+use super::{CloudControl as _, Operation};
 use crate::aws::rate_limit;
 use crate::model::writes;
 
@@ -100,6 +100,12 @@ impl<A: Api> Client<A> {
                 Ok(Ok(Some(_))) if !must_be_free => return Ok(self.note_name(type_name, NameCheck::Taken(identifier))),
                 Ok(Ok(Some(_))) if self.may_read_again(repeats).await => {}
                 Ok(Ok(Some(_))) => break,
+                Ok(Err(())) if must_be_free => {
+                    let warning =
+                        format!("could not check whether {identifier} exists; if it does, the create overwrites it");
+                    self.warn(operation.urn, &warning).await;
+                    return Ok(NameCheck::Unknown);
+                }
                 Ok(Err(())) | Err(_) => return Ok(NameCheck::Unknown),
             }
         }

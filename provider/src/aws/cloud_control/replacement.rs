@@ -5,10 +5,13 @@
 //! protected; this covers `--replace` and renamed resources, for which the engine calls no Diff. Other callers may create
 //! and delete in one session, so for them a Diff must have carried the identifier before the create.
 //!
-//! Types that are known to overwrite never get this far; see `name_check`.
-//!
 //! If that run fails, a later one deletes the old resource. The new state therefore records the time of its create. The
 //! engine compares the new state before it deletes the old one, and a state with an earlier time or none is not deleted.
+//!
+//! A forced replacement skips that comparison. If its create fails, `--continue-on-error` still deletes the old states, and
+//! nothing shows whether one of them has the current identifier. Such a delete fails, so that the next run decides.
+//!
+//! Types that are known to overwrite never get this far; see `name_check`.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -28,6 +31,10 @@ struct Run {
     protected: HashSet<(String, String)>,
     /// By type name and identifier, the latest creation time in the states that the engine has compared.
     creation_times: HashMap<(String, String), f64>,
+    /// The URNs that a Diff carried, or whose resource was deleted.
+    seen: HashSet<String>,
+    /// The other URNs whose create failed without a resource.
+    unknown: HashSet<String>,
     /// Type name and identifier of deleted resources, which a stale read may still return.
     freed: HashSet<(String, String)>,
 }
@@ -42,9 +49,23 @@ impl Replacements {
     /// Records that a Diff carried this identifier.
     pub(crate) fn compared(&self, urn: &str, identifier: &str) {
         let mut run = self.run();
-        if !run.is_deployment {
-            run.existing.insert(key(urn, identifier));
+        match run.is_deployment {
+            true => run.seen.insert(urn.to_owned()),
+            false => run.existing.insert(key(urn, identifier)),
+        };
+    }
+
+    /// Records a create that left no resource to record.
+    pub(crate) fn not_created(&self, urn: &str) {
+        let mut run = self.run();
+        if run.is_deployment && !run.seen.contains(urn) {
+            run.unknown.insert(urn.to_owned());
         }
+    }
+
+    /// Whether the state may have a current resource under this URN that this run has not seen.
+    pub(crate) fn is_current_unknown(&self, urn: &str) -> bool {
+        self.run().unknown.contains(urn)
     }
 
     /// Records that a create returned this identifier, which is unique within `scope` (usually the type name).
@@ -57,7 +78,9 @@ impl Replacements {
 
     /// Records a deletion, after which the identifier is free.
     pub(crate) fn deleted(&self, urn: &str, identifier: &str) {
-        self.run().existing.remove(&key(urn, identifier));
+        let mut run = self.run();
+        run.existing.remove(&key(urn, identifier));
+        run.seen.insert(urn.to_owned());
     }
 
     /// Whether this deletion must be skipped. Outside a deployment that applies once: the next one is for the new resource.

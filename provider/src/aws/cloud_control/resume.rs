@@ -43,6 +43,8 @@ struct Restart;
 enum EarlierCreate {
     /// Nothing that conflicts with a new request.
     Nothing,
+    /// An unknown outcome with different inputs, of which this is the outline.
+    Unknown(Outline),
     /// The same request.
     Same(Entry),
     /// The same resource with different inputs, and their outline.
@@ -73,6 +75,7 @@ impl<A: Api> Client<A> {
         let outcome = self.create_or_resume(operation, &mut new).await;
         if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
             self.new_roles.record(operation.type_name, identifier, desired);
+            self.neighbors.created(identifier);
             self.replacements.created(operation.urn, operation.type_name, identifier);
             if self.replacements.is_deployment() {
                 self.note_overwriting(operation, identifier, &mut new).await;
@@ -105,8 +108,13 @@ impl<A: Api> Client<A> {
         new: &mut NewResource<'_>,
     ) -> Result<Created, CreateFailure> {
         let started = Instant::now();
+        let mut unknown = None;
         let mut resumed = match self.unfinished(operation, &new.document, new.deadline).await {
             EarlierCreate::Nothing => None,
+            EarlierCreate::Unknown(earlier_inputs) => {
+                unknown = Some(earlier_inputs);
+                None
+            }
             EarlierCreate::Same(entry) => Some(entry),
             EarlierCreate::Other(failure, earlier_inputs) => {
                 new.receipt = Receipt { resumed: true, earlier_inputs, ..Receipt::default() };
@@ -120,6 +128,10 @@ impl<A: Api> Client<A> {
                 new.name = name.map_err(CreateFailure::Nothing)?;
             }
             if let Ok(outcome) = self.create_once(&operation.since(started), new, resumed.take()).await {
+                // Both requests have the same name, so the resource that a failure leaves can be the earlier one's.
+                if !new.receipt.succeeded {
+                    new.receipt.earlier_inputs = unknown.zip(new.sent).map(|(earlier, sent)| earlier.union(sent));
+                }
                 return outcome;
             }
         }
@@ -228,16 +240,16 @@ impl<A: Api> Client<A> {
                 self.show_status(operation, deadline, &decide::resumed_status(&entry)).await;
                 EarlierCreate::Same(entry)
             }
-            Resume::OtherInputs(entry) => match self.created_earlier(operation, &entry, deadline).await {
-                Ok(failure) => {
-                    let sent = entry.sent.as_ref().map(|sent| Outline::parse(&value::json::from_json(sent)));
-                    EarlierCreate::Other(failure, sent)
+            Resume::OtherInputs(entry) => {
+                let sent = entry.sent.as_ref().map(|sent| Outline::parse(&value::json::from_json(sent)));
+                match self.created_earlier(operation, &entry, deadline).await {
+                    Ok(failure) => EarlierCreate::Other(failure, sent),
+                    Err(event) => {
+                        self.warn_about_earlier_create(operation, &entry, event).await;
+                        sent.map_or(EarlierCreate::Nothing, EarlierCreate::Unknown)
+                    }
                 }
-                Err(event) => {
-                    self.warn_about_earlier_create(operation, &entry, event).await;
-                    EarlierCreate::Nothing
-                }
-            },
+            }
             Resume::Other(entry) => {
                 let event = self.event_of(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
                 self.warn_about_earlier_create(operation, &entry, event).await;

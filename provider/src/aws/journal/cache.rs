@@ -97,8 +97,11 @@ impl Cache {
                 }
                 continue;
             }
-            let entry = line.entry.clone().filter(|entry| !entry.is_stale(now));
-            if let Some(entry) = entry.filter(|entry| !gone.contains(&entry.client_token)) {
+            let Some(entry) = line.entry.clone().filter(|entry| !entry.is_stale(now)) else { continue };
+            // A retry has a new token. When it ends, the attempts before it must not become open again.
+            if gone.contains(&entry.client_token) {
+                open.remove(&self.key(&entry));
+            } else {
                 open.insert(self.key(&entry), (line, entry, elsewhere));
             }
         }

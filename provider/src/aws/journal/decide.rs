@@ -112,7 +112,7 @@ fn request(entry: &Entry) -> String {
 }
 
 /// Formats a Unix time in UTC.
-fn time(seconds: u64) -> String {
+pub(super) fn time(seconds: u64) -> String {
     let time = i64::try_from(seconds).ok().and_then(|time| DateTime::from_secs(time).fmt(Format::DateTime).ok());
     time.unwrap_or_else(|| "an unknown time".to_owned())
 }

@@ -15,6 +15,7 @@
 
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use crate::inputs::autoname::origin::{CheckedName, CheckedNames, NameOrigin};
 use crate::process::clock::Clock;
@@ -28,6 +29,7 @@ pub use location::Place;
 mod cache;
 pub mod decide;
 pub mod entry;
+mod events;
 mod files;
 pub mod location;
 mod lock;
@@ -192,6 +194,18 @@ impl Journal {
         }
     }
 
+    /// [`Self::settle`] for a state that was created at `created_at`, in Unix milliseconds, if that is known.
+    ///
+    /// After a delete-before-replace, the engine keeps the deleted resource's state until the create has answered. That state
+    /// can have the same identifier, but it is older than the entry and proves nothing.
+    pub(crate) fn settle_unless_older(&self, urn: &str, identifier: &str, created_at: Option<f64>) {
+        let began = self.unfinished(urn).map(|entry| Duration::from_secs(entry.began).as_secs_f64() * 1000.0);
+        match created_at.zip(began) {
+            Some((created_at, began)) if created_at < began => self.infer_stack(urn),
+            _ => self.settle(urn, identifier),
+        }
+    }
+
     /// Removes the answered creations of a resource that the engine is known to have.
     pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
         if let Some(mut cache) = self.cache() {
@@ -219,11 +233,11 @@ impl Journal {
         for entry in foreign {
             tracing::warn!("{}", decide::other_provider_warning(entry));
         }
-        unrecorded
-            .iter()
-            .map(decide::unrecorded_warning)
-            .chain(own.into_iter().map(decide::abandoned_warning))
-            .collect()
+        let mut warnings: Vec<_> = unrecorded.iter().map(decide::unrecorded_warning).collect();
+        for entry in own {
+            warnings.push(self.report_event(entry).unwrap_or_else(|| decide::abandoned_warning(entry)));
+        }
+        warnings
     }
 
     /// Starts a run for another engine with this provider ID.

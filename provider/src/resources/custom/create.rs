@@ -15,7 +15,10 @@ impl CustomResource<'_> {
         if request.preview {
             return Ok(CreateResult { id: String::new(), properties: state::preview(&inputs) });
         }
-        Call::new(self, &request.urn, request.timeout, Secrets::of([&inputs])).create(inputs).await
+        let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&inputs]));
+        let result = call.create(inputs).await;
+        call.finish();
+        result
     }
 }
 

@@ -1,5 +1,6 @@
 //! Sends an event to a custom resource's function and waits for its response in S3.
 
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep, timeout, timeout_at};
@@ -30,6 +31,8 @@ pub(super) struct Call<'a> {
     secrets: Secrets,
     /// The end of the program's custom timeout. Without one, each event gets the default timeout.
     deadline: Option<Instant>,
+    /// The request ids of the events in the journal.
+    journaled: Mutex<Vec<String>>,
 }
 
 /// The reason why an event did not succeed.
@@ -85,7 +88,18 @@ pub(super) fn new_request(inputs: &Map, route: Route<'_>) -> Request {
 
 impl<'a> Call<'a> {
     pub(super) fn new(clients: CustomResource<'a>, urn: &'a Urn, timeout: Option<Duration>, secrets: Secrets) -> Self {
-        Self { clients, urn, secrets, deadline: timeout.map(|timeout| Instant::now() + timeout.min(MAX_URL_VALIDITY)) }
+        let deadline = timeout.map(|timeout| Instant::now() + timeout.min(MAX_URL_VALIDITY));
+        Self { clients, urn, secrets, deadline, journaled: Mutex::default() }
+    }
+
+    /// Ends a call whose result carries its events. A call that is dropped instead leaves them in the journal.
+    pub(super) fn finish(self) {
+        if self.clients.shutdown.is_cancelled() {
+            return;
+        }
+        for request_id in self.journaled.into_inner().unwrap_or_else(PoisonError::into_inner) {
+            self.clients.journal.end_event(self.urn.as_str(), &request_id);
+        }
     }
 
     /// Sends an event and returns its successful response.
@@ -104,6 +118,10 @@ impl<'a> Call<'a> {
                 "{problem}\n  function: {function}\n  response: {object}\n  next step: check the function's logs for request {request_id}, then retry"
             ))
         };
+        if matches!(event, Event::Create | Event::Update { .. }) {
+            self.clients.journal.begin_event(self.urn.as_str(), request_id, &self.secrets.hide(object.to_string()));
+            self.journaled.lock().unwrap_or_else(PoisonError::into_inner).push(request_id.to_owned());
+        }
         let exchange = async {
             let payload = event.to_json(self.urn, inputs, request_id, &url).to_string();
             self.send(function, &payload).await.map_err(|error| match error.had_no_effect() {
@@ -115,6 +133,9 @@ impl<'a> Call<'a> {
         };
         let body = self.bounded(deadline, exchange).await.map_err(|failure| no_response(failure.to_string()))??;
         let mut response = Response::parse(&body);
+        if let Some(id) = &response.physical_id {
+            self.clients.journal.note_response(self.urn.as_str(), request_id, &self.secrets.hide(id.clone()));
+        }
         if response.status != Status::Invalid {
             self.best_effort(self.warn_about_second_response(&object, &response)).await;
             self.discard(&object).await;

@@ -7,6 +7,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::inputs::{changes, field, recorded};
 use crate::aws::cloud_control::AwsCloud;
+use crate::aws::journal::Journal;
 use crate::aws::services::Services;
 use crate::model::requests::{
     CheckRequest, CheckResult, Code, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult,
@@ -34,6 +35,9 @@ pub(crate) struct CustomResource<'a> {
     /// Shows warnings in the engine.
     pub cloud: &'a AwsCloud,
     pub cancellation: &'a CancellationToken,
+    /// Canceled when the process is ending, after which the engine may not receive a result.
+    pub shutdown: &'a CancellationToken,
+    pub journal: &'a Journal,
     pub owners: &'a Owners,
 }
 

@@ -28,13 +28,16 @@ impl CustomResource<'_> {
         // An error hook retries a failed Create with Update, but a function never expects that event after such a failure.
         if stored.creation() != Creation::Succeeded {
             call.delete(stored).await?;
-            return call.create(news).await.map(|created| created.properties);
+            let result = call.create(news).await;
+            call.finish();
+            return result.map(|created| created.properties);
         }
         let mut state = stored.clone();
         let responses = call.collect_late_responses(&mut state, Some(&news)).await?;
         state.expire(clock::now().as_secs());
         let result = call.converge(&stored, &mut state, &news, route).await;
         call.discard_all(&responses).await;
+        call.finish();
         self.owners.set(&urn, &state);
         match result {
             Ok(()) => Ok(state.to_map()),

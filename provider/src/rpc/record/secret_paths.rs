@@ -3,7 +3,7 @@
 //! Such a value need not equal any known secret: a password may have been rotated in AWS. The log has no schema, so
 //! names match regardless of case and punctuation, and a secret in one list element covers that path in all elements.
 
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 
 use super::redact::{Redactor, secret_content, unwrapped};
 use crate::state_keys;
@@ -14,6 +14,8 @@ const MODELS: [&str; 2] = ["properties", "outputs"];
 /// Registers the secrets in every model that a line's calls read.
 pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
     let Some(mut calls) = line.get_mut("aws").map(Json::take) else { return };
+    let sent: Vec<_> =
+        line["req"].as_object().into_iter().flat_map(|request| request.values()).map(sent_secrets).collect();
     let mut known = Vec::new();
     for field in line["req"].as_object().into_iter().flat_map(|request| request.values()) {
         known.extend([field, unwrapped(&field[state_keys::INPUTS])]);
@@ -21,12 +23,25 @@ pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
     if line["req"]["urn"].as_str().is_some_and(|urn| urn.contains(":ExtensionResource::")) {
         known = known.into_iter().flat_map(|field| MODELS.map(|name| &field[name])).collect();
     }
+    known.extend(&sent);
     for call in calls.as_array_mut().into_iter().flatten() {
         if let Some(live) = call.pointer_mut("/answer/ResourceDescription/Properties") {
             learn(&known, live, redactor);
         }
     }
     line["aws"] = calls;
+}
+
+/// The secrets that an unfinished update sent. The state has only their paths, so empty secrets stand in for them.
+fn sent_secrets(state: &Json) -> Json {
+    fn stand_in(paths: &Json) -> Json {
+        match paths {
+            Json::Object(members) => members.iter().map(|(name, node)| (name.clone(), stand_in(node))).collect(),
+            Json::Bool(true) => json!({ value::json::SIGNATURE_KEY: protocol::codec::SECRET_SIGNATURE, "value": "" }),
+            _ => Json::Null,
+        }
+    }
+    stand_in(&state[state_keys::PENDING]["sent"])
 }
 
 /// Walks a live value together with the request's values at the same path.
@@ -75,8 +90,6 @@ fn letters(name: &str) -> impl Iterator<Item = char> {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
 
     fn secret(inner: impl Into<Json>) -> Json {

@@ -8,6 +8,7 @@ use value::{Map, Value};
 
 use super::{Creation, Origin, Pending, StoredState};
 use crate::model::marks::Mark;
+use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::writes;
 use crate::state::adoption::{Adoption, Gap};
@@ -15,7 +16,7 @@ use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
-use crate::state::{checkpoint, expected, import, secrets, write_only};
+use crate::state::{complete_read, expected, import, secrets};
 
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
@@ -73,7 +74,24 @@ impl StoredState {
         let mut inputs = sent.select(news);
         sent.mark(&mut live);
         sent.claim(&mut inputs, &live, &Map::new(), resource_type);
+        // A create-only value that differs is the earlier program's, not AWS's form of this one. It must cause a replacement.
+        let object = Object::of(resource_type);
+        secrets::mark(&inputs, &mut live, object);
+        for (name, actual) in refresh(resource_type, &inputs, &live, &Map::new()).inputs {
+            let place = object.member(&name).1;
+            if place.is_immutable() || place.touches(&actual, Mark::CreateOnly) {
+                inputs.insert(name, actual);
+            }
+        }
         Self::create_failed(resource_type, &inputs, Some(live), Creation::Failed, None)
+    }
+
+    /// Records a create request that may still be running.
+    pub(crate) fn with_open_create(self, request: Option<String>) -> Self {
+        match request {
+            Some(_) => Self { pending: Pending { creation: Creation::Open, request, sent: None }, ..self },
+            None => self,
+        }
     }
 
     /// Records when a create ran that may have overwritten a resource.
@@ -243,9 +261,7 @@ impl StoredState {
     }
 
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
-        checkpoint::collapse_secrets_in(&mut inputs);
-        write_only::carry(&inputs, &mut live, self.object());
-        secrets::mark(&inputs, &mut live, self.object());
+        complete_read(&mut inputs, &mut live, self.object());
         Self { inputs: Some(inputs), outputs: live, ..self }
     }
 }

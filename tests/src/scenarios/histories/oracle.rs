@@ -81,7 +81,7 @@ impl Oracle {
         Ok(())
     }
 
-    /// Notes what the user was told, and what the provider cannot know.
+    /// Notes what the messages reported, and what the provider cannot know.
     fn account(&mut self, turn: &Turn<'_>, ledger: &mut Ledger) {
         let (kind, name) = (ledger.subject.kind, ledger.subject.name());
         let is_unanswered = ledger.fired == Some(Fault::StallUnanswered)
@@ -95,8 +95,6 @@ impl Oracle {
                 !turn.looks_afresh() && !turn.seen.operations.iter().any(|operation| operation == "import");
             for write in ledger.writes.iter().filter(|write| write.id == object.id && object.exists) {
                 object.is_unconfirmed |= write.changed_existence && (is_unanswered || turn.was_cut_off());
-                // Custom resources have no journal. Only the engine's warning about a pending operation points to this one.
-                object.is_accounted_for |= write.changed_existence && kind.is_custom() && turn.was_cut_off();
                 // Nothing records a killed update, nor a killed create that overwrote the state's resource.
                 if turn.was_cut_off() && !write.changed_existence {
                     object.excused.extend(&write.changed);
@@ -127,7 +125,14 @@ impl Oracle {
                     || object.is_unconfirmed && message.contains(&name) && message.contains("was interrupted")
             };
             // While a custom resource stays in the state, the provider can still clean up its old versions.
-            let is_final = !kind.is_custom() || turn.seen.entries.is_empty() || !turn.seen.deleted.is_empty();
+            let is_final = !kind.is_custom()
+                || turn.seen.entries.is_empty()
+                || !turn.seen.deleted.is_empty()
+                || turn
+                    .all
+                    .messages
+                    .iter()
+                    .any(|message| message.contains(&name) && message.contains("was interrupted"));
             if object.exists && !object.is_accounted_for && is_final {
                 object.is_accounted_for = turn.all.messages.iter().any(names_it);
             }
@@ -243,7 +248,7 @@ fn applied(turn: &Turn<'_>, ledger: &mut Ledger) -> Result<(), Violation> {
             object.excused.insert(*field);
             continue;
         }
-        // The state encrypts secrets, so an edit of one cannot be told from drift here.
+        // The state encrypts secrets, so an edit of one cannot be distinguished from drift here.
         let is_edit = !field.is_secret() && recorded.as_ref().is_some_and(|recorded| recorded.get(field) != wanted);
         let is_visible = is_edit || has_refreshed && *field != Field::WriteOnly;
         let has_warned = kind.path(*field).iter().any(|property| mentions(&turn.seen.messages, property));
