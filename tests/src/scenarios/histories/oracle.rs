@@ -89,6 +89,18 @@ impl Oracle {
         let may_have_warned =
             turn.command.has(Flag::Killed) && matches!(ledger.fired, Some(Fault::IgnoreNumber | Fault::IgnoreText));
         self.has_lost_secrecy |= turn.command.has(Flag::Peer);
+        // A denied read does not stop a create, so a handler that overwrites takes over the resource, with a warning.
+        let has_warned = turn.seen.messages.contains("could not check whether") || turn.command.has(Flag::Killed);
+        if ledger.fired == Some(Fault::DenyRead) && has_warned {
+            for write in ledger.writes.iter_mut().filter(|write| write.action == Action::Create && write.hit_foreign) {
+                write.hit_foreign = false;
+                ledger
+                    .objects
+                    .iter_mut()
+                    .filter(|object| object.id == write.id)
+                    .for_each(|object| object.is_foreign = false);
+            }
+        }
         for object in &mut ledger.objects {
             // A refresh or an import is the user's way to accept a resource as it is.
             object.has_failed &=
@@ -208,7 +220,9 @@ fn deletions(turn: &Turn<'_>, ledger: &mut Ledger) -> Result<(), Violation> {
     let was_deleted = ledger.writes.iter().any(|write| write.action == Action::Delete && write.id == *id);
     // A delete that was meant for this resource and failed or was interrupted leaves it in the state.
     // The engine reports a finished step before it saves the state.
+    let first_step = turn.seen.operations.iter().find(|operation| *operation != "refresh");
     let is_meant = turn.command.verb == Verb::Destroy
+        || first_step.is_some_and(|operation| operation == "delete-replaced")
         || !turn.program.is_declared
         || turn.before.iter().all(|entry| entry.id != *id || entry.is_current());
     let has_failed =
