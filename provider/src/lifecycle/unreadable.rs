@@ -2,6 +2,8 @@
 //!
 //! The read is still attempted, because AWS may have added the handler since the schema was published.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use metadata::view::Operation as Handler;
 use serde_json::Value as Json;
 use value::Map;
@@ -21,6 +23,8 @@ pub(super) struct ReadFallback<'a, C> {
     resource_type: ResourceType,
     /// `None` for an import, which needs a real read.
     inputs: Option<&'a Map>,
+    /// Whether AWS has rejected a read as unsupported. An extension resource declares no handlers, but usually has one.
+    is_unreadable: AtomicBool,
 }
 
 impl<'a, C> ReadFallback<'a, C> {
@@ -29,6 +33,7 @@ impl<'a, C> ReadFallback<'a, C> {
             cloud,
             resource_type,
             inputs: inputs.filter(|_| resource_type.resource.handler(Handler::Read).is_none()),
+            is_unreadable: AtomicBool::new(false),
         }
     }
 
@@ -47,6 +52,7 @@ impl<'a, C> ReadFallback<'a, C> {
 
     fn substitute(&self, identifier: &str, error: &CloudError) -> Option<Created> {
         let model = self.model(identifier).filter(|_| is_unsupported(error))?;
+        self.is_unreadable.store(true, Ordering::Relaxed);
         Some(Created { identifier: identifier.to_owned(), model })
     }
 }
@@ -88,7 +94,8 @@ impl<C: Tracking> Tracking for ReadFallback<'_, C> {
         patch: &Json,
     ) -> Result<Model, (UpdateFailure, Option<String>)> {
         self.cloud.update_tracked(operation, identifier, patch).await.or_else(|(failure, open_request)| {
-            let Some(before) = self.model(identifier).filter(|_| failure.model.is_none()) else {
+            let is_blind = failure.model.is_none() && self.is_unreadable.load(Ordering::Relaxed);
+            let Some(before) = self.model(identifier).filter(|_| is_blind) else {
                 return Err((failure, open_request));
             };
             // Of an accepted update, only the read that follows its success can be unsupported.
@@ -105,6 +112,6 @@ impl<C: Tracking> Tracking for ReadFallback<'_, C> {
 
     /// A substitute would only repeat the old inputs.
     async fn may_read_again(&self, repeats: usize) -> bool {
-        self.inputs.is_none() && self.cloud.may_read_again(repeats).await
+        !self.is_unreadable.load(Ordering::Relaxed) && self.cloud.may_read_again(repeats).await
     }
 }
