@@ -24,7 +24,7 @@ pub(super) struct Entry {
     /// It was replaced, and waits for its deletion.
     delete: bool,
     /// It was deleted, and waits for its replacement.
-    pending_replacement: bool,
+    pub(super) pending_replacement: bool,
 }
 
 /// What concerns one resource.

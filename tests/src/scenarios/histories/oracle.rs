@@ -127,7 +127,8 @@ impl Oracle {
                     object.excused.insert(*field);
                 }
             }
-            if turn.lists(&object.id) {
+            // An entry that waits for its replacement stands for a deleted resource, even if the new one has its id.
+            if turn.seen.entries.iter().any(|entry| entry.id == object.id && !entry.pending_replacement) {
                 (object.is_accounted_for, object.is_unconfirmed) = (false, false);
                 continue;
             }
