@@ -33,6 +33,7 @@ use super::tracking::Receipt;
 use super::{CloudControl as _, Created, Operation};
 use crate::aws::journal::decide::{self, Resume};
 use crate::aws::journal::{Entry, Outcome};
+use crate::model::writes;
 use crate::process::clock;
 use crate::state::outline::Outline;
 
@@ -121,6 +122,12 @@ impl<A: Api> Client<A> {
                 return Err(failure);
             }
         };
+        // If AWS never received the request, sending it again overwrites whatever has taken the name since.
+        if resumed.as_ref().is_some_and(|entry| entry.request_token.is_none())
+            && writes::overwrites(operation.type_name)
+        {
+            self.check_name(operation, new.desired, new.deadline).await.map_err(CreateFailure::Nothing)?;
+        }
         // Only a resumed request can cause a second iteration. The read before it is too old to prove anything.
         loop {
             if resumed.is_none() {

@@ -162,9 +162,14 @@ impl StoredState {
         secrets::mark_former((applied, &self.outputs), news, &mut state.outputs);
         let mut after = after;
         secrets::mark(&state.outputs, &mut after, self.object());
+        // Changing a value that was removed in AWS adds it, so the read must return it.
+        let (mut olds, returned) = (applied.clone(), self.returned(before));
+        olds.retain(|name, old| {
+            before.contains_key(name) || !returned.contains_key(name) || news.get(name) == Some(old)
+        });
         Self {
             last_write: Some(self.last_write(before).updated(self.resource_type, (applied, news), (before, &after))),
-            expected: expected::after_write(applied, news, &self.returned(before), &after, self.object()),
+            expected: expected::after_write(&olds, news, &returned, &after, self.object()),
             created_at: self.created_at,
             ..state
         }
