@@ -136,6 +136,9 @@ impl<'a> Case<'a> {
         {
             object.is_foreign = was_foreign && !command.has(Flag::Killed);
         }
+        // The engine copies an ignored value from the state to the program's inputs, even one that was imported.
+        let ignored = Vec::from_iter(self.subject.kind.fields().iter().filter(|field| self.program.ignores(**field)));
+        self.program.written.extend(ignored);
         let is_included = self.selection != Selection::Skipped;
         let turn = Turn { command, is_included, program: &self.program, before: &before, seen: &self.seen, all };
         let verdict = self.oracle.check(&turn, ledger);

@@ -172,8 +172,8 @@ impl Oracle {
         }
         let patch = ledger.patches.first().cloned().unwrap_or_default();
         let denied = self.denied.take().filter(|(values, _)| *values == turn.program.values && !patch.is_empty());
-        // A failure makes the engine refresh the resource, which may rightly reveal drift.
-        let is_known = ledger.objects.iter().all(|object| !object.has_drifted);
+        // A failure makes the engine refresh the resource, which may rightly reveal drift or an ignored value.
+        let is_known = ledger.objects.iter().all(|object| !object.has_drifted && object.excused.is_empty());
         if ledger.fired == Some(Fault::Fail) && ledger.writes.is_empty() && !patch.is_empty() && is_known {
             self.denied = Some((turn.program.values.clone(), patch.clone()));
         }
