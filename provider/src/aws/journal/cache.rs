@@ -15,6 +15,8 @@ pub(super) struct Cache {
     /// The ID of this provider's resource in the state.
     pub(super) provider: Option<String>,
     pub(super) answered: Unconfirmed,
+    /// The URNs whose state this run has received, so that no other provider of the run will resume their entries.
+    pub(super) served: HashSet<String>,
     /// Whether the end-of-run warnings have been reported.
     pub(super) finished: bool,
     /// The identifiers of resumed creates, by URN.
@@ -52,6 +54,7 @@ impl Cache {
             entries: BTreeMap::new(),
             provider,
             answered: Unconfirmed::default(),
+            served: HashSet::new(),
             finished: false,
             resumed: HashMap::new(),
             overrides_others: false,

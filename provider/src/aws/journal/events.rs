@@ -29,7 +29,9 @@ impl Journal {
     /// Removes an abandoned entry if it is an event, and returns its warning.
     pub(super) fn report_event(&self, entry: &Entry) -> Option<String> {
         let (urn, request_id) = entry.urn.rsplit_once(' ').filter(|_| entry.type_name == EVENT)?;
-        self.end_event(urn, request_id);
+        let mut cache = self.cache()?;
+        let key = cache.key(entry);
+        self.remove(&mut cache, &key);
         let outcome = match &entry.identifier {
             Some(id) => format!("the function responded with the physical id {id}"),
             None => format!("a response at {} names the physical id", entry.request_token.as_deref()?),
@@ -40,6 +42,11 @@ impl Journal {
             super::decide::time(entry.began)
         ))
     }
+}
+
+/// The URN of an entry's resource.
+pub(super) fn resource(entry: &Entry) -> &str {
+    entry.urn.rsplit_once(' ').filter(|_| entry.type_name == EVENT).map_or(&entry.urn, |(urn, _)| urn)
 }
 
 /// One call can send several events, and a later run's events must not replace an entry before it is reported.

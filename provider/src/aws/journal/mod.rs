@@ -189,6 +189,9 @@ impl Journal {
         self.infer_stack(urn);
         self.confirm(urn, identifier);
         let Some(mut cache) = self.cache() else { return };
+        if !cache.entries.is_empty() {
+            cache.served.insert(urn.to_owned());
+        }
         if cache.entries.get(urn).is_some_and(|tracked| tracked.entry.identifier.as_deref() == Some(identifier)) {
             self.remove(&mut cache, urn);
         }
@@ -225,17 +228,20 @@ impl Journal {
         let Some(mut cache) = self.cache() else { return Vec::new() };
         let reported = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();
+        let served = std::mem::take(&mut cache.served);
         drop(cache);
         self.settle_delivered();
         let forsaken = if reported { Vec::new() } else { self.abandoned() };
-        // Another provider of this run may be resuming its own creations, so those are only logged.
-        let (foreign, own): (Vec<_>, Vec<_>) = forsaken.iter().partition(|entry| self.is_from_other_provider(entry));
-        for entry in foreign {
-            tracing::warn!("{}", decide::other_provider_warning(entry));
-        }
         let mut warnings: Vec<_> = unrecorded.iter().map(decide::unrecorded_warning).collect();
-        for entry in own {
-            warnings.push(self.report_event(entry).unwrap_or_else(|| decide::abandoned_warning(entry)));
+        for entry in &forsaken {
+            if !self.is_from_other_provider(entry) {
+                warnings.push(self.report_event(entry).unwrap_or_else(|| decide::abandoned_warning(entry)));
+            } else if served.contains(events::resource(entry)) {
+                warnings.push(self.report_event(entry).unwrap_or_else(|| decide::other_provider_warning(entry)));
+            } else {
+                // Another provider of this run may be resuming its own creations, so those are only logged.
+                tracing::warn!("{}", decide::other_provider_warning(entry));
+            }
         }
         warnings
     }
