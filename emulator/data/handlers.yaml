@@ -68,7 +68,7 @@ AWS::Cognito::UserPoolClient:
 AWS::EC2::CapacityReservation:
   - paths: [/EndDate]
     when: [{ path: /EndDateType, is: unlimited }]
-    then: { reject: { on: update, message: "EndDate cannot be specified if EndDateType is unlimited" } }
+    then: { reject: { message: "EndDate cannot be specified if EndDateType is unlimited" } }
     source: go-to-k/cdk-real-drift, src/revert/plan.ts
     evidence: seen
 
@@ -207,7 +207,7 @@ AWS::Glue::Job:
 AWS::GuardDuty::Detector:
   - paths: [/DataSources]
     when: [{ path: /Features, present: true }]
-    then: { reject: { on: update, message: "DataSources and Features cannot both be specified" } }
+    then: { reject: { message: "The request failed because both data sources and features were provided. You can provide only one." } }
     source: go-to-k/cdk-real-drift#1752
     evidence: seen
 
@@ -420,10 +420,7 @@ AWS::StepFunctions::StateMachine:
     evidence: inferred
 
 AWS::VpcLattice::Rule:
-  - paths: [/Match/HttpMatch/HeaderMatches]
-    then: { echo: { value: [] } }
-    source: go-to-k/cdk-real-drift#481
-    evidence: seen
+  # forms/VpcLattice.yaml fills in the empty list.
   - paths: [/Match/HttpMatch/HeaderMatches]
     matching: ^\[\]$
     then: { reject: { on: update, message: "headerMatches must not be empty" } }
