@@ -60,6 +60,44 @@ enum Provenance {
     Inferred,
 }
 
+/// `updates.yaml`, which explains each field.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+struct Updates {
+    not_resent: Vec<UpdateRow>,
+    resent: Vec<UpdateRow>,
+    unchangeable: Vec<UpdateRow>,
+    excluded: Vec<UpdateRow>,
+    rejected_empty: Vec<UpdateRow>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+struct UpdateRow {
+    r#type: String,
+    paths: Vec<String>,
+    when: Option<String>,
+    #[serde(default)]
+    is: Vec<String>,
+    #[serde(default)]
+    unless_changed: Vec<String>,
+    #[serde(default)]
+    if_ignored: bool,
+    #[serde(default)]
+    on_change: bool,
+    #[serde(rename = "source")]
+    _source: String,
+    #[serde(rename = "evidence")]
+    _evidence: Evidence,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Evidence {
+    Seen,
+    Inferred,
+}
+
 /// `stable-outputs.yaml`, which explains each field.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -81,6 +119,7 @@ fn main() {
     let results = [
         compile("replacement", emit_replacement),
         compile("stable-outputs", emit_stable_outputs),
+        compile("updates", emit_updates),
         compile("writes", emit_writes),
     ];
     for error in results.into_iter().filter_map(Result::err) {
@@ -142,6 +181,27 @@ fn unseen_inputs(name: &str, rows: &[UnseenInput]) -> String {
         )
     });
     array(name, "UnseenInput", rows)
+}
+
+fn emit_updates(table: &Updates) -> Vec<String> {
+    vec![
+        update_rows("NOT_RESENT", &table.not_resent),
+        update_rows("RESENT", &table.resent),
+        update_rows("UNCHANGEABLE", &table.unchangeable),
+        update_rows("EXCLUDED", &table.excluded),
+        update_rows("REJECTED_EMPTY", &table.rejected_empty),
+    ]
+}
+
+fn update_rows(name: &str, rows: &[UpdateRow]) -> String {
+    let rows =
+        rows.iter().map(|UpdateRow { r#type: ty, paths, when, is, unless_changed, if_ignored, on_change, .. }| {
+            format!(
+                "Row {{ cfn_type: {ty:?}, paths: &{paths:?}, when: {when:?}, is: &{is:?}, \
+             unless_changed: &{unless_changed:?}, if_ignored: {if_ignored}, on_change: {on_change} }}"
+            )
+        });
+    format!("pub(crate) {}", array(name, "Row", rows))
 }
 
 fn emit_stable_outputs(table: &StableOutputs) -> Vec<String> {

@@ -7,6 +7,7 @@ use value::Map;
 
 use super::sides::Sides;
 use super::{DiffRequest, DiffResult};
+use crate::change::obstacles;
 use crate::change::plan::{Plan, replacement};
 use crate::change::predict::stable::Stable;
 use crate::compare::transforms::report;
@@ -46,7 +47,7 @@ pub(crate) fn diff_with(resource_type: ResourceType, request: &DiffRequest, name
         true => Vec::new(),
         false => Stable::of(resource, recorded.inputs, news).names(olds, before, news).map(str::to_owned).collect(),
     };
-    let mut warnings = warnings(resource, &plan);
+    let mut warnings = warnings(resource, &plan, news);
     warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
     warnings.extend(unowned_values(&sides, &plan));
     let warnings_once = report::unreadable(resource, plan.unreadable);
@@ -87,18 +88,27 @@ fn unowned_values(sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     warnings
 }
 
-fn warnings(resource: Resource, plan: &Plan) -> Vec<String> {
+fn warnings(resource: Resource, plan: &Plan, news: &Map) -> Vec<String> {
     let mut warnings = Vec::new();
     if plan.replaces.is_empty() && !plan.conditional.is_empty() {
         let paths = plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         warnings.push(format!(
-            "changing {paths} may replace the resource: {} can only sometimes update it in place",
+            "AWS may reject the change of {paths}: {} can only sometimes update it in place; if so, the resource \
+             option `replaceOnChanges` helps",
             resource.cfn_type()
         ));
     }
-    let unpatchable = advice::unpatchable_properties(resource);
-    if plan.replaces.is_empty() && !plan.detailed.is_empty() && !unpatchable.is_empty() {
-        warnings.push(format!("this update may fail: {}", advice::cannot_be_patched(&unpatchable)));
+    if plan.replaces.is_empty() && !plan.detailed.is_empty() {
+        let nested = obstacles::nested_unpatchable(resource, news);
+        let mut unpatchable: Vec<&str> = advice::unpatchable_properties(resource);
+        unpatchable.extend(nested.iter().map(String::as_str));
+        if !unpatchable.is_empty() {
+            warnings.push(format!("this update may fail: {}", advice::cannot_be_patched(&unpatchable)));
+        }
+        let unchangeable = obstacles::unchangeable(resource, plan);
+        if !unchangeable.is_empty() {
+            warnings.push(format!("this update may fail: {}", advice::beyond_update::cannot_be_changed(&unchangeable)));
+        }
     }
     let fixed_tags = resource.tags().is_some_and(|tags| !tags.updatable);
     if let Some(tags) = plan.tags.as_ref().filter(|tags| fixed_tags && !plan.replaces.contains(*tags)) {

@@ -19,12 +19,13 @@ use super::{Code, Failure, UpdateRequest, UpdateResult, operation, unconvertible
 use crate::aws::cloud_control::tracking::{RequestStatus, Tracking, Untracked};
 use crate::aws::cloud_control::{CloudControl, CloudError, Model, UpdateFailure};
 use crate::change::patch::verify::PatchError;
-use crate::change::patch::{self, Resend, Update};
+use crate::change::patch::{self, Options, Resend, Update};
 use crate::change::plan::{Plan, ignore};
 use crate::change::predict;
 use crate::compare::transforms::report;
 use crate::diagnostics::redact::Secrets;
 use crate::inputs::autoname::origin::NameOrigin;
+use crate::inputs::validate::Schema;
 use crate::lifecycle::advice;
 use crate::model::convert;
 use crate::model::place::Object;
@@ -46,7 +47,7 @@ pub async fn update<C: CloudControl>(
     request: UpdateRequest,
     cloud: &C,
 ) -> Result<UpdateResult, Failure> {
-    update_with(resource_type.into(), request, None, &Untracked(cloud)).await
+    update_with(resource_type.into(), request, None, None, &Untracked(cloud)).await
 }
 
 /// [`update`] on a cloud that tracks requests. `name` is the origin of the new name, if Check has found it.
@@ -54,6 +55,7 @@ pub(crate) async fn update_with(
     resource_type: ResourceType,
     request: UpdateRequest,
     name: Option<NameOrigin>,
+    schema: Option<&Schema>,
     cloud: &impl Tracking,
 ) -> Result<UpdateResult, Failure> {
     let resource = resource_type.resource;
@@ -70,6 +72,7 @@ pub(crate) async fn update_with(
     let updater = Updater {
         resource_type,
         request: &request,
+        schema,
         plan: sides.plan(),
         calls: Calls {
             read: operation(resource, Operation::Read, &request.urn, request.timeout, None),
@@ -86,6 +89,7 @@ pub(crate) async fn update_with(
 struct Updater<'a, T> {
     resource_type: ResourceType,
     request: &'a UpdateRequest,
+    schema: Option<&'a Schema>,
     plan: Plan,
     calls: Calls<'a>,
     cloud: T,
@@ -154,11 +158,12 @@ impl<T: Tracking> Updater<'_, T> {
         let Write { applied, news, before } = write;
         let with_tags = state.last_write(before).with_unowned_tags(resource_type, (applied, news), before);
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
+        let options = Options { resend, schema: self.schema, ignore_changes: &self.request.ignore_changes };
         let unreadable = Mutex::new(BTreeSet::new());
         let patch = |model: &Model| {
             let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };
             let patch =
-                patch::patch_with(resource_type, update, resend).map_err(|error| unconvertible(resource, &error))?;
+                patch::patch_with(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
             unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
             if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
                 // Write-only values supplied after an import are only recorded.

@@ -8,4 +8,5 @@ pub mod requests;
 pub mod resource_type;
 pub mod tags;
 pub mod union;
+pub(crate) mod updates;
 pub(crate) mod writes;

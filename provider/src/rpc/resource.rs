@@ -142,7 +142,8 @@ impl Provider {
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
         let result = match kind {
             Kind::Standard(resource_type) => {
-                lifecycle::update_with(resource_type, update, name, &configured.cloud).await
+                let schema = if update.preview { None } else { self.validator(*resource_type) };
+                lifecycle::update_with(resource_type, update, name, schema.as_deref(), &configured.cloud).await
             }
             Kind::Extension(extension) => Box::pin(extension.update(update, name, &configured.cloud)).await,
             Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).update(update)).await,

@@ -182,6 +182,10 @@ pub(crate) const NOT_UPDATABLE: &[&str] = &[
     "requires replacement",
 ];
 
+/// Parts of many messages, whose words may also be the names of properties.
+pub(crate) const BOILERPLATE: &[&str] =
+    &["resource of type", "with identifier", "with parameters provided", "status code", "service:", "request id"];
+
 /// Whether the message contains any of the lowercase patterns, ignoring case.
 pub(crate) fn contains_any(message: &str, patterns: &[&str]) -> bool {
     let message = message.to_lowercase();

@@ -67,6 +67,28 @@ impl Patch {
         self.removed.insert(self.pointer.clone());
     }
 
+    /// Removes a path of the patched model, from the value of the operation that sets an ancestor if there is one.
+    pub(super) fn discard(&mut self, pointer: &str) {
+        for operation in self.operations.iter_mut().rev() {
+            let below = operation["path"].as_str().and_then(|path| pointer.strip_prefix(path));
+            if let Some(below) = below.filter(|below| below.starts_with('/'))
+                && let Some(value) = operation.get_mut("value")
+                && let Ok(pruned) = super::verify::applied(value, &[json!({ "op": "remove", "path": below })])
+            {
+                *value = pruned;
+                return;
+            }
+        }
+        // The removal makes those below it redundant.
+        let prefix = format!("{pointer}/");
+        self.operations.retain(|operation| !operation["path"].as_str().is_some_and(|path| path.starts_with(&prefix)));
+        self.operations.push(json!({ "op": "remove", "path": pointer }));
+    }
+
+    pub(super) fn pointer(&self) -> &str {
+        &self.pointer
+    }
+
     pub(super) fn is_removed(&self) -> bool {
         self.removed.contains(&self.pointer)
     }
@@ -79,6 +101,11 @@ impl Patch {
     pub(super) fn is_set(&self) -> bool {
         self.set.contains(&self.pointer)
     }
+}
+
+/// Appends a step to a pointer.
+pub(super) fn child(pointer: &str, step: &str) -> String {
+    format!("{pointer}/{}", Token::new(step).encoded())
 }
 
 impl fmt::Debug for Patch {

@@ -4,13 +4,16 @@
 //!
 //! - Objects and maps are patched per key. Lists are replaced as a whole.
 //! - `replace` and `remove` target only existing paths. A missing path is added at its first missing ancestor.
-//! - `remove` targets only former inputs and properties that AWS derives from inputs.
+//! - `remove` targets only former inputs, properties that AWS derives from inputs, and values that no program wrote and
+//!   that make the result invalid.
 //! - Create-only values are never changed. Read-only values are sent only if the program sets them, because schemas
 //!   mark some writable properties read-only.
-//! - Write-only values are resent with every change.
+//! - Write-only values are resent with every change, unless that does harm.
 
 mod derived;
 pub mod document;
+mod omit;
+mod repair;
 mod resend;
 pub mod verify;
 mod walk;
@@ -23,6 +26,7 @@ use value::Map;
 
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
+use crate::inputs::validate::Schema;
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
@@ -50,7 +54,7 @@ impl fmt::Debug for Update<'_> {
 ///
 /// The model or an input cannot be converted.
 pub fn patch(resource_type: impl Into<ResourceType>, update: Update<'_>) -> Result<document::Patch, ConvertError> {
-    patch_with(resource_type.into(), update, Resend::WithChanges)
+    patch_with(resource_type.into(), update, Options { resend: Resend::WithChanges, schema: None, ignore_changes: &[] })
 }
 
 /// When unchanged write-only values are sent.
@@ -60,11 +64,20 @@ pub(crate) enum Resend {
     Always,
 }
 
-/// [`patch`] with a choice of when write-only values are sent.
+/// The context of a patch beyond the inputs and the model.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Options<'a> {
+    pub resend: Resend,
+    /// The type's schema. Without it, fewer invalid values are found.
+    pub schema: Option<&'a Schema>,
+    pub ignore_changes: &'a [String],
+}
+
+/// [`patch`] with options.
 pub(crate) fn patch_with(
     resource_type: ResourceType,
     update: Update<'_>,
-    resend: Resend,
+    options: Options<'_>,
 ) -> Result<document::Patch, ConvertError> {
     let object = Object::of(resource_type);
     let live = convert::from_cfn(update.model, resource_type.properties())?;
@@ -76,11 +89,13 @@ pub(crate) fn patch_with(
     let actual = walk::LiveObject { model: update.model, live: &live };
     let mut patch = document::Patch::default();
     walk::members(&mut patch, object, (old, update.new), actual, at)?;
-    if !patch.is_empty() || resend == Resend::Always {
-        resend::members(&mut patch, object, update.new, actual, at.second)?;
+    if !patch.is_empty() || options.resend == Resend::Always {
+        let verdicts = omit::Verdicts::of(resource_type.resource, update, options);
+        resend::members(&mut patch, &verdicts, object, update.new, actual, at.second)?;
     }
     if !patch.is_empty() {
         derived::remove_from_model(&mut patch, object, update.new, actual);
+        repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
     }
     patch.unreadable = [of_old.unreadable(), of_new.unreadable()].concat();
     Ok(patch)

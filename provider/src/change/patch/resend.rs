@@ -1,15 +1,20 @@
 //! Resends write-only values.
 //!
 //! Cloud Control patches the readable model, so a write-only value that is not in the patch is lost. Such values are
-//! sent with `add`, unless they are create-only.
+//! sent with `add`, unless they are create-only or [`super::omit`] has a verdict against it.
+//!
+//! Conditionally create-only values are not resent either. The handler's previous model lacks them, so it would see a
+//! change and reject the update, as for the snapshot that a database was restored from.
 
 use serde_json::Value as Json;
 use value::{Map, Value};
 
 use super::document::Patch;
+use super::omit::{Verdict, Verdicts};
 use super::walk::LiveObject;
 use super::whole;
 use crate::compare::input_context::InputPath;
+use crate::model::convert::to_cfn::empty_like;
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -17,6 +22,7 @@ use crate::model::place::{Object, Place, Shape, present};
 /// Adds the write-only values of a declared object that exists in the live model.
 pub(super) fn members(
     patch: &mut Patch,
+    verdicts: &Verdicts,
     object: Object,
     new: &Map,
     actual: LiveObject<'_>,
@@ -30,7 +36,9 @@ pub(super) fn members(
             && let Some(desired) = present(Some(desired))
         {
             let cfn_name = property.cfn_name();
-            patch.at(cfn_name, |patch| value(patch, place, desired, actual.get(cfn_name, name), at.key(name)))?;
+            patch.at(cfn_name, |patch| {
+                value(patch, verdicts, place, desired, actual.get(cfn_name, name), at.key(name))
+            })?;
         }
     }
     Ok(())
@@ -38,13 +46,23 @@ pub(super) fn members(
 
 fn value(
     patch: &mut Patch,
+    verdicts: &Verdicts,
     place: Place,
     new: &Value,
     actual: Option<(&Json, &Value)>,
     at: InputPath<'_>,
 ) -> Result<(), ConvertError> {
-    if patch.is_set() || !has_resendable_value(new, place) {
+    if patch.is_set() {
         return Ok(());
+    }
+    match verdicts.at(patch.pointer()) {
+        Some(Verdict::Omit) => return Ok(()),
+        Some(Verdict::SendEmpty) => {
+            patch.add(empty_like(new));
+            return Ok(());
+        }
+        None if !has_resendable_value(new, place) => return Ok(()),
+        Some(Verdict::Send) | None => {}
     }
     let Some((model, live)) = actual else {
         // Add the first missing ancestor as a whole.
@@ -63,10 +81,14 @@ fn value(
         return Ok(());
     }
     match (new, place.shape(new), LiveObject::object(actual)) {
-        (Value::Object(desired), Shape::Declared(object), Some(below)) => members(patch, object, desired, below, at),
+        (Value::Object(desired), Shape::Declared(object), Some(below)) => {
+            members(patch, verdicts, object, desired, below, at)
+        }
         (Value::Object(desired), Shape::Entries(entries), Some(below)) => {
             for (key, desired) in desired {
-                patch.at(key, |patch| value(patch, entries.entry(key), desired, below.get(key, key), at.key(key)))?;
+                patch.at(key, |patch| {
+                    value(patch, verdicts, entries.entry(key), desired, below.get(key, key), at.key(key))
+                })?;
             }
             Ok(())
         }
@@ -86,7 +108,7 @@ fn has_resendable_value(value: &Value, place: Place) -> bool {
         return false;
     }
     if place.hidden() {
-        return true;
+        return !place.marks.covered(Mark::Conditional);
     }
     place.marks.below(Mark::WriteOnly) && place.parts(value).any(|(part, place)| has_resendable_value(part, place))
 }

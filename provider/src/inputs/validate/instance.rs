@@ -52,6 +52,11 @@ impl<'a> Instance<'a> {
         Self { shape: Shape::Members(declared(inputs, properties, false, 0)), secret: false, is_free_form: false }
     }
 
+    /// A value that already has CloudFormation names.
+    pub(super) fn free_form(value: &'a Value) -> Self {
+        Self::of(value, Type::Any, false, 0)
+    }
+
     fn of(value: &'a Value, ty: Type, secret: bool, depth: usize) -> Self {
         let secret = secret || value.is_secret();
         let value = value.unsecret();

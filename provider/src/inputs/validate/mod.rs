@@ -19,6 +19,7 @@ mod instance;
 mod keywords;
 mod kinds;
 mod messages;
+pub(crate) mod model;
 mod path;
 mod schema;
 pub(crate) mod size;

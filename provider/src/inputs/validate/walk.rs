@@ -178,7 +178,7 @@ fn groups_of_names(node: Node<'_>, keyword: &str, instance: &Instance<'_>) -> Op
 }
 
 /// Whether the value has the arm's type, all its required properties and no forbidden ones.
-fn is_plausible(arm: Node<'_>, instance: &Instance<'_>) -> bool {
+pub(super) fn is_plausible(arm: Node<'_>, instance: &Instance<'_>) -> bool {
     keywords::has_type(arm, instance)
         && match &instance.shape {
             Shape::Members(members) => {

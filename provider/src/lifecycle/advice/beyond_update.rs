@@ -1,34 +1,106 @@
-//! Recognizes resources that no update can repair.
+//! Recognizes changes and resources that no update can handle.
+//!
+//! A replacement destroys data, so it is advised only if a changed input explains the rejection, or if no update of the
+//! resource can succeed.
 
-use metadata::view::Resource;
+use metadata::view::{Operation, Resource};
 use value::{Map, Urn};
 
-use super::{mentions, replace};
-use crate::aws::cloud_control::message_patterns::{INVALID_MODEL, contains_any};
-use crate::aws::cloud_control::{CloudError, CloudErrorKind, Model};
+use super::service_errors::may_need_replacement;
+use super::{cannot_be_patched, class, general, mentions, replace, unpatchable_properties};
+use crate::aws::cloud_control::classify::ErrorClass;
+use crate::aws::cloud_control::message_patterns::{INVALID_MODEL, NOT_UPDATABLE, contains_any};
+use crate::aws::cloud_control::{CloudError, CloudErrorKind, Model, failure};
+use crate::change::obstacles;
 use crate::change::plan::Plan;
 use crate::model::marks::{Cursor, Mark};
 use crate::model::place::Object;
 
-/// Returns the write-only, create-only properties that a rejected update lacked. Only the error shows that a nested
-/// property, or one of several alternatives, is required.
-pub(super) fn missing_write_only(resource: Resource, error: &CloudError) -> Vec<String> {
-    match error.message.contains("required key") {
-        true => mentioned(resource, error, |marks| marks.covered(Mark::WriteOnly) && marks.covered(Mark::CreateOnly)),
-        false => Vec::new(),
+const UNEXPLAINED: &str = "none of the changed inputs is known to cause this, so AWS may object to a value that the \
+     program did not change; look for it in the AWS error above, or make the change in the service and run `pulumi \
+     refresh`";
+
+/// Returns the next step for a rejected update, unless the general one applies.
+pub(super) fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> Option<String> {
+    let (class, message) = (class(error)?, failure::summary(&error.message));
+    let is_not_updatable = class == ErrorClass::NotUpdatable;
+    let replacement =
+        format!("run {}, or set the resource option `replaceOnChanges`; {}", replace(urn), what_is_destroyed(resource));
+    if is_not_updatable || error.message.contains("required key") {
+        let mut unpatchable: Vec<&str> = unpatchable_properties(resource);
+        // Only the error shows that a nested property, or one of several alternatives, is required.
+        let named =
+            mentioned(resource, error, |marks| marks.covered(Mark::WriteOnly) && marks.covered(Mark::CreateOnly));
+        if unpatchable.is_empty() {
+            unpatchable.extend(named.iter().map(String::as_str));
+        }
+        if !unpatchable.is_empty() {
+            return Some(format!("{}; {replacement}", cannot_be_patched(&unpatchable)));
+        }
+    }
+    if !is_not_updatable && !may_need_replacement(class, message) {
+        return invalid_read_only(resource, plan, urn, error);
+    }
+    let unchangeable = obstacles::unchangeable(resource, plan);
+    if !unchangeable.is_empty() {
+        return Some(format!("{}, or {replacement}", cannot_be_changed(&unchangeable)));
+    }
+    let mut causes = causes(resource, plan, message, is_not_updatable);
+    causes.truncate(mentions::MAX_LISTED);
+    let causes = causes.join(", ");
+    match (causes.is_empty(), is_not_updatable) {
+        (true, true) => Some(UNEXPLAINED.to_owned()),
+        (true, false) => None,
+        (false, true) => Some(format!("AWS cannot change {causes} in place; revert the change, or {replacement}")),
+        (false, false) => Some(format!(
+            "{}; if AWS cannot change {causes} in place, {replacement}",
+            general(resource, Operation::Update, error)
+        )),
     }
 }
 
+/// The changed inputs that explain a rejection.
+fn causes<'p>(resource: Resource, plan: &'p Plan, message: &str, is_not_updatable: bool) -> Vec<&'p str> {
+    let mut suspects: Vec<&str> = plan.conditional.iter().map(String::as_str).collect();
+    suspects.extend(plan.tags.as_deref().filter(|_| resource.tags().is_some_and(|tags| !tags.updatable)));
+    if !is_not_updatable && !contains_any(message, NOT_UPDATABLE) {
+        return mentions::among(suspects, message, resource.cfn_type());
+    }
+    let changed: Vec<&str> = plan.detailed.keys().map(String::as_str).collect();
+    let named = mentions::among(changed.clone(), message, resource.cfn_type());
+    if !named.is_empty() || !mentions::properties(resource, message).is_empty() {
+        return named;
+    }
+    // A schema that lists conditional properties says when its handler rejects a change. Other schemas may be incomplete:
+    // that of an EC2 volume lists nothing, and the handler reports that "properties other than … cannot be updated".
+    let is_incomplete =
+        resource.conditional_create_only().is_empty() && (!is_not_updatable || resource.create_only().is_empty());
+    if suspects.is_empty() && is_incomplete { changed } else { suspects }
+}
+
+fn what_is_destroyed(resource: Resource) -> String {
+    format!("a replacement deletes the existing {} and any data that it holds", resource.cfn_type())
+}
+
+/// Explains [`obstacles::unchangeable`].
+pub(in crate::lifecycle) fn cannot_be_changed(paths: &[String]) -> String {
+    format!(
+        "Cloud Control cannot change {} in place; make the change in the service and list it in `ignoreChanges`",
+        paths.join(", ")
+    )
+}
+
 /// Returns the next step if an update failed validation because of read-only values that it does not change.
-pub(super) fn invalid_read_only(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> Option<String> {
+fn invalid_read_only(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> Option<String> {
     let mut paths = mentioned(resource, error, |marks| marks.covered(Mark::ReadOnly));
     paths.retain(|path| !plan.detailed.keys().any(|changed| path.starts_with(changed) || changed.starts_with(path)));
     (!paths.is_empty() && contains_any(&error.message, INVALID_MODEL)).then(|| {
         format!(
             "the schema rejects the value that AWS returns for {}, which blocks every update; wait until that value \
-             changes, or run {}",
+             changes, or run {}; {}",
             paths.join(", "),
-            replace(urn)
+            replace(urn),
+            what_is_destroyed(resource)
         )
     })
 }

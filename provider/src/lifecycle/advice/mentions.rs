@@ -4,7 +4,9 @@
 
 use metadata::view::{Properties, Resource, Type};
 
-const MAX_LISTED: usize = 5;
+use crate::aws::cloud_control::message_patterns::BOILERPLATE;
+
+pub(super) const MAX_LISTED: usize = 5;
 /// Generous: AWS messages have at most 2,048 characters.
 const MAX_SEARCHED_BYTES: usize = 16 * 1024;
 
@@ -41,6 +43,32 @@ pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
     }
     found.truncate(MAX_LISTED);
     found
+}
+
+/// Returns the paths with a name that the message contains, in any case and spacing: `keySchema[0]` for "Key schema".
+pub(super) fn among<'p>(mut paths: Vec<&'p str>, message: &str, cfn_type: &str) -> Vec<&'p str> {
+    let message = &message[..message.floor_char_boundary(MAX_SEARCHED_BYTES)];
+    let message = message.replace(cfn_type, "").to_lowercase();
+    let message = BOILERPLATE.iter().fold(message, |message, phrase| message.replace(phrase, ""));
+    let words: Vec<&str> =
+        message.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    paths.retain(|path| {
+        let mut names = path.split('.').filter_map(|segment| segment.split('[').next()).filter(|name| !name.is_empty());
+        names.any(|name| (0..words.len()).any(|start| spell(&words[start..], &name.to_lowercase())))
+    });
+    paths
+}
+
+/// Whether the first few words, joined, are `name`.
+fn spell(words: &[&str], mut name: &str) -> bool {
+    for word in words {
+        match name.strip_prefix(word) {
+            Some("") => return true,
+            Some(rest) => name = rest,
+            None => break,
+        }
+    }
+    false
 }
 
 fn add(found: &mut Vec<String>, path: String) {

@@ -24,8 +24,6 @@ pub(super) mod unapplied;
 pub(super) mod unfinished;
 pub(super) mod unseen_inputs;
 
-use service_errors::may_need_replacement;
-
 pub(crate) use access_denied::actions as iam_actions;
 use interrupted::{CHECK_REQUESTS, REFRESH_FIRST, RESUME, RETRY};
 
@@ -198,38 +196,8 @@ fn wrong_id(resource: Resource, id: &str, error: &CloudError) -> Option<String> 
 
 /// Formats the error message of a failed Update.
 pub fn update(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> String {
-    let mut unpatchable = unpatchable_properties(resource);
-    let missing = beyond_update::missing_write_only(resource, error);
-    if unpatchable.is_empty() {
-        unpatchable.extend(missing.iter().map(String::as_str));
-    }
-    let next = match class(error) {
-        Some(class)
-            if !unpatchable.is_empty()
-                && (class == ErrorClass::NotUpdatable || error.message.contains("required key")) =>
-        {
-            format!(
-                "{}; run {}, or set the resource option `replaceOnChanges`",
-                cannot_be_patched(&unpatchable),
-                replace(urn)
-            )
-        }
-        Some(ErrorClass::NotUpdatable) if plan.conditional.is_empty() => {
-            format!("run {} to replace the resource", replace(urn))
-        }
-        Some(ErrorClass::NotUpdatable) => format!(
-            "{} can only sometimes be updated in place, and this change requires a replacement; run {}",
-            plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
-            replace(urn)
-        ),
-        Some(class) if may_need_replacement(class, failure::summary(&error.message)) => format!(
-            "{}; if the change cannot be made in place, run {}, or set the resource option `replaceOnChanges`",
-            general(resource, Operation::Update, error),
-            replace(urn)
-        ),
-        _ => beyond_update::invalid_read_only(resource, plan, urn, error)
-            .unwrap_or_else(|| general(resource, Operation::Update, error)),
-    };
+    let next = beyond_update::next_step(resource, plan, urn, error);
+    let next = next.unwrap_or_else(|| general(resource, Operation::Update, error));
     with_next_step(error, &next)
 }
 

@@ -16,7 +16,7 @@ pub const MAX_EXACT_INTEGER: f64 = 9_007_199_254_740_992.0;
 pub enum Select {
     /// Everything, for a create.
     All,
-    /// Everything except create-only properties, for an update.
+    /// Everything except create-only properties, for an update. A write-only object that requires one stays whole.
     Updatable,
 }
 
@@ -70,7 +70,15 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
             if converted.is_empty() && select == Select::Updatable && place.touches(value, Mark::CreateOnly) {
                 return Ok(None);
             }
-            Json::Object(converted)
+            // No read supplies the create-only part of a write-only object, which would be invalid without it.
+            let is_pruned = |property: Property| {
+                let is_create_only = object.place(property).marks.covered(Mark::CreateOnly);
+                property.required() && is_create_only && members.contains_key(property.name())
+            };
+            match select == Select::Updatable && place.hidden() && object.properties.iter().any(is_pruned) {
+                true => Json::Object(declared(members, object, Select::All, depth)?),
+                false => Json::Object(converted),
+            }
         }
         (Shape::Entries(entries), Value::Object(members)) => {
             check_kind(value, place.ty)?;

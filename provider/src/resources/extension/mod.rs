@@ -182,7 +182,7 @@ impl Extension {
             ignore_changes: flatten_paths(&request.ignore_changes),
             ..request
         };
-        match lifecycle::update_with(resource_type, flat, name, cloud).await {
+        match lifecycle::update_with(resource_type, flat, name, None, cloud).await {
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),
         }

@@ -98,12 +98,9 @@ fn c60_conditional_properties_of_known_types_may_replace() {
             "{token}: {:?}",
             response.detailed
         );
-        let warning = format!("changing {name}");
+        let warning = format!("AWS may reject the change of {name}");
         assert!(
-            response
-                .warnings
-                .iter()
-                .any(|text| text.starts_with(&warning) && text.contains("may replace the resource: ")),
+            response.warnings.iter().any(|text| text.starts_with(&warning) && text.contains("`replaceOnChanges`")),
             "{token}: {:?}",
             response.warnings
         );

@@ -201,8 +201,8 @@ fn c60_a_conditional_property_may_replace() {
     assert!(response.replaces.is_empty());
     assert_eq!(
         response.warnings,
-        ["changing instanceTenancy may replace the resource: AWS::EC2::VPC can only sometimes update it in \
-             place"]
+        ["AWS may reject the change of instanceTenancy: AWS::EC2::VPC can only sometimes update it in place; if so, \
+          the resource option `replaceOnChanges` helps"]
     );
 }
 

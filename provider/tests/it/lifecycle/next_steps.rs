@@ -392,25 +392,6 @@ fn screaming(code: &str) -> String {
     name
 }
 
-#[test]
-fn rejected_update_suggests_a_replacement() {
-    let replace = "`pulumi up --replace 'urn:pulumi:dev::test::aws-native:test:Thing::thing'`";
-    let plan = |conditional: &[&str]| Plan { conditional: paths(conditional).into_iter().collect(), ..Plan::default() };
-    for (plan, expected) in [
-        (plan(&[]), format!("run {replace} to replace the resource")),
-        (
-            plan(&["engine", "tenancy"]),
-            format!(
-                "engine, tenancy can only sometimes be updated in place, and this change requires a replacement; \
-                 run {replace}"
-            ),
-        ),
-    ] {
-        let text = advice::update(types::role(), &plan, &urn("thing"), &service_error("NotUpdatable", "m"));
-        assert_eq!(next_step(&text), Some(expected));
-    }
-}
-
 #[tokio::test]
 async fn error_kinds_map_to_grpc_codes() {
     for (kind, code) in [

@@ -89,9 +89,9 @@ async fn c60_rejected_conditional_change_is_explained() {
     {
         Err(Failure::Refused { message, .. }) => assert_eq!(
             message,
-            "updating resource: refused\n  next step: instanceTenancy can only sometimes be updated in place, \
-             and this change requires a replacement; run `pulumi up --replace \
-             'urn:pulumi:dev::test::aws-native:test:Thing::thing'`"
+            "updating resource: refused\n  next step: AWS cannot change instanceTenancy in place; revert the change, \
+             or run `pulumi up --replace 'urn:pulumi:dev::test::aws-native:test:Thing::thing'`, or set the resource \
+             option `replaceOnChanges`; a replacement deletes the existing AWS::EC2::VPC and any data that it holds"
         ),
         other => panic!("{other:?}"),
     }
@@ -116,7 +116,8 @@ async fn c31_unpatchable_type_is_explained() {
                      projectIdentifier, type in every update, but these properties are write-only and \
                      create-only, so the resource may need to be replaced; run `pulumi up --replace \
                      'urn:pulumi:dev::test::aws-native:test:Thing::thing'`, or set the resource option \
-                     `replaceOnChanges`"
+                     `replaceOnChanges`; a replacement deletes the existing {} and any data that it holds",
+                    types::data_source().cfn_type()
                 )
             ),
             other => panic!("{other:?}"),

@@ -135,7 +135,8 @@ async fn c18_timeout_reports_type_resource_request_and_status() {
 async fn f06_a_rejected_update_explains_how_to_replace() {
     for (code, message, suggested) in [
         ("InvalidRequest", "Volume properties other than type, size and IOPS cannot be updated.", true),
-        ("GeneralServiceException", "Unsupported modification", true),
+        ("GeneralServiceException", "The size cannot be modified", true),
+        ("InvalidRequest", "The parameter iops is not supported for gp2 volumes.", false),
         ("AlreadyExists", "The zone is immutable", true),
         ("AccessDenied", "no", false),
         ("ServiceLimitExceeded", "too large", false),

@@ -29,6 +29,8 @@ use crate::support::server;
 mod progress;
 mod service;
 mod tags;
+#[cfg(feature = "embedded")]
+mod updates;
 mod waiting;
 
 use service::models;

@@ -1,0 +1,87 @@
+//! Decides which unchanged write-only values an update omits, because sending them again is a write.
+//!
+//! For example, Lambda deploys whatever `Code` it gets, and keeps the current code if it gets `Code: {}`.
+
+use metadata::view::Resource;
+use value::{Map, PropertyPath, Segment};
+
+use super::{Options, Resend, Update};
+use crate::compare::{Comparison, Secrecy};
+use crate::model::place::lookup;
+use crate::model::updates::{self, NOT_RESENT, RESENT, Row, Target, UNCHANGEABLE};
+
+/// What a row of `not-resent` or `resent` means for one update.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verdict {
+    Omit,
+    Send,
+    /// The model needs the object, but none of its values.
+    SendEmpty,
+}
+
+/// The verdicts by JSON pointer.
+pub(super) struct Verdicts(Vec<(&'static str, Verdict)>);
+
+impl Verdicts {
+    pub(super) fn of(resource: Resource, update: Update<'_>, options: Options<'_>) -> Self {
+        let mut verdicts = Vec::new();
+        for row in updates::rows(&NOT_RESENT, resource) {
+            for path in row.paths {
+                if let Some(target) = updates::resolve(resource, path) {
+                    verdicts.push((*path, verdict(resource, (row, path, &target), update, options)));
+                }
+            }
+        }
+        verdicts.extend(updates::rows(&RESENT, resource).flat_map(|row| row.paths).map(|path| (*path, Verdict::Send)));
+        Self(verdicts)
+    }
+
+    /// The verdict for a path. The ancestors of a value that is sent count as sent.
+    pub(super) fn at(&self, pointer: &str) -> Option<Verdict> {
+        let pointer = pointer.strip_prefix('/')?;
+        self.0.iter().find_map(|(path, verdict)| match path.strip_prefix(pointer)? {
+            "" => Some(*verdict),
+            below => (below.starts_with('/') && *verdict == Verdict::Send).then_some(*verdict),
+        })
+    }
+}
+
+fn verdict(
+    resource: Resource,
+    (row, path, target): (&Row, &str, &Target),
+    update: Update<'_>,
+    options: Options<'_>,
+) -> Verdict {
+    if changes(target, update) {
+        return Verdict::Send;
+    }
+    let is_missing = target.property.required() && update.model.pointer(&format!("/{path}")).is_none();
+    // Something else manages an ignored value, so the program's is a placeholder.
+    if is_ignored(&target.path, options.ignore_changes) {
+        return if is_missing { Verdict::SendEmpty } else { Verdict::Omit };
+    }
+    // A failed write may have changed the value, unless the handler rejects every change of it.
+    let is_in_doubt = options.resend == Resend::Always
+        && !updates::rows(&UNCHANGEABLE, resource).any(|row| row.paths.contains(&path));
+    let mut related = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));
+    match row.if_ignored || is_missing || is_in_doubt || related.any(|related| changes(&related, update)) {
+        true => Verdict::Send,
+        false => Verdict::Omit,
+    }
+}
+
+fn changes(target: &Target, update: Update<'_>) -> bool {
+    match (lookup(update.old.unwrap_or(&Map::new()), &target.path), lookup(update.new, &target.path)) {
+        (Some(old), Some(new)) => !Comparison::desired(Secrecy::Ignored).matches(old, new, target.place),
+        (old, new) => old.is_some() != new.is_some(),
+    }
+}
+
+/// Whether `ignoreChanges` names the path, an ancestor or a descendant.
+fn is_ignored(path: &str, ignore_changes: &[String]) -> bool {
+    let parsed = ignore_changes.iter().filter_map(|ignored| PropertyPath::parse(ignored).ok());
+    parsed.filter(|ignored| !ignored.is_empty()).any(|ignored| {
+        let mut pairs = ignored.segments().iter().zip(path.split('/'));
+        pairs.all(|(segment, name)| !matches!(segment, Segment::Key(key) if key != name && key != "*"))
+    })
+}
