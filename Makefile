@@ -167,8 +167,16 @@ replay: generate $(GRPC_PYTHON) ## Replay RPCs recorded from the Go provider: FA
 live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS: FACTS=DIR
 	@test -n "$(FACTS)" || { echo "live-models: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
-	@$(TARGET)/replay/bin/python "$(FACTS)/tools/live-models.py" $(TARGET)/debug/pulumi-resource-aws-native \
-		"$(FACTS)/reference/live-models.jsonl.gz" --at-least 99.5
+	@$(TARGET)/replay/bin/python -B scripts/live_models.py $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)"
+
+.PHONY: updated-models
+updated-models: generate $(GRPC_PYTHON) ## Validate the models that edits of recorded resources produce: FACTS=DIR
+	@test -n "$(FACTS)" || { echo "updated-models: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(BUILD) --bin pulumi-resource-aws-native
+	@test -d $(TARGET)/jsonschema || $(TARGET)/replay/bin/python -m pip install --quiet --disable-pip-version-check \
+		--target $(TARGET)/jsonschema --require-hashes --only-binary=:all: -r scripts/emulator-differential.txt
+	@PYTHONPATH=$(TARGET)/jsonschema $(TARGET)/replay/bin/python -B -W ignore scripts/updated_models.py \
+		$(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)"
 
 .PHONY: desired-states
 desired-states: generate $(GRPC_PYTHON) ## Check the provider against public templates and handler tests: FACTS=DIR
