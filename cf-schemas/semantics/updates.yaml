@@ -199,6 +199,11 @@ excluded:
     when: Features
     source: go-to-k/cdk-real-drift@c00ed982 src/revert/plan.ts
     evidence: seen
+  - type: AWS::GuardDuty::Detector
+    paths: [Features]
+    when: DataSources
+    source: go-to-k/cdk-real-drift@c00ed982 src/revert/plan.ts
+    evidence: inferred
   - type: AWS::Kinesis::Stream
     paths: [ShardCount]
     when: StreamModeDetails/StreamMode
