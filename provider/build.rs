@@ -88,14 +88,7 @@ struct UpdateRow {
     #[serde(rename = "source")]
     _source: String,
     #[serde(rename = "evidence")]
-    _evidence: Evidence,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Evidence {
-    Seen,
-    Inferred,
+    _evidence: Provenance,
 }
 
 /// `stable-outputs.yaml`, which explains each field.
