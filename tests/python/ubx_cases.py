@@ -7,6 +7,7 @@ import contextlib
 import json
 import os
 import random
+import shutil
 import signal
 import socket
 import subprocess
@@ -143,6 +144,13 @@ def status(address: str, token: str = "", user: int = -1, path: str = "/UbxPlugi
     return subprocess.check_output(command, text=True, input=token).strip()
 
 
+def command(*arguments: str, **environment: str) -> str:
+    options: Any = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "env": os.environ | environment}
+    output: str = subprocess.run([EXECUTABLE, *arguments], check=False, text=True, timeout=60, **options).stdout
+    assert "canary" not in output, output
+    return output
+
+
 def probe(address: str, user: str, path: str) -> None:
     token = sys.stdin.read()
     # The user changes after the imports, because it may be unable to read the interpreter's files.
@@ -187,17 +195,14 @@ def p01_socket_and_token() -> None:
     Path("ir.json").write_text('{"stack_name": "s", "resources": []}')
     Path("token").write_bytes(f"\ufeff{TOKEN}\r\n".encode())
 
-    def command(*arguments: str, **environment: str) -> str:
-        options: Any = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "env": os.environ | environment}
-        output: str = subprocess.run([EXECUTABLE, *arguments], check=False, text=True, timeout=60, **options).stdout
-        assert "canary" not in output, output
-        return output
-
     address = Server("--token-file=token").address
     assert [status(address, token) for token in (TOKEN, TOKEN[:-1], "")] == ["OK", *["UNAUTHENTICATED"] * 2]
     contains(command("compile", "ir.json", "--server", address, UBX_TOKEN=TOKEN), "/artifacts/")
     contains(command("compile", "ir.json", "--server", address), "token is missing or incorrect; set UBX_TOKEN")
     contains(command("serve", UBX_TOKEN="canary"), "at least 16")
+    contains(command("serve", UBX_TOKEN=""), "UBX_TOKEN: expected at least 16")
+    misused = command("serve", "--token-file", TOKEN)
+    assert "--token-file: cannot read" in misused and misused.count("os error") == 1, misused
     contains(command("serve", "--listen=0.0.0.0:0"), "other machines can reach")
     contains(command("--help", UBX_TOKEN=TOKEN), "--token-file")
 
@@ -235,6 +240,54 @@ def p02_folders() -> None:
     server.apply(dev, "dev/network").expect("dev create")
 
 
+def new_store_is_announced() -> None:
+    Path("ir.json").write_text('{"stack_name": "s", "resources": []}')
+    contains(command("compile", "ir.json"), f"note: created the store {Path('.ubx').resolve()};")
+    assert "note:" not in command("compile", "ir.json")
+
+
+def other_location_in_the_environment() -> None:
+    # A VPC has no ARN, so only the stack's record shows where it is.
+    server, ir = Server(), {"resources": [resource("vpc", "aws.ec2.Vpc", cidr_block="10.0.0.0/16")]}
+    server.apply(ir).expect("vpc create")
+    Path("config").write_text("[default]\nregion = us-east-1\n")
+    region, account = Server(AWS_REGION="us-east-1"), Server(AWS_ACCESS_KEY_ID="111122223333")
+    profile = Server(AWS_REGION="", AWS_DEFAULT_REGION="", AWS_CONFIG_FILE=str(Path("config").resolve()))
+    for other, found in ((region, "us-east-1"), (profile, "us-east-1"), (account, "111122223333")):
+        for error in (other.plan(ir), other.apply(ir).error, Run(other.send("Destroy", ir)).error):
+            contains(error, "are in account 123456789012, region eu-west-1", found, "set AWS_REGION")
+    assert len(live()) == 1, live()
+    Run(server.send("Destroy", ir)).expect("vpc delete")
+    region.apply(ir).expect("vpc create")
+    contains(server.plan(ir), "are in account 123456789012, region us-east-1")
+
+
+def other_location_in_the_ir() -> None:
+    def configured(**config: str) -> Any:
+        return groups("a") | {"providers": [{"name": "aws", "config": config}]}
+
+    server, elsewhere = Server(), Server(AWS_REGION="ap-south-1")
+    server.apply(groups("a")).expect("a create")
+    contains(server.apply(configured(region="us-east-1")).error, "eu-west-1, but the IR", "us-east-1", "first apply")
+    keys = configured(access_key="111122223333", secret_key="canary")
+    contains(server.apply(keys).error, "123456789012", "the IR selects account 111122223333")
+    server.apply(configured(region="eu-west-1")).expect("a same")
+    elsewhere.apply(configured(region="us-east-1")).expect("a replace")
+    assert [model["Arn"].split(":")[3] for model in live().values()] == ["us-east-1"]
+    contains(server.plan(groups("a")), "us-east-1, but the IR", "eu-west-1")
+    Run(elsewhere.send("Destroy", groups("a"))).expect("a delete")
+    assert not live()
+
+
+def other_location_than_release_45cd0f6() -> None:
+    released = Path(__file__).parents[1] / "states/release-45cd0f6/ubx"
+    shutil.copytree(released / "store", ".ubx")
+    ir = str(released / "ir.json")
+    contains(command("destroy", ir, AWS_REGION="us-east-1"), "region eu-west-1, but", "us-east-1", "stack tag set")
+    contains(command("apply", ir, AWS_ACCESS_KEY_ID="111122223333"), "are in account 123456789012", "111122223333")
+    contains(command("plan", ir), "0 to replace")
+
+
 def p07_outside_changes() -> None:
     server, ir = Server(), groups("deleted", "changed", retention_in_days=7)
     server.apply(ir).expect("changed create", "deleted create")
@@ -257,6 +310,7 @@ def p07_outdated_provider_settings() -> None:
 
     server = Server()
     server.apply(with_profile("old")).expect("a create")
+    contains(Run(server.send("Destroy", with_profile("new"))).error, "cannot confirm that it still uses account")
     contains(server.apply(with_profile("new")).expect("a same").messages, "the refresh failed")
     cloud("POST", "rules", {"when": {"operation": "read"}, "then": {"fail": {"code": "AccessDenied"}}})
     contains(server.plan(with_profile("new")), "No changes", "the refresh failed", "AccessDenied")
@@ -377,6 +431,8 @@ def p10_authors_input() -> None:
     ir["providers"] = [{"name": "aws", "version": "6.1.0", "config": {"max_retries": 3}}]
     contains(server.plan(ir | {"runtime": "go"}), "No changes: 3", 'runtime "go"', "`version` is ignored")
     contains(server.plan(ir | {"runtime": "python"}), "3 unchanged")
+    only_version = server.plan(ir | {"providers": [{"name": "aws", "version": "6.1.0"}]})
+    assert "3 unchanged" in only_version and "required" not in only_version, only_version
     rule["form_port"] = 1
     contains(server.send("Compile", ir).error, '-> inputs["rules"][0]: unknown property "form_port"')
 
@@ -393,6 +449,16 @@ def p11_targets() -> None:
     cloud("DELETE", f"resources?type={LOG_GROUP}&identifier=b&region=eu-west-1")
     contains(server.plan(changed, targets=["b"]), "1 to create, 0 to update", "0 unchanged", "not targets: a, c")
     server.apply(groups("c"), targets=["urn:pulumi:network::ubx::aws-native:logs:LogGroup::a"]).expect("a delete")
+
+    reference = {"kind": "resource_ref", "binding": "c", "attr": "arn"}
+    ir = groups("c") | {"locals": [{"name": "all", "bindings": [{"key": "arn", "value": reference}]}]}
+    value = {"kind": "local_ref", "name": "all", "key": "arn"}
+    ir["resources"].append(resource("d", "aws.ssm.Parameter", type="String", value=value))
+    contains(server.plan(ir, targets=["d"]), 'add the targets "c"')
+    server.apply(ir, targets=["c", "d"]).expect("c create", "d create")
+    contains(server.plan(ir, targets=["d"]), "No changes")
+    server.apply(groups("c"), targets=["d"]).expect("d delete")
+    contains(server.plan(ir, targets=["e"]), 'unknown resource "e"')
 
 
 if __name__ == "__main__":

@@ -18,6 +18,12 @@ pub(crate) const SECRETS_FILE: &str = "secrets.enc";
 /// The configuration key under which a program reads its secrets, as one JSON object.
 pub(crate) const SECRETS_KEY: &str = "secrets";
 
+pub(crate) const AWS_PACKAGE: &str = "aws-native";
+
+/// A provider's settings. An object with the signature key is a placeholder: for the secret that it names, or else for
+/// an unknown value.
+pub(crate) type Settings = serde_json::Map<String, serde_json::Value>;
+
 /// File contents by name.
 pub(crate) type Files = BTreeMap<String, String>;
 
@@ -42,6 +48,27 @@ pub(crate) struct Manifest {
     /// Compile has no way to return warnings, so Plan and Apply report them.
     #[serde(default)]
     pub warnings: Vec<String>,
+    #[serde(default)]
+    pub providers: Vec<Provider>,
+    #[serde(default)]
+    pub graph: Vec<Vertex>,
+}
+
+/// An AWS provider of the program.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Provider {
+    pub name: String,
+    pub settings: Settings,
+    pub resources: BTreeSet<String>,
+}
+
+/// A resource, provider or variable of the program.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Vertex {
+    /// The name, if it is a resource.
+    pub resource: Option<String>,
+    /// Indexes into [`Manifest::graph`].
+    pub needs: BTreeSet<usize>,
 }
 
 impl Artifact {
@@ -55,32 +82,76 @@ impl Artifact {
 }
 
 impl Manifest {
-    /// Converts resource names to URNs. A URN may name a resource that is only in the state.
+    /// Converts resource names to URNs. Other targets are left to [`Self::resolve_targets`].
     pub(crate) fn target_urns(&self, targets: &[String]) -> Result<Vec<String>> {
         let resolve = |target: &String| match self.resources.get(target) {
             Some(token) => Ok(self.urn(target, token)),
-            None if Urn::parse(target).is_ok() && !target.contains('*') => Ok(target.clone()),
+            None if !target.contains('*') => Ok(target.clone()),
             None => Err(Error::unknown("targets", "resource", target, self.resources.keys().map(String::as_str))),
         };
         targets.iter().map(resolve).collect()
     }
 
-    /// Rejects a URN that is neither in the program nor in the state.
-    pub(crate) fn check_targets<'a>(&self, urns: &[String], in_state: impl Iterator<Item = &'a str>) -> Result<()> {
-        if urns.is_empty() {
+    /// Returns URNs for the result of [`Self::target_urns`], which may name resources that are only in the state.
+    pub(crate) fn resolve_targets<'a>(
+        &self,
+        targets: &[String],
+        in_state: impl Iterator<Item = &'a str>,
+    ) -> Result<Vec<String>> {
+        if targets.is_empty() {
+            return Ok(Vec::new());
+        }
+        let in_state = BTreeSet::from_iter(in_state.map(String::from));
+        let declared = self.resources.iter().map(|(name, token)| self.urn(name, token));
+        let known: BTreeSet<_> = declared.chain(in_state.iter().cloned()).collect();
+        let mut urns = Vec::new();
+        for target in targets {
+            let is_named = |urn: &&String| cloud_resource(urn).is_some_and(|urn| urn.name() == target);
+            let found = known.get(target).map_or_else(|| in_state.iter().filter(is_named).collect(), |urn| vec![urn]);
+            if found.is_empty() {
+                let is_urn = Urn::parse(target).is_ok();
+                let candidates = if is_urn { Vec::from_iter(&known) } else { self.resources.keys().collect() };
+                return Err(Error::unknown("targets", "resource", target, candidates.into_iter().map(String::as_str)));
+            }
+            urns.extend(found.into_iter().cloned());
+        }
+        self.check_dependencies(&urns, &in_state)?;
+        Ok(urns)
+    }
+
+    /// Rejects targets that need a resource which neither exists nor is a target.
+    fn check_dependencies(&self, targets: &[String], in_state: &BTreeSet<String>) -> Result<()> {
+        let urn = |name: &String| Some(self.urn(name, self.resources.get(name)?));
+        let is_target =
+            |vertex: &&Vertex| vertex.resource.as_ref().and_then(urn).is_some_and(|it| targets.contains(&it));
+        let mut pending = Vec::from_iter(self.graph.iter().filter(is_target).flat_map(|vertex| &vertex.needs));
+        let (mut visited, mut missing) = (BTreeSet::new(), BTreeSet::new());
+        while let Some(id) = pending.pop() {
+            let Some(vertex) = self.graph.get(*id).filter(|_| visited.insert(id)) else { continue };
+            if is_target(&vertex) || vertex.resource.as_ref().and_then(urn).is_some_and(|it| in_state.contains(&it)) {
+                continue;
+            }
+            missing.extend(vertex.resource.iter().map(|name| format!("{name:?}")));
+            pending.extend(&vertex.needs);
+        }
+        if missing.is_empty() {
             return Ok(());
         }
-        let declared = self.resources.iter().map(|(name, token)| self.urn(name, token));
-        let known: BTreeSet<_> = declared.chain(in_state.map(String::from)).collect();
-        match urns.iter().find(|urn| !known.contains(*urn)) {
-            Some(urn) => Err(Error::unknown("targets", "resource", urn, known.iter().map(String::as_str))),
-            None => Ok(()),
-        }
+        let names = Vec::from_iter(missing).join(", ");
+        Err(Error::invalid(
+            "targets",
+            format!("a target needs resources that do not exist yet; add the targets {names}"),
+        ))
     }
 
     fn urn(&self, name: &str, token: &str) -> String {
         format!("urn:pulumi:{}::{PROJECT}::{token}::{name}", self.stack)
     }
+}
+
+/// Parses a URN, unless it is that of the stack or a provider.
+pub(crate) fn cloud_resource(urn: &str) -> Option<Urn> {
+    Urn::parse(urn).ok().filter(|urn| !urn.type_token().starts_with("pulumi:"))
 }
 
 /// Returns the name of the artifact with these files.

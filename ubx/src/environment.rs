@@ -14,9 +14,16 @@ pub(crate) const TOKEN_VARIABLE: &str = "UBX_TOKEN";
 
 /// Returns the access token. No flag takes it, because other users can read a command line.
 pub(crate) fn token(file: Option<&Path>) -> Result<Option<String>> {
+    // The path is not reported, because it may be the token itself.
+    let unreadable = |error| {
+        let reason =
+            format!("cannot read the file: {error}; pass the path of a file, or the token in {TOKEN_VARIABLE}");
+        Error::invalid("--token-file", reason)
+    };
     let token = match file {
-        Some(path) => Some(fs::read_to_string(path).map_err(Error::io(path))?),
-        None => variable(TOKEN_VARIABLE).map(|token| token.to_string_lossy().into_owned()),
+        Some(path) => Some(fs::read_to_string(path).map_err(unreadable)?),
+        // An empty value is kept and then rejected: it usually comes from a secret that is missing.
+        None => env::var_os(TOKEN_VARIABLE).map(|token| token.to_string_lossy().into_owned()),
     };
     Ok(token.map(|token| token.trim_start_matches('\u{feff}').trim().to_owned()))
 }

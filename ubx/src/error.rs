@@ -11,8 +11,8 @@ pub(crate) enum Error {
     /// `location` is a request field or a path in the IR.
     #[error("{location}: {reason}")]
     Invalid { location: String, reason: String },
-    #[error("cannot access {}: {source}", path.display())]
-    Io { path: PathBuf, source: io::Error },
+    #[error("cannot access {}: {cause}", path.display())]
+    Io { path: PathBuf, cause: io::Error },
     #[error("{0}; reinstall the provider plugin")]
     Schema(#[from] package_schema::Error),
     #[error("stack {0:?} is locked by another operation; wait for it to finish, then retry")]
@@ -58,6 +58,6 @@ impl Error {
 
     /// Returns a function that adds `path` to an I/O error.
     pub(crate) fn io(path: impl AsRef<Path>) -> impl Fn(io::Error) -> Self {
-        move |source| Self::Io { path: path.as_ref().to_owned(), source }
+        move |cause| Self::Io { path: path.as_ref().to_owned(), cause }
     }
 }

@@ -7,7 +7,7 @@
 //! | `error`, `ir`, `backend` | errors, the input format, state backend URLs |
 //! | `program`, `compile` | the checked program, and the passes that produce it |
 //! | `artifact`, `emit` | the stored format, and the YAML and Python generators |
-//! | `stack` | a stack's record in its backend, and the folder that owns it |
+//! | `stack`, `location` | a stack's record in its backend, the folder that owns it, and its AWS account and region |
 //! | `report` | engine events to plan summaries and progress events |
 //! | `environment`, `store`, `engine` | settings, files and child processes |
 //! | `operations` | Compile, Plan, Apply and Destroy |
@@ -26,6 +26,7 @@ mod engine;
 mod environment;
 mod error;
 mod ir;
+mod location;
 mod operations;
 mod program;
 mod report;

@@ -1,10 +1,14 @@
 //! A stack's record in its backend, and the rule that only one folder deploys it.
 
+use std::collections::BTreeMap;
+
 use serde::Deserialize;
+use serde_json::value::RawValue;
 use value::Urn;
 
-use crate::artifact::Manifest;
+use crate::artifact::{AWS_PACKAGE, Manifest, Settings, cloud_resource};
 use crate::error::{Error, Result};
+use crate::program::PROVIDER_PREFIX;
 
 /// The stack tag that names the owning folder. It is in the backend, so that every store sees it.
 pub(crate) const FOLDER_TAG: &str = "ubx:folder";
@@ -14,6 +18,8 @@ const ANY_FOLDER: &str = "*";
 #[derive(Default)]
 pub(crate) struct Stack {
     pub folder: Option<String>,
+    /// All other tags.
+    pub tags: BTreeMap<String, String>,
     pub state: State,
 }
 
@@ -27,6 +33,18 @@ pub(crate) struct State {
 #[derive(Deserialize)]
 struct Resource {
     urn: String,
+    id: Option<String>,
+    /// `URN::ID`.
+    provider: Option<String>,
+    inputs: Option<Box<RawValue>>,
+    outputs: Option<Box<RawValue>>,
+}
+
+/// An AWS provider in the state.
+pub(crate) struct StoredProvider<'a> {
+    pub name: String,
+    pub settings: Settings,
+    resources: Vec<&'a Resource>,
 }
 
 #[derive(Deserialize)]
@@ -36,7 +54,50 @@ struct PendingOperation {
     kind: String,
 }
 
+impl StoredProvider<'_> {
+    pub(crate) fn resource_names(&self) -> impl Iterator<Item = &str> {
+        self.resources.iter().filter_map(|resource| resource.urn.splitn(4, "::").last())
+    }
+
+    /// Returns the ARNs that AWS assigned to the resources. An input may refer to another account or region.
+    pub(crate) fn arns(&self) -> Vec<String> {
+        let mut arns = Vec::new();
+        for resource in &self.resources {
+            let inputs = properties(resource.inputs.as_deref());
+            for (key, value) in properties(resource.outputs.as_deref()) {
+                if (key == "arn" || key.ends_with("Arn")) && !inputs.contains_key(&key) {
+                    arns.extend(value.as_str().filter(|arn| arn.starts_with("arn:")).map(String::from));
+                }
+            }
+        }
+        arns
+    }
+}
+
+fn properties(json: Option<&RawValue>) -> Settings {
+    json.and_then(|json| serde_json::from_str(json.get()).ok()).unwrap_or_default()
+}
+
 impl State {
+    /// Returns the providers that have resources, including interrupted creates.
+    pub(crate) fn aws_providers(&self) -> Vec<StoredProvider<'_>> {
+        let pending = self.pending_operations.iter().flatten().map(|operation| &operation.resource);
+        let all = Vec::from_iter(self.resources.iter().flatten().chain(pending));
+        let token = format!("{PROVIDER_PREFIX}{AWS_PACKAGE}");
+        let mut providers = Vec::new();
+        for provider in self.resources.iter().flatten() {
+            let Some(urn) = Urn::parse(&provider.urn).ok().filter(|urn| urn.type_token() == token) else { continue };
+            let reference = Some(format!("{}::{}", provider.urn, provider.id.as_deref().unwrap_or_default()));
+            let resources = Vec::from_iter(all.iter().copied().filter(|resource| resource.provider == reference));
+            if !resources.is_empty() {
+                // The name of a default provider can end with the plugin's version.
+                let name = if urn.name().starts_with("default") { "default" } else { urn.name() }.to_owned();
+                providers.push(StoredProvider { name, settings: properties(provider.inputs.as_deref()), resources });
+            }
+        }
+        providers
+    }
+
     pub(crate) fn urns(&self) -> impl Iterator<Item = &str> {
         self.resources.iter().flatten().map(|resource| resource.urn.as_str())
     }
@@ -50,10 +111,6 @@ impl State {
     fn is_empty(&self) -> bool {
         self.urns().filter_map(cloud_resource).chain(self.pending_creates()).next().is_none()
     }
-}
-
-fn cloud_resource(urn: &str) -> Option<Urn> {
-    Urn::parse(urn).ok().filter(|urn| !urn.type_token().starts_with("pulumi:"))
 }
 
 impl Stack {

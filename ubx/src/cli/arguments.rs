@@ -19,7 +19,7 @@ pub(super) struct Arguments {
     #[arg(long, global = true, env = "UBX_PROTO_PACKAGE", default_value = "", value_name = "NAME")]
     pub proto_package: ProtoPackage,
     /// A file with the token that every call must carry; UBX_TOKEN can hold the token itself
-    #[arg(long, global = true, env = "UBX_TOKEN_FILE", value_name = "FILE")]
+    #[arg(long, global = true, env = "UBX_TOKEN_FILE", hide_env_values = true, value_name = "FILE")]
     pub token_file: Option<PathBuf>,
 }
 

@@ -54,7 +54,7 @@ impl Checker<'_> {
                 self.properties(props, &ty.schema.inputs, ty.package, &at)?;
                 add_required(props, &ty.schema.inputs, &at)?;
             }
-            (Source::Provider(_, ty), Expr::Object(config)) if !config.is_empty() => {
+            (Source::Provider(_, ty), Expr::Object(config)) => {
                 self.properties(config, &ty.schema.inputs, ty.package, &format!("{location}.config"))?;
                 // A provider takes even its required settings from the environment. A YAML host allows that for null.
                 for (name, _) in ty.schema.inputs.properties.iter().filter(|(_, property)| property.required) {

@@ -47,7 +47,7 @@ impl Engine<'_> {
                 (export?.deployment, tags?.unwrap_or_default())
             }
         };
-        Ok(Stack { folder: tags.remove(FOLDER_TAG), state: state.unwrap_or_default() })
+        Ok(Stack { folder: tags.remove(FOLDER_TAG), tags, state: state.unwrap_or_default() })
     }
 
     /// Returns the engine's folder in a backend on this machine.

@@ -2,7 +2,9 @@
 
 mod command;
 mod inspect;
+mod locations;
 pub(crate) mod lock;
+mod probe;
 pub(crate) mod process;
 mod recovery;
 
@@ -10,7 +12,7 @@ use tokio::process::Command;
 use tokio_util::sync::CancellationToken;
 
 use self::process::ChildServer;
-use crate::artifact::{Artifact, PROJECT, SECRETS_FILE, SECRETS_KEY};
+use crate::artifact::{Artifact, PROJECT, SECRETS_FILE, SECRETS_KEY, Settings};
 use crate::environment;
 use crate::error::{Error, Result};
 use crate::ir::Runtime;
@@ -37,19 +39,24 @@ pub(crate) struct Engine<'a> {
 }
 
 impl Engine<'_> {
-    /// Runs `action`, on the URNs in `targets` if there are any. Preview and Apply create a missing stack.
+    /// Runs `action`, on `targets` if there are any. Preview and Apply create a missing stack.
     pub(crate) async fn run(&self, action: Action, targets: &[String], sink: EventSink<'_>) -> Result<()> {
         let passphrase = environment::passphrase()?;
-        let stack = self.prepare(action, targets, sink).await?;
+        let (stack, targets) = self.prepare(action, targets, sink).await?;
+        let secrets = self.artifact.files.get(SECRETS_FILE).filter(|_| action != Action::Destroy);
+        let decrypt =
+            |text: &String| encryption::decrypt(&passphrase, text).ok_or(Error::WrongPassphrase("the artifact"));
+        let secrets = secrets.map(decrypt).transpose()?;
+        let values: Settings = secrets.as_ref().and_then(|json| serde_json::from_slice(json).ok()).unwrap_or_default();
+        let unsafe_refresh = self.check_locations(action, &stack, &values).await?;
         let mut arguments = match action {
             Action::Preview => vec!["preview", "--json"],
             Action::Apply => vec!["up", "--json", "--yes", "--skip-preview"],
             Action::Destroy => return self.locking(&["destroy", "--json", "--yes", "--skip-preview"], sink).await,
         };
-        if let Some(encrypted) = self.artifact.files.get(SECRETS_FILE) {
-            let secrets = encryption::decrypt(&passphrase, encrypted).ok_or(Error::WrongPassphrase("the artifact"))?;
+        if let Some(secrets) = &secrets {
             // Other users can read a command line, so the value goes through stdin.
-            self.output(&["config", "set", "--secret", SECRETS_KEY], &secrets).await?;
+            self.output(&["config", "set", "--secret", SECRETS_KEY], secrets).await?;
         }
         if let Some(folder) = self.artifact.manifest.folder.as_ref().filter(|folder| !folder.is_empty())
             && action == Action::Apply
@@ -62,7 +69,10 @@ impl Engine<'_> {
         // A refresh rejects a literal target that is not in the state yet. This pattern matches only its URN.
         let patterns: Vec<_> = targets.iter().map(|urn| format!("*{urn}")).collect();
         arguments.extend(patterns.iter().flat_map(|pattern| ["--target", pattern]));
-        self.refresh_and_run(action, &arguments, sink).await?;
+        match unsafe_refresh {
+            Some(cause) => self.run_without_refresh(action, &arguments, &cause, sink).await?,
+            None => self.refresh_and_run(action, &arguments, sink).await?,
+        }
         if action == Action::Apply && targets.is_empty() && stack.state.pending_creates().next().is_some() {
             self.clear_pending_creates(sink).await;
         }
@@ -70,7 +80,8 @@ impl Engine<'_> {
     }
 
     /// Opens the stack, checks the request against it and sends the warnings that are known before the run.
-    async fn prepare(&self, action: Action, targets: &[String], sink: EventSink<'_>) -> Result<Stack> {
+    /// Also returns the URNs of the targets.
+    async fn prepare(&self, action: Action, targets: &[String], sink: EventSink<'_>) -> Result<(Stack, Vec<String>)> {
         let manifest = &self.artifact.manifest;
         self.remove_partial_files();
         let stack = match self.inspect().await {
@@ -81,7 +92,7 @@ impl Engine<'_> {
             result => result?,
         };
         let mut warnings = Vec::from_iter(stack.check_folder(manifest)?);
-        manifest.check_targets(targets, stack.state.urns())?;
+        let targets = manifest.resolve_targets(targets, stack.state.urns())?;
         if action != Action::Destroy {
             warnings.extend(manifest.warnings.iter().cloned());
         }
@@ -99,7 +110,7 @@ impl Engine<'_> {
         for warning in warnings {
             sink(EngineEvent::warning(warning));
         }
-        Ok(stack)
+        Ok((stack, targets))
     }
 
     /// A refresh uses the provider settings in the state. If those no longer work, only a run without it can fix them.
@@ -109,16 +120,26 @@ impl Engine<'_> {
         let result = self.deploy(action, &[arguments, &["--refresh"]].concat(), &mut filter).await;
         match result {
             Err(Error::Process(cause)) if refresh.has_failed(&cause) => {
-                sink(EngineEvent::warning(format!(
-                    "the refresh failed, so this run may miss changes that were made outside the stack: {cause}"
-                )));
-                self.deploy(action, arguments, sink).await
+                self.run_without_refresh(action, arguments, &cause, sink).await
             }
             result => {
                 refresh.finish().into_iter().for_each(sink);
                 result
             }
         }
+    }
+
+    async fn run_without_refresh(
+        &self,
+        action: Action,
+        arguments: &[&str],
+        cause: &str,
+        sink: EventSink<'_>,
+    ) -> Result<()> {
+        sink(EngineEvent::warning(format!(
+            "the refresh failed, so this run may miss changes that were made outside the stack: {cause}"
+        )));
+        self.deploy(action, arguments, sink).await
     }
 
     async fn deploy(&self, action: Action, arguments: &[&str], sink: EventSink<'_>) -> Result<()> {

@@ -81,8 +81,13 @@ impl Store {
     }
 
     fn folder(&self, name: &str) -> Result<PathBuf> {
-        let folder = self.root.join(name);
+        let (folder, is_new) = (self.root.join(name), !self.root.exists());
         fs::create_dir_all(&folder).map_err(Error::io(&folder))?;
+        if is_new {
+            // The default is relative, so a command in another folder would otherwise start a second stack unnoticed.
+            let hint = "it has no local stacks yet; to use an existing store, set --store or UBX_STORE";
+            let _ = writeln!(io::stderr(), "note: created the store {}; {hint}", self.root.display());
+        }
         Ok(folder)
     }
 }
