@@ -178,6 +178,18 @@ fn g11_a_named_resource_whose_create_fails_halfway_is_recorded_unless_it_existed
 }
 
 #[test]
+fn p03_a_create_that_does_not_stabilize_does_not_adopt_a_resource_that_existed() {
+    let (cloud, sandbox) = stack(ORDERS, &[]);
+    cloud.create_resource("eu-west-1", LOGS, &json!({"LogGroupName": "orders"})).unwrap();
+    let failure = json!({"code": "NotStabilized", "identifier": "ghost"});
+    cloud.rule(&json!({"when": {"operation": "create"}, "then": {"fail": failure}})).unwrap();
+    let output = fails(&sandbox, UP);
+    assert!(output.contains("NotStabilized") && output.contains("pulumi import"), "{output}");
+    sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
+    assert_eq!(cloud.resources(LOGS).unwrap().len(), 1);
+}
+
+#[test]
 fn g11_a_denied_read_does_not_stop_the_create() {
     let denial =
         json!({"when": {"operation": "read", "times": 1}, "then": {"error": {"code": "AccessDeniedException"}}});

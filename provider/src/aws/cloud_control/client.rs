@@ -15,7 +15,7 @@ use super::api::{Api, Mutation};
 use super::attempt::Submission;
 use super::error::{CloudError, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
-use super::name_check::Rollbacks;
+use super::name_check::{NameCheck, Rollbacks};
 use super::neighbors::Neighbors;
 use super::new_roles::NewRoles;
 use super::notices::{NoticeKind, Notices, Once};
@@ -148,9 +148,10 @@ impl<A: Api> Client<A> {
         &self,
         operation: &Operation<'_>,
         desired: &Json,
-        free_identifier: Option<&str>,
+        name: &NameCheck,
         failure: OperationFailure,
     ) -> CreateFailure {
+        let free_identifier = name.free_identifier();
         let (reported, is_reported) = (failure.resource(free_identifier), failure.reported.is_some());
         let OperationFailure { mut error, may_have_orphans, state, to_cancel, .. } = failure;
         // Cancel and read concurrently, so that an unresponsive service costs only one timeout.
@@ -162,7 +163,13 @@ impl<A: Api> Client<A> {
                 may_have_orphans || (error.accepted && matches!(state, RequestState::Unknown | RequestState::Canceled));
             return CreateFailure::Nothing(error);
         };
-        let claim = self.claim(operation, &reported, desired, free_identifier);
+        let was_taken = matches!(name, NameCheck::Taken(identifier) if *identifier == reported.identifier)
+            && self.replacements.protects(operation.type_name, &reported.identifier);
+        let claim = match self.claim(operation, &reported, desired, free_identifier) {
+            // A handler without an existence check can fail to stabilize somebody else's resource.
+            Claim::Ours if was_taken => Claim::Unproven,
+            claim => claim,
+        };
         let found = match claim {
             Claim::Foreign => {
                 stop.await;

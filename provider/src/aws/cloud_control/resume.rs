@@ -210,7 +210,7 @@ impl<A: Api> Client<A> {
             }
         }
         new.receipt = Receipt { open_request: result.open_request.clone(), resumed, ..Receipt::default() };
-        let mut failure = self.failed_create(operation, new.desired, new.name.free_identifier(), result).await;
+        let mut failure = self.failed_create(operation, new.desired, &new.name, result).await;
         if let CreateFailure::Partial { identifier, .. } = &failure {
             self.journal.note(operation.urn, None, Some(identifier));
         }
