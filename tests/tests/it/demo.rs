@@ -64,11 +64,8 @@ fn one_nested_property_of_the_bucket_is_one_patch_operation() {
 }
 
 #[test]
-fn nested_function_change_patches_one_path_and_resends_write_only_code() {
-    assert_eq!(
-        patches("replace", "AWS::Lambda::Function"),
-        [["add /Code", "replace /Environment/Variables/ORDERS_TABLE"]]
-    );
+fn nested_function_change_patches_one_path_and_omits_unchanged_code() {
+    assert_eq!(patches("replace", "AWS::Lambda::Function"), [["replace /Environment/Variables/ORDERS_TABLE"]]);
 }
 
 #[test]

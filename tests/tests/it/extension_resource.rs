@@ -58,17 +58,19 @@ async fn c67_extension_honors_nested_create_only_and_write_only_paths() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     let extension = provider.resource(TOKEN);
     let mut inputs = json!({
-        "type": "AWS::Lambda::Function", "writeOnly": ["Code.ZipFile"], "createOnly": ["/properties/TracingConfig/Mode"],
+        "type": "AWS::Lambda::Function", "writeOnly": ["Code.ZipFile", "SnapStart.ApplyOn"],
+        "createOnly": ["/properties/TracingConfig/Mode"],
         "properties": {
             "Role": "arn:aws:iam::123456789012:role/app", "Runtime": "nodejs22.x", "Handler": "index.handler",
             "Code": {"ZipFile": "source"}, "TracingConfig": {"Mode": "Active"}, "Timeout": 5,
+            "SnapStart": {"ApplyOn": "PublishedVersions"},
         },
     });
     let refreshed = extension.refresh(&extension.create(&inputs).await.unwrap()).await.unwrap();
     assert_eq!(refreshed.inputs, inputs);
     inputs["properties"]["Timeout"] = 6.into();
     let updated = extension.update(&refreshed, &inputs).await.unwrap();
-    assert!(last_patch(&cloud).to_string().contains("source"), "the write-only value is sent again");
+    assert!(last_patch(&cloud).to_string().contains("PublishedVersions"), "the write-only value is sent again");
     inputs["properties"]["TracingConfig"]["Mode"] = "PassThrough".into();
     let diff = extension.diff(&updated, &inputs).await;
     assert!(diff.replaces == ["properties"] && diff.delete_before_replace, "{diff:?}");

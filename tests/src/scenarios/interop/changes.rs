@@ -14,7 +14,7 @@ pub(super) const CHANGES: [(&str, &str, &str, &[&str]); 21] = [
     ("displayName: News", "displayName: Papers", "AWS::SNS::Topic", &["/DisplayName"]),
     ("s3:GetObject", "s3:PutObject", "AWS::IAM::ManagedPolicy", &["/PolicyDocument/Statement"]),
     ("description: first\n      managed", "description: second\n      managed", "AWS::IAM::Role", &["/Description"]),
-    ("STAGE: first", "STAGE: second", "AWS::Lambda::Function", &["/Code", "/Environment/Variables/STAGE"]),
+    ("STAGE: first", "STAGE: second", "AWS::Lambda::Function", &["/Environment/Variables/STAGE"]),
     ("{ \"owner/name\": web }", "{ \"owner/name\": shop }", "AWS::SSM::Parameter", &["/Tags/owner~1name"]),
     (
         "{ description: first, secret",
