@@ -42,4 +42,5 @@ mod support;
 mod ubx;
 mod unsupported_types;
 mod validation;
+mod writes;
 mod yaml_host;

@@ -98,6 +98,11 @@ pub struct Lifecycle {
 }
 
 impl Lifecycle {
+    /// Replaces the resource's name in the URN.
+    pub fn named(self, name: &str) -> Self {
+        Self { urn: self.urn.replace("::thing", &format!("::{name}")), ..self }
+    }
+
     /// Returns the checked inputs, or the first failure as an error.
     pub async fn check(&self, olds: &Json, news: &Json) -> Result<Json, Status> {
         let request =
