@@ -17,7 +17,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 
 use definition::Definition;
-use state::{flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
+use state::{dropped_paths, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
 
 mod definition;
 mod import;
@@ -174,7 +174,9 @@ impl Extension {
             ));
         }
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
-        let resource_type = self.resource_type(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
+        let dropped = dropped_paths(&request.olds, [&old_properties, &news]);
+        let resource = Definition::parse(&request.news)?.metadata(&[&old_properties, &news, &dropped])?;
+        let resource_type = self.resource_type(resource);
         let flat = UpdateRequest {
             olds: flatten_state(&request.olds),
             news,

@@ -9,6 +9,7 @@ use super::{OUTPUTS, PROPERTIES};
 use crate::model::requests::Failure;
 use crate::resources::inputs::field;
 use crate::state::checkpoint;
+use crate::state_keys::PENDING;
 
 pub(super) fn flatten_inputs(inputs: &Map) -> Map {
     entries(field(inputs, PROPERTIES))
@@ -31,6 +32,13 @@ pub(super) fn flatten_state(state: &Map) -> Map {
         checkpoint::put(&mut flat, flatten_inputs(inputs));
     }
     flat
+}
+
+/// The properties that an unfinished update sent and that no inputs have. A patch removes only declared properties.
+pub(super) fn dropped_paths(state: &Map, inputs: [&Map; 2]) -> Map {
+    let mut sent = entries(state.get(PENDING).and_then(|pending| pending.unsecret().get("sent")));
+    sent.retain(|name, _| !inputs.iter().any(|inputs| inputs.contains_key(name)));
+    sent
 }
 
 pub(super) fn nest_state(inputs: &Map, flat: Map) -> Map {
