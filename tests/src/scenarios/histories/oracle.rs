@@ -226,8 +226,9 @@ fn deletions(turn: &Turn<'_>, ledger: &mut Ledger) -> Result<(), Violation> {
         || first_step.is_some_and(|operation| operation == "delete-replaced")
         || !turn.program.is_declared
         || turn.before.iter().all(|entry| entry.id != *id || entry.is_current());
-    let has_failed =
-        (ledger.fired.is_some() || turn.command.has(Flag::CtrlC)) && !turn.seen.deleted.contains(engine_id);
+    let deleted = turn.seen.deleted.iter().filter(|deleted| *deleted == engine_id).count();
+    let listed = turn.before.iter().filter(|entry| entry.engine_id == *engine_id).count();
+    let has_failed = (ledger.fired.is_some() || turn.command.has(Flag::CtrlC)) && deleted < listed.max(1);
     let is_unfinished = is_meant && (has_failed || turn.command.has(Flag::Killed));
     match ledger.object(id).filter(|object| was_deleted && !object.exists) {
         Some(object) if is_unfinished => object.has_vanished = true,
