@@ -2,8 +2,12 @@
 
 use std::collections::BTreeSet;
 
-/// Whether `new` only adds or reorders union arms, or allows a string in addition to a named type.
+/// Whether `new` only adds or reorders union arms, allows a string in addition to a named type, or allows a map in
+/// addition to a list of the same elements.
 pub(super) fn is_widened(old: &str, new: &str) -> bool {
+    if old.starts_with('[') && old.ends_with(']') && new == format!("({old}|{{{}}})", element(old, 1)) {
+        return true;
+    }
     let depth = shared_collections(old, new);
     let (old, new) = (element(old, depth), element(new, depth));
     match old.starts_with('#') {
@@ -59,6 +63,9 @@ mod tests {
             ("[#Mode]", "{(#Mode|string)}", false),
             ("string", "(#Mode|string)", false),
             ("#A", "(#A|#B)", false),
+            ("[#A]", "([#A]|{#A})", true),
+            ("[#A]", "([#A]|{#B})", false),
+            ("[", "(", false),
             ("[[", "[[é", false),
         ] {
             assert_eq!(is_widened(old, new), expected, "{old} to {new}");
