@@ -12,9 +12,11 @@ use serde_json::{Value, json};
 use crate::compat::baseline::Baseline;
 use crate::generate::{Input, Source, lower_all};
 use crate::package::tokens::{PACKAGE, is_identifier};
-use crate::package::{Package, TypeSpec, header};
+use crate::package::{Package, TypeDefinition, TypeSpec, header};
 use crate::source::semantics::Semantics;
 use crate::source::skip::{Skip, SkipReason};
+
+const ANY: &str = "pulumi.json#/Any";
 
 /// A package with the provider's settings and only the given types.
 #[derive(Debug)]
@@ -92,13 +94,20 @@ impl Standalone {
 
     fn move_references(&self, value: &mut Value) {
         if let Some(Value::String(reference)) = value.get_mut("$ref") {
-            *reference = self.token(reference);
+            *reference = if self.has_no_properties(reference) { ANY.to_owned() } else { self.token(reference) };
         }
         match value {
             Value::Array(items) => items.iter_mut().for_each(|item| self.move_references(item)),
             Value::Object(fields) => fields.values_mut().for_each(|field| self.move_references(field)),
             _ => {}
         }
+    }
+
+    /// Whether a reference leads to an object type without properties. SDKs and the YAML host would allow only `{}` for
+    /// it, so it becomes any value, as the same schema does inline. The type stays, because programs may import it.
+    fn has_no_properties(&self, reference: &str) -> bool {
+        let definition = reference.strip_prefix("#/types/").and_then(|token| self.package.types.get(token));
+        matches!(definition, Some(TypeDefinition::Object(object)) if object.properties.is_empty())
     }
 }
 
@@ -134,6 +143,39 @@ fn without_built_ins(mut package: Package) -> Package {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn p06_definition_without_properties_is_any_value() {
+        let labels = json!({"$ref": "#/definitions/Labels"});
+        let schema = json!({
+            "typeName": "My::Zoo::Ant",
+            "definitions": {
+                "Labels": {"type": "object"},
+                "Alias": labels,
+                "Patterns": {"type": "object", "patternProperties": {"^a": {"type": "string"}, "^b": {"type": "number"}}},
+                "Leg": {"type": "object", "properties": {"Labels": labels}},
+            },
+            "properties": {
+                "Id": {},
+                "Labels": labels,
+                "Alias": {"$ref": "#/definitions/Alias"},
+                "Patterns": {"$ref": "#/definitions/Patterns"},
+                "List": {"type": "array", "items": labels},
+                "Leg": {"$ref": "#/definitions/Leg"},
+            },
+            "primaryIdentifier": ["/properties/Id"],
+            "handlers": {"create": {}, "read": {}, "delete": {}},
+        });
+        let sources = vec![Source::from_document("ant", schema)];
+        let schema = Standalone::lower("my", sources, Semantics::default()).unwrap().0.schema();
+        let inputs = &schema["resources"]["my:zoo:Ant"]["inputProperties"];
+        let nested = &schema["types"]["my:zoo:AntLeg"]["properties"]["labels"];
+        for property in [&inputs["labels"], &inputs["alias"], &inputs["patterns"], &inputs["list"]["items"], nested] {
+            assert_eq!(property["$ref"], ANY, "{property}");
+        }
+        assert_eq!(inputs["leg"]["$ref"], "#/types/my:zoo:AntLeg");
+        assert_eq!(schema["types"]["my:zoo:AntLabels"]["type"], "object");
+    }
 
     #[test]
     fn resources_do_not_overwrite_each_others_nested_types() {

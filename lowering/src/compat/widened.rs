@@ -8,10 +8,17 @@ use std::sync::LazyLock;
 /// An additional type of one property.
 #[derive(Debug)]
 pub struct Widening {
-    /// `String` or `Any`.
+    /// `String`, `Any`, or a map of `Any`, which stands for a map of the elements of a list.
     pub extra: TypeSpec,
     /// Whether this provider released the property with only that type. It is then the first arm of the union.
     pub released: bool,
+}
+
+impl Widening {
+    /// Whether `arm` is the one that widening adds.
+    pub(crate) fn adds(&self, arm: &TypeSpec) -> bool {
+        *arm == self.extra || matches!((arm, &self.extra), (TypeSpec::Map(_), TypeSpec::Map(_)))
+    }
 }
 
 /// Widenings by resource or type token, then by property.
@@ -39,6 +46,7 @@ fn parse_row(row: &str) -> Option<(&str, &str, Widening)> {
     let extra = match released.unwrap_or(columns) {
         "string" => TypeSpec::String,
         "any" => TypeSpec::Any,
+        "map" => TypeSpec::map(TypeSpec::Any),
         _ => return None,
     };
     Some((owner, property, Widening { extra, released: released.is_some() }))

@@ -39,6 +39,10 @@ fn widen_specs(token: &str, properties: &mut Properties) {
 fn widen_spec(ty: &mut TypeSpec, widening: &Widening) {
     let extra = widening.extra.clone();
     match ty {
+        TypeSpec::Array(element) if matches!(extra, TypeSpec::Map(_)) => {
+            let map = TypeSpec::Map(element.clone());
+            *ty = TypeSpec::Union(vec![ty.clone(), map]);
+        }
         TypeSpec::Array(element) | TypeSpec::Map(element) if extra == TypeSpec::String => widen_spec(element, widening),
         TypeSpec::Union(arms) => *arms = with_arm(std::mem::take(arms), extra, widening),
         _ if *ty == extra => {}
@@ -57,6 +61,11 @@ fn widen_views(token: &str, properties: &mut [model::Property]) {
 fn widen_view(ty: &mut Type, widening: &Widening) {
     let extra = if widening.extra == TypeSpec::String { Type::String } else { Type::Any };
     match ty {
+        // The untyped map accepts entries as a template spells them.
+        Type::Array(element) if matches!(widening.extra, TypeSpec::Map(_)) => {
+            let map = Type::Map(element.clone());
+            *ty = Type::Union(vec![ty.clone(), map, Type::Map(Box::new(Type::Any))]);
+        }
         Type::Array(element) | Type::Map(element) if extra == Type::String => widen_view(element, widening),
         // The provider only warns about an unknown enum value.
         Type::Enum(_) if extra == Type::String => {}

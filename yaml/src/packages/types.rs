@@ -148,6 +148,8 @@ impl Packages<'_> {
     fn named_type(&self, package: &Rc<LoadedPackage>, token: &str) -> Ty {
         cached(&self.named_types, (Rc::as_ptr(package), token.to_owned()), || {
             match package.schema.types.get(token).ok().flatten().as_deref() {
+                // Published schemas use such a type for free-form JSON, as in the definition of a state machine.
+                Some(NamedType::Object(object)) if object.properties.is_empty() => Ty::Any.map(),
                 Some(NamedType::Object(object)) => Ty::Object(ObjectType::new(package, token, object)),
                 Some(NamedType::Enum {
                     base: base @ (Type::Boolean | Type::Integer | Type::Number | Type::String),
