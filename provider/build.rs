@@ -107,9 +107,45 @@ struct Dependent {
     inputs: Vec<String>,
 }
 
+/// A row of `names.yaml`; `docs/schemas/names.json` explains each field.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+struct NameRule {
+    pattern: Option<String>,
+    #[serde(default)]
+    excluded_by: Vec<String>,
+    nested: Option<String>,
+    copy_of: Option<String>,
+    zone_of: Option<String>,
+    #[serde(rename = "evidence")]
+    _evidence: Basis,
+    #[serde(rename = "source")]
+    _source: String,
+}
+
+/// A row of `equivalents.yaml`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Equivalents {
+    r#use: Vec<String>,
+    #[serde(rename = "evidence")]
+    _evidence: Basis,
+    #[serde(rename = "source")]
+    _source: String,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Basis {
+    Seen,
+    Inferred,
+}
+
 fn main() {
     record_commit();
     let results = [
+        compile("equivalents", emit_equivalents),
+        compile("names", emit_names),
         compile("replacement", emit_replacement),
         compile("stable-outputs", emit_stable_outputs),
         compile("updates", emit_updates),
@@ -144,6 +180,20 @@ fn compile<T: DeserializeOwned>(name: &str, emit: fn(&T) -> Vec<String>) -> Resu
     let table = serde_saphyr::from_str(&yaml).map_err(|error| format!("{path}: {error}"))?;
     let output = Path::new(&std::env::var("OUT_DIR")?).join(format!("{name}.rs"));
     Ok(std::fs::write(output, emit(&table).join("\n"))?)
+}
+
+fn emit_equivalents(table: &BTreeMap<String, Equivalents>) -> Vec<String> {
+    vec![map("EQUIVALENTS", &table.iter().map(|(name, row)| (name.clone(), row.r#use.clone())).collect())]
+}
+
+fn emit_names(table: &BTreeMap<String, NameRule>) -> Vec<String> {
+    let rows = table.iter().map(|(name, NameRule { pattern, excluded_by, nested, copy_of, zone_of, .. })| {
+        format!(
+            "NameRule {{ cfn_type: {name:?}, pattern: {pattern:?}, compiled: OnceLock::new(), \
+             excluded_by: &{excluded_by:?}, nested: {nested:?}, copy_of: {copy_of:?}, zone_of: {zone_of:?} }}"
+        )
+    });
+    vec![format!("static RULES: [NameRule; {}] = [{}];", table.len(), rows.collect::<Vec<_>>().join(", "))]
 }
 
 fn emit_replacement(table: &Replacement) -> Vec<String> {

@@ -5,21 +5,34 @@ use std::borrow::Cow;
 use serde_json::Value as Json;
 use value::Value;
 
-use super::Against;
+use super::{Against, Hidden};
 
 /// Whether two values, each a JSON string or a structured value, are the same known document.
 ///
 /// Formatting, key order and secretness are ignored. Null differs from absent (`"ResultPath": null` matters to a state
-/// machine), except in a structured live value, from which conversion removes nulls.
+/// machine), except in a refresh of a structured value, because stored outputs may lack their nulls.
 pub fn equivalent(one: &Value, other: &Value, against: Against) -> bool {
     if let (Value::String(one), Value::String(other)) = (one.unsecret(), other.unsecret()) {
         // Compare as JSON, because `Value` would round large integers.
         return matches!((json(one), json(other)), (Some(one), Some(other)) if is_container(&one) && same(&one, &other));
     }
     let (Some(one), Some(other)) = (parsed(one), parsed(other)) else { return false };
-    let has_null = |document: &Value| document.any(&|part| part.is_null());
-    let nulls_are_alike = against.is_live() || !(has_null(&one) || has_null(&other));
-    nulls_are_alike && value::equality::equal_ignoring_secrets(&one, &other)
+    value::equality::equal_ignoring_secrets(&one, &other)
+        && (against == Against::Live(Hidden::Assumed) || have_same_keys(&one, &other))
+}
+
+/// Whether two values that are equal in Pulumi's model, where null equals absent, also have the same keys.
+fn have_same_keys(one: &Value, other: &Value) -> bool {
+    match (one.unsecret(), other.unsecret()) {
+        (Value::Object(one), Value::Object(other)) => {
+            one.keys().eq(other.keys())
+                && one.values().zip(other.values()).all(|(one, other)| have_same_keys(one, other))
+        }
+        (Value::Array(one), Value::Array(other)) => {
+            one.iter().zip(other).all(|(one, other)| have_same_keys(one, other))
+        }
+        _ => true,
+    }
 }
 
 fn json(text: &str) -> Option<Json> {
@@ -64,7 +77,6 @@ mod tests {
     use serde_json::json;
     use value::Unknown;
 
-    use super::super::Hidden;
     use super::*;
 
     const LIVE: Against = Against::Live(Hidden::Missing);
@@ -104,10 +116,13 @@ mod tests {
     }
 
     #[test]
-    fn nulls_are_ignored_in_structured_live_values() {
+    fn only_a_refresh_ignores_nulls_in_structured_values() {
         let (text, value) = (r#"{"a": null, "b": 1}"#.into(), Value::object([("b", 1.into())]));
-        assert!(equivalent(&text, &value, LIVE) && equivalent(&text, &value, Against::Exactly));
-        assert!(!equivalent(&text, &value, Against::Desired));
+        assert!(equivalent(&text, &value, Against::Live(Hidden::Assumed)));
+        for against in [LIVE, Against::Exactly, Against::Desired] {
+            assert!(!equivalent(&text, &value, against));
+            assert!(equivalent(&text, &Value::object([("a", Value::Null), ("b", 1.into())]), against));
+        }
     }
 
     #[test]

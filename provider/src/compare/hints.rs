@@ -82,8 +82,9 @@ fn is_exact(number: f64) -> bool {
     number.fract() == 0.0 && number.abs() <= MAX_EXACT_INTEGER
 }
 
-fn undotted(name: &str) -> &str {
-    name.strip_suffix('.').filter(|rest| !rest.is_empty()).unwrap_or(name)
+/// Normalizes a domain name. Route 53 returns a wildcard as its octal escape.
+pub(crate) fn undotted(name: &str) -> String {
+    name.strip_suffix('.').filter(|rest| !rest.is_empty()).unwrap_or(name).replace("\\052", "*")
 }
 
 /// Returns a number, or parses one in canonical decimal notation: no `+`, exponent or leading zeros.

@@ -1,7 +1,8 @@
 //! Semantic equality of property values, shared by Diff, Read and patch generation.
 //!
-//! Unordered lists compare as multisets and tags as a set. An absent property equals null and its default. Values that
-//! still differ go through the rules in [`equivalence`], which account for normalization by AWS.
+//! Unordered lists compare as multisets and tags as a set. An absent property equals null and its default, but in
+//! free-form JSON null is a value. Values that still differ go through the rules in [`equivalence`], which account for
+//! normalization by AWS.
 
 pub mod arn;
 mod candidates;
@@ -180,16 +181,19 @@ impl Comparison {
     }
 
     fn entries_match(&self, first: &Map, second: &Map, place: Place, entries: Entries, at: At<'_>) -> bool {
-        let visible = |key: &str, value: &Value| !value.is_null() && place.shows(key);
+        let visible = |key: &str, value: &Value| (entries.admits_null() || !value.is_null()) && place.shows(key);
         let satisfied = first.iter().filter(|(key, value)| visible(key, value)).all(|(key, value)| {
             let place = entries.entry(key);
-            match (present(second.get(key)), self.against) {
+            match (entries.get(second, key), self.against) {
                 (Some(other), _) => self.matches_at(value, other, place, at.key(key)),
                 (None, Against::Live(Hidden::Assumed)) => place.hidden(),
                 (None, Against::Live(Hidden::Missing) | Against::Desired | Against::Exactly) => false,
             }
         });
-        satisfied && second.iter().all(|(key, value)| !visible(key, value) || present(first.get(key)).is_some())
+        // State from earlier providers lacks the nulls that AWS has always returned, so an extra one is not drift.
+        let allows_nulls = matches!(self.against, Against::Live(_));
+        let mut others = second.iter().filter(|(key, value)| visible(key, value) && !(allows_nulls && value.is_null()));
+        satisfied && others.all(|(key, _)| entries.get(first, key).is_some())
     }
 
     fn arrays_match(&self, first: &[Value], second: &[Value], place: Place, element: Place, at: At<'_>) -> bool {

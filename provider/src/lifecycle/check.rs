@@ -1,13 +1,12 @@
-//! Check: removes nulls, adds a generated name and default tags, and validates the result. It does not call AWS.
-
-use value::{Map, Value};
+//! Check: removes unset values, adds a generated name and default tags, and validates the result. It does not call AWS.
 
 use super::{CheckRequest, CheckResult, Failure, Settings};
 use crate::diagnostics::regions;
 use crate::inputs::autoname::Naming;
 use crate::inputs::validate::{Given, Schema, Validation, size};
+use crate::model::names::NameRule;
 use crate::model::resource_type::ResourceType;
-use crate::model::tags;
+use crate::model::{nulls, tags};
 
 /// Information about a type beyond its metadata.
 #[derive(Debug, Clone, Copy, Default)]
@@ -53,7 +52,7 @@ pub fn check_with(
 ) -> Result<CheckResult, Failure> {
     let resource_type = resource_type.into();
     let CheckRequest { urn, olds, mut news, random_seed, naming } = request;
-    remove_nulls(&mut news);
+    nulls::remove_unset(resource_type.resource, &mut news);
     let mut generated = None;
     // Do not name an existing unnamed resource, because that would rename or replace it.
     if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property)) {
@@ -71,7 +70,7 @@ pub fn check_with(
                 .and_then(|(schema, property)| schema.characters(property.cfn_name())),
         };
         naming
-            .apply(&olds, &mut news)
+            .apply_with(NameRule::of(resource_type.resource), &olds, &mut news)
             .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?;
     }
     // Check the program's tags before the defaults are merged in.
@@ -79,8 +78,22 @@ pub fn check_with(
     tags::defaults::merge(resource_type.resource, &settings.default_tags, &mut news)
         .map_err(|error| Failure::invalid_argument(error.to_string()))?;
     let given = Given { schema: facts.schema, generated };
-    let Validation { mut failures, doubts } =
-        Validation::of(resource_type.resource, &news, given).tolerating(resource_type.resource, &olds);
+    let mut validation = Validation::of(resource_type.resource, &news, given);
+    // The schema may exclude a name beside another input.
+    if !validation.doubts.is_empty()
+        && let Some(property) = generated.filter(|property| !olds.contains_key(*property))
+    {
+        let mut unnamed = news.clone();
+        unnamed.remove(property);
+        let without = Validation::of(resource_type.resource, &unnamed, given);
+        if without.doubts.len() < validation.doubts.len()
+            && without.doubts.iter().all(|doubt| validation.doubts.contains(doubt))
+            && !facts.schema.is_some_and(|schema| schema.requires(resource_type.resource, property))
+        {
+            (news, validation) = (unnamed, without);
+        }
+    }
+    let Validation { mut failures, doubts } = validation.tolerating(resource_type.resource, &olds);
     warnings.extend(size::warning(&news));
     match settings.strict {
         true => failures.extend(doubts),
@@ -96,36 +109,4 @@ pub fn check_with(
 /// Returns 244 random bits, for engines that send no seed.
 fn system_seed() -> Vec<u8> {
     [uuid::Uuid::new_v4(), uuid::Uuid::new_v4()].into_iter().flat_map(uuid::Uuid::into_bytes).collect()
-}
-
-/// Removes nulls at any depth, including inside secrets. Emptied containers stay, to match stored inputs.
-pub(super) fn remove_nulls(members: &mut Map) {
-    members.retain(|_, value| {
-        remove_inner_nulls(value);
-        !is_null(value)
-    });
-}
-
-fn remove_inner_nulls(value: &mut Value) {
-    match value {
-        Value::Object(members) => remove_nulls(members),
-        Value::Array(items) => items.retain_mut(|item| {
-            remove_inner_nulls(item);
-            !is_null(item)
-        }),
-        Value::Secret(inner) => remove_inner_nulls(inner),
-        Value::Null
-        | Value::Bool(_)
-        | Value::Number(_)
-        | Value::String(_)
-        | Value::Asset(_)
-        | Value::Archive(_)
-        | Value::Unknown(_)
-        | Value::Output(_)
-        | Value::Reference(_) => {}
-    }
-}
-
-fn is_null(value: &Value) -> bool {
-    value.unsecret().is_null()
 }

@@ -50,6 +50,13 @@ pub(crate) fn diff_with(resource_type: ResourceType, request: &DiffRequest, name
     let mut warnings = warnings(resource, &plan, news);
     warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
     warnings.extend(unowned_values(&sides, &plan));
+    if plan.replaces.is_empty() && !sides.withheld_nulls.is_empty() {
+        warnings.push(format!(
+            "the resource was created without the nulls in {}, which cannot be updated; remove them from the program, \
+             or apply them with `pulumi up --replace`",
+            sides.withheld_nulls.join(", ")
+        ));
+    }
     let warnings_once = report::unreadable(resource, plan.unreadable);
     DiffResult {
         detailed: plan.detailed,

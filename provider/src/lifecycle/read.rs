@@ -8,6 +8,7 @@ use super::{Failure, ReadFound, ReadRequest, ReadResult, operation, unconvertibl
 use crate::aws::cloud_control::tracking::{RequestStatus, Tracking, Untracked};
 use crate::aws::cloud_control::{self, CloudControl, Created};
 use crate::compare::transforms::report;
+use crate::inputs::validate::Schema;
 use crate::lifecycle::advice::{self, unfinished};
 use crate::model::convert;
 use crate::model::resource_type::ResourceType;
@@ -28,13 +29,14 @@ pub async fn read<C: CloudControl>(
     request: ReadRequest,
     cloud: &C,
 ) -> Result<ReadResult, Failure> {
-    read_with(resource_type.into(), request, &Untracked(cloud)).await
+    read_with(resource_type.into(), request, None, &Untracked(cloud)).await
 }
 
-/// [`read`] on a cloud that tracks requests.
+/// [`read`] on a cloud that tracks requests. An import uses `schema` to omit inputs that exclude each other.
 pub(crate) async fn read_with(
     resource_type: ResourceType,
     request: ReadRequest,
+    schema: Option<&Schema>,
     cloud: &impl Tracking,
 ) -> Result<ReadResult, Failure> {
     let ReadRequest { id, urn, properties, inputs, timeout } = request;
@@ -45,7 +47,7 @@ pub(crate) async fn read_with(
     let call = operation(resource_type.resource, Operation::Read, &urn, timeout, None);
     let found = match state.inputs() {
         Some(_) => refresh(resource_type, state, &call, id, cloud).await?,
-        None => import(resource_type, state, &call, &id, cloud).await?,
+        None => import(resource_type, state, &call, &id, schema, cloud).await?,
     };
     let Some((id, state)) = found else { return Ok(None) };
     let message = match state.open_request() {
@@ -65,6 +67,7 @@ async fn import(
     state: StoredState,
     call: &cloud_control::Operation<'_>,
     id: &str,
+    schema: Option<&Schema>,
     cloud: &impl Tracking,
 ) -> Result<Option<(String, StoredState)>, Failure> {
     advice::check_id(resource_type.resource, id)?;
@@ -75,7 +78,7 @@ async fn import(
         let message = format!("Can't import write-only properties: {}", write_only.join(", "));
         cloud.control().warn(call.urn, &message).await;
     }
-    Ok(Some((id, state.imported(live))))
+    Ok(Some((id, state.imported(live, schema))))
 }
 
 async fn refresh(

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use value::{Map, Urn};
 
-use crate::change::plan::{Plan, Recorded, ignore};
+use crate::change::plan::{Plan, Recorded, ignore, withheld};
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::model::marks::Mark;
 use crate::model::place::Object;
@@ -21,6 +21,8 @@ pub(super) struct Sides<'a> {
     pub(super) news: Cow<'a, Map>,
     /// Set if the recorded inputs come from an import and not from a program.
     pub(super) adoption: Option<Adoption>,
+    /// The immutable properties from which `news` omits the program's nulls.
+    pub(super) withheld_nulls: Vec<String>,
     /// Whether the new inputs differ from those of the engine's last run.
     is_edit: bool,
 }
@@ -59,7 +61,11 @@ impl<'a> Sides<'a> {
             news.to_mut().remove(spec.property);
         }
         let (state, adoption) = state.claimed_by(&news);
-        Self { resource_type, state, applied, news, adoption, is_edit }
+        let (news, withheld_nulls) = match withheld::nulls(resource_type, state.inputs().unwrap_or(olds), &news) {
+            Some((news, names)) => (Cow::Owned(news), names),
+            None => (news, Vec::new()),
+        };
+        Self { resource_type, state, applied, news, adoption, withheld_nulls, is_edit }
     }
 
     pub(super) fn recorded(&self) -> Recorded<'_> {

@@ -9,6 +9,8 @@ use std::sync::{OnceLock, PoisonError, RwLock};
 use metadata::model::EqualityHint;
 use metadata::view::{Operation, Resource};
 
+use super::names::NameRule;
+
 /// A `propertyTransform` of the schema, evaluated by [`crate::compare::transforms`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rule {
@@ -91,6 +93,19 @@ impl Marks {
         }
         for (path, hint) in resource.equality() {
             marks.node(path).hint = Some(hint);
+        }
+        // An update cannot change the id, so an input that is part of it is create-only even if the schema omits that.
+        let is_within = |path: &str, outer: &str| {
+            path.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        };
+        for path in resource.primary_identifier().iter().filter(|path| !path.is_empty()) {
+            if !resource.read_only().iter().any(|outer| is_within(path, outer)) {
+                marks.node(path).here |= Mark::CreateOnly as u8;
+            }
+        }
+        // The service normalizes a name in the same way wherever it is given.
+        if let Some((nested, spec)) = NameRule::of(resource).and_then(|rule| rule.nested).zip(resource.auto_name()) {
+            marks.node(nested).hint = marks.node(spec.property).hint;
         }
         for (path, expression) in resource.property_transforms() {
             marks.node(path).rewrite = Some(Rule { path, expression });

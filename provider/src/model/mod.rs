@@ -3,6 +3,8 @@
 pub mod convert;
 pub(crate) mod dynamic_type;
 pub mod marks;
+pub(crate) mod names;
+pub(crate) mod nulls;
 pub mod place;
 pub mod requests;
 pub mod resource_type;

@@ -102,6 +102,16 @@ impl Entries {
     pub fn entry(self, key: &str) -> Place {
         Place { ty: self.ty, marks: self.marks.enter(key), tags: None, name: None }
     }
+
+    /// Whether a null entry differs from an absent one.
+    pub(crate) fn admits_null(self) -> bool {
+        matches!(self.ty, Type::Any)
+    }
+
+    /// Looks up an entry. A null counts only where it is data.
+    pub(crate) fn get<'v>(self, members: &'v Map, key: &str) -> Option<&'v Value> {
+        members.get(key).filter(|value| self.admits_null() || !value.is_null())
+    }
 }
 
 impl Place {
@@ -127,6 +137,11 @@ impl Place {
 
     fn element(self, ty: Type) -> Self {
         Self { ty, marks: self.marks.enter("*"), tags: None, name: None }
+    }
+
+    /// Whether this is an entry or element of free-form JSON, where null differs from absent.
+    pub(crate) fn admits_null(self) -> bool {
+        matches!(self.ty, Type::Any) && self.name.is_none()
     }
 
     /// Whether an array here is unordered.
@@ -217,12 +232,6 @@ impl Place {
                         false
                     }
                 };
-                let is_policy_name = |name: &str| {
-                    ["policy", "policyDocument", "policyText", "accessPolicies"].contains(&name)
-                        || ["Policy", "PolicyDocument", "PolicyText", "PolicyBody"]
-                            .iter()
-                            .any(|end| name.ends_with(end))
-                };
                 is_free_form && self.name.is_some_and(is_policy_name)
             }
         }
@@ -257,6 +266,12 @@ impl Shape {
             Self::Leaf => None,
         }
     }
+}
+
+/// Whether a property of this name usually holds a policy.
+pub(super) fn is_policy_name(name: &str) -> bool {
+    ["policy", "policyDocument", "policyText", "accessPolicies"].contains(&name)
+        || ["Policy", "PolicyDocument", "PolicyText", "PolicyBody"].iter().any(|end| name.ends_with(end))
 }
 
 /// The value, unless it is absent or null.

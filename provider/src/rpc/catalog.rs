@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use metadata::view::Resource;
+use protocol::codec::{DecodeOptions, EncodeOptions};
 use tonic::Status;
 use value::Map;
 
@@ -44,6 +45,16 @@ impl Kind {
         }
     }
 
+    /// Nulls are data in the free-form properties of Cloud Control resources.
+    pub(super) fn encoding(self) -> EncodeOptions {
+        if matches!(self, Self::Custom) { EncodeOptions::SKIP_NULLS } else { EncodeOptions::KEEP }
+    }
+
+    /// The counterpart of [`Self::encoding`] for Read.
+    pub(super) fn decoding(self) -> DecodeOptions {
+        if matches!(self, Self::Custom) { DecodeOptions::SKIP_NULLS } else { DecodeOptions::KEEP }
+    }
+
     /// The origin of the name in `inputs`, if this step's Check has found it.
     pub(super) fn name_origin(self, configured: &Configured, urn: &str, inputs: &Map) -> Option<NameOrigin> {
         match self {
@@ -60,7 +71,11 @@ impl Provider {
         let tags = self.run().configured.get().map_or(TagRules::AWS, |configured| configured.tags);
         match (self.resource(token), token) {
             (Some(resource), _) => Ok(Kind::Standard(ResourceType { resource, tags })),
-            (None, extension::TOKEN) => Ok(Kind::Extension(Extension { tags, embedded_schema: self.knowledge.schema })),
+            (None, extension::TOKEN) => Ok(Kind::Extension(Extension {
+                tags,
+                embedded_schema: self.knowledge.schema,
+                built_in: self.resource_by_cfn_type,
+            })),
             (None, custom::TOKEN) => Ok(Kind::Custom),
             (None, _) => Err(match unsupported_types::find(token) {
                 Some(unsupported) => {

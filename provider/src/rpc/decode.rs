@@ -7,7 +7,8 @@
 //! | DiffConfig news | keep | unwrap | keep | reject |
 //! | Check news | keep | keep | keep | inline |
 //! | Diff; Create; Update; Invoke; List | keep | keep | keep | reject |
-//! | Check olds; Read properties and inputs | keep | keep | skip | allow |
+//! | Read properties and inputs | keep | keep | keep | allow |
+//! | Check olds; Delete; Read of a custom resource | keep | keep | skip | allow |
 
 use std::time::Duration;
 
@@ -26,7 +27,7 @@ pub(super) const NEW_CONFIGURATION: DecodeOptions =
     DecodeOptions { assets: Assets::Reject, ..DecodeOptions::UNWRAP_SECRETS };
 /// Everything in Diff, Create, Update, Invoke and List.
 pub(super) const INPUTS: DecodeOptions = DecodeOptions::KEEP_REJECT_ASSETS;
-/// Check olds, Read properties and inputs.
+/// Check olds, Delete, and Read of a custom resource.
 pub(super) const RECORDED: DecodeOptions = DecodeOptions::SKIP_NULLS;
 
 /// Decodes a field, which is empty if absent. `context` prefixes the error message.

@@ -1,6 +1,6 @@
 //! Handles Diff, Create, Read, Update and Delete.
 
-use protocol::codec::{EncodeOptions, encode};
+use protocol::codec::encode;
 use tokio_util::sync::CancellationToken;
 use tonic::Status;
 use value::Map;
@@ -78,7 +78,7 @@ impl Provider {
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
         Ok(pb::CreateResponse {
             id: result.id,
-            properties: Some(encode(&result.properties, EncodeOptions::SKIP_NULLS)),
+            properties: Some(encode(&result.properties, kind.encoding())),
             refresh_before_update: false,
         })
     }
@@ -90,14 +90,18 @@ impl Provider {
         let read = ReadRequest {
             id: request.id,
             urn,
-            properties: decode::optional(&request.properties, decode::RECORDED, "malformed recorded state")?,
-            inputs: decode::optional(&request.inputs, decode::RECORDED, "malformed recorded inputs")?,
+            properties: decode::optional(&request.properties, kind.decoding(), "malformed recorded state")?,
+            inputs: decode::optional(&request.inputs, kind.decoding(), "malformed recorded inputs")?,
             timeout: decode::timeout(request.timeout),
         };
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let _entry = self.inflight.enter("Read", &request.urn);
         let result = match kind {
-            Kind::Standard(resource_type) => lifecycle::read_with(resource_type, read, &configured.cloud).await,
+            Kind::Standard(resource_type) => {
+                let may_import = read.properties.as_ref().and_then(checkpoint::inputs).is_none();
+                let schema = may_import.then(|| self.validator(*resource_type)).flatten();
+                lifecycle::read_with(resource_type, read, schema.as_deref(), &configured.cloud).await
+            }
             Kind::Extension(extension) => {
                 Box::pin(self.cancelable(extension.read(read, &configured.cloud, &configured.services))).await
             }
@@ -114,8 +118,8 @@ impl Provider {
             None => pb::ReadResponse::default(),
             Some(found) => pb::ReadResponse {
                 id: found.id,
-                properties: Some(encode(&found.properties, EncodeOptions::SKIP_NULLS)),
-                inputs: Some(encode(&found.inputs, EncodeOptions::SKIP_NULLS)),
+                properties: Some(encode(&found.properties, kind.encoding())),
+                inputs: Some(encode(&found.inputs, kind.encoding())),
                 refresh_before_update: false,
             },
         })
@@ -151,10 +155,7 @@ impl Provider {
         let outputs = result.map_err(|failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         })?;
-        Ok(pb::UpdateResponse {
-            properties: Some(encode(&outputs, EncodeOptions::SKIP_NULLS)),
-            refresh_before_update: false,
-        })
+        Ok(pb::UpdateResponse { properties: Some(encode(&outputs, kind.encoding())), refresh_before_update: false })
     }
 
     pub(super) async fn delete_resource(&self, request: pb::DeleteRequest) -> Result<(), Status> {

@@ -28,11 +28,11 @@ pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Fiel
             let inputs = if inputs.is_empty() {
                 request_inputs.clone().unwrap_or_default()
             } else {
-                encode(&inputs, EncodeOptions::SKIP_NULLS)
+                encode(&inputs, EncodeOptions::KEEP)
             };
             let detail = ErrorResourceInitFailed {
                 id,
-                properties: Some(encode(&properties, EncodeOptions::SKIP_NULLS)),
+                properties: Some(encode(&properties, EncodeOptions::KEEP)),
                 reasons: vec![message.clone()],
                 inputs: Some(inputs),
                 refresh_before_update: true,

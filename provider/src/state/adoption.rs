@@ -10,6 +10,7 @@ use metadata::view::Type;
 use value::{Map, Value};
 
 use super::element_matching::{Guess, align_at, inverse, partners};
+use super::import::with_alternatives;
 use super::secrets::secret_if;
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
@@ -39,6 +40,16 @@ pub(crate) struct Adoption {
 }
 
 impl Adoption {
+    /// `live` is the read of the import. It also has the alternatives that the import omitted and the program may use.
+    pub(crate) fn of_import(resource_type: ResourceType, imported: &Map, live: &Map, program: &Map) -> Self {
+        let mut adoption = Self::new(resource_type, imported, program);
+        let complete = with_alternatives(imported, live, Object::of(resource_type));
+        if complete != *imported {
+            adoption.inputs = Self::new(resource_type, &complete, program).inputs;
+        }
+        adoption
+    }
+
     pub(crate) fn new(resource_type: ResourceType, imported: &Map, program: &Map) -> Self {
         let object = Object::of(resource_type);
         let transforms = Transforms::of(resource_type, program, Constants::Refused);
@@ -70,7 +81,7 @@ fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, 
         (Value::Object(actual), Value::Object(desired), shape) => {
             let mut members = Map::new();
             for (name, value) in actual {
-                match present(desired.get(name)).zip(shape.part(name)) {
+                match desired.get(name).filter(|desired| !desired.is_null() || value.is_null()).zip(shape.part(name)) {
                     Some((desired, place)) => {
                         _ = members.insert(name.clone(), narrow(value, desired, place, path.key(name), gap))
                     }

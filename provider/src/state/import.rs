@@ -3,6 +3,7 @@
 use metadata::view::Type;
 use value::{Map, Value};
 
+use super::element_matching::align;
 use super::secrets::secret_if;
 use crate::compare::encodings::is_redundant_encoding;
 use crate::compare::hints;
@@ -73,20 +74,58 @@ pub fn project_value(value: &Value, place: Place) -> Option<Value> {
         (Value::Object(members), Shape::Entries(entries)) => {
             let visible = members.iter().filter(|(key, _)| place.shows(key));
             visible
-                .filter_map(|(key, member)| Some((key, project_value(member, entries.entry(key))?)))
-                .map(|(key, member)| (key.clone(), member))
+                .filter_map(|(key, member)| match member {
+                    Value::Null if entries.admits_null() => Some((key.clone(), Value::Null)),
+                    _ => Some((key.clone(), project_value(member, entries.entry(key))?)),
+                })
                 .collect()
         }
         (Value::Array(items), Shape::Items(element)) => items
             .iter()
-            .filter(|item| place.shows_item(item) && !item.is_null() && !is_placeholder(item, element))
-            // Preserve the list's length.
-            .map(|item| project_value(item, element).unwrap_or_else(|| Value::Object(Map::new())))
+            .filter(|item| place.shows_item(item) && !is_placeholder(item, element))
+            .map(|item| project_value(item, element).unwrap_or_else(|| stand_in(item)))
             .collect(),
         _ => hints::as_declared(plain, place.ty).unwrap_or_else(|| plain.clone()),
     };
     let emptied = is_empty(&projected) && !is_empty(plain);
     (!emptied).then(|| secret_if(value.is_secret(), projected))
+}
+
+/// Replaces an element of which nothing is left, so that the list keeps its length.
+pub(super) fn stand_in(item: &Value) -> Value {
+    if item.is_null() { Value::Null } else { Map::new().into() }
+}
+
+/// Returns imported inputs with the properties of `live` that the import omitted as alternatives of others.
+pub(super) fn with_alternatives(imported: &Map, live: &Map, object: Object) -> Map {
+    let mut inputs = imported.clone();
+    restore_members(&mut inputs, &project(live, object), Shape::Declared(object));
+    inputs
+}
+
+fn restore_members(inputs: &mut Map, all: &Map, shape: Shape) {
+    for (name, value) in all {
+        match (inputs.get_mut(name), shape.part(name)) {
+            (Some(input), Some(place)) => restore(input, value.unsecret(), place),
+            (None, _) if matches!(shape, Shape::Declared(_)) => _ = inputs.insert(name.clone(), value.clone()),
+            _ => {}
+        }
+    }
+}
+
+fn restore(input: &mut Value, all: &Value, place: Place) {
+    match (input, all, place.shape(all)) {
+        (Value::Secret(inner), ..) => restore(inner, all, place),
+        (Value::Object(inputs), Value::Object(all), shape) => restore_members(inputs, all, shape),
+        (Value::Array(items), Value::Array(all), Shape::Items(element)) if items != all => {
+            for (partner, item) in align(items, all, element).into_iter().zip(items) {
+                if let Some(at) = partner {
+                    restore(item, all[at].unsecret(), element);
+                }
+            }
+        }
+        _ => {}
+    }
 }
 
 fn is_empty(value: &Value) -> bool {

@@ -7,7 +7,7 @@ use metadata::view::{Property, Type};
 use value::{Map, Value};
 
 use super::element_matching::{Guess, inverse, owned, partners};
-use super::import::{is_placeholder, project_value};
+use super::import::{is_placeholder, project_value, stand_in};
 use super::is_empty;
 use super::secrets::{loses_a_secret, mark_value, secret_if};
 use crate::compare::input_context::{At, InputPath};
@@ -137,7 +137,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
             let mut refreshed = Map::new();
             for (key, member) in actual.iter().filter(|(key, member)| visible(key) && !member.is_null()) {
                 let place = entries.entry(key);
-                let member = match inner.get(key) {
+                let member = match present(inner.get(key)) {
                     Some(own) => {
                         let before = before.and_then(|before| present(before.get(key)));
                         value(own, Observed { live: Some(member), before }, place, None, at.key(key))
@@ -149,9 +149,15 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
                 }
             }
             for (key, own) in inner.iter().filter(|(key, _)| !actual.contains_key(*key)) {
-                if entries.entry(key).hidden() {
+                // AWS may never have returned a null.
+                let never_seen = own.unsecret().is_null() && before.is_none_or(|before| before.get(key).is_none());
+                if entries.entry(key).hidden() || (never_seen && entries.admits_null()) {
                     refreshed.insert(key.clone(), own.clone());
                 }
+            }
+            // A null counts only under a key that the program wrote.
+            for (key, own) in inner.iter().filter(|(key, _)| entries.get(actual, key).is_some_and(Value::is_null)) {
+                refreshed.insert(key.clone(), if own.unsecret().is_null() { own.clone() } else { Value::Null });
             }
             Value::Object(refreshed)
         }
@@ -190,7 +196,7 @@ fn list(
     }
     let lost_a_secret = loses_a_secret_element(items, &actual, element, at);
     let refreshed = order.into_iter().map(|index| {
-        let refreshed = match origins[index] {
+        let refreshed = match origins[index].filter(|own| !items[*own].is_null()) {
             Some(own) => {
                 let observed =
                     Observed { live: Some(&actual[index]), before: earlier[own].map(|earlier| &before[earlier]) };
@@ -198,7 +204,7 @@ fn list(
             }
             None => project_value(&actual[index], element),
         };
-        let refreshed = refreshed.unwrap_or_else(|| Value::Object(Map::new()));
+        let refreshed = refreshed.unwrap_or_else(|| stand_in(&actual[index]));
         // Any element could be the modified secret one.
         secret_if(lost_a_secret && !refreshed.contains_secret(), refreshed)
     });

@@ -9,11 +9,15 @@ use provider::state::refresh::refresh;
 use serde_json::{Value as Json, json};
 use value::Map;
 
+mod identifiers;
 mod imports;
 mod last_write;
+mod names;
+mod nulls;
 mod plans;
 mod regressions;
 mod sequences;
+mod served;
 mod stack;
 mod transforms;
 use crate::support::values;

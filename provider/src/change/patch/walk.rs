@@ -10,7 +10,7 @@ use crate::compare::input_context::{At, InputPath};
 use crate::compare::{Comparison, Hidden, Secrecy, arn, is_default};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Entries, Object, Place, Shape, present};
 
 /// A live object under CloudFormation and SDK names. Its secrets are unmarked, so it must not be printed.
 #[derive(Clone, Copy)]
@@ -116,11 +116,7 @@ fn set(
             Shape::Entries(entries) => {
                 let keys = old.keys().chain(desired.keys().filter(|key| !old.contains_key(*key)));
                 for key in keys.filter(|key| place.shows(key)) {
-                    let pair = (present(old.get(key)), present(desired.get(key)));
-                    let actual = below.get(key, key);
-                    patch
-                        .at(key, |patch| value(patch, entries.entry(key), None, pair, actual, at.key(key)))
-                        .map_err(|error| error.under(key))?;
+                    entry(patch, entries, key, (old, desired), below, at)?;
                 }
                 return Ok(());
             }
@@ -138,6 +134,33 @@ fn set(
         }
     }
     Ok(())
+}
+
+/// Patches one entry of a map or free-form object that exists in the live model.
+fn entry(
+    patch: &mut Patch,
+    entries: Entries,
+    key: &str,
+    (old, new): (&Map, &Map),
+    actual: LiveObject<'_>,
+    at: At<'_>,
+) -> Result<(), ConvertError> {
+    let (place, old, new) = (entries.entry(key), entries.get(old, key), entries.get(new, key));
+    let is_null = |value: Option<&Value>| value.is_some_and(|value| value.unsecret().is_null());
+    let model = actual.model.get(key);
+    patch.at(key, |patch| {
+        if !entries.admits_null() || !(is_null(new) || (is_null(old) && new.is_none())) {
+            let found = actual.get(key, key);
+            return value(patch, place, None, (old, new), found, at.key(key)).map_err(|error| error.under(key));
+        }
+        match (new, model) {
+            _ if place.marks.covered(Mark::CreateOnly) => {}
+            (None, None) | (Some(_), Some(Json::Null)) => {}
+            (None, Some(_)) => patch.remove(),
+            (Some(_), _) => patch.add(Json::Null),
+        }
+        Ok(())
+    })
 }
 
 /// Whether a free-form object must be replaced as a whole, because the ownership of its live keys is unknown: the old
@@ -207,13 +230,14 @@ fn remove(
             Shape::Declared(object) if !can_remove_object(own, object, below, live, place) => {
                 return members(patch, object, (own, &Map::new()), below, at);
             }
-            Shape::Entries(entries) if below.live.keys().any(|key| !own.contains_key(key) || !place.shows(key)) => {
+            Shape::Entries(entries)
+                if below
+                    .live
+                    .iter()
+                    .any(|(key, live)| !(own.contains_key(key) || live.is_null()) || !place.shows(key)) =>
+            {
                 for key in own.keys().filter(|key| place.shows(key)) {
-                    let actual = below.get(key, key);
-                    let pair = (present(own.get(key)), None);
-                    patch
-                        .at(key, |patch| value(patch, entries.entry(key), None, pair, actual, at.key(key)))
-                        .map_err(|error| error.under(key))?;
+                    entry(patch, entries, key, (own, &Map::new()), below, at)?;
                 }
                 return Ok(());
             }
@@ -237,7 +261,7 @@ fn can_remove_object(own: &Map, object: Object, actual: LiveObject<'_>, live: &V
 /// Whether every live property was an input. Lists are owned as a whole.
 fn is_fully_owned(own: &Map, live: &Map) -> bool {
     live.iter().all(|(name, actual)| match (own.get(name).map(Value::unsecret), actual) {
-        (None, _) => false,
+        (None, _) => actual.is_null(),
         (Some(Value::Object(own)), Value::Object(actual)) => is_fully_owned(own, actual),
         (Some(_), _) => true,
     })

@@ -19,7 +19,7 @@ impl Walk<'_> {
     /// Records a change at the current path.
     pub(super) fn emit(&mut self, change: Change, place: Place, old: Option<&Value>, new: Option<&Value>) {
         let touches = |mark| [old, new].into_iter().flatten().any(|value| place.touches(value, mark));
-        let replaces = !place.marks.updatable() || touches(Mark::CreateOnly);
+        let replaces = !place.marks.updatable() || place.marks.covered(Mark::CreateOnly) || touches(Mark::CreateOnly);
         self.emit_as(change, place, replaces, [old, new]);
     }
 

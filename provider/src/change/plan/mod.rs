@@ -9,6 +9,7 @@ pub mod ignore;
 pub mod replacement;
 pub mod sets;
 pub mod walk;
+pub(crate) mod withheld;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -60,7 +61,9 @@ impl Plan {
         if recorded.inputs == Some(news) {
             return Self::default();
         }
-        walk::plan(resource_type, recorded, news, is_edit)
+        let mut plan = walk::plan(resource_type, recorded, news, is_edit);
+        replacement::replace_if_renamed(resource_type.resource, recorded.outputs, news, &mut plan);
+        plan
     }
 
     /// Whether neither the resource nor its state needs an update.

@@ -1,13 +1,15 @@
-//! Chooses between create-before-delete and delete-before-replace.
+//! Chooses between create-before-delete and delete-before-replace, and finds renames that need a replacement.
 
 use metadata::model::ReplacementStrategy;
 use metadata::view::Resource;
 use value::{Map, Urn, Value};
 
-use super::coexistence;
+use super::{Plan, coexistence};
 use crate::compare::{Comparison, Secrecy};
 use crate::inputs::autoname;
+use crate::model::names::{NameRule, value_at};
 use crate::model::place::{Object, lookup};
+use crate::model::requests::ChangeKind;
 
 /// Whether a replacement must delete the old resource first, which is the Go provider's order.
 ///
@@ -28,10 +30,30 @@ pub fn deletes_first(resource: Resource, urn: &Urn, olds: &Map, news: &Map) -> b
     !coexistence::is_unconstrained(resource) && name.is_none_or(is_unchanged)
 }
 
+/// Turns the change of a nested name, such as `databaseInput.name`, into a replacement.
+///
+/// Unlike a create-only input, the name may be removed, and it does not count if the outer name is the one in effect.
+pub(super) fn replace_if_renamed(resource: Resource, outputs: &Map, news: &Map, plan: &mut Plan) {
+    let Some(path) = NameRule::of(resource).and_then(|rule| rule.nested) else { return };
+    let (Some(actual), Some(new)) = (value_at(outputs, path).and_then(Value::as_str), value_at(news, path)) else {
+        return;
+    };
+    let is_actual = |name: &Value| name.as_str().is_some_and(|name| name.to_lowercase() == actual.to_lowercase());
+    let outer = resource.auto_name().and_then(|spec| value_at(news, spec.property));
+    if is_actual(new) || outer.is_some_and(is_actual) {
+        return;
+    }
+    if let Some(kind @ (ChangeKind::Add | ChangeKind::Update)) = plan.detailed.get_mut(&path.replace('/', ".")) {
+        *kind = ChangeKind::UpdateReplace;
+        plan.replaces.extend(path.split('/').next().map(str::to_owned));
+    }
+}
+
 /// Whether the replacement would have the same value at a path. A generated name is generated anew for it.
 fn is_unchanged(resource: Resource, part: &str, urn: &Urn, olds: &Map, news: &Map) -> bool {
-    let Some(new) = lookup(news, part).map(Value::unsecret) else { return false };
     let spec = resource.auto_name().filter(|spec| spec.property == part);
+    let nested = || lookup(news, spec.and(NameRule::of(resource))?.nested?);
+    let Some(new) = lookup(news, part).or_else(nested).map(Value::unsecret) else { return false };
     if new.is_unknown() || spec.is_some_and(|spec| autoname::has_generated_name(spec, urn, news)) {
         return false;
     }

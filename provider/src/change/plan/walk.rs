@@ -81,11 +81,26 @@ impl<'a> Walk<'a> {
         place: Place,
         property: Option<Property>,
     ) {
+        if place.admits_null() && old.into_iter().chain(new).any(Value::is_null) {
+            return self.null(old, new, place);
+        }
         match place.sides(old, new) {
             (None, None) => {}
             (Some(old), Some(new)) => self.both(old, new, live, place),
             (None, Some(new)) => self.added(new, live, place, property),
             (Some(old), None) => self.removed(old, live, place, property),
+        }
+    }
+
+    /// Diffs a part of free-form JSON that is null on at least one side.
+    fn null(&mut self, old: Option<&Value>, new: Option<&Value>, place: Place) {
+        match (old, new) {
+            (Some(old), Some(new)) if old.unsecret() == new.unsecret() => self.plan.record_only |= old != new,
+            // The Go provider sent the nulls inside a secret, but left them out of its checkpoint.
+            (None, _) if !self.is_edit && matches!(self.path.last(), Some(Step::Key(_))) => {}
+            (None, _) => self.emit(Change::Add, place, old, new),
+            (_, None) => self.emit(Change::Delete, place, old, new),
+            _ => self.emit(Change::Update, place, old, new),
         }
     }
 

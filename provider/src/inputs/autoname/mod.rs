@@ -1,8 +1,10 @@
 //! Generates names for resources that the program does not name.
 //!
-//! For a given seed, names are identical to the Go provider's, because any other name would replace the resource. As
-//! there, lengths are in bytes. Schemas count characters, so a non-ASCII name may be shorter than allowed.
+//! For a given seed, names that AWS accepts are identical to the Go provider's. As there, lengths are in bytes. Schemas
+//! count characters, so a non-ASCII name may be shorter than allowed.
 
+mod affixes;
+mod fit;
 pub(crate) mod origin;
 mod random;
 mod stems;
@@ -12,9 +14,12 @@ use metadata::view::{AutoName, SuffixRule};
 use value::{Map, Urn, Value};
 
 use crate::inputs::validate::NamePattern;
+use crate::model::names::NameRule;
 use crate::model::requests::{AutoNamingSettings, EngineNaming, EngineNamingMode};
 
+use fit::Fit;
 pub use stems::stems;
+use stems::variants;
 
 /// The default number of random characters.
 const RANDOM_LENGTH: usize = 7;
@@ -85,6 +90,11 @@ impl Naming<'_> {
     ///
     /// See [`NamingError`].
     pub fn apply(self, olds: &Map, news: &mut Map) -> Result<(), NamingError> {
+        self.apply_with(None, olds, news)
+    }
+
+    /// [`Self::apply`] with the rules of the type.
+    pub(crate) fn apply_with(self, rule: Option<&NameRule>, olds: &Map, news: &mut Map) -> Result<(), NamingError> {
         let property = self.spec.property;
         if news.contains_key(property) {
             return Ok(());
@@ -94,8 +104,8 @@ impl Naming<'_> {
             // Preserve secretness, but collapse nested wrappers.
             Some(old) if old.is_secret() => Value::secret(old.unsecret().clone()),
             Some(old) => old.clone(),
-            None => match self.name(news)? {
-                Some(name) => name.into(),
+            None => match self.name(rule, news)? {
+                Some(name) => name,
                 None => return Ok(()),
             },
         };
@@ -103,35 +113,34 @@ impl Naming<'_> {
         Ok(())
     }
 
-    fn name(self, news: &Map) -> Result<Option<String>, NamingError> {
-        let suffix = self.spec.suffix_rule.filter(|rule| applies(*rule, news)).map_or("", |rule| rule.suffix);
-        let Some(engine) = self.engine else {
-            return self.first_valid(self.logical_name, |stem| self.generate(stem, suffix)).map(Some);
-        };
-        if self.settings.is_some() {
+    fn name(self, rule: Option<&NameRule>, news: &Map) -> Result<Option<Value>, NamingError> {
+        if self.engine.is_some() && self.settings.is_some() {
             return Err(NamingError::Conflict);
         }
-        match engine.mode {
-            EngineNamingMode::Disable => Ok(None),
-            EngineNamingMode::Enforce => Ok(Some(engine.proposed.clone())),
-            EngineNamingMode::Propose => self
-                .first_valid(&engine.proposed, |proposed| {
-                    self.check_proposal(with_suffix(normalize(self.spec.form, proposed.to_owned()), suffix))
-                })
-                .map(Some),
+        let mode = self.engine.map(|engine| engine.mode);
+        if mode == Some(EngineNamingMode::Disable) || rule.is_some_and(|rule| rule.is_excluded(news)) {
+            return Ok(None);
         }
-    }
-
-    /// Builds a name from `name`, falling back to its [`stems`] if the result violates the schema's pattern.
-    fn first_valid(
-        self,
-        name: &str,
-        build: impl Fn(&str) -> Result<String, NamingError>,
-    ) -> Result<String, NamingError> {
-        let first = build(name)?;
-        let Some(characters) = self.characters.filter(|characters| !characters.take(&first)) else { return Ok(first) };
-        let mut others = stems(self.spec.form, name).into_iter().filter_map(|stem| build(&stem).ok());
-        Ok(others.find(|name| characters.take(name)).unwrap_or(first))
+        if let Some(name) = rule.and_then(|rule| news.get(rule.copy_of?)) {
+            return Ok(Some(name.clone()));
+        }
+        let fit = Fit { naming: self, rule };
+        let zonal = fit.zonal_suffix(news);
+        let suffix = match &zonal {
+            Some(suffix) => suffix.unsecret().as_str(),
+            None => Some(self.spec.suffix_rule.filter(|rule| applies(*rule, news)).map_or("", |rule| rule.suffix)),
+        };
+        let name = match (self.engine, suffix) {
+            (Some(engine), _) if engine.mode == EngineNamingMode::Enforce => engine.proposed.clone(),
+            (_, None) => return Ok(zonal),
+            (Some(engine), Some(suffix)) => fit.first_valid((&engine.proposed, suffix), |naming, stem, suffix| {
+                naming.check_proposal(with_suffix(normalize(naming.spec.form, stem.to_owned()), suffix))
+            })?,
+            (None, Some(suffix)) => {
+                fit.first_valid((self.logical_name, suffix), |naming, stem, suffix| naming.generate(stem, suffix))?
+            }
+        };
+        Ok(Some(if zonal.is_some_and(|suffix| suffix.is_secret()) { Value::secret(name) } else { name.into() }))
     }
 
     fn check_proposal(self, name: String) -> Result<String, NamingError> {
@@ -229,6 +238,8 @@ pub fn looks_generated(logical_name: &str, name: &str) -> bool {
 pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> bool {
     let is_limit = |length: u32| length as usize == name.len();
     let short = spec.suffix_rule.and_then(|rule| name.strip_suffix(rule.suffix)).unwrap_or(name);
+    let is_zonal = short.ends_with("--x-s3") || short.ends_with("--xa-s3");
+    let short = if is_zonal { short.rsplitn(3, "--").last().unwrap_or(short) } else { short };
     random_parts(spec.form, logical_name, short).into_iter().any(|random| match random.len() {
         1..RANDOM_LENGTH => is_limit(spec.max_length),
         _ => looks_random(random) || is_limit(spec.max_length) || is_limit(spec.min_length),
@@ -243,9 +254,7 @@ pub(crate) fn has_generated_name(spec: AutoName, urn: &Urn, inputs: &Map) -> boo
 
 /// Applies [`random_part`] to every possible stem.
 fn random_parts<'n>(form: NameForm, logical_name: &str, name: &'n str) -> Vec<&'n str> {
-    let others = stems(form, logical_name);
-    let stems = std::iter::once(logical_name).chain(others.iter().map(String::as_str));
-    stems.filter_map(|stem| random_part(form, stem, name)).collect()
+    variants(form, logical_name).iter().filter_map(|stem| random_part(form, stem, name)).collect()
 }
 
 /// Returns the non-empty hexadecimal suffix that follows a generated prefix.

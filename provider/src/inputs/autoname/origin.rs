@@ -11,7 +11,7 @@ use metadata::model::{NameForm, Separator};
 use metadata::view::AutoName;
 use value::{Map, Urn, Value};
 
-use super::{has_generated_name, looks_random, stems};
+use super::{has_generated_name, looks_random, variants};
 
 /// The author of a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -82,8 +82,7 @@ fn is_random(name: &str, urn: &str) -> bool {
     let Ok(urn) = Urn::parse(urn) else { return false };
     let separators = [(Separator::Dash, '-'), (Separator::Underscore, '_')];
     separators.into_iter().any(|(separator, sign)| {
-        let mut stems = stems(NameForm { lower_case: false, separator }, urn.name());
-        stems.push(urn.name().to_owned());
+        let stems = variants(NameForm { lower_case: false, separator }, urn.name());
         name.split(['|', ':', '/']).any(|name| {
             let random = stems.iter().filter_map(|stem| name.strip_prefix(stem.as_str())?.strip_prefix(sign));
             let mut random = random.map(|random| random.strip_suffix(".fifo").unwrap_or(random));

@@ -31,6 +31,26 @@ pub fn stems(form: NameForm, name: &str) -> Vec<String> {
     found
 }
 
+/// Returns `name`, its [`stems`], and then variants for services that restrict the first character, reserve a prefix or
+/// reject consecutive separators. For example, `sg` becomes `r-sg`.
+pub(super) fn variants(form: NameForm, name: &str) -> Vec<String> {
+    let words = name.split(|character: char| !character.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    let joined = words.collect::<Vec<_>>().join("-");
+    let mut plain = vec![name.to_owned()];
+    plain.extend(stems(form, name));
+    for stem in [joined.clone(), joined.to_lowercase()] {
+        if !stem.is_empty() && !plain.contains(&stem) {
+            plain.push(stem);
+        }
+    }
+    let mut all = plain.clone();
+    for letter in ["r", "R"] {
+        all.extend(plain.iter().map(|stem| format!("{letter}-{stem}")));
+        all.push(letter.to_owned());
+    }
+    all
+}
+
 fn sanitize(name: &str, allowed: &str, separator: Option<char>) -> String {
     let mut stem = String::with_capacity(name.len());
     let mut skipped = false;

@@ -12,6 +12,7 @@ use crate::model::union;
 const MAX_DEPTH: usize = 100;
 
 /// An input value. It contains plaintext secrets and must not be printed.
+#[derive(Clone)]
 pub(super) struct Instance<'a> {
     pub shape: Shape<'a>,
     /// Whether it is inside a secret. It must not be quoted, and missing properties may be supplied later.
@@ -20,6 +21,7 @@ pub(super) struct Instance<'a> {
     pub is_free_form: bool,
 }
 
+#[derive(Clone)]
 pub(super) enum Shape<'a> {
     /// Unknown or opaque.
     Unknown,
@@ -31,6 +33,7 @@ pub(super) enum Shape<'a> {
 }
 
 /// The non-null entries of an object or map.
+#[derive(Clone)]
 pub(super) struct Members<'a> {
     /// By CloudFormation name.
     entries: BTreeMap<&'a str, (Step<'a>, Instance<'a>)>,
@@ -117,6 +120,12 @@ impl<'a> Members<'a> {
     /// Looks up a property by CloudFormation name.
     pub(super) fn get(&self, name: &str) -> Option<&Instance<'a>> {
         self.entries.get(name).map(|(_, instance)| instance)
+    }
+
+    /// Returns the object with only some of its properties, by CloudFormation name.
+    pub(super) fn select(&self, names: &[&str]) -> Self {
+        let entries = self.entries.iter().filter(|(name, _)| names.contains(name));
+        Self { entries: entries.map(|(name, entry)| (*name, entry.clone())).collect(), properties: self.properties }
     }
 
     /// Whether a property is present. `secret` is the secretness of the object.

@@ -14,6 +14,7 @@ use crate::model::requests::CheckFailure;
 pub use schema::{NamePattern, Schema, Schemas};
 
 mod combinations;
+pub(crate) mod exclusive;
 mod forbidden;
 mod instance;
 mod keywords;

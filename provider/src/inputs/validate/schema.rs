@@ -4,6 +4,7 @@ use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use cfn::java_pattern::{self, Pattern};
+use metadata::view::Resource;
 use serde_json::{Map, Value as Json};
 
 /// A parsed schema. Patterns are compiled on first use.
@@ -33,6 +34,12 @@ impl NamePattern<'_> {
     }
 }
 
+impl<'s> NamePattern<'s> {
+    pub(crate) fn text(self) -> &'s str {
+        self.node.text("pattern").unwrap_or_default()
+    }
+}
+
 impl Schema {
     /// Parses a schema. Returns `None` unless it is a JSON object.
     pub fn parse(text: &str) -> Option<Self> {
@@ -49,6 +56,12 @@ impl Schema {
             .flatten()
             .find(|node| has_pattern(*node))
             .map(|node| NamePattern { node })
+    }
+
+    /// Whether the schema requires a top-level input. The metadata marks an autonamed one as optional.
+    pub(crate) fn requires(&self, resource: Resource, name: &str) -> bool {
+        let cfn_name = resource.properties().get(name).map(|property| property.cfn_name());
+        names(self.root.get("required")).any(|required| Some(required) == cfn_name)
     }
 
     pub(super) fn root(&self) -> Option<Node<'_>> {

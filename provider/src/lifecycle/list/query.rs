@@ -8,7 +8,8 @@ use serde_json::Value as Json;
 use value::Map;
 
 use crate::inputs::validate::{Given, Validation};
-use crate::lifecycle::{check::remove_nulls, unconvertible};
+use crate::lifecycle::unconvertible;
+use crate::model::nulls;
 use crate::model::place::Object;
 use crate::model::requests::{Code, Failure};
 use crate::model::{convert, dynamic_type};
@@ -31,7 +32,7 @@ impl Query {
         if resource.handler(Operation::List).is_none() {
             return Err(unsupported(resource.token()));
         }
-        remove_nulls(&mut inputs);
+        nulls::remove_all(&mut inputs);
         let schema = schema(resource.cfn_type()).and_then(|json| ResourceSchema::from_slice(json.as_bytes()).ok());
         let Some(handler) = schema.and_then(|schema| ListHandlerSchema::of(&schema, str::to_owned)) else {
             return match inputs.is_empty() {

@@ -13,7 +13,7 @@ pub(crate) const VERBATIM_KEYS: &str = "\0verbatim";
 /// Converts a resource model to outputs.
 ///
 /// Undeclared properties are renamed mechanically. Types are not checked, because responses often violate the schema.
-/// Null properties are omitted, and an integer that a double cannot represent becomes a string.
+/// Null properties are omitted except in free-form JSON, and an integer that a double cannot represent becomes a string.
 ///
 /// # Errors
 ///
@@ -66,7 +66,7 @@ fn typed(model: &Json, ty: Type, depth: usize) -> Result<Value, ConvertError> {
         }
         (Type::Map(element), Json::Object(members)) => {
             let element = element.get();
-            entries(members, |member| typed(member, element, below))
+            entries(members.iter().filter(|(_, member)| !member.is_null()), |member| typed(member, element, below))
         }
         (Type::Array(element), Json::Array(items)) => {
             let element = element.get();
@@ -86,11 +86,11 @@ fn exact_text(number: &serde_json::Number) -> Option<String> {
     (magnitude > super::MAX_EXACT_INTEGER as u64).then(|| number.to_string())
 }
 
-/// Free-form JSON: keys keep their case at every depth.
+/// Free-form JSON: keys keep their case at every depth, and nulls stay.
 fn as_is(model: &Json, depth: usize) -> Result<Value, ConvertError> {
     let below = depth.checked_sub(1).ok_or_else(|| ConvertError::TooDeep { path: String::new() })?;
     match model {
-        Json::Object(members) => entries(members, |member| as_is(member, below)),
+        Json::Object(members) => entries(members.iter(), |member| as_is(member, below)),
         Json::Array(items) => {
             items.iter().map(|item| as_is(item, below)).collect::<Result<Vec<_>, _>>().map(Value::Array)
         }
@@ -116,12 +116,12 @@ fn untyped(model: &Json, depth: usize) -> Result<Value, ConvertError> {
     }
 }
 
-fn entries(
-    members: &JsonMap<String, Json>,
+fn entries<'j>(
+    members: impl Iterator<Item = (&'j String, &'j Json)>,
     convert: impl Fn(&Json) -> Result<Value, ConvertError>,
 ) -> Result<Value, ConvertError> {
     let mut converted = Map::new();
-    for (key, member) in members.iter().filter(|(_, member)| !member.is_null()) {
+    for (key, member) in members {
         converted.insert(key.clone(), convert(member).map_err(|error| error.under(key))?);
     }
     Ok(Value::Object(converted))

@@ -20,7 +20,7 @@ pub enum Select {
     Updatable,
 }
 
-/// Converts inputs to a desired state, omitting nulls and undeclared properties.
+/// Converts inputs to a desired state, omitting undeclared properties, and nulls outside free-form JSON.
 ///
 /// # Errors
 ///
@@ -85,7 +85,8 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
             let mut converted = JsonMap::new();
             for (key, member) in members {
                 let inner = convert(member, entries.entry(key), select, depth).map_err(|error| error.under(key))?;
-                if let Some(json) = inner {
+                let null = (entries.admits_null() && member.unsecret().is_null()).then_some(Json::Null);
+                if let Some(json) = inner.or(null) {
                     converted.insert(key.clone(), json);
                 }
             }

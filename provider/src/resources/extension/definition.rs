@@ -22,7 +22,7 @@ pub(super) struct Definition {
     pub auto_name: Option<AutoName>,
     /// Known only during an import.
     pub read_only: Vec<String>,
-    create_only: Vec<String>,
+    pub create_only: Vec<String>,
     write_only: Vec<String>,
     tags: Tags,
 }
@@ -110,7 +110,12 @@ impl Inference {
             self.hints.insert(path, EqualityHint::PolicyDocument);
             return Type::Any;
         }
-        if values.is_empty() || depth == 0 {
+        // Check has removed the nulls that are not data, and only free-form JSON can hold the others.
+        let holds_null = |value: &&Value| {
+            let entries = value.as_object().into_iter().flat_map(Map::values);
+            entries.chain(value.as_array().unwrap_or_default()).any(|part| part.unsecret().is_null())
+        };
+        if values.is_empty() || depth == 0 || values.iter().any(holds_null) {
             return Type::Any;
         }
         if let Some(objects) = values.iter().map(|value| value.as_object()).collect::<Option<Vec<_>>>() {

@@ -4,10 +4,14 @@ use cfn::{PropertyPath, ResourceSchema};
 use value::{Map, Value};
 
 use super::definition::Definition;
+use super::state::{flatten_inputs, nest_inputs};
 use super::{Extension, TYPE};
 use crate::aws::cloud_control::{AwsCloud, CloudControl};
 use crate::aws::services::Services;
+use crate::inputs::validate::Schema;
 use crate::lifecycle::{Failure, ReadRequest, ReadResult};
+use crate::model::nulls;
+use crate::state::checkpoint;
 
 impl Extension {
     pub(super) async fn import(
@@ -17,24 +21,31 @@ impl Extension {
         services: &Services,
     ) -> Result<ReadResult, Failure> {
         let (type_name, identifier) = parse_id(&request.id)?;
+        let built_in = (self.built_in)(type_name);
         let mut inputs = Map::from([(TYPE.to_owned(), type_name.into())]);
         let request = ReadRequest { id: identifier.to_owned(), properties: None, inputs: None, ..request.clone() };
 
         // Only declared properties become inputs, so a first read finds out which ones the resource has.
         let probe = Definition::parse(&inputs)?.untyped_metadata(&Map::new())?;
-        let Some(found) = self.read_as(probe, &inputs, request.clone(), cloud).await? else { return Ok(None) };
+        let Some(found) = self.read_as(probe, &inputs, request.clone(), None, cloud).await? else { return Ok(None) };
         let live = found.properties.get(super::OUTPUTS).and_then(Value::as_object).cloned().unwrap_or_default();
 
-        let mut read_only = Vec::new();
+        let (mut read_only, mut validator) = (Vec::new(), None);
         match self.registry_schema(type_name, services).await {
-            Ok(schema) => {
+            Ok((schema, json)) => {
+                validator = Schema::parse(&json);
                 let paths =
                     |paths: &[PropertyPath]| paths.iter().map(|path| path.stripped().to_owned()).collect::<Vec<_>>();
                 read_only = paths(&schema.read_only);
                 read_only.sort_unstable();
-                for (name, paths) in
-                    [("createOnly", paths(&schema.create_only)), ("writeOnly", paths(&schema.write_only))]
-                {
+                let mut create_only = paths(&schema.create_only);
+                for part in paths(&schema.primary_identifier) {
+                    // Diff knows the identifier of a built-in type.
+                    if !create_only.contains(&part) && !read_only.contains(&part) && built_in.is_none() {
+                        create_only.push(part);
+                    }
+                }
+                for (name, paths) in [("createOnly", create_only), ("writeOnly", paths(&schema.write_only))] {
                     if !paths.is_empty() {
                         inputs.insert(name.to_owned(), paths.into_iter().map(Value::from).collect());
                     }
@@ -49,14 +60,22 @@ impl Extension {
         }
         let mut definition = Definition::parse(&inputs)?;
         definition.read_only = read_only;
-        self.read_as(definition.untyped_metadata(&live)?, &inputs, request, cloud).await
+        let resource = definition.untyped_metadata(&live)?;
+        let mut found = self.read_as(resource, &inputs, request, validator.as_ref(), cloud).await?;
+        if let Some(found) = &mut found {
+            let mut properties = flatten_inputs(&found.inputs);
+            nulls::remove_unset_cfn(built_in, &mut properties);
+            found.inputs = nest_inputs(&found.inputs, properties);
+            checkpoint::put(&mut found.properties, found.inputs.clone());
+        }
+        Ok(found)
     }
 
     /// Returns the type's schema from the account's registry, or else the embedded one, which may be older.
-    async fn registry_schema(self, type_name: &str, services: &Services) -> Result<ResourceSchema, String> {
+    async fn registry_schema(self, type_name: &str, services: &Services) -> Result<(ResourceSchema, String), String> {
         let json = services.describe_type(type_name).await;
         let json = json.or_else(|error| (self.embedded_schema)(type_name).ok_or_else(|| error.to_string()))?;
-        ResourceSchema::from_slice(json.as_bytes()).map_err(|error| error.to_string())
+        Ok((ResourceSchema::from_slice(json.as_bytes()).map_err(|error| error.to_string())?, json))
     }
 }
 

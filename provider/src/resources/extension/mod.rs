@@ -9,10 +9,12 @@ use super::inputs::{self, changes, field, is_unknown};
 use crate::aws::cloud_control::AwsCloud;
 use crate::aws::services::Services;
 use crate::inputs::autoname::origin::{CheckedNames, NameOrigin};
+use crate::inputs::validate::Schema;
 use crate::lifecycle::{
     self, ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
     Failure, ReadFound, ReadRequest, ReadResult, UpdateRequest,
 };
+use crate::model::nulls;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 
@@ -20,6 +22,7 @@ use definition::Definition;
 use state::{dropped_paths, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
 
 mod definition;
+mod identifier;
 mod import;
 mod state;
 
@@ -35,6 +38,8 @@ const SETTINGS: [&str; 5] = ["autoNaming", "createOnly", "tagsProperty", "tagsSt
 pub(crate) struct Extension {
     pub tags: &'static TagRules,
     pub embedded_schema: fn(&str) -> Option<String>,
+    /// Finds the package's own resource for a CloudFormation type.
+    pub built_in: fn(&str) -> Option<Resource>,
 }
 
 impl Extension {
@@ -53,7 +58,8 @@ impl Extension {
                 return Ok(CheckResult { inputs, failures: result.err().into_iter().collect(), warnings: Vec::new() });
             }
         };
-        let (olds, news) = (flatten_inputs(&request.olds), flatten_inputs(&inputs));
+        let (olds, mut news) = (flatten_inputs(&request.olds), flatten_inputs(&inputs));
+        nulls::remove_unset_cfn((self.built_in)(&definition.type_name), &mut news);
         // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
         definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
         let resource_type = self.resource_type(definition.untyped_metadata(&news)?);
@@ -85,11 +91,15 @@ impl Extension {
         name: Option<NameOrigin>,
     ) -> Result<DiffResult, Failure> {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
-        let resource_type = self.resource_type(Definition::parse(&request.news)?.metadata(&[&old_properties, &news])?);
+        let (mut definition, olds) = (Definition::parse(&request.news)?, flatten_state(&request.olds));
+        if let Some(built_in) = (self.built_in)(&definition.type_name) {
+            definition.create_only.extend(identifier::changed_parts(built_in, [&old_properties, &olds], &news));
+        }
+        let resource_type = self.resource_type(definition.metadata(&[&old_properties, &news])?);
         let flat = DiffRequest {
             id: request.id.clone(),
             urn: request.urn.clone(),
-            olds: flatten_state(&request.olds),
+            olds,
             news,
             old_inputs: Some(old_properties),
             ignore_changes: flatten_paths(&request.ignore_changes),
@@ -140,7 +150,7 @@ impl Extension {
         let settings = request.inputs.as_ref().filter(|inputs| field(inputs, TYPE).is_some()).unwrap_or(inputs);
         let flat =
             ReadRequest { properties: Some(flatten_state(&state)), inputs: Some(flatten_inputs(settings)), ..request };
-        self.read_as(resource, settings, flat, cloud).await
+        self.read_as(resource, settings, flat, None, cloud).await
     }
 
     async fn read_as(
@@ -148,9 +158,10 @@ impl Extension {
         resource: Resource,
         inputs: &Map,
         request: ReadRequest,
+        schema: Option<&Schema>,
         cloud: &AwsCloud,
     ) -> Result<ReadResult, Failure> {
-        let found = lifecycle::read_with(self.resource_type(resource), request, cloud).await;
+        let found = lifecycle::read_with(self.resource_type(resource), request, schema, cloud).await;
         Ok(found.map_err(|failure| nest_failure(inputs, failure))?.map(|found| ReadFound {
             id: found.id,
             properties: nest_state(inputs, found.properties),

@@ -74,7 +74,7 @@ fn step(stored: &Map, text: &str) -> Map {
             let sent = Outline::of(&map("size=1 key=k env.A=a env.B=*b"), Object::of(thing()));
             StoredState::created_from(thing(), &sent, &news, live)
         }
-        "import" => state.imported(live),
+        "import" => state.imported(live, None),
         "succeeds" => state.request_ended(true),
         "fails" => state.request_ended(false),
         "refresh" => state.refreshed(live).0,

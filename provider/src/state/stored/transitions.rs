@@ -7,10 +7,11 @@
 use value::{Map, Value};
 
 use super::{Creation, Origin, Pending, StoredState};
+use crate::inputs::validate::{Schema, exclusive};
 use crate::model::marks::Mark;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::model::writes;
+use crate::model::{nulls, writes};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
@@ -100,9 +101,14 @@ impl StoredState {
     }
 
     /// The first read of a resource that has no inputs.
-    pub(crate) fn imported(self, live: Map) -> Self {
+    pub(crate) fn imported(self, live: Map, schema: Option<&Schema>) -> Self {
         let live = self.marked(live);
-        Self { origin: Origin::Import, ..Self::new(self.resource_type, import::project(&live, self.object()), live) }
+        let mut inputs = import::project(&live, self.object());
+        nulls::remove_unset(self.resource_type.resource, &mut inputs);
+        if let Some(schema) = schema {
+            exclusive::keep_one(self.resource_type.resource, schema, &mut inputs);
+        }
+        Self { origin: Origin::Import, ..Self::new(self.resource_type, inputs, live) }
     }
 
     /// Narrows imported inputs to those that the program takes over. Other states have no adoption.
@@ -110,7 +116,7 @@ impl StoredState {
         let Some(imported) = self.inputs.as_ref().filter(|_| self.origin == Origin::Import) else {
             return (self, None);
         };
-        let mut adoption = Adoption::new(self.resource_type, imported, news);
+        let mut adoption = Adoption::of_import(self.resource_type, imported, &self.outputs, news);
         let claimed = std::mem::take(&mut adoption.inputs);
         let origin = Origin::ClaimedImport;
         // A program that repeats every imported property is the code that `pulumi import` printed. That code had every

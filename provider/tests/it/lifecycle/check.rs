@@ -139,14 +139,14 @@ fn unlisted_enum_values_only_warn() {
 }
 
 #[test]
-fn c87_nulls_are_dropped_at_every_level() {
+fn c87_nulls_are_dropped_outside_free_form_json() {
     let inputs = |news: Json| run(shapes(), json!({}), news).unwrap().inputs;
     let check = |news: Json, expected: Json| assert_eq!(inputs(news), props(expected));
     check(json!({ "name": null, "size": null }), json!({}));
     check(json!({ "labels": { "env": null } }), json!({ "labels": {} }));
     check(
         json!({ "list": [null, "a"], "free": { "a": [{ "b": null }] } }),
-        json!({ "list": ["a"], "free": { "a": [{}] } }),
+        json!({ "list": ["a"], "free": { "a": [{ "b": null }] } }),
     );
     check(
         json!({ "opts": { "$secret": { "mode": null } }, "name": { "$secret": null } }),

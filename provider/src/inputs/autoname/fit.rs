@@ -1,0 +1,96 @@
+//! Changes a generated name that the service would reject, as little as possible.
+
+use value::{Map, Unknown, Value};
+
+use super::stems::variants;
+use super::{Naming, NamingError, RANDOM_LENGTH, affixes};
+use crate::model::names::{NameRule, value_at};
+use crate::model::requests::AutoNamingSettings;
+
+/// Starts of patterns that require a leading letter. The schema's pattern is only searched for, so that it would
+/// allow `1a`, but the service matches it against the whole name.
+const LEADING_LETTER: [&str; 3] = ["[a-z][", "[a-zA-Z][", "[A-Za-z]["];
+
+/// Last resorts for patterns without lowercase letters or without digits.
+const RESPELLINGS: [fn(&str) -> String; 3] = [str::to_owned, str::to_uppercase, digits_to_letters];
+
+/// The constraints on the name of one resource.
+#[derive(Clone, Copy)]
+pub(super) struct Fit<'a> {
+    pub(super) naming: Naming<'a>,
+    pub(super) rule: Option<&'a NameRule>,
+}
+
+impl Fit<'_> {
+    /// Builds a name from `stem` and `suffix`. If the service would reject it, returns the first variant that it
+    /// accepts, or else that name all the same.
+    pub(super) fn first_valid(
+        self,
+        (stem, suffix): (&str, &str),
+        build: impl Fn(Naming<'_>, &str, &str) -> Result<String, NamingError>,
+    ) -> Result<String, NamingError> {
+        let first = build(self.naming, stem, suffix)?;
+        if self.accepts(&first) {
+            return Ok(first);
+        }
+        // The additions may not fit beside the whole logical name.
+        let wanted = self.naming.settings.unwrap_or_default().random_suffix_min_length;
+        let settings = AutoNamingSettings { auto_trim: true, random_suffix_min_length: wanted.max(RANDOM_LENGTH) };
+        let trimming = Naming { settings: Some(settings), ..self.naming };
+        let stems = variants(self.naming.spec.form, stem);
+        for respell in RESPELLINGS {
+            for (prefix, suffix) in self.affixes(suffix) {
+                let names = stems.iter().filter_map(|stem| build(trimming, &format!("{prefix}{stem}"), &suffix).ok());
+                if let Some(name) = names.map(|name| respell(&name)).find(|name| self.accepts(name)) {
+                    return Ok(name);
+                }
+            }
+        }
+        Ok(first)
+    }
+
+    /// Returns the suffix of a zonal name, such as `--usw2-az1--x-s3`, with the marks of the input that it comes from.
+    pub(super) fn zonal_suffix(self, inputs: &Map) -> Option<Value> {
+        let input = self.rule?.zone_of?;
+        let value = value_at(inputs, input)?;
+        if value.is_unknown() {
+            return Some(Unknown::String.into());
+        }
+        // The input is the zone id, or another zonal name.
+        let text = value.as_str()?;
+        let zone = text.rsplit("--").nth(1).unwrap_or(text);
+        let suffix = Value::from(format!("--{zone}{}", affixes::suffix(self.naming.characters?.text())));
+        Some(if inputs.get(input)?.is_secret() { Value::secret(suffix) } else { suffix })
+    }
+
+    fn accepts(self, name: &str) -> bool {
+        let has_letter = name.starts_with(|first: char| first.is_ascii_alphabetic());
+        self.rule.is_none_or(|rule| rule.accepts(name))
+            && self.naming.characters.is_none_or(|pattern| {
+                (has_letter || !LEADING_LETTER.iter().any(|start| pattern.text().starts_with(start)))
+                    && pattern.take(name)
+            })
+    }
+
+    /// Returns the prefixes and suffixes to try, starting with no more than the `required` suffix.
+    fn affixes(self, required: &str) -> Vec<(String, String)> {
+        let mut all = vec![(String::new(), required.to_owned())];
+        let of_schema = self.naming.characters.map(|pattern| pattern.text());
+        for pattern in of_schema.into_iter().chain(self.rule.and_then(|rule| rule.pattern)) {
+            let prefix = affixes::prefix(pattern);
+            let suffix = if required.is_empty() { affixes::suffix(pattern) } else { required.to_owned() };
+            for pair in [(prefix.clone(), required.to_owned()), (String::new(), suffix.clone()), (prefix, suffix)] {
+                if !all.contains(&pair) {
+                    all.push(pair);
+                }
+            }
+        }
+        all
+    }
+}
+
+/// Maps `0` to `9` to the letters that follow the hexadecimal ones.
+fn digits_to_letters(name: &str) -> String {
+    let letter = |character: char| char::from_digit(character.to_digit(10)? + 16, 36);
+    name.chars().map(|character| letter(character).unwrap_or(character)).collect()
+}

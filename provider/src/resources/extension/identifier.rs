@@ -1,0 +1,39 @@
+//! Finds changes to the identifier of an `ExtensionResource` whose type the package also has.
+
+use metadata::view::{Resource, Type};
+use value::{Map, Value};
+
+use crate::compare::{arn, hints};
+use crate::model::names::value_at;
+
+/// Returns the CloudFormation paths of the identifier's parts that `news` gives another value than the old inputs and the
+/// outputs have.
+///
+/// An `ExtensionResource` has no rules of equality, so what may be a respelling stays an update.
+pub(super) fn changed_parts(built_in: Resource, olds: [&Map; 2], news: &Map) -> Vec<String> {
+    let identifier = built_in.primary_identifier();
+    let paths = identifier.iter().filter_map(|path| cfn_path(built_in, path));
+    let is_changed = |path: &String| {
+        value_at(news, path)
+            .is_some_and(|new| !olds.iter().filter_map(|olds| value_at(olds, path)).any(|old| may_be_same(old, new)))
+    };
+    paths.filter(is_changed).collect()
+}
+
+fn cfn_path(resource: Resource, path: &str) -> Option<String> {
+    let mut properties = resource.properties();
+    let mut names = Vec::new();
+    for segment in path.split('/') {
+        let property = properties.get(segment).filter(|property| property.input())?;
+        names.push(property.cfn_name());
+        if let Type::Object(object) = property.ty() {
+            properties = object.properties();
+        }
+    }
+    Some(names.join("/"))
+}
+
+fn may_be_same(old: &Value, new: &Value) -> bool {
+    let Some((old, new)) = hints::as_text(old).zip(hints::as_text(new)) else { return old == new };
+    hints::undotted(&old).eq_ignore_ascii_case(&hints::undotted(&new)) || arn::same_resource(&old, &new)
+}

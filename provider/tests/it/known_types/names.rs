@@ -1,0 +1,127 @@
+//! Generated names that AWS accepts.
+
+use metadata::view::Resource;
+use provider::inputs::autoname::looks_generated_by;
+use provider::inputs::validate::Schema;
+use provider::lifecycle::{self, CheckRequest, Facts, Settings};
+use serde_json::{Value as Json, json};
+use value::Value;
+
+use crate::known_types::values::{props, urn, val};
+use crate::known_types::{resource, served};
+
+fn name_with(resource: Resource, schema: &Schema, logical: &str, (olds, news): (Json, Json)) -> Option<Value> {
+    let (olds, news) = (props(olds), props(news));
+    let request = CheckRequest { urn: urn(logical), olds, news, random_seed: vec![0; 32], naming: None };
+    let facts = Facts { schema: Some(schema), absent: None };
+    let mut inputs = lifecycle::check_with(resource, request, &Settings::default(), facts).unwrap().inputs;
+    inputs.remove(resource.auto_name().unwrap().property)
+}
+
+fn name(token: &str, logical: &str, olds: Json, news: Json) -> Option<Value> {
+    let schema = Schema::parse(&served::schema(resource(token).cfn_type()).unwrap()).unwrap();
+    name_with(resource(token), &schema, logical, (olds, news))
+}
+
+#[track_caller]
+fn assert_names(cases: &[(&str, &str, &str)]) {
+    for (token, logical, expected) in cases {
+        assert_eq!(name(token, logical, json!({}), json!({})), Some((*expected).into()), "{token}");
+    }
+}
+
+#[test]
+fn t1_an_input_that_excludes_a_name_prevents_one() {
+    for (token, program) in [
+        ("apigatewayv2:Api", json!({ "body": { "openapi": "3.0.1" } })),
+        ("apigatewayv2:Api", json!({ "bodyS3Location": "$unknown" })),
+        ("s3:Bucket", json!({ "bucketNamePrefix": "logs" })),
+        ("s3:Bucket", json!({ "bucketNamespace": "account-regional" })),
+        ("iam:WorkloadIdentityTemplate", json!({ "templateDefinition": "{}" })),
+    ] {
+        assert_eq!(name(token, "web", json!({}), program.clone()), None, "{program}");
+        assert_eq!(name(token, "web", json!({}), json!({})), Some("web-dd5306f".into()), "{token}");
+        let olds = json!({ resource(token).auto_name().unwrap().property: "old" });
+        assert_eq!(name(token, "web", olds, program), Some("old".into()), "{token}");
+    }
+    assert!(name("s3:Bucket", "web", json!({}), json!({ "bucketNamespace": "global" })).is_some());
+}
+
+#[test]
+fn t4_a_reserved_prefix_is_avoided() {
+    assert_names(&[
+        ("ssm:Parameter", "ssmEndpoint", "r-ssmEndpoint-dd5306f"),
+        ("ssm:Parameter", "AWSRegion", "r-AWSRegion-dd5306f"),
+        ("ssm:Parameter", "app/db", "app-db-dd5306f"),
+        ("ssm:Parameter", "/app/db", "/app/db-dd5306f"),
+        ("ssm:Document", "amazonLinux", "r-amazonLinux-dd5306f"),
+        ("ec2:SecurityGroup", "sg", "r-sg-dd5306f"),
+        ("ec2:SecurityGroup", "sgWeb", "sgWeb-dd5306f"),
+        ("ecs:CapacityProvider", "ecs", "r-ecs-dd5306f"),
+        ("elasticloadbalancingv2:LoadBalancer", "internal", "r-internal-dd5306f"),
+        ("elasticloadbalancingv2:LoadBalancer", "internal-balancer-of-the-shop", "r-internal-b-of-the-shop-dd5306f"),
+        ("vpclattice:Service", "svc", "r-svc-dd5306f"),
+    ]);
+    let group = resource("ec2:SecurityGroup").auto_name().unwrap();
+    assert!(looks_generated_by(group, "sg", "r-sg-dd5306f"));
+    let olds = json!({ "name": "ssm-1" });
+    assert_eq!(name("ssm:Parameter", "ssm", olds, json!({})), Some("ssm-1".into()));
+}
+
+#[test]
+fn t5_a_name_in_another_input_is_not_contradicted() {
+    assert_eq!(name("glue:Database", "db", json!({}), json!({ "databaseInput": { "name": "sales" } })), None);
+    assert_eq!(name("glue:Table", "db", json!({}), json!({ "tableInput": { "$secret": { "name": "a" } } })), None);
+    assert_eq!(name("glue:Database", "db", json!({}), json!({ "databaseInput": {} })), Some("db-dd5306f".into()));
+    let source = "aws.partner/example.com/1";
+    assert_eq!(name("events:EventBus", "bus", json!({}), json!({ "eventSourceName": source })), Some(source.into()));
+}
+
+#[test]
+fn names_get_the_prefix_suffix_and_first_letter_that_aws_requires() {
+    assert_names(&[
+        ("gamelift:Location", "lab", "custom-lab-dd5306f"),
+        ("kms:Alias", "key", "alias/key-dd5306f"),
+        ("kms:Alias", "alias/key", "alias/key-dd5306f"),
+        ("cloudwatch:View", "Errors", "view.errors-dd5306f"),
+        ("verifiedpermissions:PolicyStoreAlias", "shop", "policy-store-alias/shop-dd5306f"),
+        ("rds:OptionGroup", "8_0", "r-8-0-dd5306f"),
+        ("backup:Framework", "1st", "r_1st_dd5306f"),
+        ("sqs:Queue", "orders.dead", "orders-dead-dd5306f"),
+        ("iotmanagedintegrations:ManagedThing", "lamp", "lampddljgmf"),
+    ]);
+    for (token, program, expected) in [
+        ("s3express:DirectoryBucket", json!({ "locationName": "use1-az4" }), "fast-dd5306f--use1-az4--x-s3"),
+        ("s3express:DirectoryBucket", json!({ "locationName": "$unknown" }), "$unknown"),
+        ("s3express:AccessPoint", json!({ "bucket": "b--use1-az4--x-s3" }), "fast-dd5306f--use1-az4--xa-s3"),
+    ] {
+        assert_eq!(name(token, "Fast", json!({}), program), Some(val(json!(expected))));
+    }
+    let bucket = resource("s3express:DirectoryBucket").auto_name().unwrap();
+    assert!(looks_generated_by(bucket, "Fast", "fast-dd5306f--use1-az4--x-s3"));
+}
+
+#[test]
+fn every_type_gets_a_name_that_matches_its_pattern() {
+    let mut rejected = std::collections::BTreeSet::new();
+    for resource in generated::resources() {
+        let Some(property) = resource.auto_name().and_then(|spec| resource.properties().get(spec.property)) else {
+            continue;
+        };
+        let schema = Schema::parse(&served::schema(resource.cfn_type()).unwrap()).unwrap();
+        let Some(pattern) = schema.characters(property.cfn_name()) else { continue };
+        for logical in ["1A", "_a--b"] {
+            let name = name_with(resource, &schema, logical, (json!({}), json!({}))).unwrap();
+            rejected.extend((!pattern.take(name.as_str().unwrap())).then(|| resource.cfn_type()));
+        }
+    }
+    // Domain names, a choice of two names, and zonal names, which need another input.
+    let expected = [
+        "AWS::Amplify::Domain",
+        "AWS::Cognito::Terms",
+        "AWS::S3Express::AccessPoint",
+        "AWS::S3Express::DirectoryBucket",
+        "AWS::ServiceDiscovery::PublicDnsNamespace",
+    ];
+    assert_eq!(Vec::from_iter(rejected), expected);
+}
