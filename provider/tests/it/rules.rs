@@ -94,9 +94,18 @@ fn c38_generated_names_use_allowed_characters_for_every_type() {
             }
         }
     }
-    // These patterns reject uppercase in a way that the metadata does not capture.
-    let expected = ["AWS::RedshiftServerless::Snapshot", "AWS::RedshiftServerless::Workgroup"];
-    assert_eq!(decided, expected.map(|cfn_type| format!("{cfn_type} myname-5a8a508")));
+    // These patterns require a prefix or suffix, or reject characters in a way that the metadata does not capture.
+    let expected = [
+        "AWS::CloudWatch::View view.myname-5a8a508",
+        "AWS::GameLift::Location custom-MyName-5a8a508",
+        "AWS::IoTManagedIntegrations::ManagedThing MyNamelaoalgo",
+        "AWS::KMS::Alias alias/MyName-5a8a508",
+        "AWS::PaymentCryptography::Alias alias/MyName-5a8a508",
+        "AWS::RedshiftServerless::Snapshot myname-5a8a508",
+        "AWS::RedshiftServerless::Workgroup myname-5a8a508",
+        "AWS::Route53::TrafficPolicyInstance myname-5a8a508.",
+    ];
+    assert_eq!(decided, expected);
     assert!(rejected.is_empty(), "{}", rejected.join("\n"));
     assert!(changed > 1000, "{changed}");
 }

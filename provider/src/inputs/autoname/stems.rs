@@ -48,6 +48,11 @@ pub(super) fn variants(form: NameForm, name: &str) -> Vec<String> {
         all.extend(plain.iter().map(|stem| format!("{letter}-{stem}")));
         all.push(letter.to_owned());
     }
+    // Some patterns allow no separator among the first characters.
+    let compact = joined.replace('-', "").to_lowercase();
+    if !compact.is_empty() {
+        all.extend([compact.clone(), format!("r{compact}")]);
+    }
     all
 }
 

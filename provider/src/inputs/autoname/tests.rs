@@ -300,7 +300,7 @@ fn c38_rejected_characters_are_removed() {
         (dns, "_queue_", "queue-dd5306f"),
         // Valid names and names that cannot be fixed are unchanged.
         (".+", "a b_ü", "a b_ü-dd5306f"),
-        ("^custom-.*$", "a_b", "a_b-dd5306f"),
+        ("^(yes|no)$", "a_b", "a_b-dd5306f"),
         ("(", "a_b", "a_b-dd5306f"),
     ] {
         let schema = serde_json::json!({ "properties": { "Name": { "$ref": "#/definitions/Name" } },
