@@ -148,7 +148,7 @@ mod tests {
     fn p06_definition_without_properties_is_any_value() {
         let labels = json!({"$ref": "#/definitions/Labels"});
         let schema = json!({
-            "typeName": "My::Zoo::Ant",
+            "typeName": "AWS::Zoo::Ant",
             "definitions": {
                 "Labels": {"type": "object"},
                 "Alias": labels,
