@@ -193,8 +193,12 @@ fn detailed_diff_paths_are_valid() {
         assert_eq!(named, replaced, "{}", diff.id);
         let resource = generated::resource(diff.id.split('/').nth(1).unwrap());
         if let Some(resource) = resource.filter(|resource| resource.handler(Operation::Update).is_some()) {
-            let create_only: BTreeSet<&str> =
+            let mut create_only: BTreeSet<&str> =
                 resource.create_only().iter().map(|path| path.split('/').next().unwrap()).collect();
+            // The only type whose schema does not mark the inputs in its identifier.
+            if resource.cfn_type() == "AWS::Route53::RecordSet" {
+                create_only.extend(resource.primary_identifier().iter());
+            }
             let unexpected: Vec<_> = named.iter().filter(|name| !create_only.contains(name.as_str())).collect();
             assert!(unexpected.is_empty(), "{}: replaces for {unexpected:?}", diff.id);
         }
