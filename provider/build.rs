@@ -118,7 +118,7 @@ struct NameRule {
     copy_of: Option<String>,
     zone_of: Option<String>,
     #[serde(rename = "evidence")]
-    _evidence: Basis,
+    _evidence: Provenance,
     #[serde(rename = "source")]
     _source: String,
 }
@@ -129,16 +129,9 @@ struct NameRule {
 struct Equivalents {
     r#use: Vec<String>,
     #[serde(rename = "evidence")]
-    _evidence: Basis,
+    _evidence: Provenance,
     #[serde(rename = "source")]
     _source: String,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Basis {
-    Seen,
-    Inferred,
 }
 
 fn main() {
