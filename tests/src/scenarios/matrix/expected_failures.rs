@@ -12,29 +12,6 @@ pub struct ExpectedFailure {
 
 pub const ALL: &[ExpectedFailure] = &[
     ExpectedFailure {
-        types: &[
-            "AWS::CloudWatch::View",
-            "AWS::IoTManagedIntegrations::ManagedThing",
-            "AWS::S3Express::AccessPoint",
-            "AWS::S3Express::DirectoryBucket",
-        ],
-        step: Step::Create,
-        message: "Name: failed validation constraint for keyword [pattern]",
-        reason: "the name must be explicit, because it needs a prefix, a zone suffix or letters only",
-    },
-    ExpectedFailure {
-        types: &["AWS::IAM::WorkloadIdentityTemplate"],
-        step: Step::Create,
-        message: "extraneous key [Name]",
-        reason: "templateDefinition excludes the generated name",
-    },
-    ExpectedFailure {
-        types: &["AWS::ApiGatewayV2::Route"],
-        step: Step::Create,
-        message: "requestParameters: expected an array",
-        reason: "the published SDK type of requestParameters is a list, but the schema requires an object",
-    },
-    ExpectedFailure {
         types: &["AWS::MediaPackage::Asset"],
         step: Step::Create,
         message: "missing required property egressEndpoints",
@@ -57,12 +34,6 @@ pub const ALL: &[ExpectedFailure] = &[
         step: Step::Update,
         message: "subschema matches",
         reason: "a default that the emulator filled in excludes the new inputs, and a patch preserves defaults",
-    },
-    ExpectedFailure {
-        types: &["AWS::Route53::RecordSet"],
-        step: Step::Update,
-        message: "Invalid patch update: the identifier",
-        reason: "the schema declares parts of the identifier updatable, but an update cannot change the ID",
     },
     ExpectedFailure {
         types: &["AWS::EC2::Volume", "AWS::RDS::DBCluster", "AWS::RDS::DBInstance"],
