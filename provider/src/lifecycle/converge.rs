@@ -266,6 +266,8 @@ mod tests {
         }
         let inputs = [("password".to_owned(), value::Value::secret("pw"))].into_iter().collect();
         let secrets = crate::diagnostics::redact::Secrets::of([&inputs]);
+        // With only one subscriber, another test's thread can register the log call as disabled for all threads.
+        let _second = tracing::Dispatch::new(tracing::subscriber::NoSubscriber::default());
         let shown = |secrets, level| {
             let lines = Lines::default();
             let writer = lines.clone();

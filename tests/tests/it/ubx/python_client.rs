@@ -15,7 +15,7 @@ fn run(case: &str, variables: &[(&str, &str)]) {
     let output = stdout_of(python.envs(variables.iter().copied())).unwrap_or_else(|error| panic!("{error}"));
     if !output.is_empty() {
         // Unlike `println!`, this is not captured, so a skipped test is visible.
-        writeln!(std::io::stdout(), "{output}").unwrap();
+        std::io::stdout().write_all(format!("{output}\n").as_bytes()).unwrap();
     }
 }
 
