@@ -94,6 +94,7 @@ impl Provider {
             inputs: decode::optional(&request.inputs, kind.decoding(), "malformed recorded inputs")?,
             timeout: decode::timeout(request.timeout),
         };
+        let requested_id = read.id.clone();
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let _entry = self.inflight.enter("Read", &request.urn);
         let result = match kind {
@@ -109,6 +110,9 @@ impl Provider {
         };
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
             configured.journal.settle_unless_older(&request.urn, id, created_at);
+        } else if result.is_ok() {
+            // The resource is gone, so creating it again orphans nothing.
+            configured.journal.confirm(&request.urn, &requested_id);
         }
         let result = result
             .map_err(|failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]))?;

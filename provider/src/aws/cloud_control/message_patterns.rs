@@ -130,7 +130,6 @@ pub(super) const STILL_IN_USE: &[&str] = &[
     "mapped public address",
     "cannot be deleted while",
     "still has",
-    "still contains",
     "has active",
 ];
 

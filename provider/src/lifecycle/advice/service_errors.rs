@@ -165,6 +165,8 @@ fn validation(resource: Resource, operation: Operation, message: &str) -> String
 fn invalid(resource: Resource, operation: Operation, message: &str) -> String {
     match operation {
         Operation::Create | Operation::Update => match mentions::properties(resource, message).as_slice() {
+            // An extension resource uses CloudFormation's names.
+            [] if resource.token().ends_with(":ExtensionResource") => FIX_AND_RETRY.to_owned(),
             [] => "fix the properties named in the AWS error above, then retry; a name such as `BucketName` is \
                  `bucketName` in the program"
                 .to_owned(),

@@ -114,6 +114,7 @@ async fn g15_a_delete_is_retried_while_aws_still_sees_a_deleted_neighbor() {
         ("InvalidRequest#The vpc 'tgw-1' has dependencies and cannot be deleted.", 0, true),
         ("InvalidRequest#tgw-1 has non-deleted VPC Attachments: tgw-attach-1.", 121, false),
         ("InvalidRequest#The bucket tgw-1 is not empty", 0, false),
+        ("InvalidRequest#The repository cannot be deleted because it still contains images", 0, false),
         ("AccessDenied#tgw-attach-1 is in use", 0, false),
     ] {
         let next = if retried { "delete SUCCESS" } else { "get {}" };
