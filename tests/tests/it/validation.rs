@@ -13,8 +13,6 @@ const BROKEN: [&str; 6] = [
     "aws-native:billingconductor:BillingGroup",
     "aws-native:codepipeline:Pipeline",
     "aws-native:evidently:Experiment",
-    // Not in the report: the example is valid until auto-naming adds a name, which `templateDefinition` excludes.
-    "aws-native:iam:WorkloadIdentityTemplate",
     "aws-native:lambda:ResourcePolicy",
     "aws-native:msk:Replicator",
 ];

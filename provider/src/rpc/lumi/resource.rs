@@ -103,7 +103,10 @@ impl Resource {
         let Some(mut properties) = decode::optional(&response.properties, DecodeOptions::PLAIN, "state")? else {
             return Ok(None);
         };
-        properties.retain(|key, _| self.metadata.properties().get(key).is_some());
+        // The engine overlays the inputs with this result, so a function's `code: {}` would erase its write-only code.
+        properties.retain(|key, value| {
+            self.metadata.properties().get(key).is_some() && !value.as_object().is_some_and(Map::is_empty)
+        });
         if !olds::include_outputs(*self.metadata, &properties) {
             properties.insert(olds::ID.to_owned(), id.into());
         }
