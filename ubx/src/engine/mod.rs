@@ -6,6 +6,7 @@ mod locations;
 pub(crate) mod lock;
 mod probe;
 pub(crate) mod process;
+mod provider_client;
 mod recovery;
 
 use tokio::process::Command;

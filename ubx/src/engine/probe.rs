@@ -3,15 +3,12 @@
 use std::path::Path;
 use std::time::Duration;
 
-use protocol::codec::{EncodeOptions, decode_lossless, encode};
-use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
-use protocol::pulumirpc::{ConfigureRequest, InvokeRequest};
 use serde_json::Value as Json;
 use tokio::process::Command;
-use tonic::transport::Channel;
 use value::json::SIGNATURE_KEY;
 
 use super::process::ChildServer;
+use super::provider_client::ProviderClient;
 use crate::artifact::{AWS_PACKAGE, Settings};
 use crate::environment;
 use crate::location::Location;
@@ -78,30 +75,18 @@ impl Request {
     async fn locate(&self, folder: &Path, location: &mut Location) -> Result<(), String> {
         let Some(settings) = &self.settings else { return Ok(()) };
         let settings = value::json::parse(settings.as_bytes()).map_err(|error| error.to_string())?;
-        let args = settings.as_object().map(|settings| encode(settings, EncodeOptions::KEEP));
         let path = environment::plugin("resource", AWS_PACKAGE).ok_or("the plugin is missing; install it")?;
         let mut command = Command::new(path);
         let plugin = ChildServer::start(command.current_dir(folder).env("PULUMI_AWS_NATIVE_JOURNAL", "off")).await?;
-        let address = format!("http://{}", plugin.address);
-        let mut client = ResourceProviderClient::connect(address).await.map_err(|error| error.to_string())?;
-        let request = ConfigureRequest { args, ..ConfigureRequest::default() };
-        client.configure(request).await.map_err(|status| status.message().to_owned())?;
+        let mut client = ProviderClient::configure(&plugin.address, settings.as_object()).await?;
         if self.wants_region {
-            location.region = Some(invoke(&mut client, "getRegion", "region").await?.trim().to_ascii_lowercase());
+            location.region = Some(client.invoke("getRegion", "region").await?.trim().to_ascii_lowercase());
         }
         if self.wants_account {
-            location.account = Some(invoke(&mut client, "getAccountId", "accountId").await?);
+            location.account = Some(client.invoke("getAccountId", "accountId").await?);
         }
         Ok(())
     }
-}
-
-async fn invoke(client: &mut ResourceProviderClient<Channel>, function: &str, output: &str) -> Result<String, String> {
-    let request = InvokeRequest { tok: format!("{AWS_PACKAGE}:index:{function}"), ..InvokeRequest::default() };
-    let response = client.invoke(request).await.map_err(|status| status.message().to_owned())?.into_inner();
-    let outputs = decode_lossless(&response.r#return.unwrap_or_default()).map_err(|error| error.to_string())?;
-    let found = outputs.get(output).and_then(|value| value.as_str());
-    found.map(String::from).ok_or_else(|| format!("{function} returned no {output}; reinstall the plugin"))
 }
 
 /// Replaces the placeholders of [`Settings`]. Returns `None` if one of them is not in `secrets`.
