@@ -3,7 +3,7 @@
 # usage: desired-states.sh PYTHON PROVIDER FACTS
 set -euo pipefail
 python=$1 provider=$2 facts=$3
-floor=1659
+floor=1680
 
 # The tool fails unless every case holds, so its last line decides. After a crash that line is not a score.
 report=$("$python" -B "$facts/tools/desired-states.py" "$provider" "$facts/reference/desired-states.jsonl.gz" -v) || true
