@@ -9,7 +9,7 @@ use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
 /// Types whose example violates the schema, as listed in `report/examples.json`.
-const BROKEN: [&str; 6] = [
+const BROKEN: [&str; 5] = [
     "aws-native:billingconductor:BillingGroup",
     "aws-native:codepipeline:Pipeline",
     "aws-native:evidently:Experiment",
