@@ -30,7 +30,7 @@ pub const ALL: &[ExpectedFailure] = &[
         reason: "the getter is in published SDKs, but the type has no read handler",
     },
     ExpectedFailure {
-        types: &["AWS::CloudWatch::MetricStream", "AWS::ElasticLoadBalancingV2::TargetGroup"],
+        types: &["AWS::ElasticLoadBalancingV2::TargetGroup"],
         step: Step::Update,
         message: "subschema matches",
         reason: "a default that the emulator filled in excludes the new inputs, and a patch preserves defaults",
