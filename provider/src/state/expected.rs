@@ -41,6 +41,11 @@ pub(super) fn after_write(olds: &Map, news: &Map, returned: &Map, live: &Map, ob
     expected
 }
 
+/// Whether a read that lacks `input` is worth reporting.
+pub(super) fn is_due(input: &Value, place: Place, property: Option<Property>) -> bool {
+    missing(input, Versions { old_input: None, returned: None, live: None }, place, property).is_some()
+}
+
 fn missing(input: &Value, versions: Versions<'_>, place: Place, property: Option<Property>) -> Option<Value> {
     if is_all_write_only(input, place) || place.marks.covered(Mark::ReadOnly) {
         return None;

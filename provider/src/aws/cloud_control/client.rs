@@ -166,7 +166,7 @@ impl<A: Api> Client<A> {
         let was_taken = matches!(name, NameCheck::Taken(identifier) if *identifier == reported.identifier)
             && self.replacements.protects(operation.type_name, &reported.identifier);
         let claim = match self.claim(operation, &reported, desired, free_identifier) {
-            // A handler without an existence check can fail to stabilize somebody else's resource.
+            // A handler without an existence check can fail to stabilize a foreign resource.
             Claim::Ours if was_taken => Claim::Unproven,
             claim => claim,
         };

@@ -2,7 +2,7 @@
 //!
 //! The engine starts the next request as soon as a handler reports success. A transit gateway is then deleted while EC2 still
 //! lists its attachment, and fails with "non-deleted VPC Attachments". Such a failure is retried for a bounded time, but only if a
-//! recent change can explain it: the same message is final when somebody else's attachment causes it.
+//! recent change can explain it: the same message is final when a foreign attachment causes it.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};

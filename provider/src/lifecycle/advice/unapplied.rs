@@ -16,7 +16,7 @@ pub(in crate::lifecycle) fn warnings(unapplied: &Unapplied) -> Vec<String> {
     }
     if !unapplied.unconfirmed.is_empty() {
         warnings.push(format!(
-            "the read after the create does not confirm {}; if AWS ignored the value, no refresh will show that",
+            "the read after the write does not confirm {}; if AWS ignored the value, no refresh will show that",
             unapplied.unconfirmed.join(", ")
         ));
     }
