@@ -76,12 +76,17 @@ fn respond(ledger: &mut Ledger, action: Action, fault: Option<Fault>, event: &Js
         Kind::CustomNamed => format!("{}-key{}", subject.name(), key.unwrap_or_default()),
         _ => format!("{}-thing{:02}", subject.name(), ledger.objects.len()),
     };
+    let addresses_broken = ledger.existing(old_id).is_some_and(|object| object.is_broken);
     let before = ledger.existing(&id).map(|object| object.values.clone());
     for field in unapplied(fault.filter(|_| fails), subject.kind) {
         values.remove(&field);
         values.extend(before.as_ref().and_then(|before| before.get(&field)).map(|value| (field, *value)));
     }
     ledger.record(action, &id, (action != Action::Delete).then_some(values));
+    // An Update may answer with the id that an earlier Create failed on, but the provider did not address that one.
+    if let Some(write) = ledger.writes.last_mut().filter(|_| moves) {
+        write.hit_broken = addresses_broken;
+    }
     if let Some(object) = ledger.existing(&id) {
         object.is_broken = action == Action::Create && fails && (before.is_none() || object.is_broken);
     }
