@@ -22,8 +22,8 @@ pub(super) struct Object {
     pub(super) is_foreign: bool,
     /// The fields whose value only a refresh can reveal to the provider, or that it has reported to the user.
     pub(super) excused: BTreeSet<Field>,
-    /// Values that no read has shown since the create, which warned of them. AWS never returns some applied values, so
-    /// a provider cannot call these a difference.
+    /// Values of fields that no read has shown since the create, and whose write warned of them. AWS never returns some
+    /// applied values, so a provider cannot call these a difference.
     pub(super) never_returned: Values,
     pub(super) has_drifted: bool,
     /// It is gone, and only a refresh can reveal that.

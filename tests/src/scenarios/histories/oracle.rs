@@ -114,7 +114,8 @@ impl Oracle {
                 }
                 if may_have_warned {
                     object.excused.extend([Field::Number, Field::Text]);
-                    if write.action == Action::Create && turn.seen.has_succeeded {
+                    let is_unseen = write.action == Action::Create || object.never_returned.contains_key(&Field::Text);
+                    if is_unseen && turn.seen.has_succeeded {
                         object
                             .never_returned
                             .extend(turn.program.values.get(&Field::Text).map(|value| (Field::Text, *value)));
@@ -268,7 +269,8 @@ fn applied(turn: &Turn<'_>, ledger: &mut Ledger) -> Result<(), Violation> {
         let is_edit = !field.is_secret() && recorded.as_ref().is_some_and(|recorded| recorded.get(field) != wanted);
         let is_visible = is_edit || has_refreshed && *field != Field::WriteOnly;
         let has_warned = kind.path(*field).iter().any(|property| mentions(&turn.seen.messages, property));
-        if has_warned && turn.seen.operations.iter().any(|operation| operation.starts_with("create")) {
+        let has_created = turn.seen.operations.iter().any(|operation| operation.starts_with("create"));
+        if has_warned && (has_created || object.never_returned.contains_key(field)) {
             object.never_returned.extend(wanted.map(|value| (*field, *value)));
         }
         let problem = match (wanted, object.excused.contains(field)) {
