@@ -13,6 +13,7 @@ pub mod text;
 pub mod tokens;
 
 pub use download_url::PublishedPackage;
+pub(crate) use spec::ASSET;
 pub use spec::{DefaultValue, Extras, PropertySpec, TypeSpec};
 
 use litemap::LiteMap;

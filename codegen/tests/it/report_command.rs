@@ -46,7 +46,7 @@ fn commit_inventory(checkout: &Path) {
     fs::write(folder.join("some.tsv"), text).unwrap();
     let hand_written = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/inventory/index.tsv"));
     fs::write(folder.join("index.tsv"), hand_written.unwrap()).unwrap();
-    for module in ["config", "cloudcontrol", "cloudformation"] {
+    for module in ["config", "cloudcontrol", "cloudformation", "s3"] {
         let path = format!("{}/../cf-schemas/inventory/{module}.tsv", env!("CARGO_MANIFEST_DIR"));
         let text = fs::read_to_string(path).unwrap();
         // Retain only the hand-written part of a service module.
@@ -54,13 +54,14 @@ fn commit_inventory(checkout: &Path) {
             *own = if line.starts_with('\t') {
                 *own
             } else {
-                module != "cloudformation" || line.contains("\tCustomResourceEmulator\t")
+                matches!(module, "config" | "cloudcontrol")
+                    || ["\tCustomResourceEmulator\t", "\tBucketObject\t"].iter().any(|name| line.contains(name))
             };
             Some(own.then_some(line))
         });
         fs::write(folder.join(format!("{module}.tsv")), blocks.flatten().collect::<String>()).unwrap();
     }
-    let files = ["some", "index", "config", "cloudcontrol", "cloudformation"]
+    let files = ["some", "index", "config", "cloudcontrol", "cloudformation", "s3"]
         .map(|module| (module, fs::read_to_string(folder.join(format!("{module}.tsv"))).unwrap()));
     let inventory = Inventory::parse(files.iter().map(|(module, text)| (*module, text.as_str()))).unwrap();
     let lock = NameLock::default().after(&BTreeMap::new(), &inventory);

@@ -148,6 +148,7 @@ fn parse_type(rest: &mut &str, depth: usize) -> Option<TypeSpec> {
     *rest = after;
     Some(match name {
         "any" => TypeSpec::Any,
+        "asset" => TypeSpec::Ref(crate::package::ASSET.into()),
         "boolean" => TypeSpec::Boolean,
         "integer" => TypeSpec::Integer,
         "number" => TypeSpec::Number,

@@ -45,7 +45,7 @@ impl Line {
     pub fn is_generated(&self) -> bool {
         let own = ["aws-native:index:", "aws-native:config:", "aws-native:cloudcontrol:"];
         !own.iter().any(|prefix| self.subject.starts_with(prefix))
-            && self.subject != crate::package::header::CUSTOM_RESOURCE
+            && !crate::package::header::IN_SERVICE_MODULES.contains(&self.subject.as_str())
     }
 }
 
@@ -193,6 +193,7 @@ mod tests {
             ("aws-native:index:Tag", false),
             ("aws-native:config:Endpoints", false),
             ("aws-native:cloudformation:CustomResourceEmulator", false),
+            ("aws-native:s3:BucketObject", false),
         ] {
             assert_eq!(Line::new("T", token, &[]).is_generated(), generated, "{token}");
         }

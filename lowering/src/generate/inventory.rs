@@ -99,6 +99,7 @@ pub fn type_notation(spec: &TypeSpec) -> String {
         TypeSpec::Number => "number".to_owned(),
         TypeSpec::String => "string".to_owned(),
         TypeSpec::Region => "region".to_owned(),
+        TypeSpec::Ref(token) if **token == *crate::package::ASSET => "asset".to_owned(),
         TypeSpec::Ref(token) => format!("#{token}"),
         TypeSpec::Array(items) => format!("[{}]", type_notation(items)),
         TypeSpec::Map(values) => format!("{{{}}}", type_notation(values)),

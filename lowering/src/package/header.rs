@@ -7,7 +7,7 @@ mod resources;
 mod types;
 
 pub(crate) use languages::block as language_block;
-pub(crate) use resources::{CUSTOM_RESOURCE, examples};
+pub(crate) use resources::{IN_SERVICE_MODULES, examples};
 
 use crate::package::data::Region;
 use crate::package::{Package, Properties, PropertySpec, Text, TypeSpec};

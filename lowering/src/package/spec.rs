@@ -32,6 +32,9 @@ pub enum TypeSpec {
     Union(Vec<TypeSpec>),
 }
 
+/// The target of a [`TypeSpec::Ref`] to Pulumi's built-in asset type, for which SDKs also accept an archive.
+pub(crate) const ASSET: &str = "pulumi.json#/Asset";
+
 impl TypeSpec {
     /// A list of `items`.
     pub fn array(items: TypeSpec) -> TypeSpec {
@@ -75,6 +78,7 @@ impl TypeSpec {
         match self {
             TypeSpec::Any => map.serialize_entry("$ref", "pulumi.json#/Any")?,
             TypeSpec::Region => map.serialize_entry("$ref", "#/types/aws-native:index:region")?,
+            TypeSpec::Ref(token) if **token == *ASSET => map.serialize_entry("$ref", ASSET)?,
             TypeSpec::Ref(token) => map.serialize_entry("$ref", &format_args!("#/types/{token}"))?,
             TypeSpec::Map(values) => map.serialize_entry("additionalProperties", values)?,
             TypeSpec::Boolean

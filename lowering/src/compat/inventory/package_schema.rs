@@ -88,6 +88,7 @@ fn type_notation(spec: &Value) -> String {
     if let Some(reference) = spec.get("$ref").and_then(Value::as_str) {
         return match reference {
             "pulumi.json#/Any" => "any".to_owned(),
+            crate::package::ASSET => "asset".to_owned(),
             "#/types/aws-native:index:region" => "region".to_owned(),
             other => format!("#{}", other.strip_prefix("#/types/").unwrap_or(other)),
         };

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value};
 
-use crate::package::{Package, Properties, TypeDefinition, TypeSpec};
+use crate::package::{ASSET, Package, Properties, TypeDefinition, TypeSpec};
 
 /// Type-checks the inputs of the resource `token`.
 ///
@@ -59,6 +59,7 @@ fn check_value(package: &Package, path: &str, spec: &TypeSpec, value: &Value) ->
             let fitting = arms.iter().any(|arm| check_value(package, path, arm, value).is_ok());
             expect(fitting, "value of any of the types")
         }
+        TypeSpec::Ref(token) if **token == *ASSET => expect(value["fn::stringAsset"].is_string(), "asset"),
         TypeSpec::Ref(token) => match package.types.get(token) {
             Some(TypeDefinition::Object(object)) => {
                 check_properties(package, path, &object.properties, &object.required, value)

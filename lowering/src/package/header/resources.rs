@@ -1,24 +1,29 @@
 //! The hand-written resources.
 
 use super::{properties, reference};
-use crate::package::{ResourceSpec, Text, TypeSpec};
+use crate::package::{ASSET, ResourceSpec, Text, TypeSpec};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The only hand-written resource in a service module.
-pub(crate) const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
+/// The hand-written resources in service modules.
+pub(crate) const IN_SERVICE_MODULES: [&str; 2] = [CUSTOM_RESOURCE, BUCKET_OBJECT];
 
+const BUCKET_OBJECT: &str = "aws-native:s3:BucketObject";
+const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
 const EXTENSION_RESOURCE: &str = "aws-native:index:ExtensionResource";
 
 pub(super) fn all() -> BTreeMap<String, ResourceSpec> {
-    [(EXTENSION_RESOURCE.to_owned(), extension_resource()), (CUSTOM_RESOURCE.to_owned(), custom_resource_emulator())]
-        .into_iter()
-        .collect()
+    BTreeMap::from([
+        (EXTENSION_RESOURCE.to_owned(), extension_resource()),
+        (CUSTOM_RESOURCE.to_owned(), custom_resource_emulator()),
+        (BUCKET_OBJECT.to_owned(), bucket_object()),
+    ])
 }
 
 /// Returns example inputs for each resource.
-pub(crate) fn examples() -> [(&'static str, Value); 2] {
+pub(crate) fn examples() -> [(&'static str, Value); 3] {
     [
+        (BUCKET_OBJECT, json!({"bucket": "example-bucket", "source": {"fn::stringAsset": "example"}})),
         (EXTENSION_RESOURCE, json!({"type": "Example::Service::Thing", "properties": {"Name": "example"}})),
         (
             CUSTOM_RESOURCE,
@@ -101,6 +106,37 @@ fn custom_resource_emulator() -> ResourceSpec {
             ("stackId", string(), "The stack ID passed to the function."),
         ]),
         required: names(&["physicalResourceId", "data", "stackId", "serviceToken", "bucket", "resourceType", "noEcho"]),
+        ..ResourceSpec::default()
+    }
+}
+
+fn bucket_object() -> ResourceSpec {
+    let string = || TypeSpec::String;
+    ResourceSpec {
+        description: Some(Text::from(
+            "An S3 object with the content of an asset or archive, such as the code of a Lambda function. It never \
+             overwrites or deletes an object that it did not create or import. The import ID is `BUCKET/KEY`.",
+        )),
+        inputs: properties(&[
+            ("bucket", string(), "The name of the bucket, which must be in the provider's region."),
+            ("contentType", string(), "The media type. Default: `application/zip` for an archive, otherwise none."),
+            ("key", string(), "The object's key. By default it is generated, and changes whenever the content does."),
+            ("kmsKeyId", string(), "The KMS key that encrypts the object. It implies `aws:kms` encryption."),
+            ("serverSideEncryption", string(), "`AES256`, `aws:kms` or `aws:kms:dsse`. Default: the bucket's setting."),
+            (
+                "source",
+                reference(ASSET),
+                "The content: an asset, or an archive to upload as a zip file. Required unless the object is imported.",
+            ),
+        ]),
+        required_inputs: names(&["bucket"]),
+        properties: properties(&[
+            ("bucket", string(), "The name of the bucket."),
+            ("key", string(), "The object's key."),
+            ("sha256", string(), "The SHA-256 of the object in Base64, the format of Lambda's `codeSha256`."),
+            ("versionId", string(), "The object's version, if the bucket has versioning enabled."),
+        ]),
+        required: names(&["bucket", "key", "sha256"]),
         ..ResourceSpec::default()
     }
 }
