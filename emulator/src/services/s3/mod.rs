@@ -5,6 +5,7 @@
 
 mod chunked;
 mod listing;
+mod multipart;
 mod object;
 mod routing;
 
@@ -14,6 +15,7 @@ use self::routing::ObjectLocation;
 use super::error::{Protocol, ServiceError};
 use super::{Service, ServiceCall, ServiceRequest};
 use crate::codec::date;
+use crate::engine::store::Txn;
 use crate::wire::response::{Reply, Response};
 use crate::wire::xml;
 
@@ -22,13 +24,15 @@ const MAX_OBJECT_BYTES: usize = 16 << 20;
 const MAX_KEY_BYTES: usize = 1_024;
 
 /// Request headers that are stored and returned with the object.
-const STORED_HEADERS: [&str; 6] = [
+const STORED_HEADERS: [&str; 8] = [
     "content-type",
     "content-encoding",
     "content-disposition",
     "content-language",
     "cache-control",
     "x-amz-storage-class",
+    "x-amz-server-side-encryption",
+    "x-amz-server-side-encryption-aws-kms-key-id",
 ];
 
 pub(super) struct S3;
@@ -43,7 +47,20 @@ impl Service for S3 {
     }
 
     fn operations(&self) -> &'static [&'static str] {
-        &["PutObject", "GetObject", "HeadObject", "DeleteObject", "ListObjectsV2", "HeadBucket", "GetBucketLocation"]
+        &[
+            "PutObject",
+            "GetObject",
+            "HeadObject",
+            "DeleteObject",
+            "ListObjectsV2",
+            "HeadBucket",
+            "GetBucketLocation",
+            "CreateMultipartUpload",
+            "UploadPart",
+            "CompleteMultipartUpload",
+            "AbortMultipartUpload",
+            "ListMultipartUploads",
+        ]
     }
 
     fn operation(&self, request: &ServiceRequest<'_>) -> String {
@@ -57,10 +74,17 @@ impl Service for S3 {
         }
         let bucket = Bucket::find(call, &location.bucket)?;
         let response = match call.operation {
-            "PutObject" => put(call, &location)?,
+            "PutObject" => store(call, &location, &bucket, content(call)?, stored_headers(call))?,
+            "CreateMultipartUpload" => multipart::create(call, &location),
+            "UploadPart" => multipart::upload_part(call, &location)?,
+            "CompleteMultipartUpload" => multipart::complete(call, &location, &bucket)?,
+            "AbortMultipartUpload" => multipart::abort(call, &location)?,
+            "ListMultipartUploads" => multipart::list(call, &location.bucket),
             "GetObject" | "HeadObject" => get(call, &location, &bucket)?,
             "DeleteObject" => {
-                object::remove(&mut call.txn(), &location);
+                let mut txn = call.txn();
+                check_conditions(call, &txn, &location, &bucket)?;
+                object::remove(&mut txn, &location);
                 Response::new(204, "application/xml", Vec::new())
             }
             "ListObjectsV2" => {
@@ -101,7 +125,8 @@ impl Bucket {
     }
 }
 
-fn put(call: &ServiceCall<'_>, location: &ObjectLocation) -> Result<Response, ServiceError> {
+/// Returns the decoded body of an object or a part.
+fn content(call: &ServiceCall<'_>) -> Result<Vec<u8>, ServiceError> {
     let headers = &call.request.parts.headers;
     let header = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let is_chunked = header("x-amz-content-sha256").is_some_and(|hash| hash.starts_with("STREAMING-"))
@@ -119,8 +144,12 @@ fn put(call: &ServiceCall<'_>, location: &ObjectLocation) -> Result<Response, Se
         );
         return Err(ServiceError::new(400, "EntityTooLarge", text));
     }
+    Ok(content)
+}
+
+fn stored_headers(call: &ServiceCall<'_>) -> Vec<(String, String)> {
     let mut stored = Vec::new();
-    for (name, value) in headers {
+    for (name, value) in &call.request.parts.headers {
         let (name, value) = (name.as_str(), value.to_str().unwrap_or_default());
         let value = match name {
             "content-encoding" => {
@@ -133,24 +162,63 @@ fn put(call: &ServiceCall<'_>, location: &ObjectLocation) -> Result<Response, Se
             stored.push((name.to_owned(), value));
         }
     }
-    let etag = crate::entropy::digest_bytes(&content).get(..32).unwrap_or_default().to_owned();
-    let metadata = Metadata { etag, modified: call.seconds(), size: content.len() as u64, headers: stored };
-    let response =
+    stored
+}
+
+/// Writes an object, if the request's conditions hold.
+fn store(
+    call: &ServiceCall<'_>,
+    location: &ObjectLocation,
+    bucket: &Bucket,
+    content: Vec<u8>,
+    headers: Vec<(String, String)>,
+) -> Result<Response, ServiceError> {
+    let metadata = Metadata::new(&content, call.seconds(), headers);
+    let mut response =
         Response::new(200, "application/xml", Vec::new()).with_header("etag", &format!("\"{}\"", metadata.etag));
-    object::put(&mut call.txn(), location, &Object { metadata, content });
+    for (name, value) in metadata.headers.iter().filter(|(name, _)| name.starts_with("x-amz-server-side-")) {
+        response = response.with_named_header(name, value);
+    }
+    let mut txn = call.txn();
+    check_conditions(call, &txn, location, bucket)?;
+    object::put(&mut txn, location, &Object { metadata, content });
     Ok(response)
+}
+
+/// Evaluates `If-Match` and `If-None-Match` for a write or a delete.
+fn check_conditions(
+    call: &ServiceCall<'_>,
+    txn: &Txn<'_>,
+    location: &ObjectLocation,
+    bucket: &Bucket,
+) -> Result<(), ServiceError> {
+    let headers = &call.request.parts.headers;
+    let expected = headers.get("if-match").and_then(|etag| etag.to_str().ok());
+    match (object::find_metadata(txn, location, bucket.since), expected) {
+        (None, Some(_)) => Err(no_such_key()),
+        (Some(found), Some(etag)) if etag != "*" && etag.trim_matches('"') != found.etag => Err(precondition_failed()),
+        (Some(_), _) if headers.contains_key("if-none-match") => Err(precondition_failed()),
+        _ => Ok(()),
+    }
+}
+
+fn no_such_key() -> ServiceError {
+    ServiceError::new(404, "NoSuchKey", "The specified key does not exist.")
+}
+
+fn precondition_failed() -> ServiceError {
+    ServiceError::new(412, "PreconditionFailed", "At least one of the pre-conditions you specified did not hold")
 }
 
 /// Handles GET and HEAD. The HTTP server drops the body for HEAD.
 fn get(call: &ServiceCall<'_>, location: &ObjectLocation, bucket: &Bucket) -> Result<Response, ServiceError> {
     let found = object::find(&call.txn(), location, bucket.since);
-    let found = found.ok_or_else(|| ServiceError::new(404, "NoSuchKey", "The specified key does not exist."))?;
+    let found = found.ok_or_else(no_such_key)?;
     let Object { metadata, content } = found;
     let header = |name: &str| call.request.parts.headers.get(name).and_then(|value| value.to_str().ok());
     let is_same = |tags: &str| tags == "*" || tags.split(',').any(|tag| tag.trim().trim_matches('"') == metadata.etag);
     if header("if-match").is_some_and(|tags| !is_same(tags)) {
-        let text = "At least one of the pre-conditions you specified did not hold";
-        return Err(ServiceError::new(412, "PreconditionFailed", text));
+        return Err(precondition_failed());
     }
     let is_known = header("if-none-match").is_some_and(is_same);
     let (status, content, range) = match header("range").map(|range| parse_range(range, content.len())) {

@@ -30,6 +30,13 @@ fn key(location: &ObjectLocation) -> String {
     format!("{}\0{}", location.bucket, location.key)
 }
 
+impl Metadata {
+    pub(super) fn new(content: &[u8], modified: u64, headers: Vec<(String, String)>) -> Metadata {
+        let etag = crate::entropy::digest_bytes(content).get(..32).unwrap_or_default().to_owned();
+        Metadata { etag, modified, size: content.len() as u64, headers }
+    }
+}
+
 impl Object {
     fn record(&self) -> Vec<u8> {
         let metadata = serde_json::to_vec(&self.metadata).unwrap_or_default();
@@ -52,6 +59,12 @@ impl Object {
 pub(super) fn find(txn: &Txn<'_>, location: &ObjectLocation, since: u64) -> Option<Object> {
     let (metadata, content) = Object::split(txn.blob(Table::Objects, &key(location))?)?;
     (metadata.modified >= since).then(|| Object { metadata, content: content.to_vec() })
+}
+
+/// Like [`find`], without copying the content.
+pub(super) fn find_metadata(txn: &Txn<'_>, location: &ObjectLocation, since: u64) -> Option<Metadata> {
+    let (metadata, _) = Object::split(txn.blob(Table::Objects, &key(location))?)?;
+    (metadata.modified >= since).then_some(metadata)
 }
 
 pub(super) fn put(txn: &mut Txn<'_>, location: &ObjectLocation, object: &Object) {

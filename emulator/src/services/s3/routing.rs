@@ -53,6 +53,11 @@ pub(super) fn operation(parts: &Parts) -> String {
     let is_copy = parts.headers.contains_key("x-amz-copy-source");
     let name = match (method, bucket.is_empty(), key.is_empty(), other.as_deref()) {
         ("GET", false, true, Some("location")) => "GetBucketLocation",
+        ("GET", false, true, Some("uploads")) => "ListMultipartUploads",
+        ("POST", false, false, Some("uploads")) => "CreateMultipartUpload",
+        ("PUT", false, false, Some("uploadId" | "partNumber")) if !is_copy => "UploadPart",
+        ("POST", false, false, Some("uploadId")) => "CompleteMultipartUpload",
+        ("DELETE", false, false, Some("uploadId")) => "AbortMultipartUpload",
         (_, _, _, Some(other)) => return format!("{method} ?{other}"),
         ("GET", true, _, None) => "ListBuckets",
         ("PUT", false, true, None) => "CreateBucket",
@@ -90,7 +95,7 @@ mod tests {
             ("GET", "127.0.0.1", "/b", "b", "", "ListObjects"),
             ("GET", "127.0.0.1", "/b?location", "b", "", "GetBucketLocation"),
             ("GET", "127.0.0.1", "/b?acl", "b", "", "GET ?acl"),
-            ("PUT", "127.0.0.1", "/b/k?partNumber=1&uploadId=2", "b", "k", "PUT ?partNumber"),
+            ("PUT", "127.0.0.1", "/b/k?partNumber=1&uploadId=2", "b", "k", "UploadPart"),
             ("GET", "127.0.0.1", "/", "", "", "ListBuckets"),
             ("PATCH", "127.0.0.1", "/b/k", "b", "k", "PATCH /b/k"),
         ] {

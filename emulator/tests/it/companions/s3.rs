@@ -140,3 +140,44 @@ fn oversized_objects_are_rejected() {
         Some("KeyTooLongError")
     );
 }
+
+#[test]
+fn writes_and_deletes_honor_conditions() {
+    let client =
+        start(Options { switches: Switches { s3_auto_bucket: true, ..Switches::default() }, ..Options::default() });
+    let status = |method, condition: &str| client.send(method, "/b/k", &format!("{condition}\r\n"), "").status;
+    assert_eq!(status("PUT", "if-match: \"x\""), 404);
+    let put = client.send("PUT", "/b/k", "if-none-match: *\r\n", "one");
+    let same = format!("if-match: {}", header(&put, "etag").unwrap());
+    let rejected = [("PUT", "if-none-match: *"), ("PUT", "if-match: \"x\""), ("DELETE", "if-match: \"x\"")];
+    assert_eq!(rejected.map(|(method, condition)| status(method, condition)), [412; 3]);
+    assert_eq!([status("DELETE", &same), status("DELETE", &same)], [204, 404]);
+}
+
+#[test]
+fn multipart_uploads_are_validated_completed_and_aborted() {
+    let client =
+        start(Options { switches: Switches { s3_auto_bucket: true, ..Switches::default() }, ..Options::default() });
+    let post = |path: &str, body: &str| client.send("POST", path, &client.signed_as("test", "s3"), body);
+    let open = || elements(&client.send("GET", "/b?uploads&prefix=k", "", "").text, "UploadId");
+    let ids = [(); 2].map(|()| element(&post("/b/k?uploads", "").text, "UploadId").unwrap());
+    let [path, other] = ids.map(|id| format!("/b/k?uploadId={id}"));
+    let [one, two] = [1, 2].map(|number| {
+        let part = client.send("PUT", &format!("{path}&partNumber={number}"), "", "small");
+        format!("<Part><PartNumber>{number}</PartNumber><ETag>{}</ETag></Part>", header(&part, "etag").unwrap())
+    });
+    assert_eq!(open().len(), 2);
+    assert!(elements(&client.send("GET", "/b?list-type=2", "", "").text, "Key").is_empty());
+    for (path, parts, error) in [
+        (&path, format!("{one}{two}"), "EntityTooSmall"),
+        (&path, format!("{two}{one}"), "InvalidPartOrder"),
+        (&path, String::new(), "MalformedXML"),
+        (&other, one.clone(), "InvalidPart"),
+    ] {
+        assert_eq!(code(&post(path, &parts)), (400, Some(error.to_owned())));
+    }
+    assert_eq!(post(&path, &one).status, 200);
+    assert_eq!(client.send("GET", "/b/k", "", "").text, "small");
+    assert_eq!([&path, &other].map(|path| client.send("DELETE", path, "", "").status), [404, 204]);
+    assert!(open().is_empty());
+}
