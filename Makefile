@@ -204,7 +204,7 @@ conformance: generate $(GRPC_PYTHON) ## Run Pulumi's language conformance suite 
 .PHONY: ministack
 ministack: pulumi generate ## Deploy a stack to ministack, an independent AWS emulator
 	@$(BUILD) --bins
-	@MINISTACK=required $(CARGO) test $(QUIET) --workspace --test it ministack::
+	@MINISTACK=required $(CARGO) test $(QUIET) --workspace --test it ministack
 
 ##@ Stress tests
 

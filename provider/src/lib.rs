@@ -13,7 +13,7 @@
 //! | `change` | diffs, JSON patches and previewed outputs |
 //! | `aws` | credentials, service clients and the create journal |
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
-//! | `functions`, `resources` | Invoke; the two hand-written resources |
+//! | `functions`, `resources` | Invoke; the hand-written resources |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `rpc` | the gRPC service |
 //! | `cli` | the commands that people run |

@@ -30,6 +30,9 @@ pub(crate) const REPLACED: &str = "__replaced";
 /// The updates of a custom resource that failed or have no response, and the physical resources that they named.
 pub(crate) const UNFINISHED: &str = "__unfinished";
 
+/// The uploads of a `BucketObject`, by which it recognizes its own object.
+pub(crate) const OBJECT: &str = "__object";
+
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub(crate) fn is_envelope(key: &str) -> bool {
     matches!(key, INPUTS | LAST_WRITE | EXPECTED | REPLACED | UNFINISHED)

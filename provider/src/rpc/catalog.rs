@@ -15,8 +15,8 @@ use crate::diagnostics::unsupported_types;
 use crate::inputs::validate::Schema;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
-use crate::resources::custom;
 use crate::resources::extension::{self, Extension};
+use crate::resources::{custom, object};
 
 /// The types that the provider has, and its package schema.
 #[derive(Debug, Clone, Copy)]
@@ -33,6 +33,7 @@ pub(super) enum Kind {
     Standard(ResourceType),
     Extension(Extension),
     Custom,
+    Object,
 }
 
 impl Kind {
@@ -41,7 +42,7 @@ impl Kind {
         match self {
             Self::Standard(resource_type) => Some(resource_type.resource.cfn_type()),
             Self::Extension(_) => Extension::type_name(state),
-            Self::Custom => None,
+            Self::Custom | Self::Object => None,
         }
     }
 
@@ -55,12 +56,17 @@ impl Kind {
         if matches!(self, Self::Custom) { DecodeOptions::SKIP_NULLS } else { DecodeOptions::KEEP }
     }
 
+    /// The options for the inputs and state of Diff, Create and Update. Elsewhere, Check has inlined all assets.
+    pub(super) fn input_decoding(self) -> DecodeOptions {
+        if matches!(self, Self::Object) { DecodeOptions::KEEP } else { super::decode::INPUTS }
+    }
+
     /// The origin of the name in `inputs`, if this step's Check has found it.
     pub(super) fn name_origin(self, configured: &Configured, urn: &str, inputs: &Map) -> Option<NameOrigin> {
         match self {
             Self::Standard(_) => configured.journal.names.origin(urn, inputs),
             Self::Extension(_) => Extension::name_origin(&configured.journal.names, urn, inputs),
-            Self::Custom => None,
+            Self::Custom | Self::Object => None,
         }
     }
 }
@@ -77,6 +83,7 @@ impl Provider {
                 built_in: self.resource_by_cfn_type,
             })),
             (None, custom::TOKEN) => Ok(Kind::Custom),
+            (None, object::TOKEN) => Ok(Kind::Object),
             (None, _) => Err(match unsupported_types::find(token) {
                 Some(unsupported) => {
                     Status::not_found(format!("{noun} type {token} not found: {}", unsupported.advice()))

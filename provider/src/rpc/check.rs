@@ -15,7 +15,7 @@ use crate::lifecycle::{
     self, Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Facts, Failure, Settings,
 };
 use crate::model::resource_type::ResourceType;
-use crate::resources::custom;
+use crate::resources::{custom, object};
 
 impl Provider {
     pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -37,7 +37,8 @@ impl Provider {
         };
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
-        let failures = if has_assets { assets::inline(&mut check.news) } else { Vec::new() };
+        let failures =
+            if has_assets && !matches!(kind, Kind::Object) { assets::inline(&mut check.news) } else { Vec::new() };
         let checked = match kind {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
             Kind::Standard(resource_type) => self.check_against_schema(resource_type, check),
@@ -45,6 +46,7 @@ impl Provider {
                 extension.check(check, |resource_type, check| self.check_with(resource_type, check, Facts::default()))
             }
             Kind::Custom => Ok(custom::check(check, &self.run().custom_owners)),
+            Kind::Object => Box::pin(self.cancelable(object::check(check))).await,
         };
         let checked = checked.map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;
         self.warn(&request.urn, &checked.warnings).await;

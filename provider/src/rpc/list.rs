@@ -16,7 +16,9 @@ impl Provider {
         let (limit, page_size) = (count("limit", request.limit)?, count("page_size", request.page_size)?);
         let resource_type = match self.kind(&request.token, "resource") {
             Ok(Kind::Standard(resource_type)) => resource_type,
-            Ok(Kind::Extension(_) | Kind::Custom) => return Err(failed(list::unsupported(&request.token))),
+            Ok(Kind::Extension(_) | Kind::Custom | Kind::Object) => {
+                return Err(failed(list::unsupported(&request.token)));
+            }
             Err(unknown) => return Err(Status::invalid_argument(unknown.message())),
         };
         let inputs = decode::field(&request.query, decode::INPUTS, "failed to parse List query")?;

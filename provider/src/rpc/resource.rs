@@ -14,6 +14,7 @@ use crate::lifecycle::{
 };
 use crate::model::tags;
 use crate::resources::custom::{self, CustomResource};
+use crate::resources::object::{self, BucketObject};
 use crate::state::checkpoint;
 use crate::state::stored::StoredState;
 
@@ -21,7 +22,7 @@ impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
+        let Sides { olds, old_inputs, news } = Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
         let configured = self.run().configured.get();
         if let Some(configured) = &configured {
             let created_at = StoredState::creation_time(&olds);
@@ -39,6 +40,7 @@ impl Provider {
             Kind::Standard(resource_type) => Ok(lifecycle::diff_with(resource_type, &diff, name)),
             Kind::Extension(extension) => extension.diff(&diff, name),
             Kind::Custom => custom::diff(&diff, &self.run().custom_owners),
+            Kind::Object => object::diff(&diff),
         };
         let mut result =
             result.map_err(|failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]))?;
@@ -60,7 +62,7 @@ impl Provider {
         let kind = self.kind(urn.type_token(), "Resource")?;
         let create = CreateRequest {
             urn,
-            properties: decode::field(&request.properties, decode::INPUTS, "malformed resource inputs")?,
+            properties: decode::field(&request.properties, kind.input_decoding(), "malformed resource inputs")?,
             timeout: decode::timeout(request.timeout),
             reads_first: false,
             preview: request.preview,
@@ -70,6 +72,7 @@ impl Provider {
             Kind::Standard(resource_type) => lifecycle::create_with(resource_type, create, &configured.cloud).await,
             Kind::Extension(extension) => Box::pin(extension.create(create, &configured.cloud)).await,
             Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).create(create)).await,
+            Kind::Object => Box::pin(bucket_object(&self.run(), &configured).create(create)).await,
         };
         if let Err(Failure::Refused { .. }) = result {
             configured.cloud.replacements.not_created(&request.urn);
@@ -107,6 +110,7 @@ impl Provider {
                 Box::pin(self.cancelable(extension.read(read, &configured.cloud, &configured.services))).await
             }
             Kind::Custom => custom::read(read),
+            Kind::Object => Box::pin(bucket_object(&self.run(), &configured).read(read)).await,
         };
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
             configured.journal.settle_unless_older(&request.urn, id, created_at);
@@ -133,7 +137,7 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let configured = self.configured()?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news } = Sides::read(&request.olds, &request.old_inputs, &request.news)?;
+        let Sides { olds, old_inputs, news } = Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
         configured.journal.settle(&request.urn, &request.id);
         let name = kind.name_origin(&configured, &request.urn, &news);
         let update = UpdateRequest {
@@ -155,6 +159,7 @@ impl Provider {
             }
             Kind::Extension(extension) => Box::pin(extension.update(update, name, &configured.cloud)).await,
             Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).update(update)).await,
+            Kind::Object => Box::pin(bucket_object(&self.run(), &configured).update(update)).await,
         };
         let outputs = result.map_err(|failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
@@ -198,6 +203,7 @@ impl Provider {
                 ))
                 .await
             }
+            Kind::Object => Box::pin(bucket_object(&self.run(), &configured).delete(delete, &state()?)).await,
         };
         deleted.map_err(|failure| self.failed(failure, kind, &None, &[&request.old_inputs, &request.properties]))?;
         configured.journal.settle(&request.urn, &request.id);
@@ -208,7 +214,7 @@ impl Provider {
     fn failed(&self, failure: Failure, kind: Kind, request_inputs: &Field, request: &[&Field]) -> Status {
         let failure = match kind {
             Kind::Standard(resource_type) => self.knowledge.naming_regions(failure, *resource_type),
-            Kind::Extension(_) | Kind::Custom => failure,
+            Kind::Extension(_) | Kind::Custom | Kind::Object => failure,
         };
         status::failure(failure, request_inputs, request)
     }
@@ -229,6 +235,15 @@ fn custom_resource<'a>(
     }
 }
 
+fn bucket_object<'a>(run: &'a Run, configured: &'a Configured) -> BucketObject<'a> {
+    BucketObject {
+        services: &configured.services,
+        cloud: &configured.cloud,
+        cancellation: &run.operations,
+        uploads: &configured.journal.uploads,
+    }
+}
+
 /// The decoded state and inputs of a Diff or Update.
 struct Sides {
     olds: Map,
@@ -238,14 +253,15 @@ struct Sides {
 }
 
 impl Sides {
-    fn read(olds: &Field, old_inputs: &Field, news: &Field) -> Result<Self, Status> {
+    fn read(kind: Kind, olds: &Field, old_inputs: &Field, news: &Field) -> Result<Self, Status> {
         const MALFORMED_STATE: &str = "diff failed because malformed resource inputs";
-        let olds = decode::field(olds, decode::INPUTS, MALFORMED_STATE)?;
-        let news = decode::field(news, decode::INPUTS, "failed to parse inputs for update")?;
+        let options = kind.input_decoding();
+        let olds = decode::field(olds, options, MALFORMED_STATE)?;
+        let news = decode::field(news, options, "failed to parse inputs for update")?;
         let old_inputs = match checkpoint::inputs(&olds) {
             Some(recorded) if *recorded == news => None,
-            Some(_) => decode::optional(old_inputs, decode::INPUTS, MALFORMED_STATE).unwrap_or_default(),
-            None => decode::optional(old_inputs, decode::INPUTS, MALFORMED_STATE)?,
+            Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
+            None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
         };
         Ok(Self { olds, old_inputs, news })
     }

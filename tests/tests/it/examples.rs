@@ -1,4 +1,5 @@
-//! Runs every program in `examples/` in the real engine. The demos' tests run `first-steps` and `package`.
+//! Runs every program in `examples/` in the real engine. The demos' tests run `first-steps` and `package`,
+//! and `bucket_object` runs `function-from-folder`.
 
 use std::process::Command;
 
@@ -58,7 +59,10 @@ fn every_example_has_a_test() {
     let entries = std::fs::read_dir(repository().join("examples")).unwrap().map(Result::unwrap);
     let mut names: Vec<_> = entries.filter(|entry| entry.path().is_dir()).map(|entry| entry.file_name()).collect();
     names.sort();
-    assert_eq!(names, ["first-steps", "network", "package", "python", "serverless-api", "typescript", "ubx"]);
+    assert_eq!(
+        names,
+        ["first-steps", "function-from-folder", "network", "package", "python", "serverless-api", "typescript", "ubx"]
+    );
 }
 
 #[test]

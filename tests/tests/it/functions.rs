@@ -67,7 +67,11 @@ async fn every_function_and_resource_of_the_package_has_a_working_handler() {
     }
     for (token, resource) in package["resources"].as_object().unwrap() {
         let required = resource["requiredInputs"].as_array().into_iter().flatten();
-        let inputs: Json = required.map(|name| (name.as_str().unwrap(), unknown())).collect();
+        let mut inputs: Json = required.map(|name| (name.as_str().unwrap(), unknown())).collect();
+        if token == "aws-native:s3:BucketObject" {
+            // The schema cannot require it, because an import does not return it.
+            inputs["source"] = unknown();
+        }
         let checked = provider.resource(token.strip_prefix("aws-native:").unwrap()).check(&json!({}), &inputs).await;
         let preview = protocol::pulumirpc::CreateRequest {
             urn: format!("urn:pulumi:dev::shop::{token}::thing"),

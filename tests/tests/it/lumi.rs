@@ -120,6 +120,7 @@ async fn bad_types_and_settings_are_rejected() {
     for (token, settings, code) in [
         ("aws-native:sqs:Qeue", json!({}), Code::NotFound),
         ("aws-native:index:ExtensionResource", json!({}), Code::Unimplemented),
+        ("aws-native:s3:BucketObject", json!({}), Code::Unimplemented),
         ("aws-native:sqs:Queue", json!([]), Code::InvalidArgument),
     ] {
         let lumi = Lumi::start(token, &settings).await.unwrap();

@@ -5,6 +5,7 @@ mod architecture;
 mod assets;
 mod attached;
 mod bad_input;
+mod bucket_object;
 mod chaos;
 mod cli;
 mod clients;

@@ -9,9 +9,10 @@ use tests::harness::cloud::Cloud;
 use tests::harness::provider::{Client, Process, properties, structure};
 use tests::harness::sandbox::Sandbox;
 use tonic::Status;
-use value::Value;
+use value::{Archive, ArchiveMember, ArchiveSource, Value};
 
 pub const REGION: &str = "us-east-1";
+pub const ARCHIVE_SIGNATURE: &str = "0def7320c3a5731c473e5ecbe6d01bc7";
 
 pub fn secret(value: impl Into<Json>) -> Json {
     json!({value::json::SIGNATURE_KEY: "1b47061264138c4ac30d75fd1eb44270", "value": value.into()})
@@ -190,8 +191,26 @@ fn to_json(value: &Value) -> Json {
         Value::Unknown(_) => unknown(),
         Value::Array(items) => items.iter().map(to_json).collect(),
         Value::Object(entries) => entries.iter().map(|(key, entry)| (key, to_json(entry))).collect(),
+        Value::Archive(archive) => archive_to_json(archive),
         scalar => value::json::to_json(scalar).unwrap(),
     }
+}
+
+fn archive_to_json(archive: &Archive) -> Json {
+    let mut json = json!({value::json::SIGNATURE_KEY: ARCHIVE_SIGNATURE});
+    match &archive.source {
+        ArchiveSource::Path(path) => json["path"] = path.as_str().into(),
+        ArchiveSource::Members(members) => {
+            for (name, member) in members {
+                json["assets"][name] = match member {
+                    ArchiveMember::Asset(asset) => to_json(&asset.clone().into()),
+                    ArchiveMember::Archive(archive) => archive_to_json(archive),
+                };
+            }
+        }
+        other => panic!("unexpected archive source {other:?}"),
+    }
+    json
 }
 
 /// Loads the stack state and the emulator snapshot in `tests/states/{name}`.

@@ -241,7 +241,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Shows a message, without letting an unresponsive engine delay shutdown.
-    async fn show(&self, kind: NoticeKind, urn: &str, message: &str) {
+    pub(crate) async fn show(&self, kind: NoticeKind, urn: &str, message: &str) {
         tokio::select! {
             biased;
             () = self.notices.show(kind, urn, message) => {}

@@ -79,10 +79,11 @@ struct GuardedConnector(SharedHttpConnector);
 impl HttpConnector for GuardedConnector {
     fn call(&self, request: HttpRequest) -> HttpConnectorFuture {
         let endpoint = endpoint(request.uri());
+        let reads_object = request.method() == "HEAD" || request.headers().contains_key("range");
         let response = self.0.call(request);
         HttpConnectorFuture::new(async move {
             match response.await {
-                Ok(response) => guard(response).await,
+                Ok(response) => guard(response, reads_object).await,
                 Err(error) if never_connected(&error) => {
                     Err(ConnectorError::io(ConnectError { endpoint, source: error }.into()))
                 }
@@ -93,9 +94,11 @@ impl HttpConnector for GuardedConnector {
 }
 
 /// Buffers and checks the body. All responses are small, so streaming is unnecessary.
-async fn guard(mut response: HttpResponse) -> Result<HttpResponse, ConnectorError> {
+async fn guard(mut response: HttpResponse, reads_object: bool) -> Result<HttpResponse, ConnectorError> {
+    // An S3 object is never parsed, and may well be an HTML page.
+    let is_parsed = !(reads_object && response.status().is_success());
     let reject = |error: RejectedResponse| ConnectorError::other(error.into(), None);
-    if response.headers().get("content-type").is_some_and(|kind| kind.starts_with("text/html")) {
+    if is_parsed && response.headers().get("content-type").is_some_and(|kind| kind.starts_with("text/html")) {
         return Err(reject(RejectedResponse::Html { status: response.status().as_u16() }));
     }
     let mut stream = ByteStream::new(std::mem::replace(response.body_mut(), SdkBody::taken()));
@@ -106,7 +109,7 @@ async fn guard(mut response: HttpResponse) -> Result<HttpResponse, ConnectorErro
         }
         body.extend_from_slice(&chunk);
     }
-    if matches!(body.first(), Some(b'{' | b'[')) && depth(&body) > MAX_DEPTH {
+    if is_parsed && matches!(body.first(), Some(b'{' | b'[')) && depth(&body) > MAX_DEPTH {
         return Err(reject(RejectedResponse::TooDeep));
     }
     *response.body_mut() = SdkBody::from(body);

@@ -25,6 +25,7 @@ pub use entry::Entry;
 use entry::Line;
 use files::Files;
 pub use location::Place;
+use uploads::Uploads;
 
 mod cache;
 pub mod decide;
@@ -35,6 +36,7 @@ pub mod location;
 mod lock;
 pub mod names;
 mod unconfirmed;
+pub(crate) mod uploads;
 
 /// The result of a create, for its journal entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,23 +59,30 @@ pub struct Journal {
     cache: Option<Mutex<Cache>>,
     /// The names that Check returned. They are also tracked when the journal is off.
     pub(crate) names: CheckedNames,
+    pub(crate) uploads: Uploads,
     clock: Clock,
 }
 
 impl Journal {
     /// Returns a disabled journal.
     pub fn off() -> Self {
-        Self { cache: None, names: CheckedNames::default(), clock: crate::process::clock::now }
+        Self {
+            cache: None,
+            names: CheckedNames::default(),
+            uploads: Uploads::default(),
+            clock: crate::process::clock::now,
+        }
     }
 
     /// Opens the journal in `folder`, which need not exist, and takes over abandoned entries. `None` disables it.
     pub fn open(folder: Option<PathBuf>, place: &Place, clock: Clock) -> Self {
-        let Some(folder) = folder else { return Self::off() };
+        let uploads = Uploads::new(folder.as_deref(), place);
+        let Some(folder) = folder else { return Self { uploads, ..Self::off() } };
         let files = Files::new(folder, place.key());
         let found = files.read(clock());
         let mut cache = Cache::new(files, place.provider.clone());
         cache.take_over(found, clock().as_secs());
-        Self { cache: Some(Mutex::new(cache)), names: CheckedNames::default(), clock }
+        Self { cache: Some(Mutex::new(cache)), names: CheckedNames::default(), uploads, clock }
     }
 
     /// Returns the current time in Unix seconds.

@@ -1,5 +1,7 @@
 //! Sends signed requests through the AWS SDK's orchestrator.
 
+use std::time::Duration;
+
 use aws_credential_types::Credentials;
 use aws_runtime::auth::sigv4::{SCHEME_ID, SigV4AuthScheme};
 use aws_runtime::auth::{SigV4OperationSigningConfig, SigningOptions};
@@ -12,19 +14,25 @@ use aws_smithy_runtime_api::client::auth::static_resolver::StaticAuthSchemeOptio
 use aws_smithy_runtime_api::client::orchestrator::{HttpRequest, OrchestratorError};
 use aws_smithy_runtime_api::client::runtime_components::RuntimeComponentsBuilder;
 use aws_smithy_runtime_api::client::runtime_plugin::StaticRuntimePlugin;
+use aws_smithy_runtime_api::http::Headers;
 use aws_smithy_types::config_bag::Layer;
 use aws_smithy_types::error::ErrorMetadata;
 use aws_smithy_types::retry::RetryConfig;
 use aws_types::region::Region;
 use aws_types::{SdkConfig, SigningName};
+use bytes::Bytes;
 use serde::de::DeserializeOwned;
 
 use super::clock::AwsClock;
 use super::endpoint::{Service, Variant, query_string};
 use super::error::{self, ServiceError};
+use super::objects::RANGE_BYTES;
 use crate::aws::identity::retry::RetryPolicy;
 use crate::aws::identity::{self, ServiceUrls, Session};
 use crate::config::Configuration;
+
+/// The slowest transfer, in bytes per second, that does not time out.
+const MIN_TRANSFER_RATE: u64 = 16 * 1024;
 
 /// The client for SSM, EC2, CloudFormation, Lambda and S3. It holds only settings; nothing is set up before a call.
 pub(crate) struct Services {
@@ -40,6 +48,7 @@ pub(crate) struct Services {
 }
 
 /// An unsigned request.
+#[derive(Clone)]
 pub(super) struct Request {
     pub service: Service,
     /// The operation, under the name of its IAM action.
@@ -49,16 +58,19 @@ pub(super) struct Request {
     pub method: &'static str,
     /// The percent-encoded path below `base_url`.
     pub path: String,
-    pub headers: &'static [(&'static str, &'static str)],
-    pub body: String,
+    pub headers: Vec<(&'static str, String)>,
+    pub body: Bytes,
 }
 
-/// A response body. The orchestrator logs outputs with `Debug`, which must not show secrets.
-struct Body(Vec<u8>);
+/// A successful response. The orchestrator logs outputs with `Debug`, which must not show secrets.
+pub(super) struct Response {
+    pub headers: Headers,
+    pub body: Vec<u8>,
+}
 
-impl std::fmt::Debug for Body {
+impl std::fmt::Debug for Response {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(formatter, "{} bytes", self.0.len())
+        write!(formatter, "{} bytes", self.body.len())
     }
 }
 
@@ -86,8 +98,8 @@ impl Services {
             base_url: self.url(service, region).trim_end_matches('/').to_owned(),
             method: "POST",
             path: "/".to_owned(),
-            headers: &[],
-            body: String::new(),
+            headers: Vec::new(),
+            body: Bytes::new(),
         }
     }
 
@@ -99,19 +111,24 @@ impl Services {
     ) -> Result<T, ServiceError> {
         let Request { service, action, .. } = request;
         let body = query_string([("Action", action)].into_iter().chain(parameters.iter().copied()));
-        let headers = &[("content-type", "application/x-www-form-urlencoded")];
-        let response = self.send(Request { headers, body, ..request }).await?;
+        let headers = vec![("content-type", "application/x-www-form-urlencoded".to_owned())];
+        let response = self.send(Request { headers, body: body.into(), ..request }).await?;
         quick_xml::de::from_reader(response.as_slice()).map_err(|_| ServiceError::malformed(service, action))
     }
 
     /// Signs and sends a request, with retries, and returns the body of a successful response.
     pub(super) async fn send(&self, request: Request) -> Result<Vec<u8>, ServiceError> {
+        self.exchange(request).await.map(|response| response.body)
+    }
+
+    /// Like [`Self::send`], and also returns the headers.
+    pub(super) async fn exchange(&self, request: Request) -> Result<Response, ServiceError> {
         let Request { service, action, region, base_url, method, path, headers, body } = request;
         let operation = Operation::builder()
             .service_name(service.name())
             .operation_name(action)
             .endpoint_url(&base_url)
-            .runtime_plugin(self.session_plugin(service, region.clone()))
+            .runtime_plugin(self.session_plugin(service, region.clone(), transfer_time(&headers, &body)))
             .standard_retry(self.sdk_config.retry_config().unwrap_or(&RetryConfig::standard()))
             .retry_classifier(HttpStatusCodeClassifier::default())
             .retry_classifier(TransientErrorClassifier::<ErrorMetadata>::new())
@@ -125,16 +142,22 @@ impl Services {
             .interceptor(identity::user_agent::UserAgent)
             .serializer(move |()| {
                 let builder = http::Request::builder().method(method).uri(&path);
-                let builder = headers.iter().fold(builder, |builder, (name, value)| builder.header(*name, *value));
-                Ok(HttpRequest::try_from(builder.body(body.as_str().into())?)?)
+                let builder = headers.iter().fold(builder, |builder, (name, value)| builder.header(*name, value));
+                Ok(HttpRequest::try_from(builder.body(body.clone().into())?)?)
             })
-            .deserializer(|response| match response.status().is_success() {
-                true => Ok(Body(response.body().bytes().unwrap_or_default().to_vec())),
-                false => Err(OrchestratorError::operation(error::parse(response))),
+            .deserializer(move |response| {
+                // This action sends its status before it starts to work, so a failure can follow a 200.
+                let failed_late = action == "CompleteMultipartUpload" && error::parse(response).code().is_some();
+                if !response.status().is_success() || failed_late {
+                    return Err(OrchestratorError::operation(error::parse(response)));
+                }
+                let body = response.body().bytes().unwrap_or_default().to_vec();
+                Ok(Response { headers: response.headers().clone(), body })
             })
             .build();
-        operation.invoke(()).await.map(|body| body.0).map_err(|error| ServiceError {
+        operation.invoke(()).await.map_err(|error| ServiceError {
             service,
+            status: error.raw_response().map(|response| response.status().as_u16()),
             next_step: error.raw_response().and_then(|response| error::region_advice(response, &region, &self.region)),
             request: crate::aws::cloud_control::sdk::request_error(action, error),
         })
@@ -149,7 +172,7 @@ impl Services {
     }
 
     /// Gives an operation the session's HTTP client, timeouts and cached credentials, and a signer.
-    fn session_plugin(&self, service: Service, region: String) -> StaticRuntimePlugin {
+    fn session_plugin(&self, service: Service, region: String, transfer_time: Duration) -> StaticRuntimePlugin {
         let mut signing_options = SigningOptions::default();
         if service == Service::S3 {
             signing_options.double_uri_encode = false;
@@ -159,7 +182,12 @@ impl Services {
         let mut layer = Layer::new("session");
         layer.store_put(AuthSchemeOptionResolverParams::new(()));
         layer.store_put(self.retry_partition.clone());
-        layer.store_or_unset(self.sdk_config.timeout_config().cloned());
+        layer.store_or_unset(self.sdk_config.timeout_config().map(|timeouts| {
+            let attempt = timeouts.operation_attempt_timeout().map(|timeout| timeout + transfer_time);
+            let mut timeouts = timeouts.to_builder();
+            timeouts.set_operation_attempt_timeout(attempt);
+            timeouts.build()
+        }));
         layer.store_or_unset(self.sdk_config.stalled_stream_protection());
         layer.store_put(SigV4OperationSigningConfig {
             region: Some(Region::new(region).into()),
@@ -177,4 +205,10 @@ impl Services {
         }
         StaticRuntimePlugin::new().with_config(layer.freeze()).with_runtime_components(components)
     }
+}
+
+/// Returns the time to add to an attempt's timeout for sending its body or receiving a range of an object.
+fn transfer_time(headers: &[(&str, String)], body: &[u8]) -> Duration {
+    let is_download = headers.iter().any(|(name, _)| *name == "range");
+    Duration::from_secs(if is_download { RANGE_BYTES } else { body.len() as u64 } / MIN_TRANSFER_RATE)
 }

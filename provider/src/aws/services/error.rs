@@ -15,13 +15,15 @@ use crate::model::requests::{Code, Failure};
 pub(crate) struct ServiceError {
     pub(super) service: Service,
     pub(super) request: RequestError,
+    /// The HTTP status, if the service responded.
+    pub(super) status: Option<u16>,
     /// Replaces the usual advice for this kind of error.
     pub(super) next_step: Option<String>,
 }
 
 impl ServiceError {
     pub(super) fn new(service: Service, call: &'static str, kind: CloudErrorKind, message: impl Into<String>) -> Self {
-        Self { service, request: RequestError::new(kind, call, message), next_step: None }
+        Self { service, request: RequestError::new(kind, call, message), status: None, next_step: None }
     }
 
     /// Reports a response that cannot be parsed, without quoting it: it may contain a secret.
@@ -61,7 +63,7 @@ impl ServiceError {
         let code = status::code(&CloudError::new(self.request.kind.clone(), ""));
         let (code, next) = match &self.request.kind {
             _ if self.is_access_denied() => {
-                let action = format!("{}:{}", self.service.name(), self.request.call);
+                let action = format!("{}:{}", self.service.name(), iam_action(self.request.call));
                 (Code::PermissionDenied, format!("grant the caller the IAM action {action}"))
             }
             CloudErrorKind::Credentials { next } => (code, next.clone()),
@@ -70,6 +72,14 @@ impl ServiceError {
         };
         let next = self.next_step.as_ref().unwrap_or(&next);
         Failure::Refused { code, message: format!("{context}: {self}\n  next step: {next}") }
+    }
+}
+
+/// Returns the IAM action that authorizes a call.
+fn iam_action(call: &str) -> &str {
+    match call {
+        "CreateMultipartUpload" | "UploadPart" | "CompleteMultipartUpload" => "PutObject",
+        other => other,
     }
 }
 
@@ -117,6 +127,9 @@ pub(super) fn parse(response: &HttpResponse) -> ErrorMetadata {
 pub(super) fn region_advice(response: &HttpResponse, region: &str, provider_region: &str) -> Option<String> {
     if let Some(actual) = response.headers().get("x-amz-bucket-region").filter(|actual| *actual != region) {
         return Some(format!("the bucket is in {actual}; use a bucket in the provider's region, {region}"));
+    }
+    if parse(response).code() == Some("PermanentRedirect") {
+        return Some(format!("the bucket is in another region; use a bucket in the provider's region, {region}"));
     }
     // EC2 does not know the credentials in a region that the account has not enabled.
     let may_be_disabled = match parse(response).code() {

@@ -9,8 +9,11 @@ impl Services {
     pub(crate) async fn invoke_async(&self, function: &str, event: String) -> Result<(), ServiceError> {
         let request = Request {
             path: format!("/2015-03-31/functions/{}/invocations", escape(function)),
-            headers: &[("content-type", "application/octet-stream"), ("x-amz-invocation-type", "Event")],
-            body: event,
+            headers: vec![
+                ("content-type", "application/octet-stream".into()),
+                ("x-amz-invocation-type", "Event".into()),
+            ],
+            body: event.into(),
             ..self.request(Service::Lambda, "InvokeFunction", &self.region)
         };
         self.send(request).await.map(drop)

@@ -1,6 +1,6 @@
 //! Calls to AWS services other than Cloud Control and STS.
 //!
-//! The provider needs one to three operations of each service, so it builds their requests itself and sends them through the
+//! The provider needs only a few operations of each service, so it builds their requests itself and sends them through the
 //! AWS SDK's runtime. Credentials, signing, retries, timeouts and the HTTP client are those of the session.
 
 mod client;
@@ -10,10 +10,14 @@ mod ec2;
 mod endpoint;
 mod error;
 mod lambda;
+mod multipart;
+mod objects;
 mod s3;
 mod ssm;
 
 pub(crate) use client::Services;
 pub(crate) use endpoint::is_host_label;
 pub(crate) use error::ServiceError;
+pub(crate) use multipart::UploadedPart;
+pub(crate) use objects::{Attributes, Condition, LiveObject, Revision};
 pub(crate) use s3::{MAX_URL_VALIDITY, ObjectLocation};

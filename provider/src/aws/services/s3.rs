@@ -11,6 +11,7 @@ use aws_sigv4::http_request::{
 use aws_sigv4::sign::v4::SigningParams;
 use aws_smithy_async::time::TimeSource;
 use aws_smithy_runtime_api::box_error::BoxError;
+use serde::{Deserialize, Serialize};
 
 use super::client::Request;
 use super::endpoint::{Service, bucket_url, escape, query_string};
@@ -24,7 +25,7 @@ pub(crate) const MAX_URL_VALIDITY: Duration = Duration::from_secs(7 * 24 * 60 * 
 const MIN_CREDENTIALS_LIFETIME: Duration = Duration::from_secs(15 * 60);
 
 /// The bucket and key of an object.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ObjectLocation {
     pub bucket: String,
     pub key: String,
@@ -98,7 +99,12 @@ impl Services {
         Ok(cached.insert(provider.provide_credentials().await?).clone())
     }
 
-    fn object_request(&self, method: &'static str, action: &'static str, object: &ObjectLocation) -> Request {
+    pub(super) fn object_request(
+        &self,
+        method: &'static str,
+        action: &'static str,
+        object: &ObjectLocation,
+    ) -> Request {
         let request = self.request(Service::S3, action, &self.region);
         Request {
             method,

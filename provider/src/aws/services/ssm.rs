@@ -26,8 +26,11 @@ impl Services {
     pub(crate) async fn get_parameter(&self, name: &str) -> Result<Parameter, ServiceError> {
         const ACTION: &str = "GetParameter";
         let request = Request {
-            headers: &[("content-type", "application/x-amz-json-1.1"), ("x-amz-target", "AmazonSSM.GetParameter")],
-            body: json!({"Name": name, "WithDecryption": true}).to_string(),
+            headers: vec![
+                ("content-type", "application/x-amz-json-1.1".into()),
+                ("x-amz-target", "AmazonSSM.GetParameter".into()),
+            ],
+            body: json!({"Name": name, "WithDecryption": true}).to_string().into(),
             ..self.request(Service::Ssm, ACTION, &self.region)
         };
         let response = serde_json::from_slice::<GetParameterResponse>(&self.send(request).await?);

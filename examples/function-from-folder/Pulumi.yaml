@@ -1,0 +1,55 @@
+name: function-from-folder
+runtime: yaml
+description: A Lambda function with the code in a folder, and a new version for every change.
+
+variables:
+  partition:
+    fn::invoke:
+      function: aws-native:getPartition
+      return: partition
+
+resources:
+  artifacts:
+    type: aws-native:s3:Bucket
+
+  # Without a key, changed code becomes a new object. The old one is deleted after the function is updated.
+  code:
+    type: aws-native:s3:BucketObject
+    properties:
+      bucket: ${artifacts.bucketName}
+      source:
+        fn::fileArchive: ./code
+
+  role:
+    type: aws-native:iam:Role
+    properties:
+      assumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement:
+          - Effect: Allow
+            Principal:
+              Service: lambda.amazonaws.com
+            Action: sts:AssumeRole
+      managedPolicyArns:
+        - arn:${partition}:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole
+
+  handler:
+    type: aws-native:lambda:Function
+    properties:
+      runtime: nodejs22.x
+      handler: index.handler
+      role: ${role.arn}
+      code:
+        s3Bucket: ${code.bucket}
+        s3Key: ${code.key}
+
+  # A new hash replaces the version, which publishes the new code.
+  version:
+    type: aws-native:lambda:Version
+    properties:
+      functionName: ${handler.functionName}
+      codeSha256: ${code.sha256}
+
+outputs:
+  codeObject: ${code.bucket}/${code.key}
+  versionArn: ${version.functionArn}

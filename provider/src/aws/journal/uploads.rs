@@ -1,0 +1,140 @@
+//! Records the S3 uploads in progress, so that the next run can remove what a killed process left behind.
+//!
+//! Each upload has a file, which its process keeps locked. The last complete line is the current entry.
+
+use std::fs::{self, File};
+use std::io::{self, Read as _, Write as _};
+use std::path::{Path, PathBuf};
+
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+
+use super::{Place, files};
+
+/// The upload records of one configured provider.
+#[derive(Debug, Default)]
+pub(crate) struct Uploads {
+    /// `None` if the journal is disabled.
+    folder: Option<PathBuf>,
+    place: Place,
+}
+
+/// What an upload may leave behind.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Entry {
+    pub bucket: String,
+    pub key: String,
+    /// The write ID in the metadata of the finished object.
+    pub write: String,
+    /// Whether the key is new and generated, so that no state refers to the object while this entry exists.
+    pub is_disposable: bool,
+    pub upload_id: Option<String>,
+}
+
+/// An entry whose file this process has locked. Dropping it leaves the file to the next run.
+#[derive(Debug)]
+pub(crate) struct Record {
+    pub entry: Entry,
+    file: Option<(PathBuf, File)>,
+}
+
+impl Uploads {
+    pub(super) fn new(journal: Option<&Path>, place: &Place) -> Self {
+        Self { folder: journal.map(|journal| journal.join("uploads")), place: place.clone() }
+    }
+
+    /// Whether [`Self::owner`] is unique. Old engines do not send the ID of the provider resource.
+    pub(crate) fn identifies_stack(&self) -> bool {
+        self.place.provider.is_some()
+    }
+
+    /// Returns a hash that identifies a resource, also among stacks that have the same name.
+    pub(crate) fn owner(&self, urn: &str) -> String {
+        hash(&[urn, &self.place.provider.clone().unwrap_or_else(|| self.place.key())])
+    }
+
+    /// Persists an entry before the first request of its upload.
+    pub(crate) fn begin(&self, urn: &str, entry: Entry) -> Record {
+        let path = self.folder.as_ref().map(|folder| folder.join(format!("{}-{}", self.prefix(urn), entry.write)));
+        let file = path.and_then(|path| create_locked(&path).ok().map(|file| (path, file)));
+        let mut record = Record { entry, file };
+        record.save();
+        record
+    }
+
+    /// Takes over the records that exited processes left for a resource.
+    pub(crate) fn abandoned(&self, urn: &str) -> Vec<Record> {
+        let Some(Ok(folder)) = self.folder.as_ref().map(fs::read_dir) else { return Vec::new() };
+        let prefix = self.prefix(urn);
+        let files = folder.flatten().filter(|file| file.file_name().to_string_lossy().starts_with(&prefix));
+        files.filter_map(|file| take_over(file.path())).collect()
+    }
+
+    fn prefix(&self, urn: &str) -> String {
+        hash(&[urn, &self.place.region, &self.place.endpoint])
+    }
+}
+
+impl Record {
+    pub(crate) fn save(&mut self) {
+        if let (Some((_, file)), Ok(line)) = (&mut self.file, serde_json::to_string(&self.entry)) {
+            let _ = file.write_all((line + "\n").as_bytes());
+        }
+    }
+
+    pub(crate) fn remove(self) {
+        let Some((path, file)) = self.file else { return };
+        // A disposable entry that survived a power failure would make the next run delete an object that is in use.
+        if self.entry.is_disposable {
+            let _ = file.set_len(0).and_then(|()| file.sync_all());
+        }
+        drop(file);
+        let _ = fs::remove_file(path);
+    }
+}
+
+fn hash(parts: &[&str]) -> String {
+    hex::encode(&Sha256::digest(parts.join("\0"))[..16])
+}
+
+fn create_locked(path: &Path) -> io::Result<File> {
+    path.parent().map_or(Ok(()), files::create_folder)?;
+    drop(files::create(path)?);
+    // Windows can neither lock nor truncate an append-only handle.
+    let file = File::options().write(true).open(path)?;
+    file.lock()?;
+    Ok(file)
+}
+
+fn take_over(path: PathBuf) -> Option<Record> {
+    let mut file = File::options().read(true).write(true).open(&path).ok()?;
+    file.try_lock().ok()?;
+    let mut lines = String::new();
+    file.read_to_string(&mut lines).ok()?;
+    let entry = lines.lines().rev().find_map(|line| serde_json::from_str(line).ok())?;
+    Some(Record { entry, file: Some((path, file)) })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_records_of_ended_uploads_of_the_same_resource_are_taken_over() {
+        let folder = tempfile::tempdir().unwrap();
+        let uploads = Uploads::new(Some(folder.path()), &Place::default());
+        let entry =
+            Entry { bucket: "b".into(), key: "k".into(), write: "w".into(), is_disposable: true, upload_id: None };
+        let mut running = uploads.begin("urn", entry);
+        running.entry.upload_id = Some("id".into());
+        running.save();
+        assert!(uploads.abandoned("urn").is_empty());
+        drop(running);
+        assert!(uploads.abandoned("other").is_empty());
+        let abandoned = uploads.abandoned("urn").pop().unwrap();
+        assert_eq!(abandoned.entry.upload_id.as_deref(), Some("id"));
+        abandoned.remove();
+        assert_eq!(fs::read_dir(folder.path().join("uploads")).unwrap().count(), 0);
+    }
+}

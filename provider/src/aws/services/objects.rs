@@ -1,0 +1,239 @@
+//! Inspects S3 objects, and writes and deletes them conditionally.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use bytes::Bytes;
+use sha2::{Digest as _, Sha256};
+
+use super::client::{Request, Response};
+use super::endpoint::{Service, escape};
+use super::{ObjectLocation, ServiceError, Services};
+
+/// The most bytes that one request downloads.
+pub(super) const RANGE_BYTES: u64 = 8 << 20;
+
+const OWNER: &str = "x-amz-meta-pulumi-owner";
+const WRITE: &str = "x-amz-meta-pulumi-write";
+const ENCRYPTION: &str = "x-amz-server-side-encryption";
+const KMS_KEY: &str = "x-amz-server-side-encryption-aws-kms-key-id";
+pub(super) const CHECKSUM: &str = "x-amz-checksum-sha256";
+
+/// The headers that are stored with an object.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Attributes {
+    pub content_type: Option<String>,
+    pub encryption: Option<String>,
+    pub kms_key: Option<String>,
+    /// Identifies the resource that wrote the object.
+    pub owner: Option<String>,
+    /// Identifies the upload.
+    pub write: Option<String>,
+}
+
+/// The identity that S3 gave to written content.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Revision {
+    pub etag: String,
+    /// Absent if the bucket never had versioning, and `null` for a write while it was off.
+    pub version: Option<String>,
+    /// The ARN, even if the request named an alias.
+    pub kms_key: Option<String>,
+}
+
+/// An object that exists.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct LiveObject {
+    pub revision: Revision,
+    pub attributes: Attributes,
+    pub size: u64,
+}
+
+/// The state of a key that a write or delete requires.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Condition {
+    Absent,
+    Etag(String),
+}
+
+impl Attributes {
+    pub(super) fn headers(&self) -> Vec<(&'static str, String)> {
+        let all = [
+            ("content-type", &self.content_type),
+            (ENCRYPTION, &self.encryption),
+            (KMS_KEY, &self.kms_key),
+            (OWNER, &self.owner),
+            (WRITE, &self.write),
+        ];
+        all.into_iter().filter_map(|(name, value)| Some((name, value.clone()?))).collect()
+    }
+}
+
+impl Condition {
+    /// Returns the condition that nothing changes after a read.
+    pub(crate) fn of(live: Option<&LiveObject>) -> Self {
+        live.map_or(Self::Absent, |live| Self::Etag(live.revision.etag.clone()))
+    }
+}
+
+impl Request {
+    /// Sets the body and its length, which S3 requires even for an empty one.
+    pub(super) fn with_body(mut self, body: Bytes) -> Self {
+        self.headers.push(("content-length", body.len().to_string()));
+        Self { body, ..self }
+    }
+}
+
+impl Response {
+    pub(super) fn header(&self, name: &str) -> Option<String> {
+        self.headers.get(name).map(str::to_owned)
+    }
+
+    pub(super) fn revision(&self, etag: String) -> Revision {
+        Revision { etag, version: self.header("x-amz-version-id"), kms_key: self.header(KMS_KEY) }
+    }
+
+    pub(super) fn etag(&self, action: &'static str) -> Result<String, ServiceError> {
+        self.header("etag").ok_or_else(|| ServiceError::malformed(Service::S3, action))
+    }
+}
+
+/// Returns the value of the checksum header. Buckets with a default retention period reject writes without one.
+pub(super) fn checksum(content: &[u8]) -> String {
+    STANDARD.encode(Sha256::digest(content))
+}
+
+impl Services {
+    /// Returns the current object or the given version, or `None` if it or its bucket does not exist.
+    pub(crate) async fn head_object(
+        &self,
+        object: &ObjectLocation,
+        version: Option<&str>,
+    ) -> Result<Option<LiveObject>, ServiceError> {
+        let request = self.version_request("HEAD", "HeadObject", object, version);
+        let response = match self.exchange(request).await {
+            Ok(response) => response,
+            // 405 is a delete marker that was requested by its version.
+            Err(error) if matches!(error.status, Some(404 | 405)) => return Ok(None),
+            Err(error) if matches!(error.status, Some(300..500)) => {
+                return Err(self.explain_head_error(error, object, version).await);
+            }
+            Err(error) => return Err(error),
+        };
+        Ok(Some(LiveObject {
+            revision: response.revision(response.etag("HeadObject")?),
+            size: response.header("content-length").and_then(|length| length.parse().ok()).unwrap_or_default(),
+            attributes: Attributes {
+                content_type: response.header("content-type"),
+                encryption: response.header(ENCRYPTION),
+                kms_key: response.header(KMS_KEY),
+                owner: response.header(OWNER),
+                write: response.header(WRITE),
+            },
+        }))
+    }
+
+    /// Repeats a rejected HEAD as a GET, because only a response with a body has an error code and a message.
+    async fn explain_head_error(
+        &self,
+        bare: ServiceError,
+        object: &ObjectLocation,
+        version: Option<&str>,
+    ) -> ServiceError {
+        let mut request = self.version_request("GET", "GetObject", object, version);
+        request.headers.push(("range", "bytes=0-0".to_owned()));
+        let mut error = match self.exchange(request).await {
+            Err(error) if error.status == bare.status => {
+                ServiceError { next_step: bare.next_step.or(error.next_step), ..error }
+            }
+            _ => bare,
+        };
+        if error.next_step.is_none() && error.status == Some(403) && !error.is_unauthenticated() {
+            // Without ListBucket, S3 also denies the read of a key that does not exist.
+            let read = if version.is_some() { "s3:GetObjectVersion" } else { "s3:GetObject" };
+            error.next_step = Some(format!("grant the caller the IAM actions {read} and s3:ListBucket"));
+        }
+        error
+    }
+
+    /// Downloads an object in ranges and returns its SHA-256.
+    pub(crate) async fn hash_object(
+        &self,
+        object: &ObjectLocation,
+        live: &LiveObject,
+    ) -> Result<[u8; 32], ServiceError> {
+        let (mut hash, mut offset) = (Sha256::new(), 0);
+        while offset < live.size {
+            let mut request = self.object_request("GET", "GetObject", object);
+            let end = live.size.min(offset + RANGE_BYTES);
+            request.headers.push(("range", format!("bytes={offset}-{}", end - 1)));
+            request.headers.push(("if-match", live.revision.etag.clone()));
+            let content = self.send(request).await?;
+            if content.len() as u64 != end - offset {
+                return Err(ServiceError::malformed(Service::S3, "GetObject"));
+            }
+            hash.update(&content);
+            offset = end;
+        }
+        Ok(hash.finalize().into())
+    }
+
+    pub(crate) async fn put_object(
+        &self,
+        object: &ObjectLocation,
+        attributes: &Attributes,
+        condition: &Condition,
+        content: Bytes,
+    ) -> Result<Revision, ServiceError> {
+        let mut request = Request { headers: attributes.headers(), ..self.object_request("PUT", "PutObject", object) };
+        request.headers.push((CHECKSUM, checksum(&content)));
+        let response = self.exchange_if(request.with_body(content), condition).await?;
+        Ok(response.revision(response.etag("PutObject")?))
+    }
+
+    /// Deletes the current object if it has this ETag. In a versioned bucket, that adds a delete marker.
+    pub(crate) async fn delete_object_if(&self, object: &ObjectLocation, etag: &str) -> Result<(), ServiceError> {
+        let request = self.object_request("DELETE", "DeleteObject", object);
+        ignore_missing(self.exchange_if(request, &Condition::Etag(etag.to_owned())).await)
+    }
+
+    pub(crate) async fn delete_version(&self, object: &ObjectLocation, version: &str) -> Result<(), ServiceError> {
+        let request = self.version_request("DELETE", "DeleteObjectVersion", object, Some(version));
+        ignore_missing(self.exchange(request).await)
+    }
+
+    /// Sends a conditional request. Callers read the object first, which is all that protects it on an S3-compatible
+    /// server that ignores or rejects conditions.
+    pub(super) async fn exchange_if(&self, request: Request, condition: &Condition) -> Result<Response, ServiceError> {
+        let mut conditional = request.clone();
+        conditional.headers.push(match condition {
+            Condition::Absent => ("if-none-match", "*".to_owned()),
+            Condition::Etag(etag) => ("if-match", etag.clone()),
+        });
+        match self.exchange(conditional).await {
+            Err(error) if error.code() == Some("NotImplemented") => self.exchange(request).await,
+            result => result,
+        }
+    }
+
+    fn version_request(
+        &self,
+        method: &'static str,
+        action: &'static str,
+        object: &ObjectLocation,
+        version: Option<&str>,
+    ) -> Request {
+        let mut request = self.object_request(method, action, object);
+        if let Some(version) = version {
+            request.path += &format!("?versionId={}", escape(version));
+        }
+        request
+    }
+}
+
+/// Treats the removal of something that does not exist as a success.
+pub(super) fn ignore_missing(result: Result<Response, ServiceError>) -> Result<(), ServiceError> {
+    match result {
+        Err(error) if error.status != Some(404) => Err(error),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,221 @@
+//! Turns a source into a digest or a stream of parts, on a blocking thread and in bounded memory.
+//!
+//! The digest of an asset or a zip file is its SHA-256. That of another archive covers the names, executable bits and
+//! contents of its files, so it does not depend on the compressor.
+
+use std::io::{self, Write};
+use std::path::Path;
+
+use bytes::Bytes;
+use sha2::{Digest as _, Sha256};
+use tokio::sync::mpsc;
+use tokio::task::JoinHandle;
+use tokio_util::sync::{CancellationToken, DropGuard};
+use value::Archive;
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, DateTime, System, ZipWriter};
+
+use super::files::{self, File};
+use super::inputs::Source;
+
+/// The smallest part that S3 accepts.
+const MIN_PART_BYTES: u64 = 5 << 20;
+/// S3 allows 10,000 parts. The rest is room for a zip file that is larger than its files.
+const MAX_PARTS: u64 = 9000;
+/// Files of this size need Zip64 fields, since compression can also make them larger.
+const LARGE_FILE_BYTES: u64 = 3 << 30;
+const CANCELED: &str = "the call was canceled";
+
+/// A part that is not the last one.
+pub(super) struct Part {
+    pub content: Bytes,
+    /// The share of the source that has been read.
+    pub percent: u64,
+}
+
+/// The end of the content.
+pub(super) struct Tail {
+    /// The last part, which is the whole object if it is small.
+    pub content: Bytes,
+    pub sha256: [u8; 32],
+    pub digest: String,
+}
+
+/// Work on a blocking thread. Dropping it stops the work.
+pub(super) struct Task<T> {
+    thread: JoinHandle<Result<T, String>>,
+    _stop: DropGuard,
+}
+
+impl<T: Send + 'static> Task<T> {
+    fn spawn(work: impl FnOnce(&CancellationToken) -> Result<T, String> + Send + 'static) -> Self {
+        let stop = CancellationToken::new();
+        Self { _stop: stop.clone().drop_guard(), thread: tokio::task::spawn_blocking(move || work(&stop)) }
+    }
+
+    pub(super) async fn finish(mut self) -> Result<T, String> {
+        (&mut self.thread).await.map_err(|error| error.to_string())?
+    }
+}
+
+pub(super) async fn digest(source: Source) -> Result<String, String> {
+    let task = Task::spawn(move |stop| match open(&source)? {
+        Content::File(mut file) => Ok(hex::encode(copy(&mut file, &mut io::sink(), stop, &mut |_| {})?)),
+        Content::Tree(archive) => {
+            let mut manifest = Manifest::default();
+            files::visit(archive, &mut |mut file| {
+                let hash = copy(&mut file, &mut io::sink(), stop, &mut |_| {})?;
+                manifest.add(&file, hash);
+                Ok(())
+            })?;
+            Ok(manifest.digest())
+        }
+    });
+    task.finish().await
+}
+
+/// Starts to produce the object. The parts end early on an error, which the task then returns.
+pub(super) fn stream(source: Source) -> (mpsc::Receiver<Part>, Task<Tail>) {
+    let (sender, parts) = mpsc::channel(1);
+    let task = Task::spawn(move |stop| {
+        let content = open(&source)?;
+        let (total, read) = (content.size()?, std::cell::Cell::new(0));
+        let part_size = usize::try_from(MIN_PART_BYTES.max(total / MAX_PARTS)).unwrap_or(usize::MAX);
+        let percent = || (read.get() * 100 / total.max(1)).min(100);
+        let mut parts = Parts { sender, part_size, buffer: Vec::new(), hash: Sha256::new(), percent: &percent };
+        let mut count = |bytes| read.set(read.get() + bytes);
+        let digest = match content {
+            Content::File(mut file) => hex::encode(copy(&mut file, &mut parts, stop, &mut count)?),
+            Content::Tree(archive) => write_zip(archive, &mut parts, stop, &mut count)?,
+        };
+        Ok(Tail { content: parts.buffer.into(), sha256: parts.hash.finalize().into(), digest })
+    });
+    (parts, task)
+}
+
+enum Content<'a> {
+    /// Uploaded unchanged.
+    File(File<'a>),
+    /// Uploaded as a zip file.
+    Tree(&'a Archive),
+}
+
+fn open(source: &Source) -> Result<Content<'_>, String> {
+    match source {
+        Source::Asset(asset) => files::open_asset(asset).map(Content::File),
+        Source::Archive(archive) => match files::zip_path(archive) {
+            Some(path) => files::open(Path::new(path)).map(Content::File),
+            None => Ok(Content::Tree(archive)),
+        },
+    }
+}
+
+impl Content<'_> {
+    fn size(&self) -> Result<u64, String> {
+        let mut total = 0_u64;
+        match self {
+            Self::File(file) => total = file.size,
+            Self::Tree(archive) => files::visit(archive, &mut |file| {
+                total = total.saturating_add(file.size);
+                Ok(())
+            })?,
+        }
+        Ok(total)
+    }
+}
+
+#[derive(Default)]
+struct Manifest(Sha256);
+
+impl Manifest {
+    fn add(&mut self, file: &File<'_>, content_hash: [u8; 32]) {
+        self.0.update(Sha256::digest(&file.name));
+        self.0.update([u8::from(file.is_executable)]);
+        self.0.update(content_hash);
+    }
+
+    /// The suffix keeps an empty archive apart from an empty file.
+    fn digest(self) -> String {
+        hex::encode(self.0.chain_update("zip").finalize())
+    }
+}
+
+/// Writes a zip file without any trace of the machine, and returns the digest of what it read.
+fn write_zip(
+    archive: &Archive,
+    to: &mut dyn Write,
+    stop: &CancellationToken,
+    count: &mut dyn FnMut(u64),
+) -> Result<String, String> {
+    // The earliest possible date, in 1980, turns into an invalid one in some time zones.
+    let time = DateTime::from_date_and_time(1990, 1, 1, 0, 0, 0).unwrap_or_default();
+    let options = SimpleFileOptions::default()
+        .compression_method(CompressionMethod::Deflated)
+        .system(System::Unix)
+        .last_modified_time(time);
+    let (mut zip, mut manifest) = (ZipWriter::new_stream(to), Manifest::default());
+    files::visit(archive, &mut |mut file| {
+        let mode = if file.is_executable { 0o755 } else { 0o644 };
+        let options = options.unix_permissions(mode).large_file(file.size >= LARGE_FILE_BYTES);
+        zip.start_file(&file.name, options).map_err(unwritable)?;
+        let hash = copy(&mut file, &mut zip, stop, count)?;
+        manifest.add(&file, hash);
+        Ok(())
+    })?;
+    zip.finish().map_err(unwritable)?;
+    Ok(manifest.digest())
+}
+
+/// Copies a file and returns its SHA-256.
+fn copy(
+    file: &mut File<'_>,
+    to: &mut dyn Write,
+    stop: &CancellationToken,
+    count: &mut dyn FnMut(u64),
+) -> Result<[u8; 32], String> {
+    let (mut hash, mut buffer) = (Sha256::new(), [0; 64 * 1024]);
+    while !stop.is_cancelled() {
+        let length = match file.content.read(&mut buffer) {
+            Ok(0) => return Ok(hash.finalize().into()),
+            Ok(length) => length,
+            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
+            Err(error) => return Err(files::unreadable(&file.name, error)),
+        };
+        hash.update(&buffer[..length]);
+        to.write_all(&buffer[..length]).map_err(unwritable)?;
+        count(length as u64);
+    }
+    Err(CANCELED.to_owned())
+}
+
+fn unwritable(error: impl std::fmt::Display) -> String {
+    format!("failed to build the zip file: {error}")
+}
+
+/// Cuts the content into parts. A full part is sent only when more follows, so the last one stays in the buffer.
+struct Parts<'a> {
+    sender: mpsc::Sender<Part>,
+    part_size: usize,
+    buffer: Vec<u8>,
+    hash: Sha256,
+    percent: &'a dyn Fn() -> u64,
+}
+
+impl Write for Parts<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        if self.buffer.len() == self.part_size && !bytes.is_empty() {
+            let part = Part { content: std::mem::take(&mut self.buffer).into(), percent: (self.percent)() };
+            // The task is stopped when the receiver is gone. An error here would make `ZipWriter` print to stderr.
+            let _ = self.sender.blocking_send(part);
+            self.buffer.reserve_exact(self.part_size);
+        }
+        let accepted = &bytes[..bytes.len().min(self.part_size - self.buffer.len())];
+        self.hash.update(accepted);
+        self.buffer.extend_from_slice(accepted);
+        Ok(accepted.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}

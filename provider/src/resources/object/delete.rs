@@ -1,0 +1,75 @@
+//! Deletes the versions of an object that this resource wrote.
+
+use value::Map;
+
+use super::BucketObject;
+use super::call::{Call, failure};
+use super::state::{NULL_VERSION, Ownership, State, Write};
+use crate::aws::cloud_control::notices::NoticeKind;
+use crate::aws::services::{LiveObject, ObjectLocation, ServiceError};
+use crate::model::requests::{DeleteRequest, Failure};
+
+impl BucketObject<'_> {
+    pub(crate) async fn delete(self, request: DeleteRequest, outputs: &Map) -> Result<(), Failure> {
+        let state = State::parse(&request.id, outputs)?;
+        let call = Call::new(self, &request.urn, request.timeout, request.secrets.unwrap_or_default());
+        call.bounded(async { call.delete(&state).await.map_err(|error| failure("delete", &state.location, error)) })
+            .await
+    }
+}
+
+impl Call<'_> {
+    async fn delete(&self, state: &State) -> Result<(), ServiceError> {
+        let (services, object, record) = (self.clients.services, &state.location, &state.record);
+        self.remove_leftovers().await;
+        let mut live = services.head_object(object, None).await?;
+        let is_versioned = live.as_ref().is_some_and(|live| live.revision.version.is_some())
+            || record.current.version.is_some()
+            || !record.earlier.is_empty();
+        if let Some(other) = live.take_if(|live| record.ownership(live) == Ownership::Foreign) {
+            let is_replacement =
+                other.attributes.owner == Some(self.owner(object)) && other.attributes.write != record.current.id;
+            if !is_replacement {
+                let message = format!("{object} was overwritten outside this resource, so it was not deleted");
+                self.show(NoticeKind::Warning, message).await;
+            }
+        }
+        if record.imported {
+            // Removing versions could make an older one current, so this leaves a delete marker instead.
+            return match live {
+                Some(live) => services.delete_object_if(object, &live.revision.etag).await,
+                None => Ok(()),
+            };
+        }
+        // Oldest first, so that outdated content never becomes current.
+        let current_version = live.as_ref().map(|live| Write::of(live).version);
+        for write in record.earlier.iter().chain([&record.current]) {
+            if is_versioned && current_version.as_ref() != Some(&write.version) {
+                self.delete_noncurrent(object, write).await?;
+            }
+        }
+        match live {
+            Some(live) => self.delete_live(object, &live).await,
+            None => Ok(()),
+        }
+    }
+
+    async fn delete_noncurrent(&self, object: &ObjectLocation, write: &Write) -> Result<(), ServiceError> {
+        let services = self.clients.services;
+        if let Some(version) = &write.version {
+            return services.delete_version(object, version).await;
+        }
+        match services.head_object(object, Some(NULL_VERSION)).await? {
+            Some(live) if write.is(&live) => services.delete_version(object, NULL_VERSION).await,
+            _ => Ok(()),
+        }
+    }
+
+    /// Removes an object without leaving a delete marker, which would keep its bucket from being deleted.
+    pub(super) async fn delete_live(&self, object: &ObjectLocation, live: &LiveObject) -> Result<(), ServiceError> {
+        match &live.revision.version {
+            Some(version) => self.clients.services.delete_version(object, version).await,
+            None => self.clients.services.delete_object_if(object, &live.revision.etag).await,
+        }
+    }
+}

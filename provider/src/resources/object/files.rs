@@ -1,0 +1,189 @@
+//! Visits the files of an archive in a fixed order.
+//!
+//! As in the engine, nested archives are unpacked into a folder, `.pulumi` and empty folders are skipped, and the first
+//! of two files with the same name wins. Relative paths start at the working directory, which is the program's.
+
+use std::collections::HashSet;
+use std::fmt::Display;
+use std::fs::{self, Metadata};
+use std::io::{BufReader, Read};
+use std::path::{Path, PathBuf};
+
+use value::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource};
+
+/// Bounds the recursion through folders.
+const MAX_FOLDER_DEPTH: usize = 128;
+const REMOTE: &str = "remote assets and archives are not supported; download the file and refer to its path";
+
+/// An open file.
+pub(super) struct File<'a> {
+    /// The path in the zip file, or the name for error messages outside of one.
+    pub name: String,
+    pub is_executable: bool,
+    pub size: u64,
+    pub content: Box<dyn Read + 'a>,
+}
+
+pub(super) type Visitor<'a> = dyn FnMut(File<'_>) -> Result<(), String> + 'a;
+
+/// Returns the path of an archive that already is a zip file.
+pub(super) fn zip_path(archive: &Archive) -> Option<&str> {
+    match &archive.source {
+        ArchiveSource::Path(path) if path.ends_with(".zip") || path.ends_with(".jar") => Some(path),
+        _ => None,
+    }
+}
+
+pub(super) fn open_asset(asset: &Asset) -> Result<File<'_>, String> {
+    match &asset.source {
+        AssetSource::Text(text) => {
+            let content = Box::new(text.as_bytes());
+            Ok(File { name: String::new(), is_executable: false, size: text.len() as u64, content })
+        }
+        AssetSource::Path(path) => open(Path::new(path)),
+        AssetSource::Uri(_) => Err(REMOTE.to_owned()),
+        AssetSource::Elided => Err(no_content()),
+    }
+}
+
+pub(super) fn open(path: &Path) -> Result<File<'static>, String> {
+    let (file, metadata) = open_regular(path)?;
+    let (name, is_executable) = (path.display().to_string(), is_executable(&metadata));
+    Ok(File { name, is_executable, size: metadata.len(), content: Box::new(file) })
+}
+
+pub(super) fn visit(archive: &Archive, visitor: &mut Visitor<'_>) -> Result<(), String> {
+    Walk { visitor, seen: HashSet::new() }.archive("", archive)
+}
+
+pub(super) fn unreadable(path: impl AsRef<Path>, error: impl Display) -> String {
+    format!("failed to read {}: {error}; check the path, which is relative to the program", path.as_ref().display())
+}
+
+struct Walk<'a, 'v> {
+    visitor: &'a mut Visitor<'v>,
+    seen: HashSet<String>,
+}
+
+impl Walk<'_, '_> {
+    fn archive(&mut self, prefix: &str, archive: &Archive) -> Result<(), String> {
+        if let Some(path) = zip_path(archive) {
+            return self.zip(prefix, path);
+        }
+        match &archive.source {
+            ArchiveSource::Members(members) => members.iter().try_for_each(|(name, member)| {
+                let name = format!("{prefix}/{name}");
+                match member {
+                    ArchiveMember::Asset(asset) => self.file(&name, open_asset(asset)?),
+                    ArchiveMember::Archive(archive) => self.archive(&name, archive),
+                }
+            }),
+            ArchiveSource::Path(path) => {
+                let root = fs::canonicalize(path).map_err(|error| unreadable(path, error))?;
+                if !root.is_dir() {
+                    return Err(format!(
+                        "{path} is not a folder or a zip file; unpack it, or use a file asset to upload it unchanged"
+                    ));
+                }
+                self.folder(prefix, &root, &mut Vec::new())
+            }
+            ArchiveSource::Uri(_) => Err(REMOTE.to_owned()),
+            ArchiveSource::Elided => Err(no_content()),
+        }
+    }
+
+    /// Visits a folder. `folder` and its `ancestors` in the walk are canonical paths.
+    fn folder(&mut self, prefix: &str, folder: &Path, ancestors: &mut Vec<PathBuf>) -> Result<(), String> {
+        if ancestors.len() >= MAX_FOLDER_DEPTH {
+            return Err(format!("{} is nested more than {MAX_FOLDER_DEPTH} folders deep", folder.display()));
+        }
+        ancestors.push(folder.to_owned());
+        let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
+        let mut entries = entries.map_err(|error| unreadable(folder, error))?;
+        entries.sort_by_cached_key(fs::DirEntry::file_name);
+        for entry in entries {
+            let mut path = entry.path();
+            let name = match entry.file_name().to_str() {
+                Some(".pulumi") => continue,
+                Some(name) => format!("{prefix}/{name}"),
+                None => return Err(format!("the name of {} is not valid UTF-8; rename it", path.display())),
+            };
+            if path.is_symlink() {
+                path = follow(&path, ancestors)?;
+            }
+            if path.is_dir() {
+                self.folder(&name, &path, ancestors)?;
+            } else {
+                self.file(&name, open(&path)?)?;
+            }
+        }
+        ancestors.pop();
+        Ok(())
+    }
+
+    fn zip(&mut self, prefix: &str, path: &str) -> Result<(), String> {
+        let (file, _) = open_regular(Path::new(path))?;
+        let mut archive = zip::ZipArchive::new(BufReader::new(file)).map_err(|error| unreadable(path, error))?;
+        for index in 0..archive.len() {
+            let entry = archive.by_index(index).map_err(|error| unreadable(path, error))?;
+            let name = entry.name().map_err(|error| unreadable(path, error))?.into_owned();
+            if entry.is_symlink() {
+                return Err(format!("{name} in {path} is a link; unpack the zip file, or upload it on its own"));
+            }
+            if !entry.is_dir() {
+                let is_executable = entry.unix_mode().is_some_and(|mode| mode & 0o100 != 0);
+                let file = File { name: String::new(), is_executable, size: entry.size(), content: Box::new(entry) };
+                self.file(&format!("{prefix}/{name}"), file)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn file(&mut self, path: &str, file: File<'_>) -> Result<(), String> {
+        let segments: Vec<&str> = path.split('/').filter(|segment| !matches!(*segment, "" | ".")).collect();
+        let name = segments.join("/");
+        if name.is_empty() || segments.contains(&"..") {
+            return Err(format!("{name:?} is not a path inside the archive; rename the member"));
+        }
+        if self.seen.insert(name.clone()) { (self.visitor)(File { name, ..file }) } else { Ok(()) }
+    }
+}
+
+/// Resolves a link. One that leaves the folder could publish any file of the machine.
+fn follow(link: &Path, ancestors: &[PathBuf]) -> Result<PathBuf, String> {
+    let target = fs::canonicalize(link).map_err(|error| unreadable(link, error))?;
+    let link = link.display();
+    if !ancestors.first().is_some_and(|root| target.starts_with(root)) {
+        let target = target.display();
+        return Err(format!("the link {link} leaves the folder for {target}; replace it with a copy, or remove it"));
+    }
+    if ancestors.iter().any(|ancestor| ancestor.starts_with(&target)) {
+        return Err(format!("the link {link} leads back to a folder that contains it; remove it"));
+    }
+    Ok(target)
+}
+
+/// Opens a file. Reading a pipe or a device could block forever.
+fn open_regular(path: &Path) -> Result<(fs::File, Metadata), String> {
+    let metadata = fs::metadata(path).map_err(|error| unreadable(path, error))?;
+    if !metadata.is_file() {
+        return Err(format!("{} is not a regular file; a folder needs an archive, not an asset", path.display()));
+    }
+    Ok((fs::File::open(path).map_err(|error| unreadable(path, error))?, metadata))
+}
+
+fn no_content() -> String {
+    "the engine sent only the hash of the content; run the program again with `pulumi up`".to_owned()
+}
+
+/// Like Git, this looks only at the owner's bit, so that the umask of a checkout does not matter.
+#[cfg(unix)]
+fn is_executable(metadata: &Metadata) -> bool {
+    std::os::unix::fs::PermissionsExt::mode(&metadata.permissions()) & 0o100 != 0
+}
+
+/// Windows has no such bit, and a Lambda's `bootstrap` needs it.
+#[cfg(not(unix))]
+fn is_executable(_: &Metadata) -> bool {
+    true
+}

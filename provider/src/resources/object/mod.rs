@@ -1,0 +1,78 @@
+//! Implements `BucketObject`, which uploads a Pulumi asset or archive to S3.
+//!
+//! Every upload puts a unique write ID into the object's metadata, and the state records it. An object is overwritten or
+//! deleted only after a read has shown that ID, and on condition that its ETag is still the same.
+//!
+//! | module | purpose |
+//! |---|---|
+//! | `inputs`, `state`, `plan` | pure rules: validation, ownership, Diff and generated keys |
+//! | `files`, `content` | reads a source, and turns it into a digest or a stream of parts |
+//! | `call`, `upload`, `leftovers` | deadlines and errors; one upload; clean-up after a killed one |
+//! | `write`, `read`, `delete` | the operations |
+
+use tokio_util::sync::CancellationToken;
+use value::{Unknown, Value};
+
+use super::inputs::{field, invalid, is_unknown};
+use crate::aws::cloud_control::AwsCloud;
+use crate::aws::journal::uploads::Uploads;
+use crate::aws::services::Services;
+use crate::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
+
+use inputs::{DIGEST, Inputs, SOURCE};
+use state::State;
+
+mod call;
+mod content;
+mod delete;
+mod files;
+mod inputs;
+mod leftovers;
+mod plan;
+mod read;
+mod state;
+mod upload;
+mod write;
+
+pub(crate) const TOKEN: &str = "aws-native:s3:BucketObject";
+
+/// The operations of an object that call AWS.
+#[derive(Clone, Copy)]
+pub(crate) struct BucketObject<'a> {
+    pub services: &'a Services,
+    /// Shows progress and warnings in the engine.
+    pub cloud: &'a AwsCloud,
+    pub cancellation: &'a CancellationToken,
+    pub uploads: &'a Uploads,
+}
+
+/// Validates the inputs and adds the digest of the source.
+///
+/// Diff cannot compute it, because the engine sends Diff only its own hash of an asset. That hash ignores executable
+/// bits and linked folders.
+pub(crate) async fn check(mut request: CheckRequest) -> Result<CheckResult, Failure> {
+    request.news.remove(DIGEST);
+    let mut failures = inputs::unknown_properties(&request.news);
+    match digest(&request).await {
+        Ok(digest) => request.news.extend(digest.map(|digest| (DIGEST.to_owned(), digest))),
+        Err(failure) => failures.push(failure),
+    }
+    Ok(CheckResult { inputs: request.news, failures, warnings: Vec::new() })
+}
+
+async fn digest(request: &CheckRequest) -> Result<Option<Value>, CheckFailure> {
+    let inputs = Inputs::parse(&request.news)?;
+    let is_imported = !request.olds.is_empty() && field(&request.olds, SOURCE).is_none();
+    let digest = match inputs.source {
+        Some(source) => content::digest(source).await.map_err(inputs::source_failure)?.into(),
+        None if is_unknown(&request.news, SOURCE) => Value::Unknown(Unknown::String),
+        None if is_imported => return Ok(None),
+        None => return Err(invalid(SOURCE, format!("missing required property {SOURCE}"))),
+    };
+    Ok(Some(state::secret_if(inputs.secrecy.content, digest)))
+}
+
+pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
+    let state = State::parse(&request.id, &request.olds)?;
+    Ok(plan::diff(&state, &Inputs::parse(&request.news)?, &request.ignore_changes))
+}

@@ -1,0 +1,161 @@
+//! Implements Create and Update.
+
+use sha2::{Digest as _, Sha256};
+use uuid::Uuid;
+use value::Map;
+
+use super::BucketObject;
+use super::call::Call;
+use super::inputs::{Inputs, Source, UNKNOWN};
+use super::plan::{self, generated_key, key_prefix};
+use super::state::{self, Ownership, Record, State, Write};
+use super::upload::Upload;
+use crate::aws::services::{Attributes, Condition, LiveObject, ObjectLocation};
+use crate::diagnostics::redact::Secrets;
+use crate::model::requests::{Code, CreateRequest, CreateResult, Failure, UpdateRequest};
+
+impl BucketObject<'_> {
+    pub(crate) async fn create(self, request: CreateRequest) -> Result<CreateResult, Failure> {
+        let inputs = Inputs::parse(&request.properties)?;
+        if request.preview {
+            return Ok(CreateResult { id: String::new(), properties: state::preview(&inputs, inputs.key.as_deref()) });
+        }
+        let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&request.properties]));
+        let (location, live) = call.bounded(call.claim_key(&inputs)).await?;
+        let mut state = State { location, record: Record { instance: random_id(), ..Record::default() } };
+        if let Some(live) = &live {
+            state.record.push(Write::of(live));
+        }
+        call.write(&mut state, &inputs, live.as_ref(), inputs.key.is_none()).await?;
+        Ok(CreateResult { id: state.id(), properties: state.to_map() })
+    }
+
+    pub(crate) async fn update(self, request: UpdateRequest) -> Result<Map, Failure> {
+        let inputs = Inputs::parse(&request.news)?;
+        let mut state = State::parse(&request.id, &request.olds)?;
+        let diff = plan::diff(&state, &inputs, &request.ignore_changes);
+        if let Some(name) = diff.replaces.first() {
+            return Err(Failure::invalid_argument(format!("this change of {name} needs a replacement of the object")));
+        }
+        state.record.secrecy = inputs.secrecy;
+        if diff.detailed.is_empty() {
+            return Ok(state.to_map());
+        }
+        let is_other_content = inputs.digest.as_ref() != Some(&state.record.digest);
+        if inputs.digest.is_none() || (is_other_content && plan::ignores_source(&request.ignore_changes)) {
+            return Err(Failure::invalid_argument(
+                "a change of settings uploads the object again; set `source`, and remove it from `ignoreChanges`",
+            ));
+        }
+        if request.preview {
+            return Ok(state::preview(&inputs, Some(&state.location.key)));
+        }
+        let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&request.news]));
+        let live = call.bounded(call.prepare_update(&mut state)).await?;
+        call.write(&mut state, &inputs, live.as_ref(), false).await?;
+        Ok(state.to_map())
+    }
+}
+
+impl Call<'_> {
+    /// Chooses the key of a new resource, and returns the object that it may overwrite there.
+    async fn claim_key(&self, inputs: &Inputs) -> Result<(ObjectLocation, Option<LiveObject>), Failure> {
+        let (source, digest) = content(inputs)?;
+        self.remove_leftovers().await;
+        let bucket = inputs.bucket.clone();
+        let location = match &inputs.key {
+            Some(key) => ObjectLocation { bucket, key: key.clone() },
+            None => {
+                let prefix = key_prefix(self.urn.name(), &self.clients.uploads.owner(self.urn.as_str()));
+                let mut location = ObjectLocation { bucket, key: generated_key(&prefix, digest, source) };
+                // A digest would let anyone who sees the key confirm a guess of a secret.
+                if !inputs.secrecy.content && self.head(&location).await?.is_none() {
+                    return Ok((location, None));
+                }
+                // The key is taken after `--replace`, or if the content returns while its old object awaits deletion.
+                location.key = generated_key(&prefix, &random_id(), source);
+                location
+            }
+        };
+        match self.head(&location).await? {
+            Some(live) if live.attributes.owner != Some(self.owner(&location)) => Err(Failure::Refused {
+                code: Code::AlreadyExists,
+                message: format!(
+                    "{location} exists and was not created by this resource; choose another key, delete the object, or \
+                     adopt it with the resource option `import: {}/{}`",
+                    location.bucket, location.key
+                ),
+            }),
+            // The object of a killed Create, or of the resource that this one replaces.
+            live => Ok((location, live)),
+        }
+    }
+
+    /// Returns the object that an update overwrites.
+    async fn prepare_update(&self, state: &mut State) -> Result<Option<LiveObject>, Failure> {
+        self.remove_leftovers().await;
+        let Some(live) = self.head(&state.location).await? else { return Ok(None) };
+        match state.record.ownership(&live) {
+            Ownership::Current => {}
+            Ownership::Unrecorded => state.record.push(Write::of(&live)),
+            Ownership::Foreign => {
+                let message = format!(
+                    "{} was overwritten outside this resource and is left as it is; delete the object and retry, or run \
+                     `pulumi state delete` and import it",
+                    state.location
+                );
+                return Err(Failure::Refused { code: Code::FailedPrecondition, message });
+            }
+        }
+        Ok(Some(live))
+    }
+
+    /// Uploads the source in place of `live` and records the result.
+    async fn write(
+        &self,
+        state: &mut State,
+        inputs: &Inputs,
+        live: Option<&LiveObject>,
+        is_disposable: bool,
+    ) -> Result<(), Failure> {
+        let ((source, digest), settings) = (content(inputs)?, &inputs.settings);
+        let id = Some(format!("{}-{}", state.record.instance, random_id()));
+        let default_type = matches!(source, Source::Archive(_)).then(|| "application/zip".to_owned());
+        let default_encryption = settings.kms_key_id.as_ref().map(|_| "aws:kms".to_owned());
+        let attributes = Attributes {
+            content_type: settings.content_type.clone().or(default_type),
+            encryption: settings.server_side_encryption.clone().or(default_encryption),
+            kms_key: settings.kms_key_id.clone(),
+            owner: Some(self.owner(&state.location)),
+            write: id.clone(),
+        };
+        let condition = Condition::of(live);
+        let upload = Upload { object: &state.location, source, digest, attributes, condition, is_disposable };
+        let uploaded = self.upload(&upload).await?;
+        let record = &mut state.record;
+        record.push(Write::new(id, &uploaded.revision));
+        record.set_sha256(uploaded.sha256);
+        record.digest = digest.to_owned();
+        record.settings = settings.clone();
+        record.kms_key_arn = uploaded.revision.kms_key;
+        record.secrecy = inputs.secrecy;
+        (record.unclaimed, record.overwritten) = (false, false);
+        Ok(())
+    }
+
+    /// Returns the owner mark for an object. It covers the key, because S3 copies metadata along with an object.
+    pub(super) fn owner(&self, object: &ObjectLocation) -> String {
+        let owner = self.clients.uploads.owner(self.urn.as_str());
+        hex::encode(&Sha256::digest(format!("{owner}{object}"))[..16])
+    }
+}
+
+/// Returns the source and its digest.
+fn content(inputs: &Inputs) -> Result<(&Source, &str), Failure> {
+    let content = inputs.source.as_ref().zip(inputs.digest.as_deref()).filter(|(_, digest)| *digest != UNKNOWN);
+    content.ok_or_else(|| Failure::invalid_argument("an upload needs a known source that has passed Check"))
+}
+
+pub(super) fn random_id() -> String {
+    Uuid::new_v4().simple().to_string()
+}

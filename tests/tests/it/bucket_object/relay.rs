@@ -1,0 +1,57 @@
+//! An HTTP relay that lets a test rewrite, answer or lose S3 requests.
+
+use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
+use std::net::{TcpListener, TcpStream};
+use std::sync::Arc;
+
+use super::Bucket;
+
+pub enum Action {
+    Forward,
+    /// Forwards the request and closes the connection without a response.
+    LoseResponse,
+    /// Responds with a status, header lines and an error code.
+    Respond(u16, &'static str, &'static str),
+}
+
+/// Starts a relay to `bucket`. `decide` gets the request line and the header lines, and may change them or block.
+pub fn start(bucket: &Bucket, decide: impl Fn(&mut Vec<String>) -> Action + Send + Sync + 'static) -> Bucket {
+    let socket = TcpListener::bind("127.0.0.1:0").unwrap();
+    let endpoint = format!("http://{}", socket.local_addr().unwrap());
+    let (upstream, decide) = (bucket.endpoint.replace("http://", ""), Arc::new(decide));
+    std::thread::spawn(move || {
+        for client in socket.incoming().flatten() {
+            let (upstream, decide) = (upstream.clone(), decide.clone());
+            std::thread::spawn(move || serve(&client, &upstream, &*decide));
+        }
+    });
+    Bucket { endpoint }
+}
+
+fn serve(mut client: &TcpStream, upstream: &str, decide: &dyn Fn(&mut Vec<String>) -> Action) -> io::Result<()> {
+    let mut reader = BufReader::new(client);
+    let mut head: Vec<String> =
+        (&mut reader).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
+    if head.is_empty() {
+        return Ok(());
+    }
+    let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
+    let mut body = vec![0; length.unwrap_or(0)];
+    reader.read_exact(&mut body)?;
+    let action = decide(&mut head);
+    if let Action::Respond(status, headers, code) = action {
+        let error = format!("<Error><Code>{code}</Code><Message>no</Message></Error>");
+        let body = if head[0].starts_with("HEAD") { "" } else { &error };
+        let length = body.len();
+        return write!(
+            client,
+            "HTTP/1.1 {status} X\r\n{headers}content-length: {length}\r\nconnection: close\r\n\r\n{body}"
+        );
+    }
+    let mut server = TcpStream::connect(upstream)?;
+    server.write_all(format!("{}\r\nconnection: close\r\n\r\n", head.join("\r\n")).as_bytes())?;
+    server.write_all(&body)?;
+    let mut response = Vec::new();
+    server.read_to_end(&mut response)?;
+    if matches!(action, Action::Forward) { client.write_all(&response) } else { Ok(()) }
+}

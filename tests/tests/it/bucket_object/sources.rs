@@ -1,0 +1,146 @@
+//! Assets, archives and invalid inputs.
+
+use std::fs;
+use std::io::{Cursor, Read as _};
+use std::os::unix::fs::{PermissionsExt as _, symlink};
+use std::path::Path;
+use std::time::SystemTime;
+
+use serde_json::json;
+use value::json::{ASSET_SIGNATURE, SIGNATURE_KEY};
+
+use super::{BUCKET, Bucket, addressed, archive, at, file, key, members, text};
+use crate::support::{assert_error, unknown};
+
+/// Returns the name, mode and content of each file.
+pub fn unzip(content: &[u8]) -> Vec<(String, u32, Vec<u8>)> {
+    let (mut zip, mut files) = (zip::ZipArchive::new(Cursor::new(content)).unwrap(), Vec::new());
+    for index in 0..zip.len() {
+        let (mut entry, mut content) = (zip.by_index(index).unwrap(), Vec::new());
+        entry.read_to_end(&mut content).unwrap();
+        files.push((entry.name().unwrap().into_owned(), entry.unix_mode().unwrap() & 0o777, content));
+    }
+    files
+}
+
+fn listing(content: &[u8]) -> Vec<String> {
+    let files = unzip(content).into_iter();
+    files.map(|(name, mode, content)| format!("{name} {mode:o} {}", String::from_utf8(content).unwrap())).collect()
+}
+
+fn write(path: &Path, content: &str, mode: u32) {
+    fs::create_dir_all(path.parent().unwrap()).unwrap();
+    fs::write(path, content).unwrap();
+    fs::set_permissions(path, fs::Permissions::from_mode(mode)).unwrap();
+}
+
+fn checkout(umask: u32, time: SystemTime) -> tempfile::TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    for (name, content, mode) in [("lib/ü.js", "lib", 0o666), ("bootstrap", "run", 0o777), (".pulumi/x", "", 0o666)] {
+        write(&folder.path().join(name), content, mode & !umask);
+        fs::File::open(folder.path().join(name)).unwrap().set_modified(time).unwrap();
+    }
+    symlink("lib", folder.path().join("linked")).unwrap();
+    symlink("bootstrap", folder.path().join("start")).unwrap();
+    folder
+}
+
+#[tokio::test]
+async fn folders_zip_reproducibly_and_keep_the_executable_bit() {
+    let (_cloud, bucket) = Bucket::on_emulator();
+    let (_provider, object) = bucket.object().await;
+    let later = SystemTime::UNIX_EPOCH + std::time::Duration::from_secs(1 << 30);
+    let (one, other) = (checkout(0o022, SystemTime::UNIX_EPOCH), checkout(0o077, later));
+    let created = object.create(&addressed(archive(&one))).await.unwrap();
+    let zip = bucket.get(key(&created)).unwrap();
+    assert_eq!(listing(&zip), ["bootstrap 755 run", "lib/ü.js 644 lib", "linked/ü.js 644 lib", "start 755 run"]);
+    assert!(key(&created).ends_with(".zip") && bucket.header(key(&created), "content-type") == "application/zip");
+    assert_eq!(object.changed_paths(&created, &addressed(archive(&other))).await, [""; 0]);
+    object.create(&at("other", archive(&other))).await.unwrap();
+    assert_eq!(bucket.get("other").unwrap(), zip);
+
+    write(&other.path().join("bootstrap"), "run", 0o644);
+    assert_eq!(object.diff(&created, &addressed(archive(&other))).await.replaces, ["source"]);
+}
+
+#[tokio::test]
+async fn zip_files_are_uploaded_unchanged_and_nested_archives_are_unpacked() {
+    let (_cloud, bucket) = Bucket::on_emulator();
+    let (_provider, object) = bucket.object().await;
+    let folder = tempfile::tempdir().unwrap();
+    let (code, zip) = (folder.path().join("code"), folder.path().join("built.zip"));
+    write(&code.join("job.py"), "job", 0o755);
+    assert!(key(&object.create(&addressed(file(code.join("job.py")))).await.unwrap()).ends_with(".py"));
+    object.create(&at("built", archive(&code))).await.unwrap();
+    fs::write(&zip, [b"#!/bin/sh\n".as_slice(), &bucket.get("built").unwrap()].concat()).unwrap();
+    object.create(&at("copy", archive(&zip))).await.unwrap();
+    assert_eq!(bucket.get("copy").unwrap(), fs::read(&zip).unwrap());
+
+    let nested =
+        json!({".": archive(&code), "a": members(json!({"./b": text("b")})), "job.py": text("2"), "z": archive(&zip)});
+    object.create(&at("nested", members(nested))).await.unwrap();
+    assert_eq!(listing(&bucket.get("nested").unwrap()), ["job.py 755 job", "a/b 644 b", "z/job.py 755 job"]);
+}
+
+#[tokio::test]
+async fn invalid_inputs_fail_check() {
+    let (_cloud, bucket) = Bucket::on_emulator();
+    let (_provider, object) = bucket.object().await;
+    let folder = tempfile::tempdir().unwrap();
+    let path = |name: &str| folder.path().join(name);
+    write(&path("code.tar"), "", 0o644);
+    write(&path("broken.zip"), "broken", 0o644);
+    for (link, target) in [
+        ("outside/link", "../code.tar"),
+        ("dangling/link", "none"),
+        ("itself/link", "link"),
+        ("cycle/a/link", "../b"),
+        ("cycle/b/link", "../a"),
+    ] {
+        fs::create_dir_all(path(link).parent().unwrap()).unwrap();
+        symlink(target, path(link)).unwrap();
+    }
+    for (source, expected) in [
+        (file(path("none")), "none: No such file"),
+        (archive(path("none")), "check the path, which is relative to the program"),
+        (file(path("cycle")), "a folder needs an archive"),
+        (archive(path("code.tar")), "use a file asset to upload it unchanged"),
+        (archive(path("outside")), "outside/link leaves the folder for"),
+        (archive(path("dangling")), "dangling/link: No such file"),
+        (archive(path("itself")), "itself/link: Too many levels"),
+        (archive(path("cycle")), "leads back to a folder that contains it"),
+        (members(json!({"a": archive(path("broken.zip"))})), "broken.zip"),
+        (members(json!({"../a": text("")})), "is not a path inside the archive"),
+        (json!({SIGNATURE_KEY: ASSET_SIGNATURE, "uri": "file:///a"}), "remote assets and archives"),
+        (json!({SIGNATURE_KEY: ASSET_SIGNATURE, "hash": "00"}), "only the hash"),
+        (json!("./code"), "source must be an asset or an archive"),
+        (json!(null), "missing required property source"),
+    ] {
+        assert_error(object.check(&json!({}), &addressed(source)).await, expected);
+    }
+    for (name, value, expected) in [
+        ("bucket", "arn:aws:s3:::files", "not its ARN"),
+        ("key", "", "1 to 1024 bytes"),
+        ("contentType", "a\nb", "printable ASCII"),
+        ("serverSideEncryption", "kms", "must be AES256"),
+        ("acl", "private", "acl is not an input"),
+    ] {
+        let mut inputs = addressed(text(""));
+        inputs[name] = value.into();
+        assert_error(object.check(&json!({}), &inputs).await, expected);
+    }
+}
+
+#[tokio::test]
+async fn unknown_inputs_are_changes() {
+    let (_cloud, bucket) = Bucket::on_emulator();
+    let (_provider, object) = bucket.object().await;
+    let created = object.create(&at("k", text("x"))).await.unwrap();
+    let unknowns =
+        json!({"bucket": unknown(), "key": unknown(), "source": unknown(), "serverSideEncryption": unknown()});
+    assert_eq!(object.changed_paths(&created, &unknowns).await, ["bucket", "key", "serverSideEncryption", "source"]);
+    assert_eq!(
+        object.diff(&created, &json!({"bucket": BUCKET, "key": "k", "source": unknown()})).await.replaces,
+        [""; 0]
+    );
+}
