@@ -13,7 +13,7 @@ pub(crate) enum Error {
     Invalid { location: String, reason: String },
     #[error("cannot access {}: {cause}", path.display())]
     Io { path: PathBuf, cause: io::Error },
-    #[error("{0}; reinstall the provider plugin")]
+    #[error("{0}; reinstall the provider plugin (for aws-native, with `pulumi-resource-aws-native install`)")]
     Schema(#[from] package_schema::Error),
     #[error("stack {0:?} is locked by another operation; wait for it to finish, then retry")]
     Locked(String),

@@ -113,8 +113,13 @@ impl<'a> Packages<'a> {
     pub fn candidates(&self, target: &Target, pin: &Pin) -> Result<Vec<Rc<LoadedPackage>>> {
         let load = |descriptor: &Descriptor| {
             self.load(descriptor).map_err(|cause| {
-                let version = descriptor.pin.version.as_ref().map(|version| format!(" {version}")).unwrap_or_default();
-                let install = format!("pulumi plugin install resource {}{version}", descriptor.plugin);
+                let install = match (descriptor.plugin.as_str(), &descriptor.pin.version) {
+                    // `pulumi plugin install` would download the Go provider.
+                    ("aws-native", Some(version)) => format!("pulumi-resource-aws-native install --as {version}"),
+                    ("aws-native", None) => "pulumi-resource-aws-native install".to_owned(),
+                    (plugin, Some(version)) => format!("pulumi plugin install resource {plugin} {version}"),
+                    (plugin, None) => format!("pulumi plugin install resource {plugin}"),
+                };
                 error(target.token.span, format!("failed to load package `{}`: {cause}", descriptor.name()))
                     .help(format!("check the package name; if the plugin is missing, run `{install}`"))
             })

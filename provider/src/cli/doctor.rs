@@ -7,10 +7,9 @@ use std::sync::{Arc, OnceLock};
 use anyhow::{Result, bail, ensure};
 use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
 
-use super::plugin_cache::is_this_provider;
-use super::plugin_lookup::{self, Candidate};
+use super::plugin_lookup::Lookup;
 use super::project::{self, Project};
-use super::{PROGRAM, variable};
+use super::{plugin_report, variable};
 use crate::aws::identity::{self, Resolver, Session};
 use crate::config::{self, Configuration, Connection};
 
@@ -43,14 +42,8 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
     let mut report = Report { out, has_errors: false };
     report.line("version", &super::version());
     let project = report.require("project", Project::find()).flatten();
-    if let Some(candidates) = report.require("plugin", plugin_lookup::candidates(project.as_ref())) {
-        if candidates.is_empty() {
-            report.line(
-                "plugin",
-                &format!("none; the engine downloads the Go provider unless you run `{PROGRAM} install`"),
-            );
-        }
-        candidates.iter().for_each(|candidate| report.check("plugin", describe_plugin(candidate)));
+    if let Some(lookup) = report.require("plugin", Lookup::new(project.as_ref())) {
+        plugin_report::requests(&lookup).into_iter().for_each(|line| report.check("plugin", line));
     }
 
     let settings = match (&project, stack) {
@@ -64,15 +57,6 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
     report.require("settings", result);
     ensure!(!report.has_errors, "some checks failed");
     Ok(())
-}
-
-fn describe_plugin(Candidate { binary, version, origin }: &Candidate) -> Result<String> {
-    let provider = if is_this_provider(binary)? { "this provider" } else { "another provider" };
-    Ok(format!(
-        "for programs that request {}: {provider}, from {origin} ({})",
-        version.as_deref().unwrap_or("any version"),
-        binary.display()
-    ))
 }
 
 async fn check_aws(settings: &BTreeMap<String, String>, report: &mut Report<impl Write>) -> Result<()> {

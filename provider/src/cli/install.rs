@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 use semver::Version;
 
 use super::plugin_cache::{PluginCache, Uninstalled, is_this_provider};
-use super::{PROGRAM, VERSION, plugin_lookup};
+use super::{PROGRAM, VERSION, plugin_report};
 
 pub(super) fn install(mut versions: Vec<Version>, out: &mut impl Write) -> Result<()> {
     let cache = PluginCache::locate()?;
@@ -24,7 +24,7 @@ pub(super) fn install(mut versions: Vec<Version>, out: &mut impl Write) -> Resul
         }
     }
     writeln!(out, "To undo this, run `{PROGRAM} uninstall`.")?;
-    warn_if_shadowed(out)
+    warn(&versions, true, out)
 }
 
 pub(super) fn uninstall(mut versions: Vec<Version>, out: &mut impl Write) -> Result<()> {
@@ -45,17 +45,12 @@ pub(super) fn uninstall(mut versions: Vec<Version>, out: &mut impl Write) -> Res
             Uninstalled::Removed => writeln!(out, "Removed aws-native {version}.")?,
         }
     }
-    warn_if_shadowed(out)
+    warn(&versions, false, out)
 }
 
-fn warn_if_shadowed(out: &mut impl Write) -> Result<()> {
-    if let Some(binary) = plugin_lookup::on_path() {
-        writeln!(
-            out,
-            "warning: the engine loads {} for every version, because it is on PATH; \
-             to use the plugin cache, remove it or set PULUMI_IGNORE_AMBIENT_PLUGINS=true",
-            binary.display()
-        )?;
+fn warn(versions: &[Version], is_installed: bool, out: &mut impl Write) -> Result<()> {
+    for warning in plugin_report::warnings(versions, is_installed) {
+        writeln!(out, "warning: {warning}")?;
     }
     Ok(())
 }

@@ -14,6 +14,7 @@ mod doctor;
 mod install;
 mod plugin_cache;
 mod plugin_lookup;
+mod plugin_report;
 mod project;
 mod schema;
 

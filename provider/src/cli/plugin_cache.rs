@@ -42,6 +42,23 @@ impl PluginCache {
         Ok(versions)
     }
 
+    /// The directories that the engine considers, with or without a binary. It skips links and unfinished installations.
+    pub(super) fn directories(&self) -> Result<Vec<(Version, PathBuf)>> {
+        let (plugins, mut directories) = (self.home.join("plugins"), Vec::new());
+        for name in file_names(&plugins)? {
+            let directory = plugins.join(&name);
+            let is_temporary = name.rsplit_once(".tmp").is_some_and(|(_, number)| number.parse::<u64>().is_ok());
+            if let Some(version) = name.strip_prefix(DIRECTORY_PREFIX).and_then(tolerant_version)
+                && directory.symlink_metadata().is_ok_and(|metadata| metadata.is_dir())
+                && !directory.with_added_extension("partial").exists()
+                && !is_temporary
+            {
+                directories.push((version, directory));
+            }
+        }
+        Ok(directories)
+    }
+
     pub(super) fn binary(&self, version: &Version) -> PathBuf {
         binary_in(&self.directory(version))
     }
@@ -129,6 +146,11 @@ pub(super) fn binary_in(directory: &Path) -> PathBuf {
 pub(super) fn is_this_provider(binary: &Path) -> Result<bool> {
     let contents = fs::read(binary).with_context(|| format!("failed to read {}", binary.display()))?;
     Ok(memchr::memmem::find(&contents, SIGNATURE).is_some())
+}
+
+/// The engine reads `1.84` as 1.84.0.
+fn tolerant_version(version: &str) -> Option<Version> {
+    ["", ".0", ".0.0"].iter().find_map(|padding| Version::parse(&format!("{version}{padding}")).ok())
 }
 
 fn copy_atomically(from: &Path, to: &Path) -> io::Result<()> {

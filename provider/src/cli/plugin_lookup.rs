@@ -1,50 +1,140 @@
-//! Lists plugin binaries in the order in which the engine considers them: the project's, `PATH`, the plugin cache.
+//! Finds the plugin that the engine loads for a requested version.
+//!
+//! The engine takes the first match among an attached provider, the project's plugins, `PATH` and the plugin cache.
 
-use std::path::PathBuf;
+use std::collections::BTreeSet;
+use std::env::consts::EXE_SUFFIX;
+use std::path::{Path, PathBuf};
 
-use anyhow::Result;
+use anyhow::{Context, Result};
+use semver::Version;
 
 use super::plugin_cache::{PluginCache, binary_in};
 use super::project::Project;
-use super::variable;
+use super::{PROGRAM, variable};
 
-/// A binary that the engine loads for matching requests.
-pub(super) struct Candidate {
+/// Stands for every version that no plugin is installed or declared for.
+pub(super) const OTHER_VERSION: Version = Version::new(u64::MAX, 0, 0);
+
+/// A plugin that the engine can load.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Plugin {
+    pub(super) origin: Origin,
+    /// It may not exist. An attached provider has none.
     pub(super) binary: PathBuf,
-    /// The requested version that it serves; `None` serves all.
-    pub(super) version: Option<String>,
-    pub(super) origin: &'static str,
+    /// `None` serves every version.
+    pub(super) version: Option<Version>,
 }
 
-/// The binaries that some request can reach.
-pub(super) fn candidates(project: Option<&Project>) -> Result<Vec<Candidate>> {
-    let cache = PluginCache::locate()?;
-    let declared = project.into_iter().flat_map(Project::plugins).map(|(directory, version)| Candidate {
-        binary: binary_in(&directory),
-        version,
-        origin: "the project file",
-    });
-    let ambient = on_path().map(|binary| Candidate { binary, version: None, origin: "PATH" });
-    let cached = cache.versions()?.into_iter().rev().map(|version| Candidate {
-        binary: cache.binary(&version),
-        version: Some(version.to_string()),
-        origin: "the plugin cache",
-    });
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    Attached { port: u16 },
+    ProjectPlugins,
+    ProjectPackages,
+    Path,
+    Cache,
+}
 
-    let mut reachable: Vec<Candidate> = Vec::new();
-    for candidate in declared.chain(ambient).chain(cached) {
-        if !reachable.iter().any(|earlier| earlier.version.is_none() || earlier.version == candidate.version) {
-            reachable.push(candidate);
+/// The plugins that the engine considers in this directory and environment.
+pub(super) struct Lookup {
+    /// The plugins that precede the cache, in order.
+    overrides: Vec<Plugin>,
+    cached: Vec<Plugin>,
+    /// Whether a request accepts newer versions.
+    pub(super) is_legacy: bool,
+}
+
+impl Lookup {
+    /// # Errors
+    ///
+    /// The engine would reject the project's plugins or the environment, or the cache is unreadable.
+    pub(super) fn new(project: Option<&Project>) -> Result<Self> {
+        let mut overrides = Vec::from_iter(attached()?);
+        for declared in project.map(Project::plugins).transpose()?.unwrap_or_default() {
+            let origin = if declared.is_package { Origin::ProjectPackages } else { Origin::ProjectPlugins };
+            overrides.push(Plugin { origin, binary: executable_in(&declared.directory), version: declared.version });
+        }
+        overrides.extend(on_path().map(|binary| Plugin { origin: Origin::Path, binary, version: None }));
+        let cached = PluginCache::locate()?.directories()?.into_iter().map(|(version, directory)| Plugin {
+            origin: Origin::Cache,
+            binary: executable_in(&directory),
+            version: Some(version),
+        });
+        let is_legacy = variable("PULUMI_ENABLE_LEGACY_PLUGIN_SEARCH").is_some();
+        Ok(Self { overrides, cached: cached.collect(), is_legacy })
+    }
+
+    /// The versions that some plugin is installed or declared for, newest first.
+    pub(super) fn versions(&self) -> Vec<&Version> {
+        let plugins = self.overrides.iter().chain(&self.cached);
+        plugins.filter_map(|plugin| plugin.version.as_ref()).collect::<BTreeSet<_>>().into_iter().rev().collect()
+    }
+
+    /// The plugin for a program that requests this version, or none. `None` means that the engine would download one.
+    pub(super) fn resolve(&self, requested: Option<&Version>) -> Option<&Plugin> {
+        let order = |plugin: &Plugin| Some(plugin.version.as_ref()?.cmp_precedence(requested?));
+        if let Some(plugin) = self.overrides.iter().find(|plugin| order(plugin).is_none_or(|order| order.is_eq())) {
+            return Some(plugin);
+        }
+        let matching = self.cached.iter().filter(|plugin| {
+            order(plugin).is_none_or(|order| if self.is_legacy { order.is_ge() } else { order.is_eq() })
+        });
+        // A stable version wins over a newer pre-release.
+        matching.max_by_key(|plugin| plugin.version.as_ref().map(|version| (version.pre.is_empty(), version)))
+    }
+}
+
+impl Origin {
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::Attached { .. } => "PULUMI_DEBUG_PROVIDERS",
+            Self::ProjectPlugins => "the project file's `plugins`",
+            Self::ProjectPackages => "the project file's `packages`",
+            Self::Path => "PATH",
+            Self::Cache => "the plugin cache",
         }
     }
-    Ok(reachable)
 }
 
-/// The plugin on `PATH`, which the engine prefers to every cached version.
-pub(super) fn on_path() -> Option<PathBuf> {
-    if variable("PULUMI_IGNORE_AMBIENT_PLUGINS").is_some_and(|value| value == "1" || value.eq_ignore_ascii_case("true"))
-    {
+/// Reads a boolean variable as the engine does.
+pub(super) fn is_enabled(name: &str) -> bool {
+    variable(name).is_some_and(|value| value == "1" || value.eq_ignore_ascii_case("true"))
+}
+
+fn attached() -> Result<Option<Plugin>> {
+    let providers = variable("PULUMI_DEBUG_PROVIDERS").unwrap_or_default();
+    let port = providers.split(',').find_map(|entry| entry.strip_prefix("aws-native:"));
+    let Some(port) = port.filter(|port| !port.is_empty()) else { return Ok(None) };
+    let port = port.parse().ok().context("PULUMI_DEBUG_PROVIDERS has an invalid port; write aws-native:PORT")?;
+    Ok(Some(Plugin { origin: Origin::Attached { port }, binary: PathBuf::new(), version: None }))
+}
+
+/// On Windows, a plugin may also be a script.
+fn executable_in(directory: &Path) -> PathBuf {
+    let (binary, script) = (binary_in(directory), directory.join(format!("{PROGRAM}.cmd")));
+    if cfg!(windows) && !binary.exists() && script.exists() { script } else { binary }
+}
+
+fn on_path() -> Option<PathBuf> {
+    if is_enabled("PULUMI_IGNORE_AMBIENT_PLUGINS") {
         return None;
     }
-    std::env::split_paths(&variable("PATH")?).map(|directory| binary_in(&directory)).find(|binary| binary.is_file())
+    let suffixes = match variable("PATHEXT").filter(|_| cfg!(windows)) {
+        Some(suffixes) => suffixes.to_lowercase(),
+        None => EXE_SUFFIX.to_owned(),
+    };
+    let path = variable("PATH")?;
+    let mut files = std::env::split_paths(&path)
+        .flat_map(|directory| suffixes.split(';').map(move |suffix| directory.join(format!("{PROGRAM}{suffix}"))));
+    // Go rejects a first match in a relative directory, and does not search further.
+    files.find(|file| is_executable(file)).filter(|file| file.is_absolute())
+}
+
+pub(super) fn is_executable(file: &Path) -> bool {
+    let Ok(metadata) = file.metadata() else { return false };
+    #[cfg(unix)]
+    if std::os::unix::fs::PermissionsExt::mode(&metadata.permissions()) & 0o111 == 0 {
+        return false;
+    }
+    metadata.is_file()
 }

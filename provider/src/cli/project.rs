@@ -1,20 +1,24 @@
 //! Reads plugin overrides and provider settings from the Pulumi project that contains the working directory.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, anyhow, ensure};
+use semver::Version;
 use serde::Deserialize;
 
-const FILE_NAMES: [&str; 3] = ["Pulumi.json", "Pulumi.yaml", "Pulumi.yml"];
+const EXTENSIONS: [&str; 3] = ["json", "yaml", "yml"];
+const PACKAGE: &str = "aws-native";
 
+/// A project file, or the `PulumiPlugin.yaml` of a local package.
 #[derive(Deserialize)]
 pub(super) struct Project {
     #[serde(skip)]
     directory: PathBuf,
     plugins: Option<Plugins>,
+    packages: Option<BTreeMap<String, Package>>,
 }
 
 #[derive(Deserialize)]
@@ -29,6 +33,24 @@ struct Plugin {
     version: Option<String>,
 }
 
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum Package {
+    /// `SOURCE` or `SOURCE@VERSION`.
+    Short(String),
+    Full {
+        source: String,
+    },
+}
+
+/// A directory that the project names for the `aws-native` plugin.
+pub(super) struct Declared {
+    pub(super) directory: PathBuf,
+    pub(super) version: Option<Version>,
+    /// Whether the entry is in `packages` and not in `plugins.providers`.
+    pub(super) is_package: bool,
+}
+
 /// One entry of `pulumi config --json`.
 #[derive(Deserialize)]
 struct ConfigEntry {
@@ -37,8 +59,13 @@ struct ConfigEntry {
 
 impl Project {
     pub(super) fn find() -> Result<Option<Self>> {
-        let current = std::env::current_dir()?;
-        let mut paths = current.ancestors().flat_map(|directory| FILE_NAMES.map(|name| directory.join(name)));
+        Self::nearest(&std::env::current_dir()?, "Pulumi")
+    }
+
+    /// Reads the file with this stem in `start` or the closest directory above it.
+    fn nearest(start: &Path, stem: &str) -> Result<Option<Self>> {
+        let names = EXTENSIONS.map(|extension| format!("{stem}.{extension}"));
+        let mut paths = start.ancestors().flat_map(|directory| names.iter().map(|name| directory.join(name)));
         let Some(path) = paths.find(|path| path.is_file()) else { return Ok(None) };
         let source = fs::read_to_string(&path).with_context(|| format!("failed to read {}", path.display()))?;
         // The parser's own message quotes the file, which may contain secrets.
@@ -49,13 +76,78 @@ impl Project {
         Ok(Some(Self { directory: path.with_file_name(""), ..project }))
     }
 
-    /// The directory and version of each `aws-native` entry in `plugins.providers`.
-    pub(super) fn plugins(&self) -> impl Iterator<Item = (PathBuf, Option<String>)> {
-        let providers = self.plugins.iter().flat_map(|plugins| plugins.providers.iter().flatten());
-        providers
-            .filter(|plugin| plugin.name == "aws-native")
-            .map(|plugin| (self.directory.join(&plugin.path), plugin.version.clone()))
+    /// The `aws-native` entries of `plugins.providers`, then that of `packages`.
+    ///
+    /// # Errors
+    ///
+    /// Any provider's entry is invalid, in which case the engine loads no plugin at all.
+    pub(super) fn plugins(&self) -> Result<Vec<Declared>> {
+        let (mut declared, mut seen) = (Vec::new(), BTreeSet::new());
+        for Plugin { name, path, version } in self.plugins.iter().flat_map(|plugins| plugins.providers.iter().flatten())
+        {
+            let entry = || format!("`{name}` in the project file's `plugins`");
+            let version = version.as_deref().filter(|version| !version.is_empty()).map(Version::parse).transpose();
+            let version = version.ok().with_context(|| format!("{} needs a full version such as 1.84.0", entry()))?;
+            if let Some(version) = &version {
+                ensure!(seen.insert((name, version.clone())), "{} is listed twice for {version}; remove one", entry());
+            }
+            let directory = self.plugin_directory(path).with_context(entry)?;
+            if name == PACKAGE {
+                declared.push(Declared { directory, version, is_package: false });
+            }
+        }
+        self.collect_packages(self, &mut BTreeSet::new(), &mut declared)?;
+        Ok(declared)
     }
+
+    /// Follows the local packages of `file`. The engine resolves even those of a nested package from the project's root.
+    fn collect_packages(&self, file: &Self, visited: &mut BTreeSet<String>, found: &mut Vec<Declared>) -> Result<()> {
+        for (name, package) in file.packages.iter().flatten() {
+            let source = match package {
+                Package::Short(spec) => spec.split('@').next().unwrap_or_default(),
+                Package::Full { source } => source,
+            };
+            if !is_local(source) || !visited.insert(name.clone()) {
+                continue;
+            }
+            let directory =
+                self.plugin_directory(Path::new(source)).with_context(|| format!("`{name}` in `packages`"))?;
+            if let Some(nested) = Self::nearest(&directory, "PulumiPlugin")? {
+                self.collect_packages(&nested, visited, found)?;
+            }
+            if name == PACKAGE {
+                found.push(Declared { directory, version: None, is_package: true });
+            }
+        }
+        Ok(())
+    }
+
+    fn plugin_directory(&self, path: &Path) -> Result<PathBuf> {
+        let directory: PathBuf = self.directory.join(path).components().collect();
+        ensure!(directory.is_dir(), "{} is not a directory; name the one that has the plugin", directory.display());
+        Ok(directory)
+    }
+}
+
+/// Whether a package's source is a path, which is anything but a URL or a `[[SOURCE/]PUBLISHER/]NAME` in a registry.
+fn is_local(source: &str) -> bool {
+    if ["./", "..", "/"].iter().any(|start| source.starts_with(start)) {
+        return true;
+    }
+    let source = source.split('@').next().unwrap_or_default();
+    let has_host = source.rsplit_once('/').is_some_and(|(start, _)| {
+        let is_domain = |end: &str| !end.is_empty() && end.bytes().all(|byte| byte.is_ascii_lowercase());
+        !start.starts_with('.')
+            && start.split('/').any(|part| part.rsplit_once('.').is_some_and(|(_, end)| is_domain(end)))
+    });
+    let is_name = |part: &str| {
+        part.len() > 1
+            && !part.starts_with(['.', '_'])
+            && !part.ends_with(['.', '_', '-'])
+            && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+    };
+    let is_registered = source.split('/').count() <= 3 && source.split('/').all(is_name);
+    !(source.contains("://") || has_host || is_registered)
 }
 
 /// The decrypted `aws-native:*` settings of a stack, keyed as the `variables` of Configure.
@@ -75,4 +167,20 @@ pub(super) fn stack_settings(stack: Option<&str>) -> Result<BTreeMap<String, Str
         Some((format!("aws-native:config:{}", key.strip_prefix("aws-native:")?), entry.value?))
     });
     Ok(settings.collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_local;
+
+    #[test]
+    fn only_paths_are_local_sources() {
+        for source in ["./x", "../x", "/x", ".", ".plugins/aws", "C:\\plugins", "plugins/", "a/b", "one/two/three/four"]
+        {
+            assert!(is_local(source), "{source}");
+        }
+        for source in ["aws-native", "aws-native@1.84.0", "plugins/aws", "https://example.com/x", "example.com/a/b/c"] {
+            assert!(!is_local(source), "{source}");
+        }
+    }
 }

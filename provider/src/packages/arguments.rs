@@ -13,7 +13,7 @@ const RESERVED_NAMES: [&str; 3] = ["aws", "aws-native", "pulumi"];
 
 /// Builds a typed package from CloudFormation resource schemas.
 #[derive(Debug, Parser)]
-#[command(bin_name = "pulumi package add aws-native --", no_binary_name = true, term_width = 100)]
+#[command(bin_name = "pulumi package add aws-native@VERSION --", no_binary_name = true, term_width = 100)]
 pub(crate) struct Arguments {
     /// The package's name, which starts every token
     #[arg(long)]
@@ -21,7 +21,7 @@ pub(crate) struct Arguments {
     /// The package's version [default: derived from the schemas]
     #[arg(long)]
     pub version: Option<String>,
-    /// Build an extension of the aws-native provider; needed inside `pulumi package add aws-native --extension "…"`
+    /// Build an extension of the aws-native provider; needed inside `pulumi package add aws-native@VERSION --extension "…"`
     #[arg(long)]
     pub extension: bool,
     /// A schema file, a saved DescribeType response, a handler project, or a folder or zip archive of them

@@ -9,6 +9,9 @@ use tests::harness::binaries::{built, repository};
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
+#[cfg(unix)]
+mod lookup;
+
 const PLUGIN: &str = "pulumi-resource-aws-native";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const PROGRAM: &str = "name: pinned
@@ -49,7 +52,10 @@ impl Project {
     }
 
     fn install_other_plugin(&self, contents: &str) -> PathBuf {
-        self.write_to_home(&format!("plugins/resource-aws-native-v1.84.0/{PLUGIN}"), contents)
+        let binary = self.write_to_home(&format!("plugins/resource-aws-native-v1.84.0/{PLUGIN}"), contents);
+        #[cfg(unix)]
+        fs::set_permissions(&binary, std::os::unix::fs::PermissionsExt::from_mode(0o755)).unwrap();
+        binary
     }
 
     fn assert_deploys(&self) {

@@ -28,6 +28,8 @@ impl ProviderClient {
         let response = self.0.invoke(request).await.map_err(|status| status.message().to_owned())?.into_inner();
         let outputs = decode_lossless(&response.r#return.unwrap_or_default()).map_err(|error| error.to_string())?;
         let found = outputs.get(output).and_then(|value| value.as_str());
-        found.map(String::from).ok_or_else(|| format!("{function} returned no {output}; reinstall the plugin"))
+        found
+            .map(String::from)
+            .ok_or_else(|| format!("{function} returned no {output}; run `pulumi-resource-aws-native install`"))
     }
 }

@@ -32,7 +32,7 @@ impl SchemaCache {
             let package = match cache.get(&path) {
                 Some((time, package)) if *time == modified => package.clone(),
                 _ => Arc::new(fetch(&path).await.map_err(|error| {
-                    Error::Process(format!("cannot load the schema of {}: {error}; reinstall it", path.display()))
+                    Error::Process(format!("cannot load the schema of {}: {error}; replace that file", path.display()))
                 })?),
             };
             cache.insert(path, (modified, package.clone()));

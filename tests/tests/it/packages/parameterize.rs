@@ -126,7 +126,7 @@ async fn bad_arguments_and_values_are_rejected() {
     }
     let compressed = |json: &[u8]| value("1.0.0", [HEADER, &zstd::bulk::compress(json, 1).unwrap()].concat());
     for (parameters, expected) in [
-        (arguments(&[]), "Usage: pulumi package add aws-native -- --name"),
+        (arguments(&[]), "Usage: pulumi package add aws-native@VERSION -- --name"),
         (arguments(&["--name", "aws-native", "."]), "is reserved"),
         (arguments(&["--name", "a", "--version", "1", "."]), "invalid package version"),
         (arguments(&["--name", "a", "--type", "Acme"]), "Vendor::Service::Thing"),

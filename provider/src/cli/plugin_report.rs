@@ -1,0 +1,125 @@
+//! Describes the result of the engine's plugin lookup, for `doctor`, `install` and `uninstall`.
+
+use anyhow::{Result, ensure};
+use semver::Version;
+
+use super::plugin_cache::is_this_provider;
+use super::plugin_lookup::{Lookup, OTHER_VERSION, Origin, Plugin, is_enabled, is_executable};
+use super::project::Project;
+use super::{PROGRAM, VERSION};
+
+/// One line for each request that the engine treats differently. A plugin that cannot start is an error.
+pub(super) fn requests(lookup: &Lookup) -> Vec<Result<String>> {
+    let (unversioned, other) = (lookup.resolve(None), lookup.resolve(Some(&OTHER_VERSION)));
+    let mut rows = Vec::new();
+    for version in lookup.versions() {
+        let plugin = lookup.resolve(Some(version));
+        if plugin != other {
+            let is_range = lookup.is_legacy && plugin.is_some_and(|plugin| plugin.origin == Origin::Cache);
+            rows.push((if is_range { format!("{version} or older") } else { version.to_string() }, plugin));
+        }
+    }
+    if unversioned != other {
+        rows.push(("no version".to_owned(), unversioned));
+    }
+    rows.push((if rows.is_empty() { "any version" } else { "any other version" }.to_owned(), other));
+    let lines = rows.into_iter().map(|(request, plugin)| {
+        let result = plugin.map_or_else(|| Ok(missing()), describe);
+        let context = format!("for programs that request {request}");
+        result.map(|found| format!("{context}: {found}")).map_err(|error| error.context(context))
+    });
+    lines.collect()
+}
+
+fn missing() -> String {
+    let effect = match is_enabled("PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION") {
+        true => "the engine fails, because downloads are disabled",
+        false => "without a pluginDownloadURL, the engine downloads the Go provider",
+    };
+    format!("none; {effect}; to use this provider, run `{PROGRAM} install --as VERSION`")
+}
+
+fn describe(Plugin { origin, binary, .. }: &Plugin) -> Result<String> {
+    let from = origin.name();
+    if let Origin::Attached { port } = origin {
+        return Ok(format!("the provider that listens on port {port}, from {from}"));
+    }
+    let source = binary.with_file_name("PulumiPlugin.yaml");
+    if !binary.is_file() && source.is_file() {
+        return Ok(format!("another provider, from {from} ({})", source.display()));
+    }
+    ensure!(
+        is_executable(binary),
+        "{}, from {from}, is missing or not executable; {}",
+        binary.display(),
+        match origin {
+            Origin::Cache => format!("run `{PROGRAM} install --as VERSION`"),
+            _ => "correct the path or the file's mode".to_owned(),
+        }
+    );
+    let provider = if is_this_provider(binary)? { "this provider" } else { "another provider" };
+    Ok(format!("{provider}, from {from} ({})", binary.display()))
+}
+
+/// Warnings about programs that will not get the versions that were just installed or removed.
+pub(super) fn warnings(changed: &[Version], is_installed: bool) -> Vec<String> {
+    let lookup = match Project::find().and_then(|project| Lookup::new(project.as_ref())) {
+        Ok(lookup) => lookup,
+        Err(error) => return vec![format!("cannot determine which plugin the engine loads here: {error:#}")],
+    };
+    let mut warnings = Vec::new();
+    for version in changed.iter().chain([&OTHER_VERSION]) {
+        let warning = match lookup.resolve(Some(version)) {
+            Some(plugin) if plugin.origin != Origin::Cache => shadowed(plugin),
+            _ if !is_installed || *version == OTHER_VERSION => continue,
+            Some(plugin) if plugin.version.as_ref() == Some(version) => continue,
+            Some(Plugin { binary, .. }) => format!(
+                "the engine loads {} for {version}; unset PULUMI_ENABLE_LEGACY_PLUGIN_SEARCH or remove that plugin",
+                binary.display()
+            ),
+            None => format!("the engine ignores the directory of {version}, because it is a link; remove it and retry"),
+        };
+        if !warnings.contains(&warning) {
+            warnings.push(warning);
+        }
+    }
+    if !is_installed {
+        return warnings;
+    }
+    if let Some(Plugin { origin: Origin::Cache, binary, version: Some(newest) }) = lookup.resolve(None)
+        && !is_this_provider(binary).unwrap_or(false)
+    {
+        warnings.push(format!(
+            "programs that request no version get {newest}, which is another provider; to switch them too, run \
+             `{PROGRAM} install --as {newest}`"
+        ));
+    }
+    warnings.extend(changed.iter().filter_map(newer_than_binary));
+    warnings
+}
+
+/// The engine compares the requested version with the one that the plugin reports.
+fn newer_than_binary(version: &Version) -> Option<String> {
+    Version::parse(VERSION).is_ok_and(|own| version.cmp_precedence(&own).is_gt()).then(|| {
+        format!(
+            "{version} is newer than this provider's {VERSION}, so the engine warns that the plugin \"is expected to \
+             have version >={version}\"; deployments work unless they use a type or property that this provider lacks"
+        )
+    })
+}
+
+fn shadowed(Plugin { origin, binary, version }: &Plugin) -> String {
+    let versions = version.as_ref().map_or_else(|| "every version".to_owned(), Version::to_string);
+    let loads = format!("the engine loads {} for {versions}", binary.display());
+    match origin {
+        Origin::Attached { port } => format!(
+            "the engine attaches to port {port} for every version; to use the plugin cache, unset {}",
+            origin.name()
+        ),
+        Origin::Path => format!(
+            "{loads}, because it is on PATH; to use the plugin cache, remove it or set \
+             PULUMI_IGNORE_AMBIENT_PLUGINS=true"
+        ),
+        _ => format!("in this project, {loads}; to use the plugin cache, remove it from {}", origin.name()),
+    }
+}
