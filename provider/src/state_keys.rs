@@ -24,6 +24,9 @@ pub(crate) const PENDING: &str = "__pending";
 /// The key of the time of a create that may have overwritten a resource with the same identifier.
 pub(crate) const CREATED: &str = "__created";
 
+/// The keys of the default tags that a resource with immutable tags was created with.
+pub(crate) const DEFAULT_TAGS: &str = "__defaultTags";
+
 /// The inputs of the physical resources that updates of a custom resource replaced, by physical id, until their deletion.
 pub(crate) const REPLACED: &str = "__replaced";
 

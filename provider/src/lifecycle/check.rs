@@ -1,8 +1,8 @@
 //! Check: removes unset values, adds a generated name and default tags, and validates the result. It does not call AWS.
 
-use super::{CheckRequest, CheckResult, Failure, Settings};
+use super::{CheckRequest, CheckResult, Failure, Settings, default_tags};
 use crate::diagnostics::regions;
-use crate::inputs::autoname::Naming;
+use crate::inputs::autoname::{Naming, former};
 use crate::inputs::validate::{Given, Schema, Validation, size};
 use crate::model::names::NameRule;
 use crate::model::resource_type::ResourceType;
@@ -53,6 +53,7 @@ pub fn check_with(
     let resource_type = resource_type.into();
     let CheckRequest { urn, olds, mut news, random_seed, naming } = request;
     nulls::remove_unset(resource_type.resource, &mut news);
+    former::preserve(resource_type, &urn, &olds, &mut news);
     let mut generated = None;
     // Do not name an existing unnamed resource, because that would rename or replace it.
     if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property)) {
@@ -75,8 +76,8 @@ pub fn check_with(
     }
     // Check the program's tags before the defaults are merged in.
     let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);
-    tags::defaults::merge(resource_type.resource, &settings.default_tags, &mut news)
-        .map_err(|error| Failure::invalid_argument(error.to_string()))?;
+    let untagged = default_tags::apply(resource_type.resource, facts.schema, &settings.default_tags, &mut news);
+    warnings.extend(untagged.map_err(|error| Failure::invalid_argument(error.to_string()))?);
     let given = Given { schema: facts.schema, generated };
     let mut validation = Validation::of(resource_type.resource, &news, given);
     // The schema may exclude a name beside another input.

@@ -57,6 +57,14 @@ pub(crate) fn diff_with(resource_type: ResourceType, request: &DiffRequest, name
             sides.withheld_nulls.join(", ")
         ));
     }
+    if plan.replaces.is_empty() && !sides.withheld_tags.is_empty() {
+        warnings.push(format!(
+            "the resource keeps its tags, which differ from defaultTags in {}: {} accepts tags only at creation; to \
+             apply them, replace it with `pulumi up --replace`",
+            sides.withheld_tags.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
+            resource.cfn_type()
+        ));
+    }
     let warnings_once = report::unreadable(resource, plan.unreadable);
     DiffResult {
         detailed: plan.detailed,

@@ -5,6 +5,7 @@ mod call;
 mod check;
 mod converge;
 mod create;
+mod default_tags;
 mod delete;
 mod diff;
 pub(crate) mod list;

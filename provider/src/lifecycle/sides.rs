@@ -1,6 +1,7 @@
 //! The old and new side of a change, prepared in the same way for Diff and Update.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use value::{Map, Urn};
 
@@ -9,6 +10,7 @@ use crate::inputs::autoname::origin::NameOrigin;
 use crate::model::marks::Mark;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::model::tags::immutable::{self, Withheld};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::stored::StoredState;
 
@@ -23,6 +25,8 @@ pub(super) struct Sides<'a> {
     pub(super) adoption: Option<Adoption>,
     /// The immutable properties from which `news` omits the program's nulls.
     pub(super) withheld_nulls: Vec<String>,
+    /// The default tags that `news` leaves as they are, because the tags are immutable.
+    pub(super) withheld_tags: BTreeSet<String>,
     /// Whether the new inputs differ from those of the engine's last run.
     is_edit: bool,
 }
@@ -60,12 +64,17 @@ impl<'a> Sides<'a> {
         {
             news.to_mut().remove(spec.property);
         }
+        let recorded = state.inputs().unwrap_or(outputs);
+        let (news, withheld_tags) = match immutable::withhold(resource_type, recorded, state.default_tags(), &news) {
+            Some(Withheld { news, keys }) => (Cow::Owned(news), keys),
+            None => (news, BTreeSet::new()),
+        };
         let (state, adoption) = state.claimed_by(&news);
         let (news, withheld_nulls) = match withheld::nulls(resource_type, state.inputs().unwrap_or(olds), &news) {
             Some((news, names)) => (Cow::Owned(news), names),
             None => (news, Vec::new()),
         };
-        Self { resource_type, state, applied, news, adoption, withheld_nulls, is_edit }
+        Self { resource_type, state, applied, news, adoption, withheld_nulls, withheld_tags, is_edit }
     }
 
     pub(super) fn recorded(&self) -> Recorded<'_> {

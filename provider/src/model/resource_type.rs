@@ -11,7 +11,7 @@ use crate::model::tags::TagRules;
 pub struct ResourceType {
     /// The type's metadata.
     pub resource: Resource,
-    /// The tags to ignore.
+    /// The tags to ignore, and the default tags.
     pub tags: &'static TagRules,
 }
 

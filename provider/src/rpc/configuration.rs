@@ -127,7 +127,7 @@ impl Provider {
             configuration.attempts(),
         );
         // The leak is small, because a run is configured once.
-        let tags = configuration.settings.ignore_tags.leaked();
+        let tags = configuration.settings.ignore_tags.with_defaults(&configuration.settings.default_tags).leaked();
         let journal = Arc::new(self.open_journal(&configuration, &session.region, provider).await);
         self.inflight.set_journal(journal.clone());
         let cloud = cloud.with_journal(journal.clone()).with_warning_filter(run.once.clone());

@@ -63,26 +63,6 @@ pub fn canonical_inputs<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
     Section::Inputs.normalize(members, object)
 }
 
-/// Adopts the engine's value of each create-only input that has a property transform.
-///
-/// The Go provider reports no difference for some edits of such inputs, so only the engine recorded them. Comparing with
-/// the older checkpoint would replace the resource under an unchanged program.
-pub(crate) fn with_suppressed_edits<'m>(mut state: Cow<'m, Map>, engine: Option<&Map>, object: Object) -> Cow<'m, Map> {
-    for (name, value) in engine.into_iter().flatten() {
-        let place = object.member(name).1;
-        if place.is_immutable()
-            && place.marks.rewrite().is_some()
-            && let Some(recorded) = inputs(&state)
-            && recorded.get(name).is_some_and(|old| !value::equality::equal_ignoring_secrets(old, value))
-        {
-            let mut recorded = recorded.clone();
-            recorded.insert(name.clone(), value.clone());
-            put(state.to_mut(), recorded);
-        }
-    }
-    state
-}
-
 /// The part of the state to normalize.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Section {

@@ -11,6 +11,7 @@ pub(crate) mod outline;
 pub mod refresh;
 pub mod secrets;
 pub(crate) mod stored;
+mod suppressed_edits;
 pub(crate) mod unapplied;
 pub mod write_only;
 

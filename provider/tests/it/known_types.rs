@@ -19,6 +19,7 @@ mod regressions;
 mod sequences;
 mod served;
 mod stack;
+mod switching;
 mod transforms;
 use crate::support::values;
 

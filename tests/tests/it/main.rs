@@ -11,6 +11,7 @@ mod cli;
 mod clients;
 mod compatibility;
 mod custom_resource;
+mod default_tags;
 mod demo;
 mod documented;
 mod emulator_requirements;

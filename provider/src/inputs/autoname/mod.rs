@@ -5,6 +5,7 @@
 
 mod affixes;
 mod fit;
+pub(crate) mod former;
 pub(crate) mod origin;
 mod random;
 mod stems;

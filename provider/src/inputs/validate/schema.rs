@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use cfn::java_pattern::{self, Pattern};
 use metadata::view::Resource;
 use serde_json::{Map, Value as Json};
+use value::Value;
 
 /// A parsed schema. Patterns are compiled on first use.
 #[derive(Debug)]
@@ -62,6 +63,22 @@ impl Schema {
     pub(crate) fn requires(&self, resource: Resource, name: &str) -> bool {
         let cfn_name = resource.properties().get(name).map(|property| property.cfn_name());
         names(self.root.get("required")).any(|required| Some(required) == cfn_name)
+    }
+
+    /// Whether the type supports tags, if the schema states that.
+    pub(crate) fn is_taggable(&self) -> Option<bool> {
+        self.root.pointer("/tagging/taggable").or(self.root.get("taggable"))?.as_bool()
+    }
+
+    /// An empty map or list, if a top-level property allows exactly one of the two.
+    pub(crate) fn empty_collection(&self, cfn_name: &str) -> Option<Value> {
+        let node = self.root()?.below("properties", cfn_name)?.resolved()?;
+        let allows = |kind| node.text("type") == Some(kind) || node.names("type").any(|name| name == kind);
+        match (allows("object"), allows("array")) {
+            (true, false) => Some(Value::Object(value::Map::new())),
+            (false, true) => Some(Value::Array(Vec::new())),
+            _ => None,
+        }
     }
 
     pub(super) fn root(&self) -> Option<Node<'_>> {

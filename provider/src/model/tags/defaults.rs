@@ -43,6 +43,31 @@ pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Re
     }
 }
 
+/// Like [`merge`] for tags without a declared format, and returns whether that was possible.
+///
+/// The program's tags show the format. If it has none, `empty` does, which is the collection that the schema allows.
+pub(crate) fn merge_untyped(
+    property: Property,
+    empty: Option<Value>,
+    defaults: &DefaultTags,
+    inputs: &mut Map,
+) -> bool {
+    let given = inputs.get(property.name()).filter(|tags| tags.as_array().is_none_or(|tags| !tags.is_empty()));
+    let Some(mut tags) = given.cloned().or(empty) else { return false };
+    let is_scalar = |value: &Value| !matches!(value.unsecret(), Value::Object(_) | Value::Array(_));
+    let is_merged = match tags.unsecret() {
+        Value::Object(entries) if entries.values().all(is_scalar) => into_map(&mut tags, defaults).is_ok(),
+        Value::Array(elements) if elements.iter().all(|tag| tag.unsecret().get("Key").is_some()) => {
+            into_list(&mut tags, defaults, TagFormat::of(property)).is_ok()
+        }
+        _ => false,
+    };
+    if is_merged {
+        inputs.insert(property.name().to_owned(), tags);
+    }
+    is_merged
+}
+
 /// The element format of a tag list.
 #[derive(Debug, Clone, Copy)]
 struct TagFormat {
@@ -140,7 +165,7 @@ fn unsecret_mut(value: &mut Value) -> &mut Value {
     }
 }
 
-/// Warns when tags alone force a replacement, which a change of `defaultTags` can cause without a program change.
+/// Warns when tags alone force a replacement. Removing a default tag can cause that if the state has no record of it.
 pub fn replacement_warning(resource: Resource, replaces: &[String]) -> Option<String> {
     let tags = resource.tags()?.property;
     (replaces == [tags]).then(|| {

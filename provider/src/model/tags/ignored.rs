@@ -15,7 +15,7 @@ pub fn warnings(resource: Resource, rules: &TagRules, inputs: &Map) -> Vec<Strin
         format!("{path}: {tag} matches ignoreTags, so it is not compared or updated after creation")
     };
     match (tags.style, inputs.get(tags.property).map(Value::unsecret)) {
-        (TagsStyle::StringMap | TagsStyle::Untyped, Some(Value::Object(members))) => members
+        (TagsStyle::StringMap | TagsStyle::Untyped | TagsStyle::Unknown, Some(Value::Object(members))) => members
             .keys()
             .filter(|key| rules.ignores(key))
             .map(|key| warning(Segment::Key(key.clone()), &format!("the tag {key}")))

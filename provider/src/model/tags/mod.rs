@@ -8,6 +8,7 @@ pub use rules::{TagRules, is_managed};
 
 pub mod defaults;
 pub mod ignored;
+pub(crate) mod immutable;
 mod names;
 mod rules;
 

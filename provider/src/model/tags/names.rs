@@ -1,6 +1,8 @@
-//! Names of the key property in tag list elements.
+//! Names of the properties in tag list elements.
 
 pub(super) const KEY: &str = "key";
 pub(super) const TAG_KEY: &str = "tagKey";
 /// The SDK names, and the CloudFormation names found in models and untyped inputs.
 pub(super) const ALL: [&str; 4] = [KEY, "Key", TAG_KEY, "TagKey"];
+/// The corresponding names of the value.
+pub(super) const VALUES: [&str; 4] = ["value", "Value", "tagValue", "TagValue"];

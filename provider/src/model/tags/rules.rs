@@ -2,22 +2,35 @@
 
 use value::Value;
 
-use super::{key, names};
+use super::{DefaultTags, key, names};
 
-/// The tags to ignore: `aws:` tags and those matched by `ignoreTags`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+/// The tags to ignore, which are `aws:` tags and those matched by `ignoreTags`, and the default tags.
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct TagRules {
     keys: Vec<String>,
     prefixes: Vec<String>,
+    defaults: DefaultTags,
 }
+
+// Default tags are strings, so equality is total.
+impl Eq for TagRules {}
 
 impl TagRules {
     /// Ignores only `aws:` tags.
-    pub const AWS: &'static Self = &Self { keys: Vec::new(), prefixes: Vec::new() };
+    pub const AWS: &'static Self = &Self { keys: Vec::new(), prefixes: Vec::new(), defaults: DefaultTags::new() };
 
     /// Also ignores the given keys and key prefixes.
     pub fn new(keys: Vec<String>, prefixes: Vec<String>) -> Self {
-        Self { keys, prefixes }
+        Self { keys, prefixes, defaults: DefaultTags::new() }
+    }
+
+    /// Adds the default tags, so that Diff and Update can distinguish them from the program's.
+    pub(crate) fn with_defaults(&self, defaults: &DefaultTags) -> Self {
+        Self { defaults: defaults.clone(), ..self.clone() }
+    }
+
+    pub(crate) fn defaults(&self) -> &DefaultTags {
+        &self.defaults
     }
 
     /// Returns a `'static` copy. The default rules are not allocated.

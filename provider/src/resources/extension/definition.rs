@@ -161,8 +161,8 @@ fn tags(inputs: &Map) -> Result<Tags, CheckFailure> {
     let property = string(inputs, "tagsProperty")?;
     let style = match string(inputs, "tagsStyle")? {
         "" if !property.is_empty() => TagsStyle::KeyValueArray,
-        // Untyped tags get no default tags, but `aws:` tags and `ignoreTags` still apply to them.
-        "" | "none" | "untyped" => TagsStyle::Untyped,
+        // Tags of unknown format get no default tags, but `aws:` tags and `ignoreTags` still apply to them.
+        "" | "none" | "untyped" => TagsStyle::Unknown,
         "stringMap" => TagsStyle::StringMap,
         style if style.starts_with("keyValueArray") => TagsStyle::KeyValueArray,
         _ => return Err(invalid("tagsStyle", "tagsStyle is invalid, must be one of: stringMap, keyValueArray, none")),

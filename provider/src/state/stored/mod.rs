@@ -8,15 +8,17 @@
 mod tests;
 mod transitions;
 
+use std::collections::BTreeSet;
+
 use value::{Map, Value};
 
 use super::checkpoint;
 use super::last_write::LastWrite;
 use super::outline::Outline;
-use super::secrets;
+use super::{secrets, suppressed_edits};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::state_keys::{CREATED, EXPECTED, IMPORTED, INPUTS, LAST_WRITE, PENDING, UNCLAIMED, UNSENT};
+use crate::state_keys::{CREATED, DEFAULT_TAGS, EXPECTED, IMPORTED, INPUTS, LAST_WRITE, PENDING, UNCLAIMED, UNSENT};
 
 pub(crate) use transitions::Write;
 
@@ -43,6 +45,8 @@ pub(crate) struct StoredState {
     unsent: bool,
     /// Unix milliseconds. Of two states with one identifier, the later create owns the resource.
     created_at: Option<f64>,
+    /// The keys of the immutable tags that came from `defaultTags`. `None` if the create did not record them.
+    default_tags: Option<BTreeSet<String>>,
 }
 
 /// The author of the stored inputs.
@@ -84,8 +88,10 @@ impl StoredState {
     /// Reads the outputs and inputs that the engine sends. A malformed reserved key never hides a change.
     pub(crate) fn parse(resource_type: ResourceType, stored: &Map, engine_inputs: Option<&Map>) -> Self {
         let object = Object::of(resource_type);
-        let stored = checkpoint::with_suppressed_edits(checkpoint::canonical(stored, object), engine_inputs, object);
-        let mut outputs = stored.into_owned();
+        let engine_inputs = engine_inputs.map(|inputs| checkpoint::canonical_inputs(inputs, object));
+        let stored = checkpoint::canonical(stored, object);
+        let mut outputs = suppressed_edits::adopt(stored, engine_inputs.as_deref(), resource_type).into_owned();
+        let default_tags = outputs.remove(DEFAULT_TAGS).as_ref().and_then(strings);
         let [checkpoint, imported, unclaimed, unsent, last_write, expected, pending, created] =
             [INPUTS, IMPORTED, UNCLAIMED, UNSENT, LAST_WRITE, EXPECTED, PENDING, CREATED]
                 .map(|key| outputs.remove(key).map(Value::into_unsecret));
@@ -96,7 +102,6 @@ impl StoredState {
             (false, false, Some(_)) => Origin::Program,
             (false, false, None) => Origin::Engine,
         };
-        let engine_inputs = engine_inputs.map(|inputs| checkpoint::canonical_inputs(inputs, object));
         let inputs = checkpoint.or_else(|| Some(engine_inputs?.into_owned()).filter(|inputs| !inputs.is_empty()));
         Self {
             resource_type,
@@ -108,12 +113,24 @@ impl StoredState {
             pending: pending.as_ref().map(Pending::parse).unwrap_or_default(),
             unsent: is_set(unsent),
             created_at: created.as_ref().and_then(Value::as_number),
+            default_tags,
         }
     }
 
     /// Returns the outputs for the engine to store. A key is written only if it has something to say.
     pub(crate) fn serialize(self) -> Map {
-        let Self { resource_type, outputs, inputs, origin, last_write, expected, pending, unsent, created_at } = self;
+        let Self {
+            resource_type,
+            outputs,
+            inputs,
+            origin,
+            last_write,
+            expected,
+            pending,
+            unsent,
+            created_at,
+            default_tags,
+        } = self;
         let inputs = inputs.unwrap_or_default();
         // A state without a record implies one, which an empty record must override.
         let last_write = last_write
@@ -127,6 +144,7 @@ impl StoredState {
             (EXPECTED, (!expected.is_empty()).then(|| Value::secret(Value::Object(expected)))),
             (PENDING, pending.serialize()),
             (CREATED, created_at.map(Value::Number)),
+            (DEFAULT_TAGS, default_tags.map(|keys| keys.into_iter().map(Value::from).collect())),
         ];
         let mut stored = outputs;
         stored.extend(reserved.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))));
@@ -158,6 +176,10 @@ impl StoredState {
 
     pub(crate) fn inputs(&self) -> Option<&Map> {
         self.inputs.as_ref()
+    }
+
+    pub(crate) fn default_tags(&self) -> Option<&BTreeSet<String>> {
+        self.default_tags.as_ref()
     }
 
     /// Whether a write-only value may be set in AWS although the inputs lack it.
@@ -224,6 +246,10 @@ fn into_map(value: Option<Value>) -> Option<Map> {
         Value::Object(members) => Some(members),
         _ => None,
     }
+}
+
+fn strings(list: &Value) -> Option<BTreeSet<String>> {
+    list.unsecret().as_array()?.iter().map(|item| Some(item.unsecret().as_str()?.to_owned())).collect()
 }
 
 fn is_set(flag: Option<Value>) -> bool {

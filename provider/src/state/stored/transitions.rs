@@ -11,6 +11,7 @@ use crate::inputs::validate::{Schema, exclusive};
 use crate::model::marks::Mark;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::model::tags::immutable;
 use crate::model::{nulls, writes};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
@@ -41,6 +42,7 @@ impl StoredState {
             pending: Pending::default(),
             unsent: false,
             created_at: None,
+            default_tags: immutable::default_keys(resource_type, &inputs),
         };
         empty.with_read(inputs, live)
     }
@@ -108,7 +110,7 @@ impl StoredState {
         if let Some(schema) = schema {
             exclusive::keep_one(self.resource_type.resource, schema, &mut inputs);
         }
-        Self { origin: Origin::Import, ..Self::new(self.resource_type, inputs, live) }
+        Self { origin: Origin::Import, default_tags: None, ..Self::new(self.resource_type, inputs, live) }
     }
 
     /// Narrows imported inputs to those that the program takes over. Other states have no adoption.
@@ -177,6 +179,7 @@ impl StoredState {
             last_write: Some(self.last_write(before).updated(self.resource_type, (applied, news), (before, &after))),
             expected: expected::after_write(&olds, news, &returned, &after, self.object()),
             created_at: self.created_at,
+            default_tags: self.default_tags.clone(),
             ..state
         }
     }

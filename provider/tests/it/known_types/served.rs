@@ -45,6 +45,11 @@ pub fn schema(cfn_type: &str) -> Option<String> {
 impl Served {
     /// Validation is strict, so that a warning of Check fails the test.
     pub async fn new(token: &str, id: &str) -> Self {
+        Self::with(token, id, json!({ "strictValidation": "true" })).await
+    }
+
+    /// Configures the provider with further `settings`.
+    pub async fn with(token: &str, id: &str, settings: Json) -> Self {
         let (live, next): (Arc<Mutex<Json>>, Arc<Mutex<Json>>) = Default::default();
         let (model, written, identifier) = (live.clone(), next.clone(), id.to_owned());
         let server = Server::start(move |operation, _| {
@@ -66,14 +71,25 @@ impl Served {
         let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
             .with_knowledge(Knowledge { schema, ..Knowledge::NONE })
             .with_cfn_type_index(generated::resource_by_cfn);
-        let args = json!({
+        let mut args = json!({
             "region": "us-east-1", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true",
-            "strictValidation": "true", "endpoints": { "cloudcontrol": server.url, "cloudformation": server.url },
+            "endpoints": { "cloudcontrol": server.url, "cloudformation": server.url },
         });
+        args.as_object_mut().unwrap().extend(settings.as_object().unwrap().clone());
         let configure = pb::ConfigureRequest { args: wire(&args), accept_secrets: true, ..Default::default() };
         provider.configure(Request::new(configure)).await.unwrap();
         let urn = format!("urn:pulumi:dev::p::aws-native:{token}::thing");
         Self { provider, server, urn, id: id.to_owned(), live, next, state: None, inputs: None }
+    }
+
+    /// Continues with another resource, whose state an earlier run or another provider wrote.
+    pub fn load(&mut self, token: &str, state: &Map, inputs: &Map) {
+        self.urn = format!("urn:pulumi:dev::p::aws-native:{token}::thing");
+        [self.state, self.inputs] = [state, inputs].map(|map| Some(encode(map, EncodeOptions::KEEP)));
+    }
+
+    pub fn state(&self) -> Map {
+        plain(self.state.as_ref())
     }
 
     /// The inputs that the engine has recorded.
