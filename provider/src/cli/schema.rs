@@ -10,6 +10,7 @@ use serde_json::value::RawValue;
 
 use super::{Embedded, VERSION};
 use crate::diagnostics::suggest::closest;
+use crate::diagnostics::unsupported_types;
 
 type Entries<'a> = BTreeMap<&'a str, &'a RawValue>;
 
@@ -44,6 +45,11 @@ fn find<'a>(package: &Package<'a>, token: &str) -> Result<&'a RawValue> {
     let short = token.trim_start_matches("aws-native:").trim_start_matches("AWS::");
     let full = format!("aws-native:{short}");
     sections.iter().find_map(|entries| entries.get(full.as_str()).copied()).ok_or_else(|| {
+        if let Some(missing) =
+            unsupported_types::all().find(|missing| missing.token == full || missing.cfn_type == token)
+        {
+            return anyhow!("the schema has no resource `{token}`: {}", missing.advice());
+        }
         let known =
             sections.iter().flat_map(|entries| entries.keys().filter_map(|key| key.strip_prefix("aws-native:")));
         let hint = match closest(short, known) {

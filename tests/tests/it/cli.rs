@@ -116,6 +116,13 @@ fn schema_prints_the_package_or_one_entry() {
 }
 
 #[test]
+fn t6_schema_names_the_equivalents_of_a_missing_type() {
+    for name in ["aws-native:iam:Policy", "iam:Policy", "AWS::IAM::Policy"] {
+        assert_contains(&output(&mut provider(&["schema", name]), 1), &["use aws-native:iam:RolePolicy or"]);
+    }
+}
+
+#[test]
 fn u12_install_switches_a_project_and_uninstall_restores_the_go_plugin() {
     let project = Project::new();
     let binary = project.install_other_plugin("the Go plugin");
