@@ -31,8 +31,11 @@ type failure struct {
 // collect returns the examples of all resources in order of token, and a failure for each resource without one.
 func collect(spec *schema.PackageSpec) ([]example, []failure) {
 	tokens := make([]string, 0, len(spec.Resources))
-	for token := range spec.Resources {
-		tokens = append(tokens, token)
+	for token, resource := range spec.Resources {
+		// An overlay resource only keeps types in the SDKs, and cannot be created.
+		if !resource.IsOverlay {
+			tokens = append(tokens, token)
+		}
 	}
 	sort.Strings(tokens)
 	var examples []example

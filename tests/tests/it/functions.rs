@@ -66,6 +66,12 @@ async fn every_function_and_resource_of_the_package_has_a_working_handler() {
         }
     }
     for (token, resource) in package["resources"].as_object().unwrap() {
+        // These only keep classes in the SDKs.
+        if ["aws-native:cloudformation:UntypedUnionArms", "aws-native:dynamodb:UntypedUnionArms"]
+            .contains(&token.as_str())
+        {
+            continue;
+        }
         let required = resource["requiredInputs"].as_array().into_iter().flatten();
         let mut inputs: Json = required.map(|name| (name.as_str().unwrap(), unknown())).collect();
         if token == "aws-native:s3:BucketObject" {

@@ -65,7 +65,11 @@ impl Sampler {
                 }
                 self.depth += 1;
                 let (first, wanted) = (self.visited.insert(object.index()), self.wanted);
-                let props = self.props(object.properties(), |field| wanted(field) && (first || field.required()));
+                let mut props = self.props(object.properties(), |field| wanted(field) && (first || field.required()));
+                // A `mapKey` turns the list into a map, which no read returns: the input is write-only.
+                if object.token() == "aws-native:apigatewayv2:RouteParameterConstraints" {
+                    props.remove("mapKey");
+                }
                 self.depth -= 1;
                 Value::Object(props)
             }
