@@ -56,6 +56,11 @@ run_python() {
     rm -rf "$build" && "$python" "$root/tools/check-sdk/python/program.py"
 }
 
+construct_examples() {
+  "${CARGO_TARGET_DIR:-target}/debug/pulumi-gen-aws-native" export schema -o "$work/schema.json" &&
+    "$work/python/bin/python" -B tools/check-sdk/python/examples.py "$work/schema.json"
+}
+
 type_check() { (cd "$work/nodejs" && node_modules/.bin/tsc --project .); }
 build_go() { (cd "$root/tools/check-sdk/go" && CGO_ENABLED=0 go build -trimpath -o /dev/null .); }
 prove() {
@@ -68,6 +73,7 @@ step "Node's packages" prepare_nodejs
 step "all SDKs made, no finding, within budget" scripts/sdk.sh all --check-budget
 step "every Python file compiles" "$work/python/bin/python" tools/check-sdk/python/check.py sdk/python
 step "a Python program runs" run_python
+step "Python constructs every resource" construct_examples
 step "the Node SDK and a TypeScript program type-check" type_check
 step "a Go program builds" build_go
 step "the checks fail on broken SDKs" prove

@@ -4,6 +4,7 @@ pub mod data;
 pub(crate) mod deprecation;
 mod download_url;
 pub(crate) mod header;
+pub(crate) mod list_unions;
 pub mod rules;
 pub mod rust_names;
 pub mod slim;
@@ -239,8 +240,7 @@ pub struct Config {
 }
 
 /// The whole package schema, without a version.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Package {
     /// Configuration variables.
     pub config: Config,
@@ -269,10 +269,27 @@ pub struct Package {
     /// Resources by token.
     pub resources: BTreeMap<String, ResourceSpec>,
     /// Types by token.
-    #[serde(serialize_with = "types_by_token")]
     pub types: BTreeMap<Token, TypeDefinition>,
 }
 
-fn types_by_token<S: Serializer>(types: &BTreeMap<Token, TypeDefinition>, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_map(types.iter().map(|(token, definition)| (&**token, definition)))
+impl Serialize for Package {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let types: BTreeMap<&str, _> = self.types.iter().map(|(token, definition)| (&**token, definition)).collect();
+        let mut map = serializer.serialize_map(None)?;
+        map.serialize_entry("config", &self.config)?;
+        map.serialize_entry("description", &self.description)?;
+        map.serialize_entry("displayName", &self.display_name)?;
+        map.serialize_entry("functions", &self.functions)?;
+        map.serialize_entry("homepage", &self.homepage)?;
+        map.serialize_entry("keywords", &self.keywords)?;
+        map.serialize_entry("language", &self.language)?;
+        map.serialize_entry("license", &self.license)?;
+        map.serialize_entry("name", &self.name)?;
+        map.serialize_entry("provider", &self.provider)?;
+        map.serialize_entry("publisher", &self.publisher)?;
+        map.serialize_entry("repository", &self.repository)?;
+        map.serialize_entry("resources", &list_unions::resources(self))?;
+        map.serialize_entry("types", &types)?;
+        map.end()
+    }
 }

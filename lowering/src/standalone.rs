@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use crate::compat::baseline::Baseline;
 use crate::generate::{Input, Source, lower_all};
 use crate::package::tokens::{PACKAGE, is_identifier};
-use crate::package::{Package, TypeDefinition, TypeSpec, header};
+use crate::package::{Package, TypeDefinition, TypeSpec, header, list_unions};
 use crate::source::semantics::Semantics;
 use crate::source::skip::{Skip, SkipReason};
 
@@ -56,7 +56,7 @@ impl Standalone {
 
     /// Returns the package schema, without a version.
     pub fn schema(&self) -> Value {
-        let Package { config, provider, resources, functions, types, language, .. } = &self.package;
+        let Package { config, provider, functions, types, language, .. } = &self.package;
         let mut schema = json!({
             "name": self.name,
             "description": "CloudFormation registry types, managed through the AWS Cloud Control API.",
@@ -68,7 +68,7 @@ impl Standalone {
                 "nodejs": language["nodejs"],
                 "python": language["python"],
             },
-            "resources": self.section(resources),
+            "resources": self.section(&list_unions::resources(&self.package)),
             "functions": self.section(functions),
             "types": self.section(types),
         });
@@ -175,6 +175,35 @@ mod tests {
         }
         assert_eq!(inputs["leg"]["$ref"], "#/types/my:zoo:AntLeg");
         assert_eq!(schema["types"]["my:zoo:AntLabels"]["type"], "object");
+    }
+
+    #[test]
+    fn e04_union_with_a_list_is_untyped_and_its_classes_stay() {
+        let leg = json!({"$ref": "#/definitions/Leg"});
+        let legs = json!({"oneOf": [leg, {"type": "array", "items": leg}]});
+        let schema = json!({
+            "typeName": "AWS::Zoo::Ant",
+            "definitions": {"Leg": {"type": "object", "properties": {"Joints": {"type": "integer"}}}},
+            "properties": {
+                "Id": {},
+                "Legs": legs,
+                "Rows": {"type": "array", "items": legs},
+                "Size": {"oneOf": [{"type": "string"}, {"type": "integer"}]},
+            },
+            "primaryIdentifier": ["/properties/Id"],
+            "handlers": {"create": {}, "read": {}, "delete": {}},
+        });
+        let sources = vec![Source::from_document("ant", schema)];
+        let schema = Standalone::lower("my", sources, Semantics::default()).unwrap().0.schema();
+        for section in ["inputProperties", "properties"] {
+            let properties = &schema["resources"]["my:zoo:Ant"][section];
+            assert_eq!([&properties["legs"]["$ref"], &properties["rows"]["items"]["$ref"]], [ANY, ANY]);
+            assert!(properties["legs"].get("oneOf").is_none() && properties["size"]["oneOf"].is_array());
+            let holder = &schema["resources"]["my:zoo:UntypedUnionArms"];
+            let leg = json!({"$ref": "#/types/my:zoo:AntLeg"});
+            assert_eq!(holder[section], json!({"arm0": leg, "arm1": {"type": "array", "items": leg}}));
+            assert_eq!(holder["isOverlay"], true);
+        }
     }
 
     #[test]

@@ -118,7 +118,7 @@ pub(crate) fn property_type(owner: &str, name: &str, facts: &PropertyFacts) -> O
     let ty = parse_type(&mut facts.ty.as_str(), 0)?;
     match (widened::find(owner, name), ty) {
         (Some(widening), TypeSpec::Union(mut arms)) => {
-            arms.retain(|arm| !widening.adds(arm));
+            arms.retain(|arm| *arm != widening.extra);
             if arms.len() > 1 { Some(TypeSpec::Union(arms)) } else { arms.pop() }
         }
         (Some(widening), _) if widening.released => None,

@@ -8,17 +8,10 @@ use std::sync::LazyLock;
 /// An additional type of one property.
 #[derive(Debug)]
 pub struct Widening {
-    /// `String`, `Any`, or a map of `Any`, which stands for a map of the elements of a list.
+    /// `String`, `Any`, or a map of `Any`, which stands for a map of the elements of a list in the metadata only.
     pub extra: TypeSpec,
     /// Whether this provider released the property with only that type. It is then the first arm of the union.
     pub released: bool,
-}
-
-impl Widening {
-    /// Whether `arm` is the one that widening adds.
-    pub(crate) fn adds(&self, arm: &TypeSpec) -> bool {
-        *arm == self.extra || matches!((arm, &self.extra), (TypeSpec::Map(_), TypeSpec::Map(_)))
-    }
 }
 
 /// Widenings by resource or type token, then by property.

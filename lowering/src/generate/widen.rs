@@ -39,10 +39,8 @@ fn widen_specs(token: &str, properties: &mut Properties) {
 fn widen_spec(ty: &mut TypeSpec, widening: &Widening) {
     let extra = widening.extra.clone();
     match ty {
-        TypeSpec::Array(element) if matches!(extra, TypeSpec::Map(_)) => {
-            let map = TypeSpec::Map(element.clone());
-            *ty = TypeSpec::Union(vec![ty.clone(), map]);
-        }
+        // SDKs keep the list, whose elements name their keys. A union would change the Go type of the output.
+        _ if matches!(extra, TypeSpec::Map(_)) => {}
         TypeSpec::Array(element) | TypeSpec::Map(element) if extra == TypeSpec::String => widen_spec(element, widening),
         TypeSpec::Union(arms) => *arms = with_arm(std::mem::take(arms), extra, widening),
         _ if *ty == extra => {}

@@ -75,7 +75,8 @@ impl TypeSpec {
         between: impl FnOnce(&mut M) -> Result<(), M::Error>,
         after: impl FnOnce(&mut M) -> Result<(), M::Error>,
     ) -> Result<(), M::Error> {
-        match self {
+        let published = if self.is_list_union() { &TypeSpec::Any } else { self };
+        match published {
             TypeSpec::Any => map.serialize_entry("$ref", "pulumi.json#/Any")?,
             TypeSpec::Region => map.serialize_entry("$ref", "#/types/aws-native:index:region")?,
             TypeSpec::Ref(token) if **token == *ASSET => map.serialize_entry("$ref", ASSET)?,
@@ -93,7 +94,7 @@ impl TypeSpec {
             map.serialize_entry("items", items)?;
         }
         between(map)?;
-        if let TypeSpec::Union(arms) = self {
+        if let TypeSpec::Union(arms) = published {
             map.serialize_entry("oneOf", arms)?;
         }
         after(map)?;

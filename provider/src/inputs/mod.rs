@@ -2,4 +2,5 @@
 
 pub(crate) mod assets;
 pub mod autoname;
+pub(crate) mod python_keys;
 pub mod validate;

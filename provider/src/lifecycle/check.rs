@@ -3,6 +3,7 @@
 use super::{CheckRequest, CheckResult, Failure, Settings, default_tags};
 use crate::diagnostics::regions;
 use crate::inputs::autoname::{Naming, former};
+use crate::inputs::python_keys;
 use crate::inputs::validate::{Given, Schema, Validation, size};
 use crate::model::names::NameRule;
 use crate::model::resource_type::ResourceType;
@@ -52,6 +53,7 @@ pub fn check_with(
 ) -> Result<CheckResult, Failure> {
     let resource_type = resource_type.into();
     let CheckRequest { urn, olds, mut news, random_seed, naming } = request;
+    python_keys::translate(resource_type.properties(), &mut news);
     nulls::remove_unset(resource_type.resource, &mut news);
     former::preserve(resource_type, &urn, &olds, &mut news);
     let mut generated = None;

@@ -176,3 +176,30 @@ async fn u03_type_unknown_to_aws_suggests_state_delete() {
         assert_error(server.delete(&existing("id")).await, "`pulumi state delete`");
     }
 }
+
+#[tokio::test]
+async fn e04_snake_case_keys_are_translated_only_where_a_union_declares_them() {
+    let (_cloud, provider) = Provider::on_emulator(json!({"strictValidation": true})).await;
+    let queue = provider.resource("sqs:Queue");
+    let python = json!({"dead_letter_target_arn": QUEUE_ARN, "max_receive_count": 3});
+    let inputs = json!({"redrivePolicy": python, "redriveAllowPolicy": python});
+    let checked = queue.check(&json!({}), &inputs).await.unwrap();
+    assert_eq!(checked["redrivePolicy"], json!({"deadLetterTargetArn": QUEUE_ARN, "maxReceiveCount": 3}));
+    assert_eq!(checked["redriveAllowPolicy"], python);
+}
+
+#[tokio::test]
+async fn request_parameters_need_distinct_map_keys() {
+    let (_cloud, provider) = Provider::on_emulator(json!({"strictValidation": true})).await;
+    let route = provider.resource("apigatewayv2:Route");
+    for (second, is_valid) in [(json!("b"), true), (json!("a"), false), (Json::Null, false)] {
+        let parameters = json!([{"mapKey": "a", "required": true}, {"mapKey": second, "required": true}]);
+        let inputs = json!({"apiId": "a", "routeKey": "$connect", "requestParameters": parameters});
+        let created = route.create(&inputs).await;
+        if is_valid {
+            created.unwrap();
+        } else {
+            assert_error(created, "a distinct mapKey in every element");
+        }
+    }
+}

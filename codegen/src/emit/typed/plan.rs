@@ -230,8 +230,9 @@ impl<'a> Planner<'a> {
         let object = owner.and_then(|index| self.resource.types.get(index as usize));
         let token = object.map_or(&self.resource.token, |object| &object.token);
         match (&property.ty, spec) {
-            (Type::Union(arms), Some(TypeSpec::Union(specs))) if widened::find(token, &property.name).is_some() => {
-                (arms.first().unwrap_or(&property.ty), specs.first())
+            (Type::Union(arms), Some(spec)) if widened::find(token, &property.name).is_some() => {
+                let first = if let TypeSpec::Union(specs) = spec { specs.first() } else { Some(spec) };
+                (arms.first().unwrap_or(&property.ty), first)
             }
             unchanged => unchanged,
         }

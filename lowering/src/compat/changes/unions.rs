@@ -2,12 +2,8 @@
 
 use std::collections::BTreeSet;
 
-/// Whether `new` only adds or reorders union arms, allows a string in addition to a named type, or allows a map in
-/// addition to a list of the same elements.
+/// Whether `new` only adds or reorders union arms, or allows a string in addition to a named type.
 pub(super) fn is_widened(old: &str, new: &str) -> bool {
-    if old.starts_with('[') && old.ends_with(']') && new == format!("({old}|{{{}}})", element(old, 1)) {
-        return true;
-    }
     let depth = shared_collections(old, new);
     let (old, new) = (element(old, depth), element(new, depth));
     match old.starts_with('#') {
@@ -63,8 +59,7 @@ mod tests {
             ("[#Mode]", "{(#Mode|string)}", false),
             ("string", "(#Mode|string)", false),
             ("#A", "(#A|#B)", false),
-            ("[#A]", "([#A]|{#A})", true),
-            ("[#A]", "([#A]|{#B})", false),
+            ("[#A]", "([#A]|{#A})", false),
             ("[", "(", false),
             ("[[", "[[é", false),
         ] {

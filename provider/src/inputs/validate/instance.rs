@@ -6,7 +6,7 @@ use metadata::view::{Properties, Type};
 use value::{Map, Value};
 
 use super::path::Step;
-use crate::model::union;
+use crate::model::{keyed_list, union};
 
 /// Deeper values are not validated. Real schemas nest 13 levels deep.
 const MAX_DEPTH: usize = 100;
@@ -63,13 +63,15 @@ impl<'a> Instance<'a> {
     fn of(value: &'a Value, ty: Type, secret: bool, depth: usize) -> Self {
         let secret = secret || value.is_secret();
         let value = value.unsecret();
+        // The schema describes the map that such a list becomes.
+        let is_keyed_list = value.as_array().is_some_and(|items| keyed_list::is_map(ty, items));
         let ty = match ty {
             Type::Union(arms) => union::choose(arms, value),
             other => other,
         };
         let is_free_form = matches!(ty, Type::Any);
         let shape = match (value, ty) {
-            _ if depth > MAX_DEPTH => Shape::Unknown,
+            _ if depth > MAX_DEPTH || is_keyed_list => Shape::Unknown,
             (Value::Bool(boolean), _) => Shape::Bool(*boolean),
             (Value::Number(number), _) => Shape::Number(*number),
             (Value::String(text), _) => Shape::String(text),

@@ -5,6 +5,7 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
 use super::{ConvertError, MAX_DEPTH};
+use crate::model::keyed_list;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 
@@ -99,7 +100,7 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
                 let inner = convert(item, element, select, depth).map_err(|error| error.under(&index.to_string()))?;
                 converted.push(inner.unwrap_or_else(|| empty_like(item)));
             }
-            Json::Array(converted)
+            if keyed_list::is_map(place.ty, items) { keyed_list::to_map(converted)? } else { Json::Array(converted) }
         }
         _ => scalar(value, place.ty)?,
     };

@@ -66,13 +66,17 @@ fn t5_a_change_of_the_nested_name_replaces() {
 #[tokio::test]
 async fn request_parameters_of_a_route_are_a_map() {
     let key = "route.request.querystring.token";
-    for constraints in [json!({ "required": true }), json!({ "Required": true })] {
-        let program = json!({ "apiId": "a", "routeKey": "$connect", "requestParameters": { key: constraints } });
+    let route = |parameters| json!({ "apiId": "a", "routeKey": "$connect", "requestParameters": parameters });
+    let keyed = |required| json!([{ "mapKey": key, "required": required }]);
+    for parameters in [keyed(true), json!({ key: { "required": true } }), json!({ key: { "Required": true } })] {
+        let program = route(parameters);
         let (live, expected) = (json!({ "ApiId": "a", "RouteKey": "$connect" }), json!({ key: { "Required": true } }));
         let mut served = Served::new("apigatewayv2:Route", "a|r").await;
         assert_eq!(served.create(&program, &live).await["RequestParameters"], expected);
-        let patch = patched(resource("apigatewayv2:Route"), &json!({}), &program, &live);
-        assert_eq!(patch, json!([{ "op": "add", "path": "/RequestParameters", "value": expected }]));
+        for old in [json!({}), route(keyed(false))] {
+            let patch = patched(resource("apigatewayv2:Route"), &old, &program, &live);
+            assert_eq!(patch, json!([{ "op": "add", "path": "/RequestParameters", "value": expected }]));
+        }
     }
 }
 

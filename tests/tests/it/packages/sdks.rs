@@ -5,6 +5,7 @@ use std::process::Command;
 
 use serde_json::{Value as Json, json};
 use tests::harness::binaries::{built, repository, tools};
+use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 use tests::harness::service::grpc_python;
 use tests::scenarios::package::{ADD, MONITOR, monitor, start};
@@ -66,6 +67,22 @@ fn python_sdk_creates_updates_refreshes_imports_and_destroys() {
     let blog = cloud.create_resource("eu-west-1", MONITOR, &blog).unwrap();
     assert_eq!(python_up(&sandbox, &["30", &blog]), json!({"import": 1, "same": 2, "update": 1}));
     assert_destroys(&sandbox, &cloud);
+}
+
+#[test]
+fn e04_python_sets_inputs_that_accept_a_list() {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::of_text("name: python\nruntime: python\n", cloud.url()).unwrap();
+    generate_sdk(&sandbox, &stdout(&mut schema_command(&["--services", "dynamodb,apigatewayv2"])));
+    let mut command = sandbox.process(&grpc_python()).unwrap();
+    let files = ["run.py", "lists.py"].map(|file| repository().join("tests/programs/python").join(file));
+    command.env("PYTHONPATH", "aws-native/python").args(files);
+    for expected in [json!({"create": 4}), json!({"same": 4})] {
+        assert_eq!(serde_json::from_str::<Json>(&stdout(&mut command)).unwrap(), expected);
+    }
+    let tables = cloud.resources("AWS::DynamoDB::Table").unwrap();
+    let keys = json!([{"AttributeName": "pk", "KeyType": "HASH"}]);
+    assert_eq!(Vec::from_iter(tables.iter().map(|(_, table)| &table["KeySchema"])), [&keys, &keys]);
 }
 
 #[test]

@@ -1,0 +1,117 @@
+"""Constructs every resource of a package schema through the installed Python SDK, on the engine's mocks.
+
+Each resource gets its example, and then a value for every input. The mocks return the inputs as outputs.
+Usage: python examples.py SCHEMA
+"""
+
+import asyncio
+import inspect
+import json
+import logging
+import sys
+from pathlib import Path
+from typing import Any
+
+import pulumi
+import pulumi_aws_native  # noqa: F401  (registers the SDK's modules)
+import yaml
+
+Json = dict[str, Any]
+ANY = "pulumi.json#/Any"
+PRIMITIVES = {"string": "text", "integer": 1, "number": 1.5, "boolean": True}
+
+
+class Echo(pulumi.runtime.Mocks):
+    """Records the inputs of each resource by its name."""
+
+    def __init__(self) -> None:
+        self.inputs: dict[str, Json] = {}
+
+    def new_resource(self, args: pulumi.runtime.MockResourceArgs) -> tuple[str, Json]:
+        self.inputs[args.name] = args.inputs
+        return "id", args.inputs
+
+    def call(self, args: pulumi.runtime.MockCallArgs) -> tuple[Json, None]:
+        return {}, None
+
+
+class Sampler:
+    """Builds a value with every property. A type that occurs again gets only its required ones."""
+
+    def __init__(self, types: Json) -> None:
+        self.types = types
+        self.seen: set[str] = set()
+
+    def properties(self, specs: Json) -> Json:
+        return {name: self.value(spec) for name, spec in specs.items()}
+
+    def value(self, spec: Json) -> Any:
+        match spec:
+            case {"oneOf": arms}:
+                # Python's runtime treats a list differently from every other arm.
+                arm = next((arm for arm in arms if "items" in arm), arms[0])
+                # An untyped arm stands for a free-form object.
+                return {"some_key": "text"} if arm.get("$ref") == ANY else self.value(arm)
+            case {"items": item}:
+                return [self.value(item)]
+            case {"additionalProperties": entry}:
+                return {"some_key": self.value(entry)}
+            case {"$ref": reference} if (token := reference.removeprefix("#/types/")) in self.types:
+                return self.named(token)
+            case {"$ref": reference} if reference == ANY:
+                return [{"some_key": "text"}]
+        return PRIMITIVES.get(spec.get("type", ""), "text")
+
+    def named(self, token: str) -> Any:
+        definition = self.types[token]
+        if "enum" in definition:
+            return definition["enum"][0]["value"]
+        specs = definition.get("properties", {})
+        if token in self.seen:
+            specs = {name: specs[name] for name in definition.get("required", [])}
+        self.seen.add(token)
+        return self.properties(specs)
+
+
+def example(description: str) -> Json:
+    program = yaml.safe_load(description.split("```yaml\n")[1].split("\n```")[0])
+    return program["resources"]["example"].get("properties") or {}
+
+
+def resource_class(token: str) -> Any:
+    _, module, name = token.split(":")
+    scope = pulumi_aws_native if module == "index" else getattr(pulumi_aws_native, module, None)
+    return getattr(scope or getattr(pulumi_aws_native, f"{module}_"), name)
+
+
+async def construct(mocks: Echo, token: str, name: str, inputs: Json) -> None:
+    cls = resource_class(token)
+    parameters = list(inspect.signature(cls._internal_init).parameters)[3:-1]
+    keywords = {parameter.replace("_", ""): parameter for parameter in parameters}
+    resource = cls(name, **{keywords[key.lower().replace("_", "")]: value for key, value in inputs.items()})
+    outputs = [value for value in vars(resource).values() if isinstance(value, pulumi.Output)]
+    await asyncio.gather(*(output.future() for output in outputs))
+    if mocks.inputs[name] != inputs:
+        raise ValueError(f"sent {mocks.inputs[name]} for {inputs}")
+
+
+async def check(schema: Json) -> int:
+    mocks = Echo()
+    logging.disable(logging.WARNING)  # Retired resources log their deprecation.
+    pulumi.runtime.set_mocks(mocks, project="check", stack="sdk")
+    resources = {token: spec for token, spec in schema["resources"].items() if not spec.get("isOverlay")}
+    failures = 0
+    for token, spec in resources.items():
+        complete = Sampler(schema["types"]).properties(spec.get("inputProperties", {}))
+        for kind, inputs in [("example", example(spec["description"])), ("every input", complete)]:
+            try:
+                await construct(mocks, token, f"{token}, {kind}", inputs)
+            except Exception as error:  # The runtime raises several kinds, and all are findings.
+                failures += 1
+                print(f"{token}, {kind}: {type(error).__name__}: {str(error)[-300:]}")
+    print(f"{len(resources)} resources constructed twice, {failures} failures")
+    return 1 if failures or not resources else 0
+
+
+if __name__ == "__main__":
+    sys.exit(asyncio.run(check(json.loads(Path(sys.argv[1]).read_bytes()))))
