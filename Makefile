@@ -132,7 +132,8 @@ check-api: generate ## Fail if a released Rust item changed, or a new one is not
 	@scripts/check-api.sh check
 
 .PHONY: check-published
-check-published: generate ## Check that every input of the published Python SDK is accepted
+check-published: pulumi generate ## Compare inputs and imported code with the published Python SDK [PROVIDER=FILE]
+	@$(BUILD) --bin pulumi-resource-aws-native
 	@scripts/check-published.sh
 
 .PHONY: check-sdk

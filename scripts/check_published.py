@@ -20,6 +20,8 @@ def read_schema(path: Path) -> Package:
     schema = json.loads(path.read_bytes())
     package = Package()
     for token, spec in schema["resources"].items():
+        if spec.get("isOverlay"):
+            continue
         package.resources[short(token)] = properties(spec.get("inputProperties", {}), spec.get("requiredInputs", []))
         package.outputs[short(token)] = set(spec.get("properties", {}))
     for token, spec in schema["functions"].items():
@@ -27,7 +29,7 @@ def read_schema(path: Path) -> Package:
         package.arguments[short(token)] = set(spec.get("inputs", {}).get("properties", {}))
     for token, spec in schema["types"].items():
         if "enum" in spec:
-            package.enums[short(token)] = {member["value"] for member in spec["enum"]}
+            package.enums[short(token)] = {member["value"]: member.get("name", "") for member in spec["enum"]}
         else:
             package.objects[short(token)] = properties(spec.get("properties", {}), spec.get("required", []))
     return package
@@ -114,7 +116,7 @@ class Comparison:
                 return None
             return self.types(location, their.element, our.element or (our,))
         if their.token and our.token in self.ours.enums:
-            missing = self.published.enums[their.token] - self.ours.enums[our.token]
+            missing = self.published.enums[their.token].keys() - self.ours.enums[our.token].keys()
             return {(location, f"rejects the value {value}") for value in missing}
         kind = "string" if their.token else their.kind
         return set() if our.kind in ("any", kind) or (kind, our.kind) == ("integer", "number") else None

@@ -35,7 +35,8 @@ class Package:
 
     resources: dict[str, Properties] = field(default_factory=dict)
     objects: dict[str, Properties] = field(default_factory=dict)
-    enums: dict[str, set[str]] = field(default_factory=dict)
+    # The names of enum members, by value.
+    enums: dict[str, dict[str, str]] = field(default_factory=dict)
     # Output names of resources and functions, and argument names of functions.
     outputs: dict[str, set[str]] = field(default_factory=dict)
     arguments: dict[str, set[str]] = field(default_factory=dict)
@@ -76,9 +77,13 @@ def getter_names(source: str) -> set[str]:
     return {wire_name or name for wire_name, name, _ in GETTER.findall(source)}
 
 
-def enums(source: str, module: str) -> dict[str, set[str]]:
+def enums(source: str, module: str) -> dict[str, dict[str, str]]:
     return {
-        f"{module}:{node.name}": {ast.literal_eval(line.value) for line in node.body if isinstance(line, ast.Assign)}
+        f"{module}:{node.name}": {
+            ast.literal_eval(line.value): ast.unparse(line.targets[0])
+            for line in node.body
+            if isinstance(line, ast.Assign)
+        }
         for node in ast.parse(source).body
         if isinstance(node, ast.ClassDef)
     }

@@ -15,6 +15,7 @@
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
 //! | `functions`, `resources` | Invoke; the hand-written resources |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
+//! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |
 //! | `rpc` | the gRPC service |
 //! | `cli` | the commands that people run |
 //! | `released` | aliases for the public paths of the first release |
@@ -35,6 +36,7 @@ pub mod lifecycle;
 pub mod model;
 mod packages;
 pub mod process;
+mod published_sdk;
 mod released;
 mod resources;
 pub mod rpc;

@@ -48,7 +48,8 @@ fn finish_run() {
 
 /// Builds the service. The port is announced afterwards, so this must not do I/O or decode the embedded data.
 fn start(plugin: Plugin) -> impl GrpcService {
-    let provider = new_provider(plugin);
+    // Unlike `current_exe`, the first argument keeps the cache directory of a linked plugin.
+    let provider = new_provider(plugin).started_as(std::env::args_os().next().unwrap_or_default().as_ref());
     let schema = provider.schema_source();
     WithSchema::new(plugin::resource_provider(provider), schema)
 }

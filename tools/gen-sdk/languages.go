@@ -6,8 +6,11 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/hashicorp/hcl/v2"
+
 	gogen "github.com/pulumi/pulumi/pkg/v3/codegen/go"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/nodejs"
+	"github.com/pulumi/pulumi/pkg/v3/codegen/pcl"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/python"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
 )
@@ -21,6 +24,8 @@ type language struct {
 	name string
 	// generate returns the files that the official language plugin would write.
 	generate func(*schema.Package) (map[string][]byte, error)
+	// program prints a bound program in this language.
+	program func(*pcl.Program) (map[string][]byte, hcl.Diagnostics, error)
 	// extras optionally returns additional files of the published SDK.
 	extras func(files) files
 	// beside optionally returns files for the SDK's parent directory.
@@ -33,20 +38,23 @@ type language struct {
 // same name the files are the same.
 var languages = []language{
 	{
-		name: "python",
+		name:    "python",
+		program: python.GenerateProgram,
 		generate: func(pkg *schema.Package) (map[string][]byte, error) {
 			return python.GeneratePackage("pulumi-language-python", pkg, nil, noLoader)
 		},
 		extras: pythonReadme,
 	},
 	{
-		name: "nodejs",
+		name:    "nodejs",
+		program: nodejs.GenerateProgram,
 		generate: func(pkg *schema.Package) (map[string][]byte, error) {
 			return nodejs.GeneratePackage("pulumi-language-nodejs", pkg, nil, nil, false, noLoader)
 		},
 	},
 	{
-		name: "go",
+		name:    "go",
+		program: gogen.GenerateProgram,
 		generate: func(pkg *schema.Package) (map[string][]byte, error) {
 			return gogen.GeneratePackage("pulumi-language-go", pkg, nil)
 		},

@@ -11,6 +11,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/blang/semver"
 )
@@ -29,7 +30,13 @@ type options struct {
 }
 
 func main() {
-	if err := run(os.Args[1:], os.Stdout, os.Stderr); err != nil {
+	var err error
+	if name, isHost := strings.CutPrefix(filepath.Base(os.Args[0]), hostPrefix); isHost {
+		err = serve(name, os.Stdout)
+	} else {
+		err = run(os.Args[1:], os.Stdout, os.Stderr)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "gen-sdk:", err)
 		if errors.Is(err, errUsage) {
 			os.Exit(2)

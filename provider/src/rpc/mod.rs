@@ -13,6 +13,7 @@ use crate::aws::cloud_control::sdk::SdkApi;
 use crate::aws::cloud_control::tap::{self, Tapped};
 use crate::inputs::validate::Schemas;
 use crate::model::requests::{Code, Failure};
+use crate::published_sdk;
 
 pub use catalog::Catalog;
 pub use catch_panic::install_panic_hook;
@@ -60,6 +61,8 @@ pub struct Provider {
     resource_by_cfn_type: fn(&str) -> Option<Resource>,
     /// Whether the service is `lumirpc`, which has no journal and rolls back failed creates.
     is_lumi: bool,
+    /// Whether the plugin was started under the version of a published SDK.
+    serves_published_sdk: bool,
 }
 
 impl Provider {
@@ -79,6 +82,7 @@ impl Provider {
             schemas: Schemas::new(Knowledge::NONE.schema),
             resource_by_cfn_type: |_| None,
             is_lumi: false,
+            serves_published_sdk: false,
         }
     }
 
@@ -94,6 +98,12 @@ impl Provider {
         Self { resource_by_cfn_type, ..self }
     }
 
+    /// Adapts the schema and imports to the published SDKs if `program` is cached under one of their versions.
+    #[must_use]
+    pub fn started_as(self, program: &std::path::Path) -> Self {
+        Self { serves_published_sdk: published_sdk::is_served_by(program), ..self }
+    }
+
     /// Returns a handle to the running operations, for shutdown warnings.
     pub fn inflight(&self) -> InFlight {
         self.inflight.clone()
@@ -104,11 +114,12 @@ impl Provider {
         &self,
     ) -> impl Fn(pb::GetSchemaRequest) -> Result<protocol::schema::SchemaText, Status> + Send + Sync + use<> {
         let (recorder, schema) = (self.recorder.clone(), self.catalog.package_schema);
-        let current_run = self.current_run.clone();
+        let (current_run, is_published) = (self.current_run.clone(), self.serves_published_sdk);
         move |request| {
             let line = recorder.line("GetSchema", &request);
             let result = schema::of_package(&current_run.get(), &request).and_then(|json| match json {
                 Some(json) => Ok(protocol::schema::SchemaText::new(json.len(), std::io::Cursor::new(json))),
+                None if is_published => schema::for_published_sdk(schema, &request),
                 None => schema::open(schema, &request),
             });
             line.into_iter().for_each(|mut line| line.end(&result, |_| serde_json::json!({"schema": "(streamed)"})));

@@ -13,6 +13,7 @@ use crate::lifecycle::{
     self, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
 };
 use crate::model::tags;
+use crate::published_sdk;
 use crate::resources::custom::{self, CustomResource};
 use crate::resources::object::{self, BucketObject};
 use crate::state::checkpoint;
@@ -99,10 +100,11 @@ impl Provider {
         };
         let requested_id = read.id.clone();
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
+        let may_import = read.properties.as_ref().and_then(checkpoint::inputs).is_none();
+        let is_import = may_import && read.inputs.as_ref().is_none_or(Map::is_empty);
         let _entry = self.inflight.enter("Read", &request.urn);
-        let result = match kind {
+        let mut result = match kind {
             Kind::Standard(resource_type) => {
-                let may_import = read.properties.as_ref().and_then(checkpoint::inputs).is_none();
                 let schema = may_import.then(|| self.validator(*resource_type)).flatten();
                 lifecycle::read_with(resource_type, read, schema.as_deref(), &configured.cloud).await
             }
@@ -112,6 +114,14 @@ impl Provider {
             Kind::Custom => custom::read(read),
             Kind::Object => Box::pin(bucket_object(&self.run(), &configured).read(read)).await,
         };
+        if let (Kind::Standard(resource_type), Ok(Some(found))) = (kind, &mut result)
+            && is_import
+            && self.serves_published_sdk
+            && !published_sdk::is_yaml_project()
+        {
+            let warning = published_sdk::import::omit_missing(*resource_type, &mut found.inputs);
+            self.warn(&request.urn, warning.as_slice()).await;
+        }
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
             configured.journal.settle_unless_older(&request.urn, id, created_at);
         } else if result.is_ok() {

@@ -9,6 +9,7 @@ use protocol::schema::SchemaText;
 use tonic::Status;
 
 use super::run::Run;
+use crate::published_sdk::schema::Edits;
 
 /// Opens the package schema in `frame` (one zstd frame with the size of its content) for the request.
 ///
@@ -26,6 +27,14 @@ pub(super) fn read(frame: &'static [u8], request: &GetSchemaRequest) -> Result<b
     let mut text = Vec::with_capacity(length);
     decoder.read_to_end(&mut text).map_err(|_| Status::internal(DAMAGED))?;
     Ok(text.into())
+}
+
+/// Like [`open`], with only the enums that the published SDK has.
+pub(super) fn for_published_sdk(frame: &'static [u8], request: &GetSchemaRequest) -> Result<SchemaText, Status> {
+    let edits = Edits::of(&read(frame, request)?).map_err(|_| Status::internal(DAMAGED))?;
+    // Decompressing again costs less than holding the schema while the engine reads it.
+    let (length, decoder) = decoder(frame, request)?;
+    Ok(SchemaText::new(edits.length_after(length), edits.apply(decoder)))
 }
 
 /// Returns the schema of the requested package, or `None` for the built-in one.

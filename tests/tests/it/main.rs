@@ -34,6 +34,7 @@ mod ministack;
 mod options;
 mod package_schema;
 mod packages;
+mod printed_code;
 mod published_sdk;
 mod scale;
 mod secrets;

@@ -1,0 +1,59 @@
+//! Makes the code that `pulumi import` prints run with a published SDK.
+//!
+//! The engine prints the inputs that Read returns, with the enums of the served schema. Under the version of a published
+//! SDK, both omit the names in [`missing`]. The schema keeps every resource and input, because YAML programs use them
+//! without an SDK.
+
+use std::path::Path;
+
+use semver::Version;
+use serde::Deserialize;
+
+pub(crate) mod import;
+mod missing;
+pub(crate) mod schema;
+
+/// This provider's patch numbers start here, except for its first release.
+const FIRST_OWN_PATCH: u64 = 1000;
+const FIRST_RELEASE: Version = Version::new(1, 85, 0);
+
+/// Whether `program` is in the plugin cache's directory for a version of the Go provider.
+pub(crate) fn is_served_by(program: &Path) -> bool {
+    let directory = program.parent().and_then(Path::file_name).and_then(|name| name.to_str());
+    let version = directory.and_then(|name| Version::parse(name.strip_prefix("resource-aws-native-v")?).ok());
+    version.is_some_and(|version| version.patch < FIRST_OWN_PATCH && version != FIRST_RELEASE)
+}
+
+/// Whether the project around the working directory, which the engine sets, is a YAML program and so has no SDK.
+pub(crate) fn is_yaml_project() -> bool {
+    #[derive(Deserialize)]
+    struct Project {
+        runtime: serde_json::Value,
+    }
+    let directory = std::env::current_dir().unwrap_or_default();
+    let names = ["Pulumi.json", "Pulumi.yaml", "Pulumi.yml"];
+    let mut files = directory.ancestors().flat_map(|directory| names.map(|name| directory.join(name)));
+    let source = files.find_map(|file| std::fs::read_to_string(file).ok());
+    let project = source.and_then(|source| serde_saphyr::from_str::<Project>(&source).ok());
+    project.is_some_and(|Project { runtime }| runtime == "yaml" || runtime["name"] == "yaml")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_versions_of_the_go_provider_select_the_published_sdk() {
+        for (directory, expected) in [
+            ("resource-aws-native-v1.84.0", true),
+            ("resource-aws-native-v0.100.1", true),
+            ("resource-aws-native-v1.90.0", true),
+            ("resource-aws-native-v1.85.0", false),
+            (concat!("resource-aws-native-v", env!("CARGO_PKG_VERSION")), false),
+            ("resource-aws-native-vnext", false),
+            ("bin", false),
+        ] {
+            assert_eq!(is_served_by(&Path::new(directory).join("plugin")), expected, "{directory}");
+        }
+    }
+}
