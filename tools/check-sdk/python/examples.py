@@ -13,7 +13,8 @@ from pathlib import Path
 from typing import Any
 
 import pulumi
-import pulumi_aws_native  # noqa: F401  (registers the SDK's modules)
+import pulumi_aws_native
+
 import yaml
 
 Json = dict[str, Any]
@@ -106,7 +107,7 @@ async def check(schema: Json) -> int:
         for kind, inputs in [("example", example(spec["description"])), ("every input", complete)]:
             try:
                 await construct(mocks, token, f"{token}, {kind}", inputs)
-            except Exception as error:  # The runtime raises several kinds, and all are findings.
+            except (AssertionError, AttributeError, KeyError, TypeError, ValueError) as error:
                 failures += 1
                 print(f"{token}, {kind}: {type(error).__name__}: {str(error)[-300:]}")
     print(f"{len(resources)} resources constructed twice, {failures} failures")
