@@ -23,15 +23,22 @@ enum Arguments {
         /// Number of resources.
         #[arg(long, default_value_t = 1000)]
         count: usize,
+        /// Number of repetitions, which alternate the side that runs first.
+        #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u8).range(1..))]
+        rounds: u8,
     },
 }
+
+/// The measured methods, and the engine command that each is compared with.
+const COMPARISONS: [(&str, &str); 4] =
+    [("First Compile", "preview"), ("Compile", "preview"), ("Apply", "up"), ("Apply without changes", "up")];
 
 fn main() -> Result<()> {
     match clap::Parser::parse() {
         Arguments::DemoPackage => tests::scenarios::package::demo(&mut std::io::stdout()),
         Arguments::DemoUbx => demo_ubx(),
         Arguments::DemoLumi => demo_lumi(),
-        Arguments::BenchUbx { count } => bench_ubx(count),
+        Arguments::BenchUbx { count, rounds } => bench_ubx(count, rounds),
     }
 }
 
@@ -62,8 +69,23 @@ async fn demo_lumi() -> Result<()> {
     Ok(())
 }
 
+/// Prints each method's time beside the plain engine's, for the round with the median ratio.
+fn bench_ubx(count: usize, rounds: u8) -> Result<()> {
+    let results: Vec<_> = (0..rounds).map(|round| ubx_round(count, round % 2 == 0)).collect::<Result<_>>()?;
+    println!("{count} resources, {rounds} rounds");
+    for (index, (method, command)) in COMPARISONS.iter().enumerate() {
+        let mut pairs: Vec<_> = results.iter().map(|round| round[index]).collect();
+        pairs.sort_by(|one, other| (one.0 / one.1).total_cmp(&(other.0 / other.1)));
+        let (ours, plain) = pairs[pairs.len() / 2];
+        let ratios: Vec<_> = pairs.iter().map(|(ours, plain)| format!("{:.3}", ours / plain)).collect();
+        println!("{method}: {ours:.2} s, pulumi {command}: {plain:.2} s, ratios {}", ratios.join(" "));
+    }
+    Ok(())
+}
+
 /// Both sides create `count` resources in an existing, empty stack, and then run again without changes.
-fn bench_ubx(count: usize) -> Result<()> {
+/// Returns the seconds of both for each of [`COMPARISONS`].
+fn ubx_round(count: usize, engine_first: bool) -> Result<[(f64, f64); 4]> {
     let props = json!([{"key": "retention_in_days", "value": 7}]);
     let resource = |n| json!({"name": format!("logs{n}"), "type_path": ["aws", "logs", "LogGroup"], "props": props});
     let ubx = Ubx::start(&json!({"stack_name": "dev", "resources": []}))?;
@@ -78,16 +100,19 @@ fn bench_ubx(count: usize) -> Result<()> {
     }
     ubx.sandbox.succeed(&["stack", "init", "dev"])?;
     let (preview, _) = timed(|| ubx.sandbox.succeed(&["preview"]))?;
-    println!("{count} resources: pulumi preview {preview:.2} s");
-    for (name, seconds) in [("first Compile", first_compile), ("Compile", compile)] {
-        println!("{name}: {seconds:.3} s, {:.1}% of preview", 100.0 * seconds / preview);
+    let creating = deploy_both(&ubx, &uri, engine_first)?;
+    Ok([(first_compile, preview), (compile, preview), creating, deploy_both(&ubx, &uri, engine_first)?])
+}
+
+/// Returns the seconds of Apply and of the same engine command.
+fn deploy_both(ubx: &Ubx, uri: &str, engine_first: bool) -> Result<(f64, f64)> {
+    let up = || timed(|| ubx.sandbox.succeed(&["up", "--json", "--yes", "--skip-preview", "--refresh"]));
+    let apply = || timed(|| ubx.run(&["apply", uri]));
+    if engine_first {
+        let plain = up()?.0;
+        return Ok((apply()?.0, plain));
     }
-    for name in ["Apply", "Apply without changes"] {
-        let (up, _) = timed(|| ubx.sandbox.succeed(&["up", "--json", "--yes", "--skip-preview", "--refresh"]))?;
-        let (apply, _) = timed(|| ubx.run(&["apply", &uri]))?;
-        println!("{name}: {apply:.2} s, {:+.1}% over the same pulumi up ({up:.2} s)", 100.0 * (apply / up - 1.0));
-    }
-    Ok(())
+    Ok((apply()?.0, up()?.0))
 }
 
 fn timed<T>(run: impl FnOnce() -> Result<T>) -> Result<(f64, T)> {
