@@ -15,7 +15,11 @@ TEST = GOGC=400 OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
-BINARIES := pulumi-resource-aws-native pulumi-language-yaml cloudcontrol-emulator pulumi-gen-aws-native ubx-pulumi
+PLUGIN := pulumi-resource-aws-native
+TOOLS := cloudcontrol-emulator pulumi-gen-aws-native ubx-pulumi
+BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
+STATIC_BUILD = $(CARGO) --config scripts/static.toml build --workspace
+STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 
 ##@ Users
@@ -51,14 +55,17 @@ demo-lumi: pulumi generate ## Run a resource's lifecycle through the lumirpc ser
 	@$(TARGET)/debug/services $@
 
 .PHONY: build
-build: generate ## Build release binaries into bin/
+build: release-generate ## Build release binaries into bin/
 	$(CARGO) build --release --workspace $(addprefix --bin ,$(BINARIES))
 	@mkdir -p bin
 	@cp $(addprefix $(TARGET)/release/,$(BINARIES)) bin/
 	@ln -sf pulumi-resource-aws-native bin/lumi-resource-aws-native
 
 .PHONY: install
-install: build pulumi ## Install the plugin into the Pulumi home
+install: release-generate pulumi ## Build the plugin and install it into the Pulumi home
+	$(CARGO) build --release --workspace --bin $(PLUGIN)
+	@mkdir -p bin
+	@cp $(TARGET)/release/$(PLUGIN) bin/
 	@scripts/install.sh
 
 .PHONY: sdk
@@ -105,6 +112,13 @@ generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@$(TARGET)/debug/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
 
+# The release generator shares its dependencies with the release provider.
+.PHONY: release-generate
+release-generate:
+	@$(CARGO) fetch --quiet --target host-tuple
+	@$(BUILD) --release --bin pulumi-gen-aws-native
+	@$(TARGET)/release/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
+
 .PHONY: accept
 accept: ## Make the current API the baseline for the change report and the name lock
 	@$(BUILD) --bin pulumi-gen-aws-native
@@ -115,9 +129,10 @@ accept-api: generate ## Add new public Rust items to the listing in api/ [RELEAS
 	@scripts/check-api.sh $(if $(RELEASE),release,accept)
 
 .PHONY: dist
-dist: build ## Build release archives into dist/ [PLUGIN_DOWNLOAD_URL=URL]
+dist: generate ## Build release archives with static binaries into dist/ [PLUGIN_DOWNLOAD_URL=URL]
+	$(STATIC_BUILD) --release $(addprefix --bin ,$(BINARIES))
 	@rm -rf dist
-	@python3 scripts/dist.py bin dist
+	@python3 scripts/dist.py $(STATIC_TARGET)/release dist
 
 ##@ Compatibility checks
 
@@ -151,6 +166,14 @@ check-types: generate ## Compile the Rust types of all services
 .PHONY: check-git-install
 check-git-install: pulumi ## Deploy a program after `cargo install --git`
 	@scripts/check-install.sh git
+
+.PHONY: check-static
+check-static: pulumi generate ## Deploy a program with a static development build, in a root without shared libraries
+	@$(BUILD) $(addprefix --bin ,$(TOOLS))
+	@CARGO_PROFILE_DEV_OPT_LEVEL=0 CARGO_INCREMENTAL=0 $(STATIC_BUILD) $(QUIET) --bin $(PLUGIN) --bin pulumi-language-yaml
+	@ln -f $(addprefix $(TARGET)/debug/,$(TOOLS)) $(STATIC_TARGET)/debug/
+	@python3 scripts/dist.py --level=0 $(STATIC_TARGET)/debug $(STATIC_TARGET)/dist >/dev/null
+	@scripts/check-install.sh static $(STATIC_TARGET)/dist
 
 .PHONY: parity
 parity: ## Compare the schema with the Go provider's: FACTS=DIR [SNAPSHOT=DIR]
@@ -293,9 +316,9 @@ bench-yaml: build tools ## Measure the YAML host beside the reference host [PEER
 	@python3 -B scripts/yaml-host/bench.py bin $(if $(PEER),--peer "$(PEER)")
 
 .PHONY: bench-ubx
-bench-ubx: build pulumi ## Measure the overhead of Compile and Apply [COUNT=1000]
+bench-ubx: build pulumi ## Measure the overhead of Compile and Apply [COUNT=1000] [ROUNDS=5]
 	@$(BUILD) --release --bin services
-	@$(TARGET)/release/services $@ --count $(or $(COUNT),1000)
+	@$(TARGET)/release/services $@ --count $(or $(COUNT),1000) --rounds $(or $(ROUNDS),5)
 
 .PHONY: bench-emulator
 bench-emulator: generate ## Measure the emulator's throughput, latency and memory

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# usage: check-install.sh archive DIST_DIR | git [CARGO_INSTALL_FLAGS]
+# usage: check-install.sh archive DIST_DIR | static DIST_DIR | git [CARGO_INSTALL_FLAGS]
 # Installs the provider and the emulator outside the checkout, as a user would, and deploys examples/python on the
-# published SDK with an empty Pulumi home. `git` installs the last commit, not the working tree.
+# published SDK with an empty Pulumi home. `git` installs the last commit, not the working tree. `static` runs the
+# provider in a root directory without shared libraries, which needs root or unprivileged user namespaces.
 set -euo pipefail
 repository=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
@@ -53,29 +54,54 @@ YAML
   cmp "$provider" "$PULUMI_HOME/plugins/resource-aws-native-v$version/pulumi-resource-aws-native"
 }
 
+# Creates a root directory with only the provider, the YAML host and the files that a host name lookup reads.
+create_empty_root() {
+  mkdir -p "$work/root/"{etc,tmp}
+  cp "$provider" "$work/bin/pulumi-language-yaml" "$work/root"
+  echo '127.0.0.1 localhost' >"$work/root/etc/hosts"
+  # A binary that follows this line cannot resolve any name.
+  echo 'hosts: absent [UNAVAIL=return] files' >"$work/root/etc/nsswitch.conf"
+  unshare --map-root-user --root "$work/root" /pulumi-language-yaml --version
+}
+
+# Makes the engine start the installed plugin of version $1 in that root.
+move_plugin_to_empty_root() {
+  local plugin=$PULUMI_HOME/plugins/resource-aws-native-v$1/pulumi-resource-aws-native
+  rm "$plugin"
+  printf '#!/usr/bin/env bash\nexec unshare --map-root-user --root %q /pulumi-resource-aws-native "$@"\n' "$work/root" >"$plugin"
+  chmod +x "$plugin"
+}
+
 deploy_with_published_sdk() (
+  local version
   export PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true
   cd "$work/program"
   cp "$repository"/examples/python/{Pulumi.yaml,main.py,requirements.txt} .
   python3 -m venv venv
   venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt
-  "$provider" install --as "$(sed -n 's/^pulumi[-_]aws[-_]native==//p' requirements.txt)"
+  version=$(sed -n 's/^pulumi[-_]aws[-_]native==//p' requirements.txt)
+  "$provider" install --as "$version"
+  if [ -d "$work/root" ]; then move_plugin_to_empty_root "$version"; fi
   venv/bin/python main.py up
   pulumi stack output queueUrl --stack dev | grep /orders-
-  "$provider" doctor --stack dev
+  [ -d "$work/root" ] || "$provider" doctor --stack dev
   venv/bin/python main.py destroy
-  "$provider" uninstall
+  [ -d "$work/root" ] || "$provider" uninstall
 )
 
 case ${1:-} in
-  archive) install_from_archives "${2:?check-install: name the directory that make dist wrote}" ;;
+  archive | static) install_from_archives "${2:?check-install: name the directory that make dist wrote}" ;;
   git) cargo install --locked --root "$work" --git "file://$repository" "${@:2}" provider emulator ;;
-  *) echo "usage: check-install.sh archive DIST_DIR | git [CARGO_INSTALL_FLAGS]" >&2; exit 2 ;;
+  *) echo "usage: check-install.sh archive DIST_DIR | static DIST_DIR | git [CARGO_INSTALL_FLAGS]" >&2; exit 2 ;;
 esac
 
 "$work/bin/cloudcontrol-emulator" --port 0 >"$work/emulator.log" 2>&1 &
 AWS_ENDPOINT_URL=$(server_url "$work/emulator.log")
 export AWS_ENDPOINT_URL
+if [ "$1" = static ]; then
+  create_empty_root
+  AWS_ENDPOINT_URL=${AWS_ENDPOINT_URL/127.0.0.1/localhost}
+fi
 deploy_with_published_sdk
 if [ "$1" = archive ]; then deploy_with_download_url "$2"; fi
 echo "check-install: passed"

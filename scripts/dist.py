@@ -74,10 +74,17 @@ def data_licenses() -> Iterator[tuple[str, bytes]]:
                 yield "{package} {version}".format(**lock["documentation"]), file.read()
 
 
+def system_licenses() -> Iterator[tuple[str, bytes]]:
+    """Yields the notice of the C library that the Linux binaries link statically."""
+    name, version = platform.libc_ver()
+    if name == "glibc":
+        yield f"The GNU C Library {version} (LGPL-2.1-or-later)", (ROOT / "scripts/glibc-notice.txt").read_bytes()
+
+
 def notices() -> bytes:
     """Lists each distinct license once, below the packages that use it."""
     packages_by_license: dict[str, set[str]] = defaultdict(set)
-    for package, contents in [*data_licenses(), *crate_licenses()]:
+    for package, contents in [*data_licenses(), *crate_licenses(), *system_licenses()]:
         packages_by_license[contents.decode(errors="replace").strip()].add(package)
     sections = ("\n".join(["=" * 80, *sorted(packages), "", text, ""]) for text, packages in packages_by_license.items())
     return "\n".join(sections).encode()
@@ -120,7 +127,7 @@ def main() -> None:
     try:
         print(*pack(arguments.binaries.resolve(), arguments.out, arguments.level), sep="\n")
     except FileNotFoundError as error:
-        sys.exit(f"dist: {error.filename} not found; run `make build` first")
+        sys.exit(f"dist: {error.filename} not found; run `make dist`")
     except (OSError, subprocess.CalledProcessError) as error:
         sys.exit(f"dist: {error}")
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs shellcheck, ruff and mypy on every script that scripts/lint-exempt.txt does not list, then actionlint and go vet.
+# Lints every script and C file that scripts/lint-exempt.txt does not list, then the workflows and the Go tools.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 command -v shellcheck >/dev/null || { echo "lint: shellcheck not found; install it with your package manager" >&2; exit 1; }
@@ -11,6 +11,7 @@ venv=${CARGO_TARGET_DIR:-target}/lint
 "$venv/bin/pip" install --quiet --disable-pip-version-check --no-compile --requirement scripts/lint.txt
 
 files '*.sh' .ci/run | xargs shellcheck
+files '*.c' | xargs cc -fsyntax-only -Wall -Wextra -Werror
 files '*.py' | xargs "$venv/bin/ruff" check --no-cache
 files '*.py' ':!tests/' | xargs "$venv/bin/mypy" --strict --config-file scripts/mypy.ini --cache-dir "$venv/cache"
 

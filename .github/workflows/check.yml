@@ -31,4 +31,6 @@ jobs:
         with:
           repository: ${{ vars.FACTS_REPOSITORY }}
           token: ${{ secrets.FACTS_TOKEN }}
+      - name: Allow the user namespace of `make check-static`
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run

@@ -39,6 +39,8 @@ jobs:
           head -c 60000 generated/report/changes.md > "$RUNNER_TEMP/changes.md"
           make accept
           echo changed=true >> "$GITHUB_OUTPUT"
+      - name: Allow the user namespace of `make check-static`
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Test
         id: test
         if: steps.refresh.outputs.changed

@@ -37,6 +37,8 @@ jobs:
         with:
           repository: ${{ vars.FACTS_REPOSITORY }}
           token: ${{ secrets.FACTS_TOKEN }}
+      - name: Allow the user namespace of `make check-static`
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
       - run: make check-git-install
 
@@ -44,8 +46,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest Ubuntu images give the lowest glibc requirement.
-        runner: [ubuntu-22.04, ubuntu-22.04-arm, macos-15-intel, macos-15, windows-2025, windows-11-arm]
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-26-intel, macos-26, windows-2025, windows-11-arm]
     runs-on: ${{ matrix.runner }}
     steps:
       - uses: actions/checkout@v5
@@ -58,8 +59,8 @@ jobs:
       - name: Run the steps of `make dist`, as Windows has no make
         run: |
           cargo run --locked --package codegen -- generate --strict
-          cargo build --locked --release --workspace --exclude tests --bins
-          python scripts/dist.py target/release dist
+          cargo --config scripts/static.toml build --locked --release --workspace --exclude tests --bins
+          python scripts/dist.py "target/$(rustc --print host-tuple)/release" dist
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.runner }}
@@ -78,7 +79,8 @@ jobs:
       - name: Merge the platforms' files and verify checksums and version
         run: |
           mkdir dist
-          cp platforms/*/*.tar.gz platforms/ubuntu-22.04/schema.json dist
+          schemas=(platforms/*/schema.json)
+          cp platforms/*/*.tar.gz "${schemas[0]}" dist
           sort --unique platforms/*/SHA256SUMS > dist/SHA256SUMS
           (cd dist && sha256sum --check SHA256SUMS)
           test "v$(jq --raw-output .version dist/schema.json)" = "$GITHUB_REF_NAME"
