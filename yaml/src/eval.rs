@@ -53,6 +53,13 @@ pub(crate) struct Root {
     pub providers: BTreeMap<String, String>,
 }
 
+impl Root {
+    /// Returns the name in the URN of a resource of this body. In a component, it starts with the instance's name.
+    fn child_name(&self, name: &str) -> String {
+        if self.is_component { format!("{}-{name}", self.urn.name()) } else { name.to_owned() }
+    }
+}
+
 /// Everything that an evaluation reads or calls.
 #[derive(Clone, Copy)]
 pub(crate) struct Context<'a> {

@@ -3,6 +3,7 @@
 pub(crate) mod compact;
 pub(crate) mod descriptor;
 mod replace_on_changes;
+mod suggest;
 pub(crate) mod types;
 
 use std::cell::RefCell;
@@ -88,7 +89,9 @@ impl<'a> Packages<'a> {
                 return self.resource_type(package, token).map_err(|cause| error(span, cause));
             }
         }
-        Err(not_found("resource type", target, packages.iter().find_map(|it| it.schema.resources.suggest(written))))
+        let similar = packages.iter().find_map(|it| it.schema.resources.suggest(written));
+        let tokens = packages.iter().flat_map(|it| it.schema.resources.tokens());
+        Err(not_found("resource type", target, &suggest::alternatives(written, similar, tokens)))
     }
 
     pub fn function(&self, target: &Target, pin: &Pin) -> Result<FunctionType> {
@@ -106,7 +109,8 @@ impl<'a> Packages<'a> {
             });
             return Ok(FunctionType { arguments: ObjectType::new(package, token, &function.inputs), result });
         }
-        Err(not_found("function", target, packages.iter().find_map(|it| it.schema.functions.suggest(written))))
+        let similar = packages.iter().find_map(|it| it.schema.functions.suggest(written));
+        Err(not_found("function", target, similar.as_slice()))
     }
 
     /// Loads the packages that may define the token of `target`: a base package and its extensions.
@@ -137,10 +141,11 @@ impl<'a> Packages<'a> {
     }
 }
 
-fn not_found(kind: &str, target: &Target, suggestion: Option<&str>) -> Diagnostic {
-    let help = match suggestion {
-        Some(token) => format!("did you mean `{token}`?"),
-        None => format!("check the name, and the installed version of package `{}`", target.package()),
+fn not_found(kind: &str, target: &Target, alternatives: &[&str]) -> Diagnostic {
+    let help = match alternatives {
+        [] => format!("check the name, and the installed version of package `{}`", target.package()),
+        [token] => format!("did you mean `{token}`?"),
+        tokens => format!("did you mean one of `{}`?", tokens.join("`, `")),
     };
     error(target.token.span, format!("unknown {kind} `{}`", target.token.text)).help(help)
 }

@@ -77,6 +77,10 @@ impl Parser<'_> {
     fn component(&self, entry: &Entry) -> Component {
         let record = self.match_fields(self.entries(&entry.value), COMPONENT_FIELDS, Severity::Error);
         self.report_unknown(&record, COMPONENT_FIELDS, Severity::Warning);
+        if let Some(name) = record.get("name").filter(|name| name.string() != Ok(&entry.key)) {
+            let ignored = warning(name.span, "`name` has no effect: a component is named by its key");
+            self.diagnostics.report(ignored.help("remove it"));
+        }
         let body = self.body(&record, self.section(&record, "inputs").iter().collect());
         Component { name: key_name(entry), description: self.string_field(&record, "description"), body }
     }

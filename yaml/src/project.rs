@@ -11,8 +11,8 @@ use std::path::Path;
 use compiler::Compiler;
 use files::{list_directory, read_source};
 
-use crate::ast::{Name, Program};
-use crate::diagnostic::{Diagnostics, Result, error};
+use crate::ast::{Accessor, Body, Name, Program};
+use crate::diagnostic::{Diagnostics, Result, error, warning};
 use crate::packages::descriptor::Descriptor;
 use crate::parse::parse;
 
@@ -65,7 +65,27 @@ impl Project {
                 error(repeated.span, format!("component `{}` is defined twice", repeated.text)).help("rename one")
             );
         }
+        program.components.iter().for_each(|component| warn_about_directories(&component.body, diagnostics));
         Ok(Self { program, packages: declarations::find(directory, diagnostics)? })
+    }
+}
+
+fn warn_about_directories(component: &Body, diagnostics: &Diagnostics) {
+    for declaration in &component.declarations {
+        declaration.walk(&mut |expr| {
+            let builtin = expr.accesses().into_iter().filter(|access| access.root.text == "pulumi");
+            for step in builtin.filter_map(|access| access.steps.first()) {
+                let reference_value = match &step.accessor {
+                    Accessor::Key(key) if key == "cwd" => "the directory of the using program",
+                    Accessor::Key(key) if key == "rootDirectory" => "empty",
+                    _ => continue,
+                };
+                let message =
+                    format!("this is the component's directory; in the reference host, it is {reference_value}");
+                diagnostics
+                    .report(warning(step.span, message).help("pass the path as an input to get the same in both"));
+            }
+        });
     }
 }
 

@@ -93,12 +93,16 @@ pub(crate) struct Options {
     pub deleted_with: String,
     pub depends_on: BTreeSet<String>,
     pub env_var_mappings: BTreeMap<String, String>,
+    /// Aliases that are plain names, and so still lack the prefix and suffix of the registered name.
+    pub former_names: Vec<String>,
     pub hide_diffs: Vec<String>,
     pub ignore_changes: Vec<String>,
     pub import: String,
     pub parent: String,
     pub protect: Option<bool>,
-    /// Provider references by package, including inherited ones.
+    /// The package and reference of `provider` or the default provider. It handles the resource itself.
+    pub provider: Option<(String, String)>,
+    /// Provider references by package, including inherited ones. They handle the children.
     pub providers: BTreeMap<String, String>,
     pub replace_on_changes: Vec<String>,
     pub replace_with: Vec<String>,

@@ -12,6 +12,8 @@ use crate::marks::Marks;
 use crate::packages::types::ObjectType;
 
 impl Evaluator<'_> {
+    /// Providers have the precedence that the reference host gives them. For the resource itself, that is `provider`
+    /// or the default provider, then `providers`, then the parent's. For its children, `providers` comes first.
     pub(super) async fn options(&self, target: &Target) -> Outcome<Options> {
         let root = self.ctx.root;
         let mut options = Options { parent: root.urn.to_string(), ..Options::default() };
@@ -19,13 +21,14 @@ impl Evaluator<'_> {
         if let Some(provider) = self.ctx.graph.body.default_provider(target)
             && let Some(value) = self.values[provider.declaration].get()
         {
-            add_provider(&mut options, Operand::new(value, target.token.span))?;
+            options.provider = Some(provider_entry(Operand::new(value, target.token.span))?);
         }
         for (name, expr) in &target.options {
             self.set_option(&mut options, *name, &self.eval(expr).await?, expr.span)?;
         }
         let parent = self.stored(&options.parent);
-        for (package, provider) in parent.as_ref().map_or(&root.providers, |parent| &parent.providers) {
+        let inherited = parent.as_ref().map_or(&root.providers, |parent| &parent.providers);
+        for (package, provider) in options.provider.iter().map(|(package, it)| (package, it)).chain(inherited) {
             options.providers.entry(package.clone()).or_insert_with(|| provider.clone());
         }
         Ok(options)
@@ -34,9 +37,10 @@ impl Evaluator<'_> {
     /// Selects the provider for the resource or function that has the given inputs.
     pub(super) fn route(&self, target: &Target, inputs: &ObjectType, options: &Options) -> Route {
         let package = inputs.token.split(':').next().unwrap_or_default();
+        let own = options.provider.as_ref().filter(|(provided, _)| provided == package).map(|(_, provider)| provider);
         Route {
             token: inputs.token.clone(),
-            provider: options.providers.get(package).cloned(),
+            provider: own.or(options.providers.get(package)).cloned(),
             // A pin that overrides the package declaration changes the descriptor, so no reference is found.
             package_ref: self.package_refs.get(&inputs.package.descriptor).cloned(),
             pin: self.ctx.graph.body.pin(target),
@@ -59,7 +63,7 @@ impl Evaluator<'_> {
                 self.ctx.diagnostics.report(warning(span, "this option is not known yet, so the preview ignores it"));
             }
             OptionName::AdditionalSecretOutputs => options.additional_secret_outputs = operand.strings()?,
-            OptionName::Aliases => options.aliases = operand.items()?.map(alias).collect::<Result<_>>()?,
+            OptionName::Aliases => operand.items()?.try_for_each(|item| add_alias(options, item))?,
             OptionName::CustomTimeouts => options.custom_timeouts = self.timeouts(operand)?,
             OptionName::DeleteBeforeReplace => options.delete_before_replace = Some(operand.boolean()?),
             OptionName::DeletedWith => options.deleted_with = operand.urn()?.to_string(),
@@ -73,7 +77,7 @@ impl Evaluator<'_> {
             OptionName::Import => options.import = operand.string()?.to_owned(),
             OptionName::Parent => options.parent = operand.urn()?.to_string(),
             OptionName::Protect => options.protect = Some(operand.boolean()?),
-            OptionName::Provider => drop(add_provider(options, operand)?),
+            OptionName::Provider => options.provider = Some(provider_entry(operand)?),
             OptionName::Providers => add_providers(options, operand)?,
             OptionName::ReplaceOnChanges => options.replace_on_changes = operand.strings()?,
             OptionName::ReplaceWith => options.replace_with = urns(operand)?,
@@ -107,35 +111,45 @@ fn urns(operand: Operand<'_>) -> Result<Vec<String>> {
     resources.into_iter().map(|item| Ok(item.resource()?.urn.clone())).collect()
 }
 
-/// Adds a provider unless its package already has one, and returns the package.
-fn add_provider(options: &mut Options, operand: Operand<'_>) -> Result<String> {
+/// Returns the package of a provider and the reference to it.
+fn provider_entry(operand: Operand<'_>) -> Result<(String, String)> {
     let urn = operand.urn()?;
     let package = urn.type_token().strip_prefix("pulumi:providers:").ok_or_else(|| operand.expected("a provider"))?;
     let id = operand.resource()?.id.as_ref().and_then(Value::as_str).map(str::to_owned);
-    options.providers.entry(package.to_owned()).or_insert(ProviderReference { urn: urn.clone(), id }.to_string());
-    Ok(package.to_owned())
+    Ok((package.to_owned(), ProviderReference { urn: urn.clone(), id }.to_string()))
 }
 
 /// Accepts a list, in which the last provider of a package wins, or a map by package.
 fn add_providers(options: &mut Options, operand: Operand<'_>) -> Result<()> {
-    if let Ok(items) = operand.list() {
-        return items.iter().rev().try_for_each(|value| add_provider(options, Operand { value, ..operand }).map(drop));
+    if let Ok(items) = operand.items() {
+        options.providers = items.map(provider_entry).collect::<Result<_>>()?;
+        return Ok(());
     }
     for (key, provider) in operand.fields()? {
-        let package = add_provider(options, provider)?;
+        let (package, provider) = provider_entry(provider)?;
         if package != key {
             let mismatch = error(operand.span, format!("`{key}` maps to a provider of package `{package}`"));
             return Err(mismatch.help("use the package name as the key"));
         }
+        options.providers.insert(package, provider);
     }
     Ok(())
 }
 
-fn alias(operand: Operand<'_>) -> Result<Alias> {
-    let mut alias = Alias::default();
-    if let Value::String(urn) = operand.value {
-        return Ok(Alias { urn: urn.clone(), ..alias });
+/// Accepts a URN, a former name, or an object.
+fn add_alias(options: &mut Options, operand: Operand<'_>) -> Result<()> {
+    match operand.value.as_str() {
+        Some(urn) if urn.is_empty() || urn.starts_with("urn:") => {
+            options.aliases.push(Alias { urn: urn.to_owned(), ..Alias::default() });
+        }
+        Some(name) => options.former_names.push(name.to_owned()),
+        None => options.aliases.push(alias_object(operand)?),
     }
+    Ok(())
+}
+
+fn alias_object(operand: Operand<'_>) -> Result<Alias> {
+    let mut alias = Alias::default();
     for (key, field) in operand.fields()? {
         let text = || field.string().map(str::to_owned);
         match key {

@@ -10,8 +10,8 @@ use super::effects::{Alias, Options, Outcome, ResourceRequest, Route};
 use super::inputs::{Tracking, lower_properties};
 use super::operand::Operand;
 use super::state::ResourceState;
-use crate::ast::{Name, Resource};
-use crate::diagnostic::{Result, Span};
+use crate::ast::{ExprKind, Name, Resource};
+use crate::diagnostic::{Result, Span, warning};
 use crate::marks::{Marks, UNKNOWN};
 use crate::packages::STACK_REFERENCE;
 use crate::packages::types::ResourceType;
@@ -34,6 +34,10 @@ impl Evaluator<'_> {
         let properties =
             lower_properties(&inputs, if is_component { Tracking::PerValue } else { Tracking::PerProperty });
         options.depends_on.extend(properties.dependencies.values().flatten().cloned());
+        for name in std::mem::take(&mut options.former_names) {
+            options.aliases.push(Alias { name: self.ctx.root.child_name(&name), ..Alias::default() });
+        }
+        self.warn_about_component_inputs(resource, &properties.values);
         let registered_name = self.registered_name(&resource.logical_name, &ty, &mut options);
         self.add_schema_options(&ty, &mut options);
         let route = self.route(target, &ty.inputs, &options);
@@ -103,13 +107,25 @@ impl Evaluator<'_> {
         }
         let parent = &self.ctx.root.urn;
         let prefix = format!("{}-", parent.name());
-        let prefixed = format!("{prefix}{name}");
+        let prefixed = self.ctx.root.child_name(name);
         let is_sibling = |name: &str| self.logical_names.contains(name);
         if !is_sibling(&prefixed) && !name.strip_prefix(&prefix).is_some_and(is_sibling) {
             let bare = Urn::new(parent.stack(), parent.project(), Some(parent), ty.token(), name);
             options.aliases.extend(bare.map(|urn| Alias { urn: urn.to_string(), ..Alias::default() }));
         }
         prefixed
+    }
+
+    /// The reference host gives the reference to a component an empty ID. Pulumi's SDKs, and this host, give it none.
+    fn warn_about_component_inputs(&self, resource: &Resource, inputs: &Map) {
+        let Some(properties) = &resource.properties else { return };
+        let is_component = |part: &Value| matches!(part, Value::Reference(reference) if reference.id.is_none());
+        for (key, _) in inputs.iter().filter(|(_, value)| value.any(&is_component)) {
+            let field = if let ExprKind::Object(object) = &properties.kind { object.fields.get(key) } else { None };
+            let span = field.map_or(properties.span, |field| field.value.span);
+            let differs = warning(span, "this input contains a component, which the reference host sends with an ID");
+            self.ctx.diagnostics.report(differs.help("expect one update of the resource after switching hosts"));
+        }
     }
 
     fn add_schema_options(&self, ty: &ResourceType, options: &mut Options) {

@@ -6,7 +6,7 @@ use crate::ast::{Body, DefaultProvider, Name, OptionName, Pin, Resource, Target}
 use crate::diagnostic::{Diagnostic, Result, Severity, error, warning};
 use crate::syntax::Entry;
 
-/// `condition` and `metadata` are accepted and ignored, as in the reference host.
+/// `condition` and `metadata` only get a warning, because the reference host deploys resources that have them.
 const FIELDS: &[&str] = &["type", "name", "properties", "options", "get", "defaultProvider", "condition", "metadata"];
 
 impl Parser<'_> {
@@ -26,6 +26,7 @@ impl Parser<'_> {
             get_id: None,
         };
         self.get(&record, &mut resource)?;
+        self.warn_about_ignored_fields(&record, &resource);
         if self.boolean_field(&record, "defaultProvider") {
             add_default_provider(body, &resource.target)?;
         }
@@ -42,10 +43,33 @@ impl Parser<'_> {
         let missing = || error(entry.key_span, "`get` has no `id`").help("add the ID of the existing resource");
         resource.get_id = Some(self.expr(get.get("id").ok_or_else(missing)?));
         resource.properties = get.entry("state").map(|entry| self.properties(entry));
-        for (_, expr) in resource.target.options.iter().filter(|(option, _)| !option.applies_to_reads()) {
-            self.diagnostics.report(warning(expr.span, "this option has no effect with `get`").help("remove it"));
-        }
         Ok(())
+    }
+
+    fn warn_about_ignored_fields(&self, record: &Record<'_>, resource: &Resource) {
+        if let Some(entry) = record.entry("condition") {
+            let ignored = warning(entry.key_span, "`condition` has no effect: the resource is always created");
+            self.diagnostics.report(ignored.help("write `fn::pulumi:if: [CONDITION, RESOURCE]` around the resource"));
+        }
+        if let Some(entry) = record.entry("metadata") {
+            let ignored = warning(entry.key_span, "`metadata` has no effect");
+            self.diagnostics.report(ignored.help("remove it, or move it under `properties`"));
+        }
+        let target = &resource.target;
+        let is_stack_reference = target.token.text == "pulumi:pulumi:StackReference";
+        if let Some(id) = resource.get_id.as_ref().filter(|_| is_stack_reference) {
+            let ignored = warning(id.span, "`get.id` has no effect on a stack reference");
+            self.diagnostics.report(ignored.help("name the stack in `properties.name`"));
+        }
+        for (option, expr) in &target.options {
+            let place = match option {
+                _ if resource.get_id.is_some() && !option.applies_to_reads() => "with `get`",
+                _ if is_stack_reference && !option.applies_to_reads() => "on a stack reference",
+                OptionName::EnvVarMappings if target.provided_package().is_none() => "except on a provider",
+                _ => continue,
+            };
+            self.diagnostics.report(warning(expr.span, format!("this option has no effect {place}")).help("remove it"));
+        }
     }
 
     pub(super) fn target(

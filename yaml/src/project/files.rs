@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::{fs, io};
 
-use crate::diagnostic::{Diagnostics, Result, Source, error};
+use crate::diagnostic::{Diagnostics, Result, Source, error, warning};
 use crate::eval::Deployment;
 use crate::eval::effects::{FilePath, Files};
 use crate::settings::ALLOW_ANY_PATH;
@@ -62,21 +62,44 @@ fn read_file(path: &Path, max_mebibytes: u64) -> io::Result<Vec<u8>> {
 }
 
 /// The files of a deployment. A path may leave the project only if it is an absolute constant.
-pub(crate) struct ProjectFiles<'a>(pub &'a Deployment);
+pub(crate) struct ProjectFiles<'a> {
+    pub deployment: &'a Deployment,
+    /// In a component plugin, the directory of the program that uses it.
+    pub consumer: Option<PathBuf>,
+    pub diagnostics: &'a Diagnostics,
+}
+
+impl ProjectFiles<'_> {
+    /// A plugin reads its own file. The reference host reads the consumer's, so that is the fallback.
+    fn resolve(&self, path: &FilePath<'_>) -> io::Result<PathBuf> {
+        let own = Path::new(&self.deployment.program_directory).join(path.text).canonicalize();
+        let consumers = self.consumer.as_ref().and_then(|directory| directory.join(path.text).canonicalize().ok());
+        match (own, consumers) {
+            (Err(_), Some(consumers)) => Ok(consumers),
+            (Ok(own), Some(consumers)) if own != consumers => {
+                let message = "this reads the component's file; the reference host reads the one in the using program";
+                self.diagnostics.report(warning(path.span, message).help("rename or remove one of the two files"));
+                Ok(own)
+            }
+            (own, _) => own,
+        }
+    }
+}
 
 impl Files for ProjectFiles<'_> {
     fn read(&self, path: &FilePath<'_>) -> Result<Vec<u8>> {
-        let Deployment { root_directory, program_directory, settings, .. } = self.0;
+        let Deployment { root_directory, program_directory, settings, .. } = self.deployment;
         let shown = if path.secret { "[secret]" } else { path.text };
         let unreadable = |cause: io::Error| {
             error(path.span, format!("failed to read `{shown}`: {cause}"))
                 .help("relative paths start at the program's directory")
         };
-        let resolved = Path::new(program_directory).join(path.text).canonicalize().map_err(unreadable)?;
-        let is_inside =
-            |directory: &str| fs::canonicalize(directory).is_ok_and(|directory| resolved.starts_with(directory));
+        let resolved = self.resolve(path).map_err(unreadable)?;
+        let mut directories =
+            [root_directory, program_directory].map(Path::new).into_iter().chain(self.consumer.as_deref());
+        let is_inside = directories.any(|it| it.canonicalize().is_ok_and(|directory| resolved.starts_with(directory)));
         let is_exempt = settings.allow_any_path || (path.constant && Path::new(path.text).is_absolute());
-        if !(is_exempt || is_inside(root_directory) || is_inside(program_directory)) {
+        if !(is_exempt || is_inside) {
             return Err(error(path.span, format!("`{shown}` is outside the project directory")).help(format!(
                 "move the file into the project, write a constant absolute path, or set {ALLOW_ANY_PATH}=true"
             )));

@@ -179,7 +179,8 @@ impl Session {
         let urn = monitor.register_resource(root, None).await?.urn;
         let root =
             &Root { urn: Urn::parse(&urn).map_err(|cause| error(None, cause.to_string()))?, is_component, providers };
-        let files = &ProjectFiles(deployment);
+        // The engine starts the host in the directory of the program, also when it serves a plugin.
+        let files = &ProjectFiles { deployment, consumer: is_component.then(|| ".".into()), diagnostics };
         let outputs =
             eval::evaluate(Context { graph, packages, deployment, root, monitor, files, diagnostics }).await?;
         monitor.register_outputs(&urn, &lower_properties(&outputs, Tracking::PerProperty).values).await?;

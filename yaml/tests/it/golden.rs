@@ -12,7 +12,7 @@ use protocol::pulumirpc as wire;
 use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
 use protocol::pulumirpc::run_plugin_response::Output;
 
-use crate::host::Host;
+use crate::host::{Host, assert_contains};
 
 const EXPECTED: &str = "=== expected\n";
 
@@ -55,6 +55,22 @@ async fn run(case: &str, save: fn(&str) -> String) -> String {
         Some((token, inputs)) => construct(&host, token, inputs).await,
         None => host.run().await,
     }
+}
+
+#[tokio::test]
+async fn component_warns_where_its_directory_differs_from_the_reference_hosts() {
+    let host = Host::start(false, &[]).await;
+    let outputs = "{cwd: '${pulumi.cwd}', root: '${pulumi.rootDirectory}', \
+        both: {fn::readFile: both.txt}, theirs: {fn::readFile: theirs.txt}}";
+    host.write("PulumiPlugin.yaml", format!("name: net\ncomponents: {{Peer: {{name: Other, outputs: {outputs}}}}}"));
+    host.write("both.txt", "component");
+    // The host runs in the parent directory, which stands for the program that uses the component.
+    host.write("../both.txt", "program");
+    host.write("../theirs.txt", "program");
+    let transcript = construct(&host, "net:index:Peer", "{}").await;
+    assert_contains(&transcript, &["it is the directory of the using program", "it is empty", "`name` has no effect"]);
+    assert_contains(&transcript, &["both = \"component\"", "theirs = \"program\""]);
+    assert_eq!(transcript.matches("this reads the component's file").count(), 1, "{transcript}");
 }
 
 async fn construct(host: &Host, token: &str, inputs: &str) -> String {

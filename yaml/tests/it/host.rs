@@ -41,7 +41,9 @@ impl Host {
     /// Starts the host with the environment variables in `switches` set to `true`.
     pub async fn start(preview: bool, switches: &[&str]) -> Self {
         let engine = FakeEngine::new(preview);
+        let parent = TempDir::new().unwrap();
         let mut process = Command::new(BINARY)
+            .current_dir(parent.path())
             .args(["-root=/ignored", "--compiler", "ignored", &serve(EngineServer::from_arc(engine.clone())).await])
             .envs(switches.iter().map(|name| (name, "true")))
             .stdout(Stdio::piped())
@@ -50,7 +52,6 @@ impl Host {
             .unwrap();
         let port = BufReader::new(process.stdout.as_mut().unwrap()).lines().next_line().await.unwrap().unwrap();
         let client = LanguageRuntimeClient::connect(format!("http://127.0.0.1:{port}")).await.unwrap();
-        let parent = TempDir::new().unwrap();
         let directory = parent.path().join("shop");
         let path = directory.display().to_string();
         let request = wire::RunRequest {
