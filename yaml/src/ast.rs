@@ -1,11 +1,13 @@
 //! The declarations of a program.
 
 mod expr;
+mod operation;
 mod options;
 
 use std::collections::BTreeMap;
 
 pub(crate) use expr::{Access, Accessor, Builtin, Expr, ExprKind, Field, Invoke, Object, Part, Step};
+pub(crate) use operation::{Arithmetic, Comparison, Comprehension, EXTENSION_PREFIX, Loop, Operator};
 pub(crate) use options::{OptionName, Pin, Target};
 
 use crate::diagnostic::Span;
@@ -110,20 +112,22 @@ impl Declaration {
         if let DeclarationKind::Resource(resource) = &self.kind { Some(resource) } else { None }
     }
 
-    /// Visits every expression, children before their parent.
-    pub fn walk<'a>(&'a self, visit: &mut dyn FnMut(&'a Expr)) {
+    /// Returns the outermost expressions.
+    pub fn exprs(&self) -> Vec<&Expr> {
         match &self.kind {
-            DeclarationKind::Config(config) => config.default.iter().for_each(|expr| expr.walk(visit)),
+            DeclarationKind::Config(config) => config.default.iter().collect(),
             DeclarationKind::Resource(resource) => {
-                let exprs = resource.properties.iter().chain(&resource.get_id).chain(resource.target.options.values());
-                exprs.for_each(|expr| expr.walk(visit));
+                resource.properties.iter().chain(&resource.get_id).chain(resource.target.options.values()).collect()
             }
             DeclarationKind::RequiredVersion(expr)
             | DeclarationKind::Variable(expr)
-            | DeclarationKind::Output(expr) => {
-                expr.walk(visit);
-            }
+            | DeclarationKind::Output(expr) => vec![expr],
         }
+    }
+
+    /// Visits every expression, children before their parent.
+    pub fn walk<'a>(&'a self, visit: &mut dyn FnMut(&'a Expr)) {
+        self.exprs().into_iter().for_each(|expr| expr.walk(visit));
     }
 
     /// Returns the resource type and the functions that the declaration uses.

@@ -4,7 +4,8 @@
 
 mod assign;
 mod infer;
-mod signatures;
+mod operation;
+pub(crate) mod signatures;
 
 use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
@@ -28,6 +29,8 @@ pub(crate) fn check(graph: &Graph<'_>, packages: &Packages<'_>, settings: Settin
         declarations: HashMap::new(),
         expressions: HashMap::new(),
         failed_packages: HashSet::new(),
+        locals: Vec::new(),
+        in_attempt: false,
     };
     for &index in graph.order.iter().take_while(|_| !diagnostics.is_full()) {
         let inferred = checker.declaration(&graph.body.declarations[index]);
@@ -38,9 +41,11 @@ pub(crate) fn check(graph: &Graph<'_>, packages: &Packages<'_>, settings: Settin
 /// The static knowledge about a value.
 #[derive(Clone)]
 enum Inferred<'a> {
-    /// A scalar, list or object that is written in the program, so errors can point into it.
+    /// A scalar, list, object or comprehension that is written in the program, so errors can point into it.
     Written(&'a Expr),
     Typed(Ty),
+    /// One of several values, such as the branches of a conditional. None of them is an `Either`.
+    Either(Rc<[Inferred<'a>]>),
     Pulumi,
 }
 
@@ -55,18 +60,19 @@ struct Checker<'a> {
     /// Keyed by address, because YAML aliases give several expressions the same span.
     expressions: HashMap<*const Expr, Inferred<'a>>,
     failed_packages: HashSet<(&'a str, Pin)>,
+    /// The loop variables in scope, innermost last.
+    locals: Vec<(&'a str, Inferred<'a>)>,
+    /// `try` or `can` catches the errors of the current expression, so they are warnings.
+    in_attempt: bool,
 }
 
 impl<'a> Checker<'a> {
     fn declaration(&mut self, declaration: &'a Declaration) -> Inferred<'a> {
         if !self.graph.is_supplied(declaration) {
-            declaration.walk(&mut |expr| {
-                let inferred = self.infer(expr);
-                self.expressions.insert(expr, inferred);
-            });
+            declaration.exprs().into_iter().for_each(|expr| self.infer_tree(expr));
         }
         match &declaration.kind {
-            DeclarationKind::Config(config) => self.config(config),
+            DeclarationKind::Config(config) => self.config(&declaration.name, config),
             DeclarationKind::Resource(resource) => self.resource(&declaration.name, resource).unwrap_or(ANY),
             DeclarationKind::Variable(expr) | DeclarationKind::Output(expr) => self.type_of(expr),
             DeclarationKind::RequiredVersion(expr) => {
@@ -76,12 +82,14 @@ impl<'a> Checker<'a> {
         }
     }
 
-    fn config(&self, config: &'a Config) -> Inferred<'a> {
+    fn config(&self, name: &Name, config: &'a Config) -> Inferred<'a> {
         let ty = config_type(&config.ty);
         if let Some(default) = &config.default {
             self.expect(default, &ty, Severity::Error);
         }
-        if self.settings.legacy_values { ANY } else { Inferred::Typed(ty) }
+        let inputs = self.graph.inputs;
+        let has_two_readings = inputs.other_readings.contains_key(inputs.local_name(&name.text));
+        if self.settings.legacy_values || has_two_readings { ANY } else { Inferred::Typed(ty) }
     }
 
     fn resource(&mut self, name: &Name, resource: &'a Resource) -> Option<Inferred<'a>> {
@@ -119,7 +127,7 @@ impl<'a> Checker<'a> {
     }
 
     fn expect(&self, expr: &'a Expr, expected: &Ty, max_severity: Severity) {
-        let downgrade = max_severity == Severity::Warning || self.settings.lenient_types;
+        let downgrade = max_severity == Severity::Warning || self.settings.lenient_types || self.in_attempt;
         for problem in Assignment::check(self, expr, expected) {
             self.diagnostics.report(if downgrade { problem.with_severity(Severity::Warning) } else { problem });
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use value::{Map, Value};
 
-use crate::ast::{Body, Config, ConfigType, DeclarationKind, Name};
+use crate::ast::{Body, Config, ConfigType, DeclarationKind, ExprKind, Name};
 use crate::diagnostic::{Diagnostics, Result, error};
 use crate::marks::Marks;
 use crate::settings::Settings;
@@ -21,6 +21,8 @@ pub(crate) struct Inputs {
     pub project: String,
     /// The values by [`Inputs::local_name`].
     pub values: Map,
+    /// For a value that is a guess, its text; for a string, the value that the reference host would guess.
+    pub other_readings: Map,
 }
 
 impl Inputs {
@@ -32,16 +34,18 @@ impl Inputs {
         settings: Settings,
         diagnostics: &Diagnostics,
     ) -> Self {
-        let mut inputs = Self { project: project.to_owned(), values: Map::new() };
+        let mut inputs = Self { project: project.to_owned(), ..Self::default() };
         let stack: BTreeMap<_, _> = stack.iter().map(|(key, raw)| (inputs.local_name(key), raw)).collect();
-        inputs.values.extend(stack.iter().map(|(key, raw)| ((*key).to_owned(), raw.mark(infer(&raw.text)))));
+        for (key, raw) in &stack {
+            inputs.insert(key, raw.mark(infer(&raw.text)), raw, settings);
+        }
         for declaration in &body.declarations {
             let DeclarationKind::Config(config) = &declaration.kind else { continue };
             let name = inputs.local_name(&declaration.name.text);
             let key = config.key.as_ref().map_or(name, |key| inputs.local_name(&key.text));
-            let value = match (stack.get(name), stack.get(key)) {
+            let raw = match (stack.get(name), stack.get(key)) {
                 (Some(_), _) if settings.legacy_values => continue,
-                (Some(raw), _) | (_, Some(raw)) => raw.convert(config, &declaration.name),
+                (Some(raw), _) | (_, Some(raw)) => Ok(raw),
                 (None, None) if config.default.is_some() => continue,
                 (None, None) => {
                     let flag = if config.secret { "--secret " } else { "" };
@@ -49,9 +53,24 @@ impl Inputs {
                         .help(format!("run `pulumi config set {flag}{key} VALUE`, or add a `default`")))
                 }
             };
-            inputs.values.extend(diagnostics.recover(value).map(|value| (name.to_owned(), value)));
+            let Some(raw) = diagnostics.recover(raw) else { continue };
+            if let Some(value) = diagnostics.recover(raw.convert(config, &declaration.name)) {
+                inputs.insert(name, value, raw, settings);
+                if !matches!(config.ty, ConfigType::Any | ConfigType::String) {
+                    inputs.other_readings.remove(name);
+                }
+            }
         }
         inputs
+    }
+
+    fn insert(&mut self, name: &str, value: Value, raw: &RawConfig, settings: Settings) {
+        let guess = infer(&raw.text);
+        if !settings.legacy_values && !matches!(guess, Value::String(_) | Value::Null) {
+            let other = if value.unsecret().as_str().is_some() { guess } else { raw.text.as_str().into() };
+            self.other_readings.insert(name.to_owned(), other);
+        }
+        self.values.insert(name.to_owned(), value);
     }
 
     /// Removes the project's own namespace from a config key.
@@ -71,7 +90,10 @@ impl RawConfig {
 
     fn convert(&self, config: &Config, name: &Name) -> Result<Value> {
         let text = self.text.as_str();
+        let default = config.default.as_ref().map(|default| &default.kind);
         let value = match config.ty {
+            // A default stands in for `type`. The CLI passes it as text, so `"1.30"` would become a number.
+            ConfigType::Any if matches!(default, Some(ExprKind::Literal(Value::String(_)))) => Some(text.into()),
             ConfigType::Any => return Ok(self.mark(infer(text))),
             ConfigType::String => Some(text.into()),
             ConfigType::Number | ConfigType::Integer => parse_number(text),

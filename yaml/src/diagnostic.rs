@@ -3,6 +3,7 @@
 //! Messages name the kind of a run-time value, not its content, which may be secret.
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
@@ -96,6 +97,8 @@ pub(crate) struct Diagnostics {
     sources: RefCell<Vec<Rc<Source>>>,
     reported: RefCell<Vec<Diagnostic>>,
     unshown: RefCell<Vec<Diagnostic>>,
+    /// The uses of features that the reference host lacks.
+    extensions: RefCell<BTreeSet<(Span, String)>>,
 }
 
 impl Diagnostics {
@@ -127,6 +130,21 @@ impl Diagnostics {
         };
         self.reported.borrow_mut().push(diagnostic.clone());
         self.unshown.borrow_mut().push(diagnostic);
+    }
+
+    /// Records the use of a feature that the reference host lacks. Only `check --portable` shows it.
+    pub fn extension(&self, span: Span, feature: &str) {
+        self.extensions.borrow_mut().insert((span, feature.to_owned()));
+    }
+
+    /// Returns an error for each use of an extension, in source order and without a limit.
+    pub fn extensions(&self) -> Vec<Diagnostic> {
+        let mut errors = Vec::new();
+        for (span, feature) in self.extensions.borrow().iter() {
+            let extension = error(*span, format!("{feature} is an extension"));
+            errors.push(extension.help("remove it if the program must run on Pulumi's own YAML host"));
+        }
+        errors
     }
 
     /// Reports the error of `result`, if any, so that the caller can go on to find more.

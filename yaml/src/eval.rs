@@ -10,9 +10,14 @@ mod expr;
 mod format;
 pub(crate) mod inputs;
 mod invoke;
+mod loops;
 mod operand;
+mod operation;
 mod options;
+mod readings;
 mod resource;
+mod scope;
+mod shared;
 mod size;
 mod state;
 
@@ -23,6 +28,8 @@ use std::rc::Rc;
 use effects::{Failure, Files, Monitor, Outcome};
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use operand::Operand;
+use scope::Scope;
+use shared::Shared;
 use state::ResourceState;
 use value::{Map, Urn, Value};
 
@@ -79,31 +86,54 @@ pub(crate) async fn evaluate(ctx: Context<'_>) -> Outcome<Map> {
         package_refs.insert(descriptor, ctx.monitor.register_package(descriptor).await?);
     }
     let declarations = &ctx.graph.body.declarations;
-    let evaluator = Evaluator {
+    let run = Run {
         ctx,
         package_refs,
         logical_names: declarations.iter().filter_map(Declaration::as_resource).map(|it| &*it.logical_name).collect(),
         values: vec![OnceCell::new(); declarations.len()],
+        inputs: readings::share_inputs(ctx.graph.inputs),
+        outputs: RefCell::default(),
         resources: RefCell::default(),
         stack_references: RefCell::default(),
     };
+    let evaluator = Evaluator { run: Rc::new(run), scope: Scope::default() };
     evaluator.run_all().await;
     let mut outputs = Map::new();
-    for (declaration, value) in declarations.iter().zip(evaluator.values) {
-        let value = value.into_inner().ok_or(Failure::Reported)?;
+    for (declaration, value) in declarations.iter().zip(&evaluator.values) {
+        let value = value.get().ok_or(Failure::Reported)?;
         if let DeclarationKind::Output(_) = declaration.kind {
-            outputs.insert(declaration.name.text.clone(), value);
+            outputs.insert(declaration.name.text.clone(), value.to_value());
         }
     }
     Ok(outputs)
 }
 
+/// The evaluation of a body, seen from one scope. Clones are cheap.
+#[derive(Clone)]
 struct Evaluator<'a> {
+    run: Rc<Run<'a>>,
+    scope: Scope,
+}
+
+impl<'a> std::ops::Deref for Evaluator<'a> {
+    type Target = Run<'a>;
+
+    fn deref(&self) -> &Run<'a> {
+        &self.run
+    }
+}
+
+/// The state of the evaluation of a body.
+struct Run<'a> {
     ctx: Context<'a>,
     package_refs: HashMap<&'a Descriptor, String>,
     logical_names: HashSet<&'a str>,
     /// The value of each declaration that has succeeded. That of a resource is a reference.
-    values: Vec<OnceCell<Value>>,
+    values: Vec<OnceCell<Shared>>,
+    /// Config or the inputs of a component, by local name.
+    inputs: HashMap<&'a str, Shared>,
+    /// The outputs that have been read, by URN and name, so that all uses share them.
+    outputs: RefCell<HashMap<(String, String), Shared>>,
     /// Resources by URN.
     resources: RefCell<HashMap<String, Rc<ResourceState>>>,
     /// The stacks that `fn::stackReference` reads, by name.
@@ -137,25 +167,27 @@ impl Evaluator<'_> {
         }
     }
 
-    async fn declaration(&self, declaration: &Declaration) -> Outcome<Value> {
+    async fn declaration(&self, declaration: &Declaration) -> Outcome<Shared> {
         match &declaration.kind {
             DeclarationKind::Config(config) => self.config(&declaration.name, config).await,
-            DeclarationKind::RequiredVersion(range) => self.require_version(range).await,
-            DeclarationKind::Resource(resource) => Box::pin(self.resource(&declaration.name, resource)).await,
-            DeclarationKind::Variable(expr) | DeclarationKind::Output(expr) => self.eval(expr).await,
+            DeclarationKind::RequiredVersion(range) => self.require_version(range).await.map(Shared::from),
+            DeclarationKind::Resource(resource) => {
+                Box::pin(self.resource(&declaration.name, resource)).await.map(Shared::from)
+            }
+            DeclarationKind::Variable(expr) | DeclarationKind::Output(expr) => self.share(expr).await,
         }
     }
 
-    async fn config(&self, name: &Name, config: &Config) -> Outcome<Value> {
-        let value = match (self.ctx.graph.inputs.get(&name.text), &config.default) {
-            (Some(value), _) => value.clone(),
-            (None, Some(default)) => self.eval(default).await?,
+    async fn config(&self, name: &Name, config: &Config) -> Outcome<Shared> {
+        let value = match (self.input(&name.text), &config.default) {
+            (Some(value), _) => value,
+            (None, Some(default)) => self.share(default).await?,
             (None, None) => {
                 let missing = error(name.span, format!("missing required input `{}`", name.text));
                 return Err(missing.help("set it in the component's `properties`, or add a `default`").into());
             }
         };
-        Ok(if config.secret { Value::secret(value) } else { value })
+        Ok(value.marked(Marks { secret: config.secret, ..Marks::default() }))
     }
 
     async fn require_version(&self, range: &Expr) -> Outcome<Value> {

@@ -4,8 +4,6 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use value::Value;
-
 use crate::ast::{Body, Declaration, DeclarationKind, Name};
 use crate::config::Inputs;
 use crate::diagnostic::{Diagnostic, Diagnostics, Span, error};
@@ -17,11 +15,11 @@ pub(crate) const PULUMI_PROPERTIES: [&str; 5] = ["cwd", "organization", "project
 const MAX_CYCLE_NAMES: usize = 20;
 
 /// The meaning of a name.
-pub(crate) enum Binding<'a> {
+pub(crate) enum Binding {
     Pulumi,
     Declaration(usize),
     /// A config value that the program does not declare.
-    Input(&'a Value),
+    Input,
 }
 
 pub(crate) struct Graph<'a> {
@@ -47,12 +45,12 @@ impl<'a> Graph<'a> {
         graph
     }
 
-    pub fn lookup(&self, name: &str) -> Option<Binding<'a>> {
+    pub fn lookup(&self, name: &str) -> Option<Binding> {
         if name == "pulumi" {
             return Some(Binding::Pulumi);
         }
         let declared = self.names.get(self.inputs.local_name(name)).copied();
-        declared.map(Binding::Declaration).or_else(|| self.inputs.get(name).map(Binding::Input))
+        declared.map(Binding::Declaration).or_else(|| self.inputs.get(name).map(|_| Binding::Input))
     }
 
     /// Whether `declaration` is config with a supplied value, so that its default is not used.
@@ -72,10 +70,8 @@ impl<'a> Graph<'a> {
                 let first = self.body.declarations[first].name.span;
                 format!("is also declared on line {}", diagnostics.source(first).position(first.start).0)
             }
-            Some(Binding::Input(_)) if !self.is_supplied(declaration) => {
-                "is also a key of the stack's config".to_owned()
-            }
-            Some(Binding::Input(_)) | None => {
+            Some(Binding::Input) if !self.is_supplied(declaration) => "is also a key of the stack's config".to_owned(),
+            Some(Binding::Input) | None => {
                 self.names.insert(self.inputs.local_name(text), index);
                 return;
             }
@@ -94,7 +90,7 @@ impl<'a> Graph<'a> {
                 match self.lookup(&access.root.text) {
                     Some(Binding::Declaration(index)) => _ = dependencies.entry(index).or_insert(access.root.span),
                     None if !diagnostics.is_full() => diagnostics.report(self.unknown_name(&access.root)),
-                    Some(Binding::Pulumi | Binding::Input(_)) | None => {}
+                    Some(Binding::Pulumi | Binding::Input) | None => {}
                 }
             }
         });

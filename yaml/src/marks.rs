@@ -21,6 +21,13 @@ pub(crate) struct Marks {
 }
 
 impl Marks {
+    pub fn merge(&mut self, other: &Self) {
+        self.secret |= other.secret;
+        self.unknown |= other.unknown;
+        self.typed |= other.typed;
+        self.dependencies.extend(other.dependencies.iter().cloned());
+    }
+
     /// Removes the outer wrappers of `value`.
     pub fn peel<'v>(&mut self, value: &'v Value) -> &'v Value {
         match value {

@@ -5,10 +5,12 @@
 
 mod config;
 mod expr;
+mod operation;
 mod record;
 mod resource;
 pub(crate) mod template;
 
+use std::cell::RefCell;
 use std::collections::HashSet;
 
 use record::Record;
@@ -35,12 +37,14 @@ const COMPONENT_FIELDS: &[&str] = &["name", "description", "pulumi", "inputs", "
 /// Parses one file. Fails only if it is not a YAML mapping; other errors go to `diagnostics`.
 pub(crate) fn parse(source: &Source, diagnostics: &Diagnostics) -> Result<Program> {
     let root = reader::read(source, diagnostics)?;
-    Ok(Parser { source, diagnostics }.program(root.entries()?))
+    Ok(Parser { source, diagnostics, locals: RefCell::default() }.program(root.entries()?))
 }
 
 struct Parser<'a> {
     source: &'a Source,
     diagnostics: &'a Diagnostics,
+    /// The names of the loop variables in scope.
+    locals: RefCell<Vec<String>>,
 }
 
 impl Parser<'_> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use value::Value;
 
-use super::{Name, Target};
+use super::{Comprehension, Name, Operator, Target};
 use crate::diagnostic::Span;
 
 pub(crate) struct Expr {
@@ -23,6 +23,9 @@ pub(crate) enum ExprKind {
     /// A built-in function, with as many arguments as [`Builtin::pair`] implies.
     Call(Builtin, Vec<Expr>),
     Invoke(Box<Invoke>),
+    /// An operator, with as many arguments as [`Operator::argument_list`] implies.
+    Operation(Operator, Vec<Expr>),
+    For(Box<Comprehension>),
 }
 
 pub(crate) enum Part {
@@ -33,6 +36,8 @@ pub(crate) enum Part {
 /// The content of a `${…}`.
 pub(crate) struct Access {
     pub root: Name,
+    /// The root is a variable of an enclosing loop.
+    pub is_local: bool,
     pub steps: Vec<Step>,
 }
 
@@ -144,30 +149,40 @@ impl Builtin {
 }
 
 impl Expr {
-    /// Visits this expression and those inside it, children before their parent.
-    pub fn walk<'a>(&'a self, visit: &mut dyn FnMut(&'a Expr)) {
-        let descend = |child: &'a Expr| child.walk(visit);
+    /// Returns the expressions that are directly inside this one.
+    pub fn children(&self) -> Vec<&Expr> {
         match &self.kind {
-            ExprKind::Literal(_) | ExprKind::Reference(_) | ExprKind::Template(_) => {}
-            ExprKind::List(items) | ExprKind::Call(_, items) => items.iter().for_each(descend),
+            ExprKind::Literal(_) | ExprKind::Reference(_) | ExprKind::Template(_) => Vec::new(),
+            ExprKind::List(items) | ExprKind::Call(_, items) | ExprKind::Operation(_, items) => items.iter().collect(),
             ExprKind::Object(object) => {
                 let computed = object.computed.iter().flat_map(|(key, value)| [key, value]);
-                object.fields.values().map(|field| &field.value).chain(computed).for_each(descend);
+                object.fields.values().map(|field| &field.value).chain(computed).collect()
             }
-            ExprKind::Invoke(invoke) => invoke.arguments.iter().chain(invoke.target.options.values()).for_each(descend),
+            ExprKind::Invoke(invoke) => invoke.arguments.iter().chain(invoke.target.options.values()).collect(),
+            ExprKind::For(each) => each.header.exprs().chain(&each.key).chain([&each.value]).collect(),
         }
+    }
+
+    /// Visits this expression and those inside it, children before their parent.
+    pub fn walk<'a>(&'a self, visit: &mut dyn FnMut(&'a Expr)) {
+        self.children().into_iter().for_each(|child| child.walk(visit));
         visit(self);
     }
 
-    /// Returns each `${…}` of a string expression.
+    /// Returns each `${…}` of a string expression that does not start at a local.
     pub fn accesses(&self) -> Vec<&Access> {
-        match &self.kind {
+        let mut accesses = match &self.kind {
             ExprKind::Reference(access) => vec![access],
-            ExprKind::Template(parts) => parts
-                .iter()
-                .filter_map(|part| if let Part::Access(access) = part { Some(access) } else { None })
-                .collect(),
+            ExprKind::Template(parts) => parts.iter().filter_map(Part::as_access).collect(),
             _ => Vec::new(),
-        }
+        };
+        accesses.retain(|access| !access.is_local);
+        accesses
+    }
+}
+
+impl Part {
+    pub fn as_access(&self) -> Option<&Access> {
+        if let Self::Access(access) = self { Some(access) } else { None }
     }
 }

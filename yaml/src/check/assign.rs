@@ -3,7 +3,7 @@
 use value::Value;
 
 use super::{Checker, Inferred};
-use crate::ast::{Expr, ExprKind, Object};
+use crate::ast::{Expr, ExprKind, Object, Operator};
 use crate::diagnostic::{Diagnostic, Severity, Span, error, warning};
 use crate::packages::types::{EnumType, ObjectType, Ty};
 
@@ -40,12 +40,18 @@ impl<'c, 'a> Assignment<'c, 'a> {
     }
 
     fn expr(&mut self, expr: &Expr, expected: &Ty, parent: Site) {
+        if let ExprKind::Operation(Operator::If, arguments) = &expr.kind {
+            return arguments.iter().skip(1).for_each(|branch| self.expr(branch, expected, parent));
+        }
         let indirect = parent.indirect || matches!(expr.kind, ExprKind::Reference(_) | ExprKind::Call(..));
         self.value(&self.checker.type_of(expr), expected, Site { span: expr.span, indirect, ..parent });
     }
 
     /// Records a problem if `found` does not fit.
     fn value(&mut self, found: &Inferred<'a>, expected: &Ty, site: Site) {
+        if let Inferred::Either(members) = found {
+            return self.either(members, expected, site);
+        }
         if self.matches_kind(found, expected, site) {
             return;
         }
@@ -56,6 +62,20 @@ impl<'c, 'a> Assignment<'c, 'a> {
                 .help(format!("this only works if the string contains a {expected}")),
             _ => mismatch.help(mismatch_help(&found.widen(), expected)),
         });
+    }
+
+    /// If one member fits, the problems of the others are warnings, because they may never be selected.
+    fn either(&mut self, members: &[Inferred<'a>], expected: &Ty, site: Site) {
+        let start = self.problems.len();
+        let mut any_fits = false;
+        for member in members {
+            let before = self.problems.len();
+            self.value(member, expected, site);
+            any_fits |= self.problems[before..].iter().all(|problem| problem.severity == Severity::Warning);
+        }
+        if any_fits {
+            self.problems[start..].iter_mut().for_each(|problem| problem.severity = Severity::Warning);
+        }
     }
 
     /// Returns whether the outermost kind fits, and records the problems inside the value if so.
@@ -75,6 +95,11 @@ impl<'c, 'a> Assignment<'c, 'a> {
             }
             (Some(ExprKind::Object(object)), Ty::Map(item)) => {
                 object.fields.values().for_each(|field| self.expr(&field.value, item, site.indirect()));
+            }
+            (Some(ExprKind::For(each)), Ty::List(item) | Ty::Map(item))
+                if each.key.is_some() == matches!(expected, Ty::Map(_)) =>
+            {
+                self.expr(&each.value, item, site);
             }
             (Some(ExprKind::Object(object)), Ty::Object(ty)) => self.object(object, ty, site),
             (Some(ExprKind::Literal(Value::Number(number))), Ty::String) if number.fract() != 0.0 => {

@@ -3,7 +3,7 @@
 use value::Value;
 
 use super::{ANY, Checker, Inferred, signatures};
-use crate::ast::{Access, Accessor, Builtin, Expr, ExprKind, Invoke, Step};
+use crate::ast::{Access, Accessor, Builtin, Expr, ExprKind, Invoke, Part, Step};
 use crate::diagnostic::{Diagnostic, Result, Severity, Span, error};
 use crate::graph::{Binding, PULUMI_PROPERTIES};
 use crate::packages::types::{ObjectType, Ty};
@@ -16,13 +16,20 @@ impl Inferred<'_> {
             // Which member a value has is only known at run time.
             Self::Typed(Ty::Union(_)) => Ty::Any,
             Self::Typed(ty) => ty.clone(),
+            Self::Either(members) => {
+                let mut types = members.iter().map(Self::widen);
+                let first = types.next().unwrap_or(Ty::Any);
+                let name = first.to_string();
+                if types.all(|ty| ty.to_string() == name) { first } else { Ty::Any }
+            }
             Self::Pulumi => Ty::String.map(),
             Self::Written(expr) => match &expr.kind {
                 ExprKind::Literal(Value::Bool(_)) => Ty::Boolean,
                 ExprKind::Literal(Value::Number(_)) => Ty::Number,
                 ExprKind::Literal(Value::String(_)) => Ty::String,
                 ExprKind::List(_) => Ty::Any.list(),
-                ExprKind::Object(_) => Ty::Any.map(),
+                ExprKind::For(comprehension) if comprehension.key.is_none() => Ty::Any.list(),
+                ExprKind::Object(_) | ExprKind::For(_) => Ty::Any.map(),
                 _ => Ty::Any,
             },
         }
@@ -30,18 +37,32 @@ impl Inferred<'_> {
 }
 
 impl<'a> Checker<'a> {
-    /// Infers the type of an expression whose children have been inferred.
-    pub(super) fn infer(&mut self, expr: &'a Expr) -> Inferred<'a> {
+    /// Infers and records the types of an expression and of those inside it.
+    pub(super) fn infer_tree(&mut self, expr: &'a Expr) {
+        // Operators and loops infer their children themselves, in another scope.
+        if !matches!(expr.kind, ExprKind::Operation(..) | ExprKind::For(_)) {
+            expr.children().into_iter().for_each(|child| self.infer_tree(child));
+        }
+        let inferred = self.infer(expr);
+        self.expressions.insert(expr, inferred);
+    }
+
+    fn infer(&mut self, expr: &'a Expr) -> Inferred<'a> {
         match &expr.kind {
             ExprKind::Object(object) if !object.computed.is_empty() => ANY,
             ExprKind::Literal(_) | ExprKind::List(_) | ExprKind::Object(_) => Inferred::Written(expr),
-            ExprKind::Reference(access) => self.access(access),
-            ExprKind::Template(_) => {
-                expr.accesses().into_iter().for_each(|access| drop(self.access(access)));
+            ExprKind::Reference(access) => self.access(access, false),
+            ExprKind::Template(parts) => {
+                parts.iter().filter_map(Part::as_access).for_each(|access| drop(self.access(access, true)));
                 Inferred::Typed(Ty::String)
             }
             ExprKind::Call(builtin, arguments) => self.call(*builtin, arguments),
             ExprKind::Invoke(invoke) => self.invoke(invoke).map_or(ANY, Inferred::Typed),
+            ExprKind::Operation(operator, arguments) => self.operation(*operator, arguments),
+            ExprKind::For(comprehension) => {
+                self.comprehension(comprehension);
+                Inferred::Written(expr)
+            }
         }
     }
 
@@ -74,19 +95,47 @@ impl<'a> Checker<'a> {
         })
     }
 
-    fn access(&self, access: &Access) -> Inferred<'a> {
-        let root = match self.graph.lookup(&access.root.text) {
+    /// The reference host checks no access inside a string and no step below a map, so problems there are warnings.
+    fn access(&self, access: &Access, in_template: bool) -> Inferred<'a> {
+        let name = access.root.text.as_str();
+        let mut value = match self.graph.lookup(name) {
             _ if self.diagnostics.is_full() => ANY,
+            _ if access.is_local => self.locals.iter().rfind(|local| local.0 == name).map_or(ANY, |it| it.1.clone()),
             Some(Binding::Pulumi) => Inferred::Pulumi,
             Some(Binding::Declaration(index)) => self.declarations.get(&index).cloned().unwrap_or(ANY),
-            Some(Binding::Input(_)) | None => ANY,
+            Some(Binding::Input) | None => ANY,
         };
-        let result = access.steps.iter().try_fold(root, |receiver, step| self.step(&receiver, step));
-        self.diagnostics.recover(result).unwrap_or(ANY)
+        let mut is_lenient = in_template && !access.is_local;
+        for step in &access.steps {
+            is_lenient |= matches!(value, Inferred::Typed(Ty::Map(_))) && !access.is_local;
+            value = self.step(&value, step).unwrap_or_else(|problem| {
+                self.report_access(problem, is_lenient);
+                ANY
+            });
+        }
+        value
     }
 
-    fn step(&self, receiver: &Inferred<'a>, step: &Step) -> Result<Inferred<'a>> {
+    pub(super) fn report_access(&self, problem: Diagnostic, is_lenient: bool) {
+        let severity = if is_lenient || self.in_attempt { Severity::Warning } else { Severity::Error };
+        self.diagnostics.report(problem.with_severity(severity));
+    }
+
+    pub(super) fn step(&self, receiver: &Inferred<'a>, step: &Step) -> Result<Inferred<'a>> {
         match (receiver, &step.accessor) {
+            // The items of a list can have different keys, so the step only has to fit one of them.
+            (Inferred::Either(members), _) => {
+                let results: Vec<_> = members.iter().map(|member| self.step(member, step)).collect();
+                match results.first() {
+                    Some(Err(first)) if results.iter().all(Result::is_err) => Err(first.clone()),
+                    _ => Ok(Inferred::either(results.into_iter().flatten())),
+                }
+            }
+            (Inferred::Written(Expr { kind: ExprKind::For(each), .. }), accessor)
+                if each.key.is_some() == matches!(accessor, Accessor::Key(_)) =>
+            {
+                Ok(self.type_of(&each.value))
+            }
             (Inferred::Pulumi, Accessor::Key(key)) if !PULUMI_PROPERTIES.contains(&key.as_str()) => {
                 Err(error(step.span, format!("`pulumi` has no property `{key}`")).suggest(key, PULUMI_PROPERTIES))
             }

@@ -4,7 +4,7 @@ use crate::ast::{Builtin, OptionName};
 use crate::packages::types::Ty;
 
 /// Returns the argument types and the result type.
-pub(super) fn builtin(builtin: Builtin) -> (Vec<Ty>, Ty) {
+pub(crate) fn builtin(builtin: Builtin) -> (Vec<Ty>, Ty) {
     match builtin {
         Builtin::Join => (vec![Ty::String, Ty::String.list()], Ty::String),
         Builtin::Split => (vec![Ty::String, Ty::String], Ty::String.list()),
@@ -27,7 +27,7 @@ pub(super) fn builtin(builtin: Builtin) -> (Vec<Ty>, Ty) {
     }
 }
 
-pub(super) fn option(option: OptionName) -> Ty {
+pub(crate) fn option(option: OptionName) -> Ty {
     match option {
         OptionName::AdditionalSecretOutputs
         | OptionName::HideDiffs

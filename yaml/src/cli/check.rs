@@ -10,7 +10,7 @@ use super::local_schemas::LocalSchemas;
 use crate::ast::Body;
 use crate::check::check;
 use crate::config::Inputs;
-use crate::diagnostic::{Diagnostics, Result, error};
+use crate::diagnostic::{Diagnostics, Result, Severity, error};
 use crate::graph::Graph;
 use crate::marks::UNKNOWN;
 use crate::packages::Packages;
@@ -30,6 +30,9 @@ pub(super) struct Arguments {
     /// Use this package schema instead of the installed plugin's; can be repeated
     #[arg(long, value_name = "FILE")]
     schema: Vec<PathBuf>,
+    /// Also fail on each extension that Pulumi's own YAML host does not support
+    #[arg(long)]
+    portable: bool,
     /// Print each diagnostic on one line, as FILE:LINE:COLUMN: MESSAGE
     #[arg(long)]
     short: bool,
@@ -56,11 +59,14 @@ fn print(arguments: &Arguments, diagnostics: &Diagnostics) -> ExitCode {
     let use_color = io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
     let renderer = if use_color { Renderer::styled() } else { Renderer::plain() }.short_message(arguments.short);
     let separator = if arguments.short { "" } else { "\n" };
-    let all = diagnostics.take_unshown();
+    let mut all = diagnostics.take_unshown();
+    if arguments.portable {
+        all.extend(diagnostics.extensions());
+    }
     for diagnostic in &all {
         let _ = writeln!(io::stderr(), "{}{separator}", diagnostics.render(diagnostic, &renderer));
     }
-    ExitCode::from(u8::from(diagnostics.has_errors() || (arguments.strict && !all.is_empty())))
+    ExitCode::from(u8::from(all.iter().any(|diagnostic| arguments.strict || diagnostic.severity == Severity::Error)))
 }
 
 fn check_project(arguments: &Arguments, settings: Settings, diagnostics: &Diagnostics) -> Result<()> {

@@ -4,46 +4,102 @@ use value::{Reference, Value};
 
 use super::Evaluator;
 use super::effects::{Failure, Outcome};
-use super::operand::describe;
-use crate::ast::{Access, Accessor, Step};
-use crate::diagnostic::{Result, Span, error};
+use super::shared::{Kind, Shared};
+use crate::ast::{Access, Accessor, Expr, Step};
+use crate::diagnostic::{Diagnostic, Span, error};
 use crate::graph::{Binding, PULUMI_PROPERTIES};
-use crate::marks::{Marks, UNKNOWN};
+use crate::marks::Marks;
 
 impl Evaluator<'_> {
-    pub(super) async fn access(&self, access: &Access) -> Outcome<Value> {
-        let root = match self.ctx.graph.lookup(&access.root.text).ok_or(Failure::Reported)? {
-            Binding::Pulumi => &self.pulumi_variable(),
-            Binding::Declaration(index) => self.values[index].get().ok_or(Failure::Reported)?,
-            Binding::Input(value) => value,
-        };
+    pub(super) async fn access(&self, access: &Access) -> Outcome<Shared> {
         let mut marks = Marks::default();
-        let mut steps = access.steps.as_slice();
-        let mut value = descend(root, &mut steps, &mut marks)?;
-        while let (Value::Reference(reference), Some(step)) = (&value, steps.split_off_first()) {
-            value = self.descend_into_resource(reference, step, &mut steps, &mut marks).await?;
+        let mut value = self.root(access).ok_or(Failure::Reported)?;
+        for step in &access.steps {
+            let receiver = value.peel(&mut marks).structured();
+            value = match self.child(receiver, step, &mut marks).await {
+                Ok(Some(child)) => child,
+                Ok(None) if !self.is_attempt() && !matches!(receiver.kind(), Kind::List(_)) => Value::Null.into(),
+                failed => {
+                    self.record_read(&Shared::from(Value::Null).marked(marks));
+                    return Err(failed.err().unwrap_or_else(|| missing(receiver, step.span, None).into()));
+                }
+            };
         }
-        // Pulumi's SDKs fetch every resource that they receive, which adds the built-in provider to the stack's state.
-        if let Value::Reference(reference) = &value {
-            self.state(reference, access.root.span).await?;
-        }
-        Ok(marks.apply(value))
+        self.accessed(&value, marks, access.root.span).await
     }
 
-    async fn descend_into_resource(
-        &self,
-        reference: &Reference,
-        step: &Step,
-        rest: &mut &[Step],
-        marks: &mut Marks,
-    ) -> Outcome<Value> {
-        let Accessor::Key(key) = &step.accessor else { return Err(error(step.span, "cannot index a resource").into()) };
-        let state = self.state(reference, step.span).await?;
+    /// Evaluates `index`, or `lookup` if there is a default.
+    pub(super) async fn index(&self, receiver: &Expr, keys: &[Expr], default: Option<&Expr>) -> Outcome<Shared> {
+        let mut marks = Marks::default();
+        let mut value = self.share(receiver).await?;
+        for key in keys {
+            let parent = value.peel(&mut marks).structured();
+            let Some(text) = self.key_text(&self.share(key).await?, key.span, &mut marks)? else {
+                return Ok(Shared::unknown().marked(marks));
+            };
+            let step = Step { accessor: accessor(parent, &text, key.span)?, span: key.span };
+            value = match (self.child(parent, &step, &mut marks).await?, default) {
+                (Some(child), _) => child,
+                (None, Some(default)) => self.share(default).await?,
+                (None, None) => return Err(missing(parent, key.span, (!marks.secret).then_some(&text)).into()),
+            };
+        }
+        self.accessed(&value, marks, receiver.span).await
+    }
+
+    async fn accessed(&self, value: &Shared, mut marks: Marks, span: Span) -> Outcome<Shared> {
+        let value = value.peel(&mut marks);
+        // Pulumi's SDKs fetch every resource that they receive, which adds the built-in provider to the stack's state.
+        if let Some(Value::Reference(reference)) = value.leaf() {
+            self.state(reference, span).await?;
+        }
+        Ok(value.marked(marks))
+    }
+
+    fn root(&self, access: &Access) -> Option<Shared> {
+        let name = access.root.text.as_str();
+        if access.is_local {
+            return self.local(name);
+        }
+        match self.ctx.graph.lookup(name)? {
+            Binding::Pulumi => Some(self.pulumi_variable().into()),
+            Binding::Declaration(index) => self.values[index].get().cloned(),
+            Binding::Input => self.input(name),
+        }
+    }
+
+    /// Returns an item or property of an unmarked value, or `None` if it has no such key.
+    async fn child(&self, parent: &Shared, step: &Step, marks: &mut Marks) -> Outcome<Option<Shared>> {
+        let message = match (parent.kind(), &step.accessor) {
+            (Kind::Leaf(Value::Unknown(_)), _) => return Ok(Some(parent.clone())),
+            (Kind::List(items), Accessor::Index(index)) => return Ok(items.get(*index).cloned()),
+            (Kind::Object(fields), Accessor::Key(key)) => {
+                // A provider's preview of an object may lack properties that the real object will have.
+                let is_incomplete = parent.contents().unknown && !marks.dependencies.is_empty();
+                return Ok(fields.get(key).cloned().or_else(|| is_incomplete.then(Shared::unknown)));
+            }
+            (Kind::Leaf(Value::Reference(reference)), Accessor::Key(key)) => {
+                return self.output(reference, key, step.span, marks).await;
+            }
+            (_, Accessor::Key(key)) if !marks.secret => {
+                format!("cannot read property `{key}` of {}", parent.describe())
+            }
+            (_, Accessor::Key(_)) => format!("cannot read a property of {}", parent.describe()),
+            (_, Accessor::Index(_)) => format!("cannot index {}", parent.describe()),
+        };
+        Err(error(step.span, message).into())
+    }
+
+    async fn output(&self, reference: &Reference, key: &str, span: Span, marks: &mut Marks) -> Outcome<Option<Shared>> {
+        let state = self.state(reference, span).await?;
         marks.dependencies.insert(reference.urn.clone());
-        Ok(match (key.as_str(), &reference.id) {
-            ("urn", _) => descend(&reference.urn.as_str().into(), rest, marks)?,
-            ("id", Some(id)) => descend(id, rest, marks)?,
-            _ => descend(state.output(key, marks), rest, marks)?,
+        Ok(match (key, &reference.id) {
+            ("urn", _) => Some(Value::from(reference.urn.as_str()).into()),
+            ("id", Some(id)) => Some(id.into()),
+            _ => Some(state.output(key, marks)).filter(|value| !value.is_null()).map(|value| {
+                let mut outputs = self.outputs.borrow_mut();
+                outputs.entry((reference.urn.clone(), key.to_owned())).or_insert_with(|| value.into()).clone()
+            }),
         })
     }
 
@@ -60,36 +116,23 @@ impl Evaluator<'_> {
     }
 }
 
-/// Consumes steps until none is left or a resource or unknown is reached.
-fn descend(root: &Value, steps: &mut &[Step], marks: &mut Marks) -> Result<Value> {
-    let mut value = marks.peel(root);
-    while !matches!(value, Value::Reference(_) | Value::Unknown(_))
-        && let Some(step) = steps.split_off_first()
-    {
-        value = marks.peel(child(value, step)?);
+/// Reads a computed key as an index if `parent` is a list.
+fn accessor(parent: &Shared, key: &str, span: Span) -> Outcome<Accessor> {
+    if !matches!(parent.kind(), Kind::List(_)) {
+        return Ok(Accessor::Key(key.to_owned()));
     }
-    Ok(value.clone())
+    // A negative index is out of range, so `lookup` returns its default.
+    let index = key.parse::<i64>().map_err(|_| error(span, "the index of a list must be an integer"))?;
+    Ok(Accessor::Index(usize::try_from(index).unwrap_or(usize::MAX)))
 }
 
-fn child<'v>(parent: &'v Value, step: &Step) -> Result<&'v Value> {
-    match (parent, &step.accessor) {
-        (Value::Array(items), Accessor::Index(index)) => item(items, *index, step.span),
-        (Value::Object(fields), Accessor::Key(key)) => Ok(match fields.get(key) {
-            Some(field) => field,
-            // A provider's preview of an object may lack properties that the real object will have.
-            None if parent.contains_unknown() => const { &UNKNOWN },
-            None => &Value::Null,
-        }),
-        (_, Accessor::Key(key)) => {
-            Err(error(step.span, format!("cannot read property `{key}` of {}", describe(parent))))
-        }
-        (_, Accessor::Index(_)) => Err(error(step.span, format!("cannot index {}", describe(parent)))),
+/// Describes an absent key. `key` is `None` if it must not be shown.
+pub(super) fn missing(parent: &Shared, span: Span, key: Option<&String>) -> Diagnostic {
+    if let Kind::List(items) = parent.kind() {
+        let message = format!("the index is out of range for a list of length {}", items.len());
+        return error(span, message).help("indexes start at 0");
     }
-}
-
-pub(super) fn item(items: &[Value], index: usize, span: Span) -> Result<&Value> {
-    items.get(index).ok_or_else(|| {
-        error(span, format!("the index is out of range for a list of length {}", items.len()))
-            .help("indexes start at 0")
-    })
+    let key = key.map_or_else(|| "with this key".to_owned(), |key| format!("`{key}`"));
+    error(span, format!("found {} that has no property {key}", parent.describe()))
+        .help("use `fn::pulumi:lookup` to supply a default")
 }

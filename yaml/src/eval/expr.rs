@@ -1,60 +1,74 @@
 //! Expressions.
 
+use std::collections::BTreeMap;
+
+use value::Value;
 use value::json::SIGNATURE_KEY;
-use value::{Map, Value};
 
 use super::effects::{Outcome, Pending};
 use super::operand::{Operand, describe};
+use super::shared::{Kind, Shared};
 use super::size::Size;
 use super::{Evaluator, format};
 use crate::ast::{Access, Expr, ExprKind, Object, Part};
-use crate::diagnostic::{error, warning};
+use crate::diagnostic::{Result, Span, error, warning};
 use crate::marks::Marks;
+use crate::packages::types::Ty;
 
 impl Evaluator<'_> {
-    pub(super) fn eval<'e>(&'e self, expr: &'e Expr) -> Pending<'e, Value> {
-        match &expr.kind {
-            ExprKind::Literal(value) => Box::pin(async { Ok(value.clone()) }),
-            ExprKind::Reference(access) => Box::pin(self.access(access)),
-            ExprKind::Template(parts) => Box::pin(self.template(parts)),
-            ExprKind::List(items) => Box::pin(async { self.list(items).await.map(Value::Array) }),
-            ExprKind::Object(object) => Box::pin(self.object(object)),
-            ExprKind::Call(builtin, arguments) => Box::pin(self.call(*builtin, arguments)),
-            ExprKind::Invoke(invoke) => Box::pin(self.invoke(invoke)),
-        }
+    /// Evaluates an expression, and copies the result.
+    pub(super) async fn eval(&self, expr: &Expr) -> Outcome<Value> {
+        Ok(self.share(expr).await?.to_value())
     }
 
-    pub(super) async fn list(&self, items: &[Expr]) -> Outcome<Vec<Value>> {
+    pub(super) fn share<'e>(&'e self, expr: &'e Expr) -> Pending<'e, Shared> {
+        let pending: Pending<'e, Shared> = match &expr.kind {
+            ExprKind::Literal(value) => Box::pin(async move { Ok(value.into()) }),
+            ExprKind::Reference(access) => Box::pin(self.access(access)),
+            ExprKind::Template(parts) => Box::pin(self.template(parts)),
+            ExprKind::List(items) => Box::pin(async { Ok(Shared::new(Kind::List(self.list(items).await?))) }),
+            ExprKind::Object(object) => Box::pin(self.object(object)),
+            ExprKind::Call(builtin, arguments) => Box::pin(self.call(*builtin, arguments)),
+            ExprKind::Invoke(invoke) => Box::pin(async { self.invoke(invoke).await.map(Shared::from) }),
+            ExprKind::Operation(operator, arguments) => Box::pin(self.operation(*operator, arguments)),
+            ExprKind::For(comprehension) => Box::pin(self.comprehension(comprehension)),
+        };
+        if !self.is_attempt() {
+            return pending;
+        }
+        Box::pin(async { pending.await.inspect(|value| self.record_read(value)) })
+    }
+
+    pub(super) async fn list(&self, items: &[Expr]) -> Outcome<Vec<Shared>> {
         let mut size = Size::default();
         let mut values = Vec::new();
         for item in items {
-            values.push(size.admit(self.eval(item).await?, item.span)?);
+            values.push(size.admit(self.share(item).await?, item.span)?);
         }
         Ok(values)
     }
 
     /// Each field keeps its own marks. Those of a computed key apply to the whole object.
-    async fn object(&self, object: &Object) -> Outcome<Value> {
+    async fn object(&self, object: &Object) -> Outcome<Shared> {
         let mut size = Size::default();
         let mut marks = Marks::default();
-        let mut fields = Map::new();
+        let mut fields = BTreeMap::new();
         for (key, field) in &object.fields {
-            fields.insert(key.clone(), size.admit(self.eval(&field.value).await?, field.value.span)?);
+            fields.insert(key.clone(), size.admit(self.share(&field.value).await?, field.value.span)?);
         }
         for (key_expr, value_expr) in &object.computed {
-            let key = marks.flatten(&size.admit(self.eval(key_expr).await?, key_expr.span)?);
-            let value = size.admit(self.eval(value_expr).await?, value_expr.span)?;
-            if key.as_str() == Some(SIGNATURE_KEY) {
-                return Err(error(key_expr.span, "this key is reserved by the Pulumi protocol").into());
-            }
+            let key = size.admit(self.share(key_expr).await?, key_expr.span)?.flatten(&mut marks);
+            let value = size.admit(self.share(value_expr).await?, value_expr.span)?;
             if !marks.unknown {
-                fields.insert(Operand::new(&key, key_expr.span).string()?.to_owned(), value);
+                let key = self.read_as(&key, &Ty::String, key_expr.span);
+                let key = Operand::new(&key, key_expr.span).string()?;
+                fields.insert(unreserved(key.to_owned(), key_expr.span)?, value);
             }
         }
-        Ok(marks.apply(fields.into()))
+        Ok(Shared::new(Kind::Object(fields)).marked(marks))
     }
 
-    async fn template(&self, parts: &[Part]) -> Outcome<Value> {
+    async fn template(&self, parts: &[Part]) -> Outcome<Shared> {
         let mut marks = Marks::default();
         let mut text = String::new();
         for part in parts {
@@ -66,12 +80,15 @@ impl Evaluator<'_> {
                 }
             }
         }
-        Ok(marks.apply(text.into()))
+        Ok(Shared::from(Value::from(text)).marked(marks))
     }
 
     async fn interpolate(&self, access: &Access, marks: &mut Marks) -> Outcome<String> {
         let span = access.steps.last().map_or(access.root.span, |step| step.span);
-        let mut value = marks.flatten(&self.access(access).await?);
+        let shared = self.access(access).await?;
+        self.record_read(&shared);
+        let shared = shared.flatten(marks);
+        let mut value = shared.to_value();
         if let Value::Reference(reference) = value {
             value = marks.flatten(&reference.id.unwrap_or_else(|| reference.urn.as_str().into()));
             marks.dependencies.insert(reference.urn);
@@ -80,6 +97,7 @@ impl Evaluator<'_> {
             return Ok(String::new());
         }
         let text = format::text(Operand::new(&value, span), self.ctx.deployment.settings)?;
+        self.warn_if_respelled(&shared, &text, span);
         let help = match value {
             Value::Null => "it is written as `<nil>`; check that the value is set",
             Value::Array(_) | Value::Object(_) => "use `fn::toJSON` or `fn::join` to choose a format",
@@ -90,4 +108,8 @@ impl Evaluator<'_> {
             .report(warning(span, format!("{} is inserted into a string", describe(&value))).help(help));
         Ok(text)
     }
+}
+
+pub(super) fn unreserved(key: String, span: Span) -> Result<String> {
+    if key == SIGNATURE_KEY { Err(error(span, "this key is reserved by the Pulumi protocol")) } else { Ok(key) }
 }

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use value::{Map, Value};
 
 use super::effects::{Outcome, Properties};
-use super::operand::Operand;
+use super::shared::Kind;
 use super::{Evaluator, format};
-use crate::ast::Expr;
+use crate::ast::{Expr, ExprKind};
 use crate::config::parse_number;
 use crate::marks::{Marks, UNKNOWN};
 use crate::packages::types::{ObjectType, Ty};
@@ -55,14 +55,25 @@ impl Evaluator<'_> {
     /// Evaluates `properties` or `arguments`. Marks on the whole object move to each property.
     pub(super) async fn properties(&self, expr: Option<&Expr>, ty: &ObjectType) -> Outcome<Map> {
         let Some(expr) = expr else { return Ok(Map::new()) };
-        let value = self.eval(expr).await?;
+        let value = self.share(expr).await?;
         let mut marks = Marks::default();
-        let fields = match marks.peel(&value) {
-            Value::Null => Map::new(),
-            Value::Unknown(_) => ty.schema.names().map(|name| (name.to_owned(), UNKNOWN)).collect(),
-            value => Operand::new(value, expr.span).object()?.clone(),
-        };
-        Ok(fields.into_iter().map(|(key, value)| (key, marks.clone().apply(value))).collect())
+        let value = value.peel(&mut marks).structured();
+        let mut properties = Map::new();
+        match value.kind() {
+            Kind::Leaf(Value::Null) => {}
+            Kind::Leaf(Value::Unknown(_)) => properties.extend(ty.schema.names().map(|it| (it.to_owned(), UNKNOWN))),
+            Kind::Object(fields) => {
+                for (name, field) in fields {
+                    let written =
+                        if let ExprKind::Object(object) = &expr.kind { object.fields.get(name) } else { None };
+                    let span = written.map_or(expr.span, |field| field.key_span);
+                    let expected = self.ctx.packages.property_type(ty, name).unwrap_or(Ty::Any);
+                    properties.insert(name.clone(), self.read_as(field, &expected, span));
+                }
+            }
+            _ => return Err(value.expected("an object", expr.span).into()),
+        }
+        Ok(properties.into_iter().map(|(key, value)| (key, marks.clone().apply(value))).collect())
     }
 
     /// Converts scalars to the schema's types, at every depth.

@@ -4,6 +4,7 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use value::json::SIGNATURE_KEY;
 use value::{Map, Reference, Urn, Value};
 
+use crate::config::parse_number;
 use crate::diagnostic::{Diagnostic, Result, Span, error};
 
 /// A value without marks, and the location of the expression that produced it.
@@ -28,8 +29,15 @@ impl<'v> Operand<'v> {
         encoded.and_then(|text| BASE64_STANDARD.decode(text).ok()).map_or_else(|| self.string().map(Vec::from), Ok)
     }
 
+    /// Also accepts a string that spells a boolean, as properties do.
     pub fn boolean(self) -> Result<bool> {
-        self.value.as_bool().ok_or_else(|| self.expected("a boolean"))
+        self.value.as_bool().or_else(|| self.value.as_str()?.parse().ok()).ok_or_else(|| self.expected("a boolean"))
+    }
+
+    /// Also accepts a string that spells a number, as properties do.
+    pub fn number(self) -> Result<f64> {
+        let number = self.value.as_number().or_else(|| parse_number(self.value.as_str()?)?.as_number());
+        number.ok_or_else(|| self.expected("a number"))
     }
 
     pub fn list(self) -> Result<&'v [Value]> {

@@ -21,10 +21,10 @@ impl Evaluator<'_> {
         if let Some(provider) = self.ctx.graph.body.default_provider(target)
             && let Some(value) = self.values[provider.declaration].get()
         {
-            options.provider = Some(provider_entry(Operand::new(value, target.token.span))?);
+            options.provider = Some(provider_entry(Operand::new(&value.to_value(), target.token.span))?);
         }
         for (name, expr) in &target.options {
-            self.set_option(&mut options, *name, &self.eval(expr).await?, expr.span)?;
+            self.set_option(&mut options, *name, &self.option_value(*name, expr).await?, expr.span)?;
         }
         let parent = self.stored(&options.parent);
         let inherited = parent.as_ref().map_or(&root.providers, |parent| &parent.providers);

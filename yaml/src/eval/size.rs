@@ -1,16 +1,20 @@
 //! Limits on the size of values. Without them, variables that repeat each other grow exponentially.
+//!
+//! A shared part counts once per use, because a request contains a copy for each.
 
 use value::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource, MAX_DEPTH, Value};
 
-use crate::diagnostic::{Result, Span, error};
+use super::effects::{Failure, Outcome};
+use super::shared::Shared;
+use crate::diagnostic::{Span, error};
 
-const MAX_ELEMENTS: usize = 1_000_000;
+pub(super) const MAX_ELEMENTS: usize = 1_000_000;
 
 /// The engine's limit on one message.
 const MAX_MEBIBYTES: usize = 400;
 
-/// The size of a value that is being built.
-#[derive(Default)]
+/// The size of a value, or of the parts of one that is being built.
+#[derive(Clone, Copy, Default)]
 pub(super) struct Size {
     elements: usize,
     bytes: usize,
@@ -18,15 +22,38 @@ pub(super) struct Size {
 }
 
 impl Size {
+    pub fn of_leaf(value: &Value) -> Self {
+        let mut size = Self::default();
+        // Binary data is an object with its content in `value`.
+        size.count(value.get("value").unwrap_or(value).as_str().map_or(0, str::len), 1);
+        match value {
+            Value::Asset(asset) => size.asset(asset, 1),
+            Value::Archive(archive) => size.archive(archive, 1),
+            _ => {}
+        }
+        size
+    }
+
+    pub fn include(&mut self, part: Self, key_bytes: usize) {
+        self.elements += part.elements;
+        self.bytes += part.bytes + key_bytes;
+        self.depth = self.depth.max(part.depth);
+    }
+
+    /// Returns the size of the collection or wrapper that has these parts.
+    pub fn enclosed(self) -> Self {
+        Self { elements: self.elements + 1, depth: self.depth + 1, ..self }
+    }
+
     /// Counts `part` and returns it, unless the total exceeds a limit.
-    pub fn admit(&mut self, part: Value, span: Span) -> Result<Value> {
-        self.value(&part, 1);
+    pub fn admit(&mut self, part: Shared, span: Span) -> Outcome<Shared> {
+        self.include(part.size(), 0);
         self.reserve(0, 0, span).map(|()| part)
     }
 
     /// Checks the limits before an allocation.
-    pub fn reserve(&self, elements: usize, bytes: usize, span: Span) -> Result<()> {
-        let exceeded = if self.elements + elements > MAX_ELEMENTS {
+    pub fn reserve(&self, elements: usize, bytes: usize, span: Span) -> Outcome<()> {
+        let exceeded = if self.elements.saturating_add(elements) > MAX_ELEMENTS {
             format!("{MAX_ELEMENTS} elements")
         } else if self.bytes.saturating_add(bytes) > MAX_MEBIBYTES << 20 {
             format!("{MAX_MEBIBYTES} MiB")
@@ -35,35 +62,12 @@ impl Size {
         } else {
             return Ok(());
         };
-        Err(error(span, format!("the value exceeds {exceeded}"))
-            .help("look for variables that include each other repeatedly"))
+        let help = "look for loops or variables that repeat a large value";
+        Err(Failure::Fatal(error(span, format!("the value exceeds {exceeded}")).help(help)))
     }
 
     fn count(&mut self, bytes: usize, depth: usize) {
-        self.elements += 1;
-        self.bytes += bytes;
-        self.depth = self.depth.max(depth);
-    }
-
-    fn value(&mut self, value: &Value, depth: usize) {
-        self.count(value.as_str().map_or(0, str::len), depth);
-        match value {
-            Value::Array(items) => items.iter().for_each(|item| self.value(item, depth + 1)),
-            Value::Object(fields) => {
-                self.bytes += fields.keys().map(String::len).sum::<usize>();
-                fields.values().for_each(|field| self.value(field, depth + 1));
-            }
-            Value::Secret(inner) => self.value(inner, depth + 1),
-            Value::Output(output) => output.value.iter().for_each(|inner| self.value(inner, depth + 1)),
-            Value::Asset(asset) => self.asset(asset, depth),
-            Value::Archive(archive) => self.archive(archive, depth),
-            Value::Null
-            | Value::Bool(_)
-            | Value::Number(_)
-            | Value::String(_)
-            | Value::Unknown(_)
-            | Value::Reference(_) => {}
-        }
+        self.include(Self { elements: 1, bytes, depth }, 0);
     }
 
     fn asset(&mut self, asset: &Asset, depth: usize) {

@@ -64,6 +64,15 @@ impl Ty {
     pub fn map(self) -> Self {
         Self::Map(Rc::new(self))
     }
+
+    /// Returns the type of the items of a list that has this type.
+    pub fn item(&self) -> Self {
+        match self {
+            Self::List(item) => (**item).clone(),
+            Self::Union(members) => members.iter().find(|it| matches!(it, Self::List(_))).map_or(Self::Any, Self::item),
+            _ => Self::Any,
+        }
+    }
 }
 
 impl fmt::Display for Ty {
@@ -104,6 +113,19 @@ impl ResourceType {
 }
 
 impl Packages<'_> {
+    /// Returns the type of the property `name` of an object that has the type `ty`.
+    pub fn field_type(&self, ty: &Ty, name: &str) -> Ty {
+        match ty {
+            Ty::Map(item) => (**item).clone(),
+            Ty::Object(object) => self.property_type(object, name).unwrap_or(Ty::Any),
+            Ty::Union(members) => {
+                let mut types = members.iter().map(|member| self.field_type(member, name));
+                types.find(|ty| !matches!(ty, Ty::Any)).unwrap_or(Ty::Any)
+            }
+            _ => Ty::Any,
+        }
+    }
+
     pub fn property_type(&self, object: &ObjectType, name: &str) -> Option<Ty> {
         object.schema.properties.get(name).map(|property| self.resolve_type(&object.package, &property.ty))
     }

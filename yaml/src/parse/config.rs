@@ -20,11 +20,16 @@ impl Parser<'_> {
             return Config { default: Some(data(node)), ..Config::default() };
         }
         let record = self.record(node, FIELDS);
+        let mut default = record.get("default").map(|node| self.expr(node)).or_else(|| record.get("value").map(data));
+        if let (None, Some(null)) = (&default, record.get_nullable("default")) {
+            self.diagnostics.extension(null.span, "`default: null`");
+            default = Some(data(null));
+        }
         Config {
             ty: self.config_type(&record),
             key: self.string_field(&record, "name"),
             secret: self.boolean_field(&record, "secret"),
-            default: record.get("default").map(|node| self.expr(node)).or_else(|| record.get("value").map(data)),
+            default,
         }
     }
 

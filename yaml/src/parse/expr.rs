@@ -3,8 +3,9 @@
 use value::Value;
 use value::json::SIGNATURE_KEY;
 
-use super::{Parser, template};
-use crate::ast::{Builtin, Expr, ExprKind, Field, Invoke, Name, Object, OptionName};
+use super::Parser;
+use super::operation::extension_names;
+use crate::ast::{Builtin, EXTENSION_PREFIX, Expr, ExprKind, Field, Invoke, Name, Object, OptionName};
 use crate::diagnostic::{Result, Severity, Span, error, warning};
 use crate::syntax::{Entry, Node, NodeKind};
 
@@ -17,7 +18,7 @@ impl Parser<'_> {
         let kind = match &node.kind {
             NodeKind::Null | NodeKind::Bool(_) => Ok(ExprKind::Literal(node.to_value())),
             NodeKind::Number(number) => Ok(self.number(*number, node.span)),
-            NodeKind::String(text) => template::parse(text, node.span, self.source),
+            NodeKind::String(text) => self.string(text, node.span),
             NodeKind::List(items) => Ok(ExprKind::List(items.iter().map(|item| self.expr(item)).collect())),
             NodeKind::Mapping(entries) => self.call(entries).unwrap_or_else(|| self.object(entries)),
         };
@@ -58,7 +59,7 @@ impl Parser<'_> {
                 self.diagnostics
                     .report(ignored.help("a function must be the only key of its mapping; check the indentation"));
             }
-            match template::parse(&entry.key, entry.key_span, self.source)? {
+            match self.string(&entry.key, entry.key_span)? {
                 ExprKind::Literal(Value::String(key)) => drop(object.fields.insert(key, self.field(entry))),
                 kind => object.computed.push((Expr { span: entry.key_span, kind }, self.expr(&entry.value))),
             }
@@ -76,17 +77,29 @@ impl Parser<'_> {
         }
         if let Some((canonical, builtin)) = Builtin::find(name) {
             self.check_case(entry, &format!("fn::{canonical}"));
+            if matches!(builtin, Builtin::Max | Builtin::Min) {
+                self.diagnostics.extension(entry.key_span, &format!("`fn::{canonical}`"));
+            }
             return Some(self.builtin(builtin, entry));
+        }
+        if let Some((package, function)) = name.split_once(':')
+            && package.eq_ignore_ascii_case("pulumi")
+            && !function.contains(':')
+        {
+            return Some(self.extension(function, entry));
         }
         if name.contains(':') && !name.contains("::") {
             return Some(self.short_invoke(name, entry));
         }
         let unknown = warning(entry.key_span, format!("unknown function `{}` is treated as data", entry.key));
-        self.diagnostics.report(unknown.suggest(name, Builtin::ALL.iter().map(|(name, _)| *name).chain(["invoke"])));
+        self.diagnostics.report(match extension_names().find(|known| known.eq_ignore_ascii_case(name)) {
+            Some(extension) => unknown.help(format!("did you mean `{EXTENSION_PREFIX}{extension}`?")),
+            None => unknown.suggest(name, Builtin::ALL.iter().map(|(name, _)| *name).chain(["invoke"])),
+        });
         None
     }
 
-    fn builtin(&self, builtin: Builtin, entry: &Entry) -> Result<ExprKind> {
+    pub(super) fn builtin(&self, builtin: Builtin, entry: &Entry) -> Result<ExprKind> {
         if builtin == Builtin::StackReference {
             let deprecated = warning(entry.key_span, "`fn::stackReference` is deprecated");
             self.diagnostics.report(deprecated.help("declare a resource of type `pulumi:pulumi:StackReference`"));

@@ -24,6 +24,11 @@ impl<'n> Record<'n> {
     pub fn get(&self, field: &str) -> Option<&'n Node> {
         self.entry(field).map(|entry| &entry.value)
     }
+
+    /// Returns a field, even if it is null.
+    pub fn get_nullable(&self, field: &str) -> Option<&'n Node> {
+        self.fields.get(field).map(|entry| &entry.value)
+    }
 }
 
 impl Parser<'_> {

@@ -64,7 +64,7 @@ impl<'a> Scanner<'a> {
             return Err(self.error("`${…}` must start with a name"));
         };
         let steps = std::iter::from_fn(|| self.step().transpose()).collect::<Result<_>>()?;
-        Ok(Access { root: Name { text, span }, steps })
+        Ok(Access { root: Name { text, span }, is_local: false, steps })
     }
 
     /// Scans the next accessor, or returns `None` after the closing brace.

@@ -100,11 +100,11 @@ impl GrpcMonitor<'_> {
             let is_disconnected = status.code() == Code::Unavailable || std::error::Error::source(&status).is_some();
             let failed = error(span, format!("failed to {action}: {}", status.message().trim_end()));
             if !is_shutdown && !is_disconnected {
-                failed.into()
+                Failure::Fatal(failed)
             } else if self.stopping.replace(true) || is_shutdown {
                 Failure::Reported
             } else {
-                failed.help("the connection to the Pulumi engine was lost; run the command again").into()
+                Failure::Fatal(failed.help("the connection to the Pulumi engine was lost; run the command again"))
             }
         }
     }

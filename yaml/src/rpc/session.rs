@@ -145,7 +145,7 @@ impl Session {
         })?;
         let declared = component.body.declarations.iter().filter(|it| matches!(it.kind, DeclarationKind::Config(_)));
         let values = declared.filter_map(|declaration| inputs.remove_entry(&declaration.name.text)).collect();
-        let inputs = Inputs { project: request.project.clone(), values };
+        let inputs = Inputs { project: request.project.clone(), values, ..Inputs::default() };
         self.execute(&project, &component.body, &inputs, messages::component_registration(request)).await
     }
 

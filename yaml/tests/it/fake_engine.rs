@@ -1,6 +1,7 @@
 //! An engine that records requests and echoes inputs as outputs.
 //!
 //! Some resource names select a behavior: `fails`, `rejected`, `untargeted`, and `paired…`, which waits for another.
+//! A function fails or returns nothing if its `label` is `fails` or `empty`.
 
 use std::sync::{Arc, Mutex};
 
@@ -101,7 +102,12 @@ impl ResourceMonitor for FakeEngine {
 
     async fn invoke(&self, request: Request<wire::ResourceInvokeRequest>) -> Reply<wire::ResourceInvokeResponse> {
         self.record(transcript::invoke(request.get_ref()));
-        Ok(wire::ResourceInvokeResponse { r#return: request.into_inner().args, ..Default::default() }.into())
+        let result = match transcript::decode(&request.get_ref().args).get("label").and_then(Value::as_str) {
+            Some("fails") => return Err(Status::unknown("the service is busy")),
+            Some("empty") => None,
+            _ => request.into_inner().args,
+        };
+        Ok(wire::ResourceInvokeResponse { r#return: result, ..Default::default() }.into())
     }
 
     async fn register_resource_outputs(&self, request: Request<wire::RegisterResourceOutputsRequest>) -> Reply<()> {
