@@ -1,6 +1,6 @@
 //! Calls of provider functions.
 
-use value::{Map, Value};
+use value::{Map, ProviderReference, Value};
 
 use super::Evaluator;
 use super::effects::{InvokeRequest, Outcome};
@@ -25,14 +25,26 @@ impl Evaluator<'_> {
             return Ok(marks.apply(UNKNOWN));
         }
         let arguments = lower_properties(&arguments, Tracking::PerProperty).values;
+        let may_be_unconfigured = route.provider.as_ref().is_some_and(|it| self.may_be_unconfigured(it, invoke));
         let request = InvokeRequest { route, arguments, depends_on: marks.dependencies.clone() };
         let response = self.ctx.monitor.invoke(request, target.token.span).await?;
         // In a preview, the engine returns an empty result for a provider whose configuration is unknown.
-        let Some(mut response) = response.filter(|it| !(it.is_empty() && self.ctx.deployment.preview)) else {
+        let Some(mut response) = response.filter(|it| !(it.is_empty() && may_be_unconfigured)) else {
             return Ok(marks.apply(UNKNOWN));
         };
         response.values_mut().for_each(|property| *property = marks.flatten(property));
         Ok(marks.apply(select_result(invoke, function.result.as_ref(), response)?))
+    }
+
+    /// Whether the configuration of an explicit provider can be unknown. That of a default provider never is.
+    fn may_be_unconfigured(&self, provider: &str, invoke: &Invoke) -> bool {
+        let Ok(provider) = ProviderReference::parse(provider) else { return false };
+        let has_unknown_inputs = match self.stored(&provider.urn.to_string()) {
+            Some(state) => state.outputs.values().any(Value::contains_unknown),
+            // A component cannot see the inputs of an inherited provider. With `return`, an empty result would fail.
+            None => invoke.selected.is_some(),
+        };
+        self.ctx.deployment.preview && (provider.id.is_none() || has_unknown_inputs)
     }
 
     /// Whether a resource is yet to be created.
