@@ -4,6 +4,7 @@
 
 mod assign;
 mod infer;
+mod nulls;
 mod operation;
 pub(crate) mod signatures;
 
@@ -97,6 +98,9 @@ impl<'a> Checker<'a> {
         let ty = self.diagnostics.recover(self.packages.resource(&resource.target, &pin))?;
         if let Some(id) = &resource.get_id {
             self.expect(id, &Ty::String, Severity::Error);
+        }
+        if let Some(properties) = &resource.properties {
+            self.warn_about_dropped_nulls(properties, Ty::Object(Rc::clone(&ty.inputs)));
         }
         match (&resource.properties, &resource.get_id) {
             (Some(state), Some(_)) => self.expect(state, &all_optional(&ty.outputs), Severity::Error),

@@ -1,0 +1,50 @@
+//! Warnings about null properties in free-form JSON.
+//!
+//! Both hosts omit null properties. In a schema's object that means "unset", but in a document a null can be data:
+//! a state machine without its `ResultPath: null` behaves differently. Sending it would change deployed programs.
+
+use std::collections::HashSet;
+
+use value::Value;
+
+use super::{Checker, Inferred};
+use crate::ast::{Expr, ExprKind};
+use crate::diagnostic::warning;
+use crate::packages::types::Ty;
+
+impl<'a> Checker<'a> {
+    /// Warns about each `key: null` that is written in a free-form part of `properties`, or in a variable used there.
+    pub(super) fn warn_about_dropped_nulls(&self, properties: &Expr, ty: Ty) {
+        let mut visited = HashSet::new();
+        let mut pending = vec![(self.type_of(properties), ty)];
+        while let Some((found, ty)) = pending.pop() {
+            let expr = match found {
+                Inferred::Written(expr) if visited.insert((std::ptr::from_ref(expr), matches!(ty, Ty::Any))) => expr,
+                Inferred::Either(members) => {
+                    pending.extend(members.iter().map(|member| (member.clone(), ty.clone())));
+                    continue;
+                }
+                _ => continue,
+            };
+            match &expr.kind {
+                ExprKind::List(items) => pending.extend(items.iter().map(|item| (self.type_of(item), ty.item()))),
+                ExprKind::For(each) if each.key.is_none() => pending.push((self.type_of(&each.value), ty.item())),
+                ExprKind::For(each) => pending.push((self.type_of(&each.value), self.packages.field_type(&ty, ""))),
+                ExprKind::Object(object) => {
+                    for (key, field) in &object.fields {
+                        let field_type = self.packages.field_type(&ty, key);
+                        let is_free_form = matches!(field_type, Ty::Any) && !matches!(ty, Ty::Object(_));
+                        if is_free_form && matches!(field.value.kind, ExprKind::Literal(Value::Null)) {
+                            let help = "remove the key if it is unset; to send the null, pass the document as a \
+                                        string, with `fn::toJSON`";
+                            let omitted = warning(field.key_span, format!("`{key}` is null, so it is not sent"));
+                            self.diagnostics.report(omitted.help(help));
+                        }
+                        pending.push((self.type_of(&field.value), field_type));
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+}
