@@ -3,14 +3,19 @@
 mod expr;
 mod operation;
 mod options;
+mod repetition;
 
 use std::collections::BTreeMap;
 
-pub(crate) use expr::{Access, Accessor, Builtin, Expr, ExprKind, Field, Invoke, Object, Part, Step};
+pub(crate) use expr::{Access, Accessor, Builtin, Expr, ExprKind, Field, Invoke, Method, Object, Part, Step};
 pub(crate) use operation::{Arithmetic, Comparison, Comprehension, EXTENSION_PREFIX, Loop, Operator};
 pub(crate) use options::{OptionName, Pin, Target};
+pub(crate) use repetition::{MAX_INSTANCES, Repetition};
 
-use crate::diagnostic::Span;
+use crate::diagnostic::{Result, Span, error};
+
+/// The package in the token of a component that a program declares. Pulumi's code generators use the same.
+pub(crate) const LOCAL_PACKAGE: &str = "components";
 
 /// A string and its location.
 #[derive(Debug, Clone)]
@@ -28,6 +33,12 @@ pub(crate) struct Program {
     pub version: Option<Name>,
     pub body: Body,
     pub components: Vec<Component>,
+    /// The components of a program, which `project` moves here. The host constructs them without a plugin.
+    pub local_components: Vec<Component>,
+    /// The paths in `fn::pulumi:include`, until `project` has merged their files.
+    pub includes: Vec<Name>,
+    /// The top-level keys that are not sections.
+    pub other_keys: Vec<Name>,
 }
 
 pub(crate) struct Component {
@@ -91,9 +102,34 @@ pub(crate) struct Resource {
     /// `properties`, or `get.state` if `get_id` is set.
     pub properties: Option<Expr>,
     pub get_id: Option<Expr>,
+    pub repetition: Option<Repetition>,
+}
+
+impl Component {
+    /// Returns the type of a local component, which is its name if that is a whole token.
+    pub fn local_token(&self) -> String {
+        let name = &self.name.text;
+        if name.contains(':') { name.clone() } else { format!("{LOCAL_PACKAGE}:index:{name}") }
+    }
+}
+
+impl Resource {
+    /// Returns the expressions that are evaluated for each instance.
+    pub fn instance_exprs(&self) -> impl Iterator<Item = &Expr> {
+        self.properties.iter().chain(&self.get_id).chain(self.target.options.values())
+    }
 }
 
 impl Body {
+    pub fn add_default_provider(&mut self, package: String, provider: DefaultProvider, span: Span) -> Result<()> {
+        if self.default_providers.contains_key(&package) {
+            let repeated = error(span, format!("package `{package}` already has a default provider"));
+            return Err(repeated.help("set `defaultProvider` on only one of them"));
+        }
+        self.default_providers.insert(package, provider);
+        Ok(())
+    }
+
     /// Returns the default provider that applies to `target`.
     pub fn default_provider(&self, target: &Target) -> Option<&DefaultProvider> {
         let applies = target.provided_package().is_none() && !target.options.contains_key(&OptionName::Provider);
@@ -117,7 +153,7 @@ impl Declaration {
         match &self.kind {
             DeclarationKind::Config(config) => config.default.iter().collect(),
             DeclarationKind::Resource(resource) => {
-                resource.properties.iter().chain(&resource.get_id).chain(resource.target.options.values()).collect()
+                resource.repetition.iter().flat_map(Repetition::exprs).chain(resource.instance_exprs()).collect()
             }
             DeclarationKind::RequiredVersion(expr)
             | DeclarationKind::Variable(expr)

@@ -6,6 +6,7 @@ mod assign;
 mod infer;
 mod nulls;
 mod operation;
+mod repetition;
 pub(crate) mod signatures;
 
 use std::collections::{HashMap, HashSet};
@@ -13,7 +14,7 @@ use std::rc::Rc;
 
 use assign::Assignment;
 
-use crate::ast::{Config, ConfigType, Declaration, DeclarationKind, Expr, Name, Pin, Resource, Target};
+use crate::ast::{Config, ConfigType, Declaration, DeclarationKind, Expr, Name, OptionName, Pin, Resource, Target};
 use crate::diagnostic::{Diagnostics, Severity};
 use crate::graph::Graph;
 use crate::packages::Packages;
@@ -69,7 +70,11 @@ struct Checker<'a> {
 
 impl<'a> Checker<'a> {
     fn declaration(&mut self, declaration: &'a Declaration) -> Inferred<'a> {
-        if !self.graph.is_supplied(declaration) {
+        if let Some(resource) = declaration.as_resource() {
+            resource.repetition.iter().for_each(|repetition| self.enter_repetition(repetition));
+            resource.instance_exprs().for_each(|expr| self.infer_tree(expr));
+            self.locals.clear();
+        } else if !self.graph.is_supplied(declaration) {
             declaration.exprs().into_iter().for_each(|expr| self.infer_tree(expr));
         }
         match &declaration.kind {
@@ -108,13 +113,16 @@ impl<'a> Checker<'a> {
             (None, None) => self.warn_if_required(&ty.inputs, name),
             (None, Some(_)) => {}
         }
-        Some(Inferred::Typed(Ty::Resource(ty)))
+        Some(Inferred::Typed(self.instances(resource.repetition.as_ref(), Ty::Resource(ty))))
     }
 
     /// Checks the options of `target` and loads its package. A package that fails to load is reported once.
     fn target(&mut self, target: &'a Target) -> Option<Pin> {
         for (option, expr) in &target.options {
-            self.expect(expr, &signatures::option(*option), Severity::Error);
+            match option {
+                OptionName::DependsOn | OptionName::ReplaceWith => self.expect_resources(expr, *option),
+                _ => self.expect(expr, &signatures::option(*option), Severity::Error),
+            }
         }
         let pin = self.graph.body.pin(target);
         let Err(failure) = self.packages.candidates(target, &pin) else { return Some(pin) };

@@ -1,11 +1,11 @@
-//! The package schema of a component plugin.
+//! The package schema of a component plugin, or of the components in a program.
 
 use std::collections::BTreeMap;
 
 use serde_json::{Value as Json, json};
 use value::Value;
 
-use crate::ast::{Component, Config, ConfigType, DeclarationKind, ExprKind, Name, Program};
+use crate::ast::{Component, Config, ConfigType, DeclarationKind, ExprKind, LOCAL_PACKAGE, Name, Program};
 
 const SDK_LANGUAGES: [&str; 5] = ["csharp", "go", "java", "nodejs", "python"];
 
@@ -19,6 +19,12 @@ pub(crate) fn emit(plugin: &Program) -> Json {
         "language": Json::from_iter(SDK_LANGUAGES.map(|language| (language, json!({"respectSchemaVersion": true})))),
         "resources": Json::from_iter(resources),
     })
+}
+
+/// Returns the schema that the checker and evaluator use for the components of a program.
+pub(crate) fn emit_local(components: &[Component]) -> Json {
+    let resources = components.iter().map(|component| (component.local_token(), resource(component)));
+    json!({"name": LOCAL_PACKAGE, "resources": Json::from_iter(resources)})
 }
 
 pub(crate) fn version(plugin: &Program) -> &str {

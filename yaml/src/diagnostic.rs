@@ -72,6 +72,11 @@ impl Diagnostic {
         Self { severity, ..self }
     }
 
+    /// Sets the location, unless there is one.
+    pub fn or_at(self, span: Span) -> Self {
+        Self { span: self.span.or(Some(span)), ..self }
+    }
+
     pub fn help(self, help: impl Into<String>) -> Self {
         Self { help: Some(help.into()), ..self }
     }
@@ -145,6 +150,14 @@ impl Diagnostics {
             errors.push(extension.help("remove it if the program must run on Pulumi's own YAML host"));
         }
         errors
+    }
+
+    /// Records a diagnostic that the user must see, even if the limit is reached.
+    pub fn report_always(&self, diagnostic: Diagnostic) {
+        if !self.reported.borrow().contains(&diagnostic) {
+            self.reported.borrow_mut().push(diagnostic.clone());
+            self.unshown.borrow_mut().push(diagnostic);
+        }
     }
 
     /// Reports the error of `result`, if any, so that the caller can go on to find more.

@@ -5,35 +5,39 @@
 
 mod access;
 mod builtins;
+mod component;
 pub(crate) mod effects;
 mod expr;
 mod format;
 pub(crate) mod inputs;
 mod invoke;
 mod loops;
+mod method;
 mod operand;
 mod operation;
 mod options;
 mod readings;
+mod repetition;
 mod resource;
 mod scope;
 mod shared;
 mod size;
 mod state;
 
-use std::cell::{OnceCell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 
 use effects::{Failure, Files, Monitor, Outcome};
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use operand::Operand;
+use repetition::Instance;
 use scope::Scope;
 use shared::Shared;
 use state::ResourceState;
 use value::{Map, Urn, Value};
 
-use crate::ast::{Config, Declaration, DeclarationKind, Expr, Name};
+use crate::ast::{Component, Config, Declaration, DeclarationKind, Expr, Name};
 use crate::diagnostic::{Diagnostics, error};
 use crate::graph::Graph;
 use crate::marks::Marks;
@@ -56,6 +60,8 @@ pub(crate) struct Deployment {
 pub(crate) struct Root {
     pub urn: Urn,
     pub is_component: bool,
+    /// The component is declared in the program.
+    pub is_local: bool,
     /// Provider references by package.
     pub providers: BTreeMap<String, String>,
 }
@@ -71,6 +77,7 @@ impl Root {
 #[derive(Clone, Copy)]
 pub(crate) struct Context<'a> {
     pub graph: &'a Graph<'a>,
+    pub components: &'a [Component],
     pub packages: &'a Packages<'a>,
     pub deployment: &'a Deployment,
     pub root: &'a Root,
@@ -83,29 +90,10 @@ pub(crate) struct Context<'a> {
 pub(crate) async fn evaluate(ctx: Context<'_>) -> Outcome<Map> {
     let mut package_refs = HashMap::new();
     for descriptor in ctx.packages.declared {
-        package_refs.insert(descriptor, ctx.monitor.register_package(descriptor).await?);
+        package_refs.insert(descriptor.clone(), ctx.monitor.register_package(descriptor).await?);
     }
-    let declarations = &ctx.graph.body.declarations;
-    let run = Run {
-        ctx,
-        package_refs,
-        logical_names: declarations.iter().filter_map(Declaration::as_resource).map(|it| &*it.logical_name).collect(),
-        values: vec![OnceCell::new(); declarations.len()],
-        inputs: readings::share_inputs(ctx.graph.inputs),
-        outputs: RefCell::default(),
-        resources: RefCell::default(),
-        stack_references: RefCell::default(),
-    };
-    let evaluator = Evaluator { run: Rc::new(run), scope: Scope::default() };
-    evaluator.run_all().await;
-    let mut outputs = Map::new();
-    for (declaration, value) in declarations.iter().zip(&evaluator.values) {
-        let value = value.get().ok_or(Failure::Reported)?;
-        if let DeclarationKind::Output(_) = declaration.kind {
-            outputs.insert(declaration.name.text.clone(), value.to_value());
-        }
-    }
-    Ok(outputs)
+    let registry = Registry { root: ctx.root.urn.to_string(), package_refs, ..Registry::default() };
+    Evaluator::new(ctx, Rc::new(registry)).run_body().await
 }
 
 /// The evaluation of a body, seen from one scope. Clones are cheap.
@@ -126,7 +114,7 @@ impl<'a> std::ops::Deref for Evaluator<'a> {
 /// The state of the evaluation of a body.
 struct Run<'a> {
     ctx: Context<'a>,
-    package_refs: HashMap<&'a Descriptor, String>,
+    registry: Rc<Registry>,
     logical_names: HashSet<&'a str>,
     /// The value of each declaration that has succeeded. That of a resource is a reference.
     values: Vec<OnceCell<Shared>>,
@@ -134,6 +122,18 @@ struct Run<'a> {
     inputs: HashMap<&'a str, Shared>,
     /// The outputs that have been read, by URN and name, so that all uses share them.
     outputs: RefCell<HashMap<(String, String), Shared>>,
+    /// Whether a resource of this body is yet to be created.
+    has_pending: Cell<bool>,
+}
+
+/// The state that a body shares with the local components below it.
+#[derive(Default)]
+struct Registry {
+    /// The URN of the outermost root.
+    root: String,
+    package_refs: HashMap<Descriptor, String>,
+    /// The number of resources that loops and local components have started.
+    instances: Cell<usize>,
     /// Resources by URN.
     resources: RefCell<HashMap<String, Rc<ResourceState>>>,
     /// The stacks that `fn::stackReference` reads, by name.
@@ -142,7 +142,37 @@ struct Run<'a> {
 
 type SharedRead = tokio::sync::OnceCell<Outcome<Rc<ResourceState>>>;
 
-impl Evaluator<'_> {
+impl<'a> Evaluator<'a> {
+    fn new(ctx: Context<'a>, registry: Rc<Registry>) -> Self {
+        let declarations = &ctx.graph.body.declarations;
+        let run = Run {
+            ctx,
+            registry,
+            logical_names: declarations
+                .iter()
+                .filter_map(Declaration::as_resource)
+                .map(|it| &*it.logical_name)
+                .collect(),
+            values: vec![OnceCell::new(); declarations.len()],
+            inputs: readings::share_inputs(ctx.graph.inputs),
+            outputs: RefCell::default(),
+            has_pending: Cell::new(false),
+        };
+        Self { run: Rc::new(run), scope: Scope::default() }
+    }
+
+    async fn run_body(&self) -> Outcome<Map> {
+        self.run_all().await;
+        let mut outputs = Map::new();
+        for (declaration, value) in self.ctx.graph.body.declarations.iter().zip(&self.values) {
+            let value = value.get().ok_or(Failure::Reported)?;
+            if let DeclarationKind::Output(_) = declaration.kind {
+                outputs.insert(declaration.name.text.clone(), value.to_value());
+            }
+        }
+        Ok(outputs)
+    }
+
     async fn run_all(&self) {
         let graph = self.ctx.graph;
         let mut waiting_for: Vec<_> = graph.dependencies.iter().map(BTreeMap::len).collect();
@@ -171,9 +201,12 @@ impl Evaluator<'_> {
         match &declaration.kind {
             DeclarationKind::Config(config) => self.config(&declaration.name, config).await,
             DeclarationKind::RequiredVersion(range) => self.require_version(range).await.map(Shared::from),
-            DeclarationKind::Resource(resource) => {
-                Box::pin(self.resource(&declaration.name, resource)).await.map(Shared::from)
-            }
+            DeclarationKind::Resource(resource) => match &resource.repetition {
+                Some(repetition) => Box::pin(self.repeated(&declaration.name, resource, repetition)).await,
+                None => {
+                    Box::pin(self.resource(&declaration.name, resource, Instance::default())).await.map(Shared::from)
+                }
+            },
             DeclarationKind::Variable(expr) | DeclarationKind::Output(expr) => self.share(expr).await,
         }
     }

@@ -68,7 +68,9 @@ impl<'a> Graph<'a> {
             Some(Binding::Pulumi) => "is reserved".to_owned(),
             Some(Binding::Declaration(first)) => {
                 let first = self.body.declarations[first].name.span;
-                format!("is also declared on line {}", diagnostics.source(first).position(first.start).0)
+                let source = diagnostics.source(first);
+                let file = if first.source == span.source { String::new() } else { format!(" of {}", source.name) };
+                format!("is also declared on line {}{file}", source.position(first.start).0)
             }
             Some(Binding::Input) if !self.is_supplied(declaration) => "is also a key of the stack's config".to_owned(),
             Some(Binding::Input) | None => {
@@ -106,13 +108,14 @@ impl<'a> Graph<'a> {
             .suggest(name.text.trim(), candidates.chain(["pulumi"]))
     }
 
-    /// Makes invokes wait for their default provider, and everything for the check of the CLI version.
+    /// Makes invokes and local components wait for their default providers, and everything for the check of the CLI version.
     fn add_implicit_dependencies(&mut self) {
         let body = self.body;
         for provider in body.default_providers.values().map(|provider| provider.declaration) {
             self.add_prerequisite(provider, |declaration| {
                 let mut defaults = declaration.targets().into_iter().filter_map(|target| body.default_provider(target));
                 defaults.any(|default| default.declaration == provider)
+                    || declaration.as_resource().is_some_and(|resource| resource.target.component.is_some())
             });
         }
         if let Some(index) =

@@ -2,6 +2,7 @@
 
 pub(crate) mod compact;
 pub(crate) mod descriptor;
+pub(crate) mod methods;
 mod replace_on_changes;
 mod suggest;
 pub(crate) mod types;
@@ -16,8 +17,8 @@ use descriptor::Descriptor;
 use package_schema::{Package, Returns};
 use types::{FunctionType, ObjectType, ResourceType, Ty};
 
-use crate::ast::{Pin, Target};
-use crate::diagnostic::{Diagnostic, Result, error};
+use crate::ast::{LOCAL_PACKAGE, Pin, Target};
+use crate::diagnostic::{Diagnostic, Result, Span, error};
 
 pub(crate) const STACK_REFERENCE: &str = "pulumi:pulumi:StackReference";
 
@@ -48,6 +49,8 @@ pub(crate) struct LoadedPackage {
 pub(crate) struct Packages<'a> {
     source: &'a dyn SchemaSource,
     pub declared: &'a [Descriptor],
+    /// The components that the program declares, if any.
+    local: Option<Rc<LoadedPackage>>,
     loaded: Cache<Descriptor, Result<Rc<LoadedPackage>, String>>,
     resources: Cache<DefinitionId, Result<Rc<ResourceType>, String>>,
     named_types: Cache<DefinitionId, Ty>,
@@ -69,7 +72,27 @@ fn cached<K: Eq + Hash, V: Clone>(cache: &Cache<K, V>, key: K, compute: impl FnO
 
 impl<'a> Packages<'a> {
     pub fn new(source: &'a dyn SchemaSource, declared: &'a [Descriptor]) -> Self {
-        Self { source, declared, loaded: Cache::default(), resources: Cache::default(), named_types: Cache::default() }
+        Self {
+            source,
+            declared,
+            local: None,
+            loaded: Cache::default(),
+            resources: Cache::default(),
+            named_types: Cache::default(),
+        }
+    }
+
+    /// Adds the schema of the program's own components.
+    pub fn with_local(self, schema: &serde_json::Value) -> Result<Self> {
+        let schema = Package::parse(schema.to_string()).map_err(|cause| error(None, cause.to_string()))?;
+        let descriptor = Descriptor::plain(LOCAL_PACKAGE, Pin::default());
+        let has_components = schema.resources.tokens().next().is_some();
+        Ok(Self { local: has_components.then(|| Rc::new(LoadedPackage { descriptor, schema })), ..self })
+    }
+
+    /// Whether `target` is one of the program's own components, or a misspelling of one.
+    fn local_package(&self, target: &Target) -> Option<&Rc<LoadedPackage>> {
+        self.local.as_ref().filter(|_| target.component.is_some() || target.package() == LOCAL_PACKAGE)
     }
 
     pub fn resource(&self, target: &Target, pin: &Pin) -> Result<Rc<ResourceType>> {
@@ -82,6 +105,7 @@ impl<'a> Packages<'a> {
         let packages = self.candidates(target, pin)?;
         for package in &packages {
             let token = match target.provided_package() {
+                _ if self.local_package(target).is_some() => target.component.map(|_| written),
                 Some(name) => (package.descriptor.name() == name).then_some(written),
                 None => package.schema.resources.resolve(written),
             };
@@ -98,23 +122,31 @@ impl<'a> Packages<'a> {
         let (written, span) = (target.token.text.as_str(), target.token.span);
         let packages = self.candidates(target, pin)?;
         for package in &packages {
-            let functions = &package.schema.functions;
-            let Some(token) = functions.resolve(written) else { continue };
-            let Some(function) = functions.get(token).map_err(|cause| error(span, cause.to_string()))? else {
-                continue;
-            };
-            let result = function.returns.as_ref().map(|returns| match returns {
-                Returns::Object(object) => Ty::Object(ObjectType::new(package, token, object)),
-                Returns::Type(ty) => self.resolve_type(package, ty),
-            });
-            return Ok(FunctionType { arguments: ObjectType::new(package, token, &function.inputs), result });
+            if let Some(token) = package.schema.functions.resolve(written)
+                && let Some(function) = self.function_type(package, token, span)?
+            {
+                return Ok(function);
+            }
         }
         let similar = packages.iter().find_map(|it| it.schema.functions.suggest(written));
         Err(not_found("function", target, similar.as_slice()))
     }
 
+    fn function_type(&self, package: &Rc<LoadedPackage>, token: &str, span: Span) -> Result<Option<FunctionType>> {
+        let function = package.schema.functions.get(token).map_err(|cause| error(span, cause.to_string()))?;
+        let Some(function) = function else { return Ok(None) };
+        let result = function.returns.as_ref().map(|returns| match returns {
+            Returns::Object(object) => Ty::Object(ObjectType::new(package, token, object)),
+            Returns::Type(ty) => self.resolve_type(package, ty),
+        });
+        Ok(Some(FunctionType { arguments: ObjectType::new(package, token, &function.inputs), result }))
+    }
+
     /// Loads the packages that may define the token of `target`: a base package and its extensions.
     pub fn candidates(&self, target: &Target, pin: &Pin) -> Result<Vec<Rc<LoadedPackage>>> {
+        if let Some(local) = self.local_package(target) {
+            return Ok(vec![Rc::clone(local)]);
+        }
         let load = |descriptor: &Descriptor| {
             self.load(descriptor).map_err(|cause| {
                 let install = match (descriptor.plugin.as_str(), &descriptor.pin.version) {

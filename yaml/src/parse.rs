@@ -5,8 +5,10 @@
 
 mod config;
 mod expr;
+mod method;
 mod operation;
 mod record;
+mod repetition;
 mod resource;
 pub(crate) mod template;
 
@@ -65,6 +67,9 @@ impl Parser<'_> {
             version: self.string_field(&root, "version"),
             body: self.body(&root, self.config_entries(&root)),
             components: self.section(&root, "components").iter().map(|entry| self.component(entry)).collect(),
+            local_components: Vec::new(),
+            includes: self.includes(self.section(&root, "resources")),
+            other_keys: root.unknown.iter().copied().map(key_name).collect(),
         }
     }
 
@@ -85,6 +90,10 @@ impl Parser<'_> {
             let ignored = warning(name.span, "`name` has no effect: a component is named by its key");
             self.diagnostics.report(ignored.help("remove it"));
         }
+        for include in self.section(&record, "resources").iter().filter(|entry| repetition::is_include(entry)) {
+            let nested = error(include.key_span, "a component cannot include files");
+            self.diagnostics.report(nested.help("move the whole component to a file, and include that in the program"));
+        }
         let body = self.body(&record, self.section(&record, "inputs").iter().collect());
         Component { name: key_name(entry), description: self.string_field(&record, "description"), body }
     }
@@ -98,8 +107,8 @@ impl Parser<'_> {
         if let Some(entry) = settings.and_then(|settings| settings.entry("requiredVersion")) {
             declare(&mut body, entry, DeclarationKind::RequiredVersion(self.expr(&entry.value)));
         }
-        for entry in self.section(record, "resources") {
-            let kind = match self.diagnostics.recover(self.resource(entry, &mut body)) {
+        for entry in self.section(record, "resources").iter().filter(|entry| !repetition::is_include(entry)) {
+            let kind = match self.diagnostics.recover(self.resource_entry(entry, &mut body)) {
                 Some(resource) => DeclarationKind::Resource(Box::new(resource)),
                 None => DeclarationKind::Variable(expr::null(entry.key_span)),
             };
@@ -111,18 +120,18 @@ impl Parser<'_> {
         for entry in self.without_duplicates(self.section(record, "outputs")) {
             declare(&mut body, entry, DeclarationKind::Output(self.expr(&entry.value)));
         }
-        self.check_default_provider_pins(&body);
+        check_default_provider_pins(&body, self.diagnostics);
         body
     }
+}
 
-    fn check_default_provider_pins(&self, body: &Body) {
-        let differs = |own: &Option<String>, default: &Option<String>| own.is_some() && own != default;
-        for target in body.declarations.iter().flat_map(Declaration::targets) {
-            let Some(pin) = body.default_provider(target).map(|provider| &provider.pin) else { continue };
-            if differs(&target.pin.version, &pin.version) || differs(&target.pin.download_url, &pin.download_url) {
-                let message = "`version` or `pluginDownloadURL` differs from that of the default provider";
-                self.diagnostics.report(error(target.token.span, message).help("remove the option, or set `provider`"));
-            }
+pub(crate) fn check_default_provider_pins(body: &Body, diagnostics: &Diagnostics) {
+    let differs = |own: &Option<String>, default: &Option<String>| own.is_some() && own != default;
+    for target in body.declarations.iter().flat_map(Declaration::targets) {
+        let Some(pin) = body.default_provider(target).map(|provider| &provider.pin) else { continue };
+        if differs(&target.pin.version, &pin.version) || differs(&target.pin.download_url, &pin.download_url) {
+            let message = "`version` or `pluginDownloadURL` differs from that of the default provider";
+            diagnostics.report(error(target.token.span, message).help("remove the option, or set `provider`"));
         }
     }
 }

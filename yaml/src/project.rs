@@ -1,8 +1,10 @@
 //! Loads programs and component plugins from disk.
 
 pub(crate) mod compiler;
+mod components;
 mod declarations;
 pub(crate) mod files;
+mod includes;
 pub(crate) mod plugins;
 
 use std::collections::HashSet;
@@ -11,7 +13,7 @@ use std::path::Path;
 use compiler::Compiler;
 use files::{list_directory, read_source};
 
-use crate::ast::{Accessor, Body, Name, Program};
+use crate::ast::{Accessor, Body, Component, Name, Program};
 use crate::diagnostic::{Diagnostics, Result, error, warning};
 use crate::packages::descriptor::Descriptor;
 use crate::parse::parse;
@@ -39,13 +41,13 @@ impl Project {
             Some(compiler) => compiler.run(directory, diagnostics)?,
             None => read_source(directory, Path::new(program_file(directory)?), diagnostics)?,
         };
-        let program = parse(&source, diagnostics)?;
-        if let Some(name) = program.components.first().map(|component| &component.name).or(program.namespace.as_ref()) {
-            let misplaced = error(name.span, "`components` and `namespace` are only allowed in plugins");
-            diagnostics.report(
-                misplaced.help("move them to a PulumiPlugin.yaml in another directory, and run `pulumi package add`"),
-            );
+        let mut program = parse(&source, diagnostics)?;
+        includes::expand(&mut program, directory, compiler.is_none().then(|| Path::new(&source.name)), diagnostics);
+        if let Some(name) = &program.namespace {
+            diagnostics.report(error(name.span, "`namespace` is only allowed in plugins").help("remove it"));
         }
+        diagnostics.recover(require_unique_names(&program.components));
+        components::link(&mut program, diagnostics);
         Ok(Self { program, packages: declarations::find(directory, diagnostics)? })
     }
 
@@ -59,14 +61,17 @@ impl Project {
         if program.name.is_none() {
             return Err(error(None, "the plugin has no `name`").help("add it to PulumiPlugin.yaml"));
         }
-        let mut names = HashSet::new();
-        if let Some(repeated) = program.components.iter().map(|it| &it.name).find(|name| !names.insert(&name.text)) {
-            return Err(
-                error(repeated.span, format!("component `{}` is defined twice", repeated.text)).help("rename one")
-            );
-        }
+        require_unique_names(&program.components)?;
         program.components.iter().for_each(|component| warn_about_directories(&component.body, diagnostics));
         Ok(Self { program, packages: declarations::find(directory, diagnostics)? })
+    }
+}
+
+fn require_unique_names(components: &[Component]) -> Result<()> {
+    let mut names = HashSet::new();
+    match components.iter().map(|it| &it.name).find(|name| !names.insert(&name.text)) {
+        Some(name) => Err(error(name.span, format!("component `{}` is defined twice", name.text)).help("rename one")),
+        None => Ok(()),
     }
 }
 
@@ -101,6 +106,9 @@ fn merge(plugin: &mut Program, file: Program) -> Result<()> {
         return Err(
             error(declaration.name.span, "a plugin can only declare components").help("move this into a component")
         );
+    }
+    if let Some(path) = file.includes.first() {
+        return Err(error(path.span, "a plugin cannot include files").help("move the file into the plugin's directory"));
     }
     plugin.components.extend(file.components);
     merge_field(&mut plugin.name, file.name)?;

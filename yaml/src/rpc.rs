@@ -1,5 +1,6 @@
 //! The gRPC services of the host and its clients of the engine. Protobuf types stay in this module.
 
+mod call;
 mod codegen;
 mod component;
 mod connection;

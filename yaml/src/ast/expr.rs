@@ -23,6 +23,7 @@ pub(crate) enum ExprKind {
     /// A built-in function, with as many arguments as [`Builtin::pair`] implies.
     Call(Builtin, Vec<Expr>),
     Invoke(Box<Invoke>),
+    Method(Box<Method>),
     /// An operator, with as many arguments as [`Operator::argument_list`] implies.
     Operation(Operator, Vec<Expr>),
     For(Box<Comprehension>),
@@ -67,6 +68,15 @@ pub(crate) struct Field {
 /// A call of a provider function.
 pub(crate) struct Invoke {
     pub target: Target,
+    pub arguments: Option<Expr>,
+    /// The property of the result that `return` selects.
+    pub selected: Option<Name>,
+}
+
+/// A call of a resource's method.
+pub(crate) struct Method {
+    pub receiver: Expr,
+    pub function: Name,
     pub arguments: Option<Expr>,
     /// The property of the result that `return` selects.
     pub selected: Option<Name>,
@@ -159,6 +169,7 @@ impl Expr {
                 object.fields.values().map(|field| &field.value).chain(computed).collect()
             }
             ExprKind::Invoke(invoke) => invoke.arguments.iter().chain(invoke.target.options.values()).collect(),
+            ExprKind::Method(method) => [&method.receiver].into_iter().chain(&method.arguments).collect(),
             ExprKind::For(each) => each.header.exprs().chain(&each.key).chain([&each.value]).collect(),
         }
     }

@@ -9,6 +9,8 @@ pub(crate) struct Target {
     pub token: Name,
     pub pin: Pin,
     pub options: BTreeMap<OptionName, Expr>,
+    /// The index in `Program::local_components`, if the token names one of those.
+    pub component: Option<usize>,
 }
 
 /// The options that select a plugin. They are literals, because schemas are loaded before evaluation.

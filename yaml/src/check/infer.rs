@@ -2,8 +2,9 @@
 
 use value::Value;
 
+use super::assign::missing_properties;
 use super::{ANY, Checker, Inferred, signatures};
-use crate::ast::{Access, Accessor, Builtin, Expr, ExprKind, Invoke, Part, Step};
+use crate::ast::{Access, Accessor, Builtin, Expr, ExprKind, Invoke, Method, Name, Part, Step};
 use crate::diagnostic::{Diagnostic, Result, Severity, Span, error};
 use crate::graph::{Binding, PULUMI_PROPERTIES};
 use crate::packages::types::{ObjectType, Ty};
@@ -58,6 +59,7 @@ impl<'a> Checker<'a> {
             }
             ExprKind::Call(builtin, arguments) => self.call(*builtin, arguments),
             ExprKind::Invoke(invoke) => self.invoke(invoke).map_or(ANY, Inferred::Typed),
+            ExprKind::Method(method) => self.method(method).map_or(ANY, Inferred::Typed),
             ExprKind::Operation(operator, arguments) => self.operation(*operator, arguments),
             ExprKind::For(comprehension) => {
                 self.comprehension(comprehension);
@@ -85,8 +87,26 @@ impl<'a> Checker<'a> {
             Some(arguments) => self.expect(arguments, &Ty::Object(function.arguments), Severity::Warning),
             None => self.warn_if_required(&function.arguments, &invoke.target.token),
         }
-        let Some(selected) = &invoke.selected else { return function.result };
-        self.diagnostics.recover(match function.result? {
+        self.selected_result(function.result, invoke.selected.as_ref())
+    }
+
+    /// If the type of `self` is only known at run time, so is the method.
+    fn method(&self, method: &'a Method) -> Option<Ty> {
+        self.expect(&method.receiver, &Ty::AnyResource, Severity::Error);
+        let Ty::Resource(resource) = self.type_of(&method.receiver).widen() else { return None };
+        let function = self.diagnostics.recover(self.packages.method(&resource, &method.function))?;
+        match &method.arguments {
+            Some(arguments) => self.expect(arguments, &Ty::Object(function.arguments), Severity::Error),
+            None => missing_properties(&function.arguments, |_| false, method.function.span)
+                .into_iter()
+                .for_each(|missing| self.diagnostics.report(missing)),
+        }
+        self.selected_result(function.result, method.selected.as_ref())
+    }
+
+    fn selected_result(&self, result: Option<Ty>, selected: Option<&Name>) -> Option<Ty> {
+        let Some(selected) = selected else { return result };
+        self.diagnostics.recover(match result? {
             Ty::Object(object) => self.output(&object, &selected.text, selected.span),
             other => {
                 Err(error(selected.span, format!("the function returns {other}, not an object"))

@@ -125,7 +125,7 @@ impl<'a> Checker<'a> {
         Inferred::Typed(Ty::Boolean)
     }
 
-    fn expect_key(&self, key: &'a Expr) {
+    pub(super) fn expect_key(&self, key: &'a Expr) {
         let ty = self.type_of(key).widen();
         if !matches!(ty, Ty::Number) {
             self.expect(key, &Ty::String, Severity::Error);

@@ -9,6 +9,7 @@ use annotate_snippets::Renderer;
 use super::local_schemas::LocalSchemas;
 use crate::ast::Body;
 use crate::check::check;
+use crate::component_schema;
 use crate::config::Inputs;
 use crate::diagnostic::{Diagnostics, Result, Severity, error};
 use crate::graph::Graph;
@@ -83,14 +84,16 @@ fn check_project(arguments: &Arguments, settings: Settings, diagnostics: &Diagno
     }
     let project = Project::load(&directory, None, diagnostics)?;
     let schemas = LocalSchemas::new(root, manifest.as_ref(), &arguments.schema)?;
-    let packages = Packages::new(&schemas, &project.packages);
+    let packages = Packages::new(&schemas, &project.packages)
+        .with_local(&component_schema::emit_local(&project.program.local_components))?;
     let check_body = |body, inputs| check(&Graph::build(body, &inputs, diagnostics), &packages, settings, diagnostics);
 
     let mut config_files = stack_files(&root.join(field("stackConfigDir").unwrap_or_default()), diagnostics);
     config_files.extend(manifest.clone());
     let body = &project.program.body;
     check_body(body, assumed_config(field("name").unwrap_or_default(), &config_files, body));
-    project.program.components.iter().for_each(|component| check_body(&component.body, Inputs::default()));
+    let components = project.program.components.iter().chain(&project.program.local_components);
+    components.for_each(|component| check_body(&component.body, Inputs::default()));
     Ok(())
 }
 

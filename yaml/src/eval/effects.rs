@@ -41,9 +41,11 @@ pub(crate) trait Monitor {
     /// Returns the reference that selects the package in later requests.
     fn register_package<'a>(&'a self, descriptor: &'a Descriptor) -> Pending<'a, String>;
     fn register(&self, request: ResourceRequest, span: Span) -> Pending<'_, ResourceResponse>;
+    fn register_outputs(&self, urn: &str, outputs: &Map) -> Pending<'_, ()>;
     fn read(&self, id: String, request: ResourceRequest, span: Span) -> Pending<'_, ResourceResponse>;
     /// Returns `None` if the result is unknown.
     fn invoke(&self, request: InvokeRequest, span: Span) -> Pending<'_, Option<Map>>;
+    fn call(&self, route: Route, arguments: Properties, span: Span) -> Pending<'_, Map>;
     fn require_version<'a>(&'a self, range: &'a str, span: Span) -> Pending<'a, ()>;
 }
 
@@ -61,7 +63,7 @@ pub(crate) struct FilePath<'a> {
 }
 
 /// A token and the provider instance or plugin that handles it.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Route {
     pub token: String,
     /// `URN::ID`, or `None` for the engine's default provider.
@@ -75,6 +77,8 @@ pub(crate) struct ResourceRequest {
     pub route: Route,
     pub name: String,
     pub is_component: bool,
+    /// The host constructs the component itself.
+    pub is_local: bool,
     pub properties: Properties,
     pub options: Options,
 }

@@ -30,6 +30,7 @@ impl Evaluator<'_> {
             ExprKind::Object(object) => Box::pin(self.object(object)),
             ExprKind::Call(builtin, arguments) => Box::pin(self.call(*builtin, arguments)),
             ExprKind::Invoke(invoke) => Box::pin(async { self.invoke(invoke).await.map(Shared::from) }),
+            ExprKind::Method(method) => Box::pin(async { self.method(method).await.map(Shared::from) }),
             ExprKind::Operation(operator, arguments) => Box::pin(self.operation(*operator, arguments)),
             ExprKind::For(comprehension) => Box::pin(self.comprehension(comprehension)),
         };

@@ -49,7 +49,7 @@ impl Evaluator<'_> {
 
     /// Whether a resource is yet to be created.
     fn is_pending(&self, urn: &str) -> bool {
-        self.stored(urn).is_some_and(|state| state.reference.id == Some(UNKNOWN))
+        self.stored(urn).is_some_and(|state| state.pending)
     }
 }
 

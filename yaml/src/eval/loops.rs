@@ -23,7 +23,6 @@ const MAX_ITERATIONS: usize = MAX_ELEMENTS;
 /// An item that passed the filter.
 pub(super) struct Iteration<'a> {
     /// The index, or the key in an object.
-    #[allow(dead_code, reason = "repeated resources are named by it")]
     pub key: Value,
     /// The evaluator with the loop's locals in scope.
     pub scope: Evaluator<'a>,

@@ -26,6 +26,9 @@ impl Evaluator<'_> {
         for (name, expr) in &target.options {
             self.set_option(&mut options, *name, &self.option_value(*name, expr).await?, expr.span)?;
         }
+        if target.component.is_some() {
+            self.pass_default_providers(&mut options, target.token.span)?;
+        }
         let parent = self.stored(&options.parent);
         let inherited = parent.as_ref().map_or(&root.providers, |parent| &parent.providers);
         for (package, provider) in options.provider.iter().map(|(package, it)| (package, it)).chain(inherited) {
@@ -42,7 +45,7 @@ impl Evaluator<'_> {
             token: inputs.token.clone(),
             provider: own.or(options.providers.get(package)).cloned(),
             // A pin that overrides the package declaration changes the descriptor, so no reference is found.
-            package_ref: self.package_refs.get(&inputs.package.descriptor).cloned(),
+            package_ref: self.registry.package_refs.get(&inputs.package.descriptor).cloned(),
             pin: self.ctx.graph.body.pin(target),
         }
     }
@@ -105,14 +108,19 @@ impl Evaluator<'_> {
     }
 }
 
-/// Accepts one resource or a list.
+/// Accepts resources in lists and objects, as a repeated resource has them, and null for an absent one.
 fn urns(operand: Operand<'_>) -> Result<Vec<String>> {
-    let resources = operand.items().map_or_else(|_| vec![operand], Iterator::collect);
-    resources.into_iter().map(|item| Ok(item.resource()?.urn.clone())).collect()
+    let parts: Vec<_> = match operand.value {
+        Value::Null => Vec::new(),
+        Value::Array(_) => operand.items()?.collect(),
+        Value::Object(_) => operand.fields()?.map(|(_, field)| field).collect(),
+        _ => return Ok(vec![operand.resource()?.urn.clone()]),
+    };
+    Ok(parts.into_iter().map(urns).collect::<Result<Vec<_>>>()?.concat())
 }
 
 /// Returns the package of a provider and the reference to it.
-fn provider_entry(operand: Operand<'_>) -> Result<(String, String)> {
+pub(super) fn provider_entry(operand: Operand<'_>) -> Result<(String, String)> {
     let urn = operand.urn()?;
     let package = urn.type_token().strip_prefix("pulumi:providers:").ok_or_else(|| operand.expected("a provider"))?;
     let id = operand.resource()?.id.as_ref().and_then(Value::as_str).map(str::to_owned);

@@ -9,6 +9,7 @@ use super::Evaluator;
 use super::effects::{Alias, Options, Outcome, ResourceRequest, Route};
 use super::inputs::{Tracking, lower_properties};
 use super::operand::Operand;
+use super::repetition::Instance;
 use super::state::ResourceState;
 use crate::ast::{ExprKind, Name, Resource};
 use crate::diagnostic::{Result, Span, warning};
@@ -17,7 +18,7 @@ use crate::packages::STACK_REFERENCE;
 use crate::packages::types::ResourceType;
 
 impl Evaluator<'_> {
-    pub(super) async fn resource(&self, name: &Name, resource: &Resource) -> Outcome<Value> {
+    pub(super) async fn resource(&self, name: &Name, resource: &Resource, instance: Instance) -> Outcome<Value> {
         let target = &resource.target;
         let ty = self.ctx.packages.resource(target, &self.ctx.graph.body.pin(target))?;
         let mut inputs = self.resource_inputs(resource, &ty).await?;
@@ -30,19 +31,27 @@ impl Evaluator<'_> {
             Some(id) => Some(read_id(&self.eval(id).await?, id.span, &mut options)?),
             None => None,
         };
-        let is_component = ty.schema.is_component;
-        let properties =
-            lower_properties(&inputs, if is_component { Tracking::PerValue } else { Tracking::PerProperty });
-        options.depends_on.extend(properties.dependencies.values().flatten().cloned());
+        let (is_component, is_local) = (ty.schema.is_component, target.component.is_some());
+        let properties = lower_properties(
+            &inputs,
+            if is_component && !is_local { Tracking::PerValue } else { Tracking::PerProperty },
+        );
+        options.depends_on.extend(properties.dependencies.values().flatten().chain(&instance.dependencies).cloned());
         for name in std::mem::take(&mut options.former_names) {
-            options.aliases.push(Alias { name: self.ctx.root.child_name(&name), ..Alias::default() });
+            options.aliases.push(Alias { name: self.ctx.root.child_name(&instance.name(&name)), ..Alias::default() });
         }
         self.warn_about_component_inputs(resource, &properties.values);
-        let registered_name = self.registered_name(&resource.logical_name, &ty, &mut options);
+        let registered_name = self.registered_name(&instance.name(&resource.logical_name), &ty, &mut options);
         self.add_schema_options(&ty, &mut options);
-        let route = self.route(target, &ty.inputs, &options);
-        let request = ResourceRequest { route, name: registered_name, is_component, properties, options };
-        let state = self.send(request, id, Some(ty), name.span).await?;
+        let route = match is_local {
+            true => Route { token: ty.token().to_owned(), ..Route::default() },
+            false => self.route(target, &ty.inputs, &options),
+        };
+        let request = ResourceRequest { route, name: registered_name, is_component, is_local, properties, options };
+        let state = match target.component {
+            Some(index) => self.construct(&self.ctx.components[index].body, request, ty, inputs, name.span).await?,
+            None => self.send(request, id, Some(ty), name.span).await?,
+        };
         Ok(Value::Reference(Box::new(state.reference.clone())))
     }
 
@@ -53,10 +62,11 @@ impl Evaluator<'_> {
             route: Route { token: STACK_REFERENCE.to_owned(), ..Route::default() },
             name: name.to_owned(),
             is_component: false,
+            is_local: false,
             properties: lower_properties(&[("name".to_owned(), name.into())].into(), Tracking::PerProperty),
-            options: Options { parent: self.ctx.root.urn.to_string(), ..Options::default() },
+            options: Options { parent: self.registry.root.clone(), ..Options::default() },
         };
-        let read = Rc::clone(self.stack_references.borrow_mut().entry(name.to_owned()).or_default());
+        let read = Rc::clone(self.registry.stack_references.borrow_mut().entry(name.to_owned()).or_default());
         let state = read.get_or_init(|| self.send(request, Some(name.to_owned()), None, stack.span)).await.clone()?;
         let mut marks = Marks::default();
         let outputs = state.output("outputs", &mut marks);
@@ -73,15 +83,25 @@ impl Evaluator<'_> {
         span: Span,
     ) -> Outcome<Rc<ResourceState>> {
         let (has_id, providers) = (!request.is_component, request.options.providers.clone());
+        let route = Some(request.route.clone());
         let response = match id {
             Some(id) => self.ctx.monitor.read(id, request, span).await?,
             None => self.ctx.monitor.register(request, span).await?,
         };
         let is_known = !response.id.is_empty() && Unknown::from_sentinel(&response.id).is_none();
         let id = has_id.then(|| if is_known { response.id.into() } else { UNKNOWN });
-        let incomplete = self.ctx.deployment.preview || response.unknown || id == Some(UNKNOWN);
+        let pending = id == Some(UNKNOWN);
+        let incomplete = self.ctx.deployment.preview || response.unknown || pending;
         let reference = Reference { urn: response.urn, id, package_version: None };
-        Ok(self.store(ResourceState { reference, outputs: response.outputs, incomplete, ty, providers }))
+        Ok(self.store(ResourceState {
+            reference,
+            outputs: response.outputs,
+            incomplete,
+            pending,
+            ty,
+            route,
+            providers,
+        }))
     }
 
     async fn resource_inputs(&self, resource: &Resource, ty: &ResourceType) -> Outcome<Map> {
@@ -100,10 +120,10 @@ impl Evaluator<'_> {
 
     /// Prefixes the name of a component's child with the instance name.
     ///
-    /// Reference hosts before 1.33 did not, so the bare name becomes an alias unless that collides with a sibling.
+    /// Reference hosts before 1.33 did not, so in a plugin the bare name becomes an alias unless a sibling collides.
     fn registered_name(&self, name: &str, ty: &ResourceType, options: &mut Options) -> String {
-        if !self.ctx.root.is_component {
-            return name.to_owned();
+        if !self.ctx.root.is_component || self.ctx.root.is_local {
+            return self.ctx.root.child_name(name);
         }
         let parent = &self.ctx.root.urn;
         let prefix = format!("{}-", parent.name());
@@ -118,7 +138,8 @@ impl Evaluator<'_> {
 
     /// The reference host gives the reference to a component an empty ID. Pulumi's SDKs, and this host, give it none.
     fn warn_about_component_inputs(&self, resource: &Resource, inputs: &Map) {
-        let Some(properties) = &resource.properties else { return };
+        let is_portable = self.ctx.components.is_empty() && resource.repetition.is_none();
+        let Some(properties) = resource.properties.as_ref().filter(|_| is_portable) else { return };
         let is_component = |part: &Value| matches!(part, Value::Reference(reference) if reference.id.is_none());
         for (key, _) in inputs.iter().filter(|(_, value)| value.any(&is_component)) {
             let field = if let ExprKind::Object(object) = &properties.kind { object.fields.get(key) } else { None };

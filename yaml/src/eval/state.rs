@@ -16,8 +16,12 @@ pub(super) struct ResourceState {
     pub outputs: Map,
     /// Whether absent outputs are unknown, as in a preview, and not null.
     pub incomplete: bool,
+    /// The resource is yet to be created, or it is a local component with such a child.
+    pub pending: bool,
     /// `None` for a resource that was declared elsewhere.
     pub ty: Option<Rc<ResourceType>>,
+    /// The provider or plugin that the resource was registered with, if known.
+    pub route: Option<Route>,
     /// The providers that children inherit, by package.
     pub providers: BTreeMap<String, String>,
 }
@@ -36,12 +40,13 @@ impl ResourceState {
 impl Evaluator<'_> {
     pub(super) fn store(&self, state: ResourceState) -> Rc<ResourceState> {
         let state = Rc::new(state);
-        self.resources.borrow_mut().insert(state.reference.urn.clone(), Rc::clone(&state));
+        self.has_pending.set(self.has_pending.get() || state.pending);
+        self.registry.resources.borrow_mut().insert(state.reference.urn.clone(), Rc::clone(&state));
         state
     }
 
     pub(super) fn stored(&self, urn: &str) -> Option<Rc<ResourceState>> {
-        self.resources.borrow().get(urn).cloned()
+        self.registry.resources.borrow().get(urn).cloned()
     }
 
     /// Returns the state behind a reference. That of a resource from another component is fetched from the engine.
@@ -59,7 +64,9 @@ impl Evaluator<'_> {
             reference: reference.clone(),
             outputs: result.get("state").and_then(Value::as_object).cloned().unwrap_or_default(),
             incomplete: self.ctx.deployment.preview,
+            pending: reference.id == Some(UNKNOWN),
             ty: None,
+            route: None,
             providers: BTreeMap::new(),
         }))
     }

@@ -6,7 +6,7 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use bytes::Bytes;
 use package_schema::Header;
 
-use crate::ast::{Declaration, Pin, Program};
+use crate::ast::{Declaration, LOCAL_PACKAGE, Pin, Program};
 use crate::diagnostic::{Result, error};
 use crate::syntax::Node;
 use crate::syntax::writer::quote;
@@ -71,12 +71,16 @@ pub(super) fn for_namespace(declared: &[Descriptor], namespace: &str, pin: &Pin)
 /// Returns the packages that a program uses. An undeclared package has the pin of its first use.
 pub(crate) fn required(program: &Program, declared: &[Descriptor]) -> BTreeSet<Descriptor> {
     let mut pins = BTreeMap::new();
-    for body in [&program.body].into_iter().chain(program.components.iter().map(|component| &component.body)) {
-        for target in body.declarations.iter().flat_map(Declaration::targets) {
+    let components = program.components.iter().chain(&program.local_components);
+    for body in [&program.body].into_iter().chain(components.map(|component| &component.body)) {
+        for target in body.declarations.iter().flat_map(Declaration::targets).filter(|it| it.component.is_none()) {
             pins.entry(target.package()).or_insert_with(|| body.pin(target));
         }
     }
     pins.remove("pulumi");
+    if !program.local_components.is_empty() {
+        pins.remove(LOCAL_PACKAGE);
+    }
     let descriptors = |(namespace, pin)| {
         let found: Vec<_> = declared.iter().filter(|descriptor| descriptor.serves(namespace)).cloned().collect();
         if found.is_empty() { vec![Descriptor::plain(namespace, pin)] } else { found }

@@ -65,7 +65,7 @@ mod tests {
         let tokens = "iam:Role iam:RolePolicy iam:UserPolicy iot:Policy sqs:Queue sqs:QueueInlinePolicy \
             route53:Record route53:RecordSet route53:HostedZone s3:Bucket s3:BucketPolicy";
         let resources = Json::from_iter(tokens.split(' ').map(|token| (format!("p:{token}"), json!({}))));
-        let package = Package::parse(json!({"name": "p", "resources": resources}).to_string().into()).unwrap();
+        let package = Package::parse(json!({"name": "p", "resources": resources}).to_string()).unwrap();
         for (written, expected) in [
             ("p:iam:Policy", &["p:iam:RolePolicy", "p:iam:UserPolicy"][..]),
             ("p:sqs:QueuePolicy", &["p:sqs:QueueInlinePolicy"]),

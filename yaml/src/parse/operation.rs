@@ -10,7 +10,7 @@ const COMPREHENSION_FIELDS: &[&str] = &["in", "as", "if", "key", "value"];
 
 /// Returns the names of the extensions that can appear in an expression.
 pub(super) fn extension_names<'n>() -> impl Iterator<Item = &'n str> {
-    Operator::ALL.iter().map(|(name, _)| *name).chain(["for", "max", "min"])
+    Operator::ALL.iter().map(|(name, _)| *name).chain(["call", "for", "max", "min"])
 }
 
 impl Parser<'_> {
@@ -28,6 +28,7 @@ impl Parser<'_> {
         }
         match Builtin::find(name) {
             Some((_, builtin)) => self.builtin(builtin, entry),
+            None if name == "call" => self.method(entry),
             None => self.comprehension(entry),
         }
     }

@@ -4,15 +4,18 @@ use super::Parser;
 use super::record::{Record, unknown_field};
 use crate::ast::{Body, DefaultProvider, Name, OptionName, Pin, Resource, Target};
 use crate::diagnostic::{Diagnostic, Result, Severity, error, warning};
-use crate::syntax::Entry;
+use crate::syntax::{Entry, Node};
 
 /// `condition` and `metadata` only get a warning, because the reference host deploys resources that have them.
 const FIELDS: &[&str] = &["type", "name", "properties", "options", "get", "defaultProvider", "condition", "metadata"];
 
+/// The keys that other tools use for loops and conditions, also after `fn::`.
+const REPETITION_KEYS: &[&str] = &["count", "for", "forEach", "for_each", "if", "range"];
+
 impl Parser<'_> {
-    /// Parses the resource that becomes the next declaration of `body`.
-    pub(super) fn resource(&self, entry: &Entry, body: &mut Body) -> Result<Resource> {
-        let record = self.match_fields(entry.value.entries()?, FIELDS, Severity::Warning);
+    /// Parses the fields in `node` of the resource that `entry` declares. Only with a `body` can it be a default provider.
+    pub(super) fn resource(&self, entry: &Entry, node: &Node, body: Option<&mut Body>) -> Result<Resource> {
+        let record = self.match_fields(node.entries()?, FIELDS, Severity::Warning);
         record.unknown.iter().for_each(|entry| self.diagnostics.report(misplaced(entry)));
         let untyped = || {
             error(entry.key_span, format!("resource `{}` has no `type`", entry.key))
@@ -24,6 +27,7 @@ impl Parser<'_> {
             logical_name: self.string_field(&record, "name").map_or_else(|| entry.key.to_string(), |name| name.text),
             properties: record.entry("properties").map(|entry| self.properties(entry)),
             get_id: None,
+            repetition: None,
         };
         self.get(&record, &mut resource)?;
         self.warn_about_ignored_fields(&record, &resource);
@@ -91,7 +95,7 @@ impl Parser<'_> {
             download_url: self.string_field(&record, "pluginDownloadURL").map(|url| url.text),
         };
         let options = allowed.iter().filter_map(|(field, option)| Some((*option, self.expr(record.get(field)?))));
-        Ok(Target { token, pin, options: options.collect() })
+        Ok(Target { token, pin, options: options.collect(), component: None })
     }
 }
 
@@ -102,24 +106,26 @@ fn option_fields(options: &[(&'static str, OptionName)]) -> Vec<&'static str> {
 /// Reports an unknown key of a resource, which is usually indented too little.
 fn misplaced(entry: &Entry) -> Diagnostic {
     let unknown = unknown_field(entry, &[]);
+    if REPETITION_KEYS.contains(&entry.key.rsplit(':').next().unwrap_or_default()) {
+        return unknown.help("to repeat or omit a resource, wrap it in `fn::pulumi:for` or `fn::pulumi:if`");
+    }
     match option_fields(OptionName::FOR_RESOURCES).contains(&&*entry.key) {
         true => unknown.help("move it under `options`"),
         false => unknown.help("inputs belong under `properties`").suggest(&entry.key, FIELDS.iter().copied()),
     }
 }
 
-fn add_default_provider(body: &mut Body, target: &Target) -> Result<()> {
+fn add_default_provider(body: Option<&mut Body>, target: &Target) -> Result<()> {
     let Some(package) = target.provided_package() else {
         let not_provider = error(target.token.span, "`defaultProvider` is set on a resource that is not a provider");
         return Err(not_provider.help("providers have the type `pulumi:providers:PACKAGE`"));
     };
-    if body.default_providers.contains_key(package) {
-        let repeated = error(target.token.span, format!("package `{package}` already has a default provider"));
-        return Err(repeated.help("set `defaultProvider` on only one of them"));
-    }
+    let Some(body) = body else {
+        let wrapped = error(target.token.span, "a default provider cannot be repeated or conditional");
+        return Err(wrapped.help("set `provider` on the resources that use it"));
+    };
     let provider = DefaultProvider { declaration: body.declarations.len(), pin: target.pin.clone() };
-    body.default_providers.insert(package.to_owned(), provider);
-    Ok(())
+    body.add_default_provider(package.to_owned(), provider, target.token.span)
 }
 
 /// Accepts a leading `v`, leading zeros and omitted minor and patch numbers.

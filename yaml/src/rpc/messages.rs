@@ -39,7 +39,7 @@ pub(super) fn parameterization(Parameter { name, version, value }: Parameter) ->
 }
 
 pub(super) fn registration(request: ResourceRequest) -> wire::RegisterResourceRequest {
-    let ResourceRequest { route, name, is_component, properties, options } = request;
+    let ResourceRequest { route, name, is_component, is_local, properties, options } = request;
     let Timeouts { create, read, update, delete } = options.custom_timeouts;
     let property_dependencies = properties
         .dependencies
@@ -53,7 +53,7 @@ pub(super) fn registration(request: ResourceRequest) -> wire::RegisterResourceRe
         plugin_download_url: route.pin.download_url.unwrap_or_default(),
         name,
         custom: !is_component,
-        remote: is_component,
+        remote: is_component && !is_local,
         object: encode(&properties.values),
         property_dependencies: property_dependencies.collect(),
         additional_secret_outputs: options.additional_secret_outputs,

@@ -11,11 +11,16 @@ use tonic::{Code, Status};
 use url::Url;
 use value::Map;
 
+use super::call;
 use super::connection::channel;
 use super::messages::{self, decode, encode};
 use crate::diagnostic::{Diagnostics, Span, error};
 use crate::eval::Deployment;
-use crate::eval::effects::{Failure, InvokeRequest, Monitor, Outcome, Pending, ResourceRequest, ResourceResponse};
+use crate::eval::effects::{
+    Failure, InvokeRequest, Monitor, Outcome, Pending, Properties, ResourceRequest, ResourceResponse, Route,
+};
+use crate::eval::inputs::{Tracking, lower_properties};
+use crate::marks::Marks;
 use crate::packages::descriptor::Descriptor;
 
 pub(super) struct GrpcMonitor<'a> {
@@ -50,15 +55,6 @@ impl GrpcMonitor<'_> {
         let mut outputs = decode(response.object.as_ref()).map_err(&failed)?;
         messages::add_dependencies(&mut outputs, &response.property_dependencies);
         Ok(ResourceResponse { urn: response.urn, id: response.id, outputs, unknown: response.unknown })
-    }
-
-    pub async fn register_outputs(&self, urn: &str, outputs: &Map) -> Outcome<()> {
-        let request = wire::RegisterResourceOutputsRequest { urn: urn.to_owned(), outputs: encode(outputs) };
-        self.client()
-            .register_resource_outputs(request)
-            .await
-            .map(drop)
-            .map_err(self.failure(None, "register the outputs"))
     }
 
     fn client(&self) -> ResourceMonitorClient<Channel> {
@@ -117,6 +113,11 @@ impl GrpcMonitor<'_> {
     }
 }
 
+fn require_valid_arguments(failures: &[wire::CheckFailure]) -> Result<(), Status> {
+    let reasons: Vec<_> = failures.iter().map(|it| format!("{} ({})", it.reason, it.property)).collect();
+    if reasons.is_empty() { Ok(()) } else { Err(Status::invalid_argument(reasons.join("; "))) }
+}
+
 impl Monitor for GrpcMonitor<'_> {
     fn register_package<'a>(&'a self, descriptor: &'a Descriptor) -> Pending<'a, String> {
         let Descriptor { plugin, pin, extension, parameterization } = descriptor.clone();
@@ -135,6 +136,15 @@ impl Monitor for GrpcMonitor<'_> {
 
     fn register(&self, request: ResourceRequest, span: Span) -> Pending<'_, ResourceResponse> {
         Box::pin(self.register_resource(messages::registration(request), Some(span)))
+    }
+
+    fn register_outputs(&self, urn: &str, outputs: &Map) -> Pending<'_, ()> {
+        let outputs = encode(&lower_properties(outputs, Tracking::PerProperty).values);
+        let request = wire::RegisterResourceOutputsRequest { urn: urn.to_owned(), outputs };
+        Box::pin(async {
+            let response = self.client().register_resource_outputs(request).await;
+            response.map(drop).map_err(self.failure(None, "register the outputs"))
+        })
     }
 
     fn read(&self, id: String, request: ResourceRequest, span: Span) -> Pending<'_, ResourceResponse> {
@@ -173,12 +183,22 @@ impl Monitor for GrpcMonitor<'_> {
         Box::pin(async move {
             let failed = self.failure(Some(span), "call the function");
             let response = self.client().invoke(request).await.map_err(&failed)?.into_inner();
-            if !response.failures.is_empty() {
-                let reasons: Vec<_> =
-                    response.failures.iter().map(|it| format!("{} ({})", it.reason, it.property)).collect();
-                return Err(failed(Status::invalid_argument(reasons.join("; "))));
-            }
+            require_valid_arguments(&response.failures).map_err(&failed)?;
             (!response.unknown).then(|| decode(response.r#return.as_ref()).map_err(&failed)).transpose()
+        })
+    }
+
+    fn call(&self, route: Route, arguments: Properties, span: Span) -> Pending<'_, Map> {
+        Box::pin(async move {
+            let failed = self.failure(Some(span), "call the method");
+            let response = call::send(self.channel.clone(), route, arguments).await.map_err(&failed)?;
+            require_valid_arguments(&response.failures).map_err(&failed)?;
+            let mut result = decode(response.r#return.as_ref()).map_err(&failed)?;
+            for (key, dependencies) in response.return_dependencies {
+                let marks = Marks { dependencies: dependencies.urns.into_iter().collect(), ..Marks::default() };
+                result.entry(key).and_modify(|value| *value = marks.apply(std::mem::take(value)));
+            }
+            Ok(result)
         })
     }
 

@@ -15,7 +15,7 @@ use super::schemas::Loader;
 use crate::ast::{Body, DeclarationKind};
 use crate::config::{Inputs, RawConfig};
 use crate::diagnostic::{Diagnostics, error};
-use crate::eval::effects::{Failure, Outcome};
+use crate::eval::effects::{Failure, Monitor as _, Outcome};
 use crate::eval::inputs::{Tracking, lower_properties};
 use crate::eval::{self, Context, Deployment, Root};
 use crate::graph::Graph;
@@ -163,8 +163,19 @@ impl Session {
             project: (!is_component).then_some(Path::new(&deployment.root_directory)),
         };
         let graph = &Graph::build(body, inputs, diagnostics);
-        let packages = &Packages::new(&loader, &project.packages);
+        let components = &project.program.local_components;
+        let packages =
+            &Packages::new(&loader, &project.packages).with_local(&component_schema::emit_local(components))?;
         check::check(graph, packages, deployment.settings, diagnostics);
+        for component in components {
+            let inputs = Inputs::default();
+            check::check(
+                &Graph::build(&component.body, &inputs, diagnostics),
+                packages,
+                deployment.settings,
+                diagnostics,
+            );
+        }
         show(diagnostics, engine_address).await;
         if diagnostics.has_errors() {
             return Err(Failure::Reported);
@@ -177,13 +188,18 @@ impl Session {
             stopping: false.into(),
         };
         let urn = monitor.register_resource(root, None).await?.urn;
-        let root =
-            &Root { urn: Urn::parse(&urn).map_err(|cause| error(None, cause.to_string()))?, is_component, providers };
+        let root = &Root {
+            urn: Urn::parse(&urn).map_err(|cause| error(None, cause.to_string()))?,
+            is_component,
+            is_local: false,
+            providers,
+        };
         // The engine starts the host in the directory of the program, also when it serves a plugin.
         let files = &ProjectFiles { deployment, consumer: is_component.then(|| ".".into()), diagnostics };
         let outputs =
-            eval::evaluate(Context { graph, packages, deployment, root, monitor, files, diagnostics }).await?;
-        monitor.register_outputs(&urn, &lower_properties(&outputs, Tracking::PerProperty).values).await?;
+            eval::evaluate(Context { graph, components, packages, deployment, root, monitor, files, diagnostics })
+                .await?;
+        monitor.register_outputs(&urn, &outputs).await?;
         Ok((urn, outputs))
     }
 

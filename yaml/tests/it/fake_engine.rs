@@ -49,7 +49,7 @@ impl FakeEngine {
         entries.replace(URN_PREFIX, "")
     }
 
-    fn record(&self, request: String) {
+    pub fn record(&self, request: String) {
         self.requests.lock().unwrap().push(request);
     }
 }

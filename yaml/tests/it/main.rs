@@ -3,8 +3,10 @@
 
 mod check_command;
 mod fake_engine;
+mod fake_methods;
 mod golden;
 mod host;
 mod limits;
+mod resource_limits;
 mod service;
 mod transcript;

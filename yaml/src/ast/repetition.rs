@@ -1,0 +1,36 @@
+//! Repeated and conditional resources.
+
+use super::{Expr, Loop};
+use crate::diagnostic::{Result, Span, error};
+
+/// The most resources that the loops and local components of one run can create.
+pub(crate) const MAX_INSTANCES: usize = 100_000;
+
+/// The function around a resource that decides which instances it has.
+pub(crate) enum Repetition {
+    If(Expr),
+    For { header: Loop, key: Option<Expr> },
+}
+
+impl Repetition {
+    pub fn exprs(&self) -> Vec<&Expr> {
+        match self {
+            Self::If(condition) => vec![condition],
+            Self::For { header, key } => header.exprs().chain(key).collect(),
+        }
+    }
+
+    /// Checks a number of instances. The messages omit it, because it may be secret.
+    pub fn check_count(count: f64, span: Span) -> Result<()> {
+        let (problem, help) = if count < 0.0 {
+            ("is negative".to_owned(), "use 0 for no instances")
+        } else if count > MAX_INSTANCES as f64 {
+            (format!("exceeds the limit of {MAX_INSTANCES}"), "split the resources over several stacks")
+        } else if count.fract() != 0.0 {
+            ("is not an integer".to_owned(), "check the arithmetic that computes it")
+        } else {
+            return Ok(());
+        };
+        Err(error(span, format!("the number of instances {problem}")).help(help))
+    }
+}
