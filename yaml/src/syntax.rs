@@ -1,5 +1,6 @@
 //! YAML documents as trees of nodes with source spans.
 
+mod lenient;
 pub(crate) mod reader;
 mod scalar;
 pub(crate) mod writer;

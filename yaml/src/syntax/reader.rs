@@ -2,8 +2,9 @@
 
 use std::collections::{HashMap, HashSet};
 
-use granit_parser::{Event, Parser, ScalarStyle, ScanError, StrInput, Tag};
+use granit_parser::{Event, Options, Parser, ScalarStyle, ScanError, StrInput, Tag};
 
+use super::lenient::Repaired;
 use super::{Entry, Node, NodeKind, scalar};
 use crate::diagnostic::{Diagnostic, Diagnostics, Result, Source, Span, error, warning};
 
@@ -27,8 +28,15 @@ pub(crate) fn read(source: &Source, diagnostics: &Diagnostics) -> Result<Node> {
         block_nesting_limit: MAX_DEPTH + 1,
         block_scalar_eof_without_line_feed: true,
     };
-    let parser = Parser::new_from_str_with_options(&source.text, options);
-    let mut reader = Reader { source, diagnostics, parser, anchors: HashMap::new(), nodes: 0, deepest: 0 };
+    document(source, None, options.clone(), diagnostics).or_else(|failure| {
+        let repaired = Repaired::new(&source.text, &options).ok_or(failure)?;
+        document(source, Some(&repaired), options, diagnostics)
+    })
+}
+
+fn document(source: &Source, repaired: Option<&Repaired>, options: Options, diagnostics: &Diagnostics) -> Result<Node> {
+    let parser = Parser::new_from_str_with_options(repaired.map_or(&source.text, |it| &it.text), options);
+    let mut reader = Reader { source, repaired, diagnostics, parser, anchors: HashMap::new(), nodes: 0, deepest: 0 };
     let root = reader.node(0)?.filter(|root| !matches!(root.kind, NodeKind::Null));
     let root =
         root.ok_or_else(|| error(source.span(0, 0), "the file is empty").help("write `{}` for an empty program"))?;
@@ -42,6 +50,8 @@ pub(crate) fn read(source: &Source, diagnostics: &Diagnostics) -> Result<Node> {
 
 struct Reader<'a> {
     source: &'a Source,
+    /// The text that the parser reads, if it is not the source.
+    repaired: Option<&'a Repaired>,
     diagnostics: &'a Diagnostics,
     parser: Parser<'a, StrInput<'a>>,
     anchors: HashMap<usize, Anchor>,
@@ -106,7 +116,12 @@ impl<'a> Reader<'a> {
             let NodeKind::String(name) = &key.kind else {
                 return Err(key.expected("a string key").help("put the key in quotes"));
             };
-            match (self.source.text.get(key.span.start..key.span.end), &value.kind) {
+            let written = self.source.text.get(key.span.start..key.span.end);
+            if written == Some("<<") {
+                self.diagnostics.extension(key.span, "a merge key");
+            }
+            self.warn_about_bare_colon(key, name);
+            match (written, &value.kind) {
                 (Some("<<"), NodeKind::List(mappings)) => merged.extend(mappings.iter()),
                 (Some("<<"), _) => merged.push(value),
                 _ => entries.push(Entry { key: name.clone(), key_span: key.span, value: value.clone() }),
@@ -121,8 +136,19 @@ impl<'a> Reader<'a> {
         Ok(NodeKind::Mapping(entries.into()))
     }
 
+    /// YAML 1.2 reads `[s3:, x]` as a list that starts with the object `{s3: null}`.
+    fn warn_about_bare_colon(&self, key: &Node, name: &str) {
+        let written =
+            self.source.text.get(key.span.start..).and_then(|rest| rest.strip_prefix(name)?.strip_prefix(':'));
+        if written.is_some_and(|rest| rest.starts_with([',', ']', '}'])) {
+            let message = format!("`{name}:` is a key without a value, but the reference host reads it as a string");
+            self.diagnostics.report(warning(key.span, message).help("put it in quotes, or write `null` after it"));
+        }
+    }
+
     fn alias(&mut self, id: usize, depth: usize, span: Span) -> Result<NodeKind> {
         let recursive = || error(span, "this alias refers to a node that contains it").help("remove the alias");
+        self.diagnostics.extension(span, "a YAML alias");
         let anchor = self.anchors.get(&id).ok_or_else(recursive)?.clone();
         self.count(anchor.nodes, depth + anchor.height, span)?;
         Ok(anchor.node.kind)
@@ -146,14 +172,19 @@ impl<'a> Reader<'a> {
             let (event, span) = next.map_err(|cause| self.syntax_error(&cause))?;
             if !matches!(event, Event::StreamStart | Event::DocumentStart(..)) {
                 let range = span.byte_range().unwrap_or_default();
-                return Ok((event, self.source.span(range.start, range.end)));
+                return Ok((event, self.source.span(self.offset(range.start), self.offset(range.end))));
             }
         }
         Ok((Event::StreamEnd, self.source.span(0, 0)))
     }
 
+    fn offset(&self, parsed: usize) -> usize {
+        let original = self.repaired.map_or(parsed, |repaired| repaired.original_offset(parsed));
+        self.source.text.floor_char_boundary(original)
+    }
+
     fn syntax_error(&self, cause: &ScanError) -> Diagnostic {
-        let offset = cause.marker().byte_offset().unwrap_or_default();
+        let offset = self.offset(cause.marker().byte_offset().unwrap_or_default());
         let span = self.source.span(offset, offset);
         if matches!(cause.kind(), granit_parser::ErrorKind::RecursionLimitExceeded) {
             return too_deep(span);
