@@ -218,6 +218,7 @@ interop: pulumi generate ## Switch stacks to the Go provider and back: PEER=DIR 
 interop-yaml: tools generate ## Switch stacks to the reference YAML host and back [PROGRAMS=DIRS]
 	@$(BUILD) --bins
 	@python3 -B scripts/yaml-host/interop.py $(TARGET)/debug $(or $(PROGRAMS),yaml/tests/interop examples/network)
+	@python3 -B scripts/yaml-host/rejection.py $(TARGET)/debug
 
 .PHONY: conformance
 conformance: generate $(GRPC_PYTHON) ## Run Pulumi's language conformance suite on the YAML host [ONLY=REGEX]

@@ -6,6 +6,7 @@ mod assign;
 mod infer;
 mod nulls;
 mod operation;
+pub(crate) mod portable;
 mod repetition;
 pub(crate) mod signatures;
 

@@ -8,7 +8,7 @@ use annotate_snippets::Renderer;
 
 use super::local_schemas::LocalSchemas;
 use crate::ast::Body;
-use crate::check::check;
+use crate::check::{check, portable};
 use crate::component_schema;
 use crate::config::Inputs;
 use crate::diagnostic::{Diagnostics, Result, Severity, error};
@@ -86,7 +86,11 @@ fn check_project(arguments: &Arguments, settings: Settings, diagnostics: &Diagno
     let schemas = LocalSchemas::new(root, manifest.as_ref(), &arguments.schema)?;
     let packages = Packages::new(&schemas, &project.packages)
         .with_local(&component_schema::emit_local(&project.program.local_components))?;
-    let check_body = |body, inputs| check(&Graph::build(body, &inputs, diagnostics), &packages, settings, diagnostics);
+    let check_body = |body, inputs| {
+        let graph = Graph::build(body, &inputs, diagnostics);
+        check(&graph, &packages, settings, diagnostics);
+        portable::record_extensions(&graph, diagnostics);
+    };
 
     let mut config_files = stack_files(&root.join(field("stackConfigDir").unwrap_or_default()), diagnostics);
     config_files.extend(manifest.clone());

@@ -9,6 +9,9 @@ use crate::ast::{ExprKind, Name};
 use crate::diagnostic::{Diagnostic, Result, Severity, error, warning};
 use crate::syntax::{Entry, Node, NodeKind};
 
+/// The fields in which null is a value. Any other field is absent if it is null, which the reference host rejects.
+const NULLABLE_FIELDS: &[&str] = &["default", "properties", "replacementTrigger", "value"];
+
 #[derive(Default)]
 pub(super) struct Record<'n> {
     fields: BTreeMap<&'static str, &'n Entry>,
@@ -53,6 +56,9 @@ impl Parser<'_> {
                 continue;
             };
             self.check_case(entry, field);
+            if matches!(entry.value.kind, NodeKind::Null) && !NULLABLE_FIELDS.contains(field) {
+                self.diagnostics.extension(entry.key_span, &format!("an empty `{field}`"));
+            }
             if let Some(first) = record.fields.insert(field, entry) {
                 self.diagnostics.report(self.duplicate(first, entry).with_severity(on_duplicate));
             }

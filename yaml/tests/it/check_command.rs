@@ -61,3 +61,47 @@ fn cloudformation_tags_cause_a_warning() {
     assert_eq!((passed, output.lines().count()), (false, 1), "{output}");
     assert_contains(&output, &["tag before this value is ignored"]);
 }
+
+#[test]
+fn portable_mode_reports_each_extension() {
+    let program = r#"
+config:
+  a: {type: string, default: "${text}"}
+  b: {type: string, default: null}
+variables:
+  text: &text x
+  copy: *text
+  merged: {<<: {a: 1}}
+  least: {fn::min: [1]}
+  sum: {fn::pulumi:add: [1, {fn::pulumi:add: [1, 1]}]}
+  found: {fn::invoke: {function: store:lookup, arguments: "${arguments}"}}
+  arguments: {label: x}
+  asset: {fn::stringAsset: x}
+  archive: {fn::assetArchive: {f: "${asset}"}}
+resources:
+  portable: {type: store:Box, options: {ignoreChanges: [label], protect: true, aliases: []}}
+  box:
+    type: store:Box
+    options:
+      dependsOn: ${portable}
+      import: ${b}
+      deletedWith: ${later}
+      replaceWith: ["${portable}"]
+  later: {type: store:Box}
+outputs:
+"#;
+    let files = [("Pulumi.yaml", program)];
+    assert_eq!(check(&files, &["--strict"]), (true, String::new()));
+    let (passed, output) = check(&files, &["--portable", "--short"]);
+    let lines: Vec<_> = output.lines().map(|line| line.split(':').nth(1).unwrap()).collect();
+    assert!(!passed && output.matches("is an extension").count() == lines.len(), "{output}");
+    assert_eq!(lines.join(" "), "3 4 7 8 9 10 10 11 14 20 21 22 25", "{output}");
+}
+
+#[test]
+fn portable_mode_has_no_limit_and_accepts_the_interop_program() {
+    let program = format!("outputs: {{a: [{}]}}", "{fn::pulumi:not: true}, ".repeat(80));
+    assert_eq!(check(&[("Pulumi.yaml", &program)], &["--portable", "--short"]).1.lines().count(), 80);
+    let (_, output) = check(&[("Pulumi.yaml", include_str!("../interop/Pulumi.yaml"))], &["--portable"]);
+    assert!(!output.contains("is an extension"), "{output}");
+}

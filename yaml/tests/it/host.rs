@@ -27,7 +27,8 @@ pub struct Host {
     /// Runs the project as stack `dev` of project `shop`.
     pub request: wire::RunRequest,
     client: LanguageRuntimeClient<Channel>,
-    _process: Child,
+    #[cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "dropping it stops the host"))]
+    process: Child,
     _parent_directory: TempDir,
 }
 
@@ -64,11 +65,18 @@ impl Host {
             info: Some(wire::ProgramInfo { root_directory: path.clone(), program_directory: path, options: None }),
             ..Default::default()
         };
-        Self { engine, directory, request, client, _process: process, _parent_directory: parent }
+        Self { engine, directory, request, client, process, _parent_directory: parent }
     }
 
     pub fn client(&self) -> LanguageRuntimeClient<Channel> {
         self.client.clone()
+    }
+
+    #[cfg(target_os = "linux")]
+    pub fn peak_mebibytes(&self) -> usize {
+        let status = fs::read_to_string(format!("/proc/{}/status", self.process.id().unwrap())).unwrap();
+        let kibibytes = status.split_once("VmHWM:").unwrap().1.split_whitespace().next().unwrap();
+        kibibytes.parse::<usize>().unwrap() >> 10
     }
 
     pub fn write(&self, name: &str, content: impl AsRef<[u8]>) {

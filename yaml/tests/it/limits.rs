@@ -65,3 +65,46 @@ async fn last_line_without_newline_is_shown_and_gains_none() {
     check("outputs:\n  a: ${b}", &["2 |   a: ${b}"]).await;
     check("outputs:\n  a: |\n    text", &["a = \"text\"\n"]).await;
 }
+
+#[tokio::test]
+async fn loops_are_limited_in_size_and_iterations() {
+    let nested = |outer, inner, filter| {
+        let inner = format!("{{fn::pulumi:for: {{in: {inner}, as: j, if: {filter}, value: '${{row}}'}}}}");
+        format!(
+            "variables:\n  row: {{fn::pulumi:range: 999}}\n  v: {{fn::pulumi:for: {{in: {outer}, as: i, value: {inner}}}}}"
+        )
+    };
+    check(nested(2, 400, true), &["succeeded"]).await;
+    check(nested(3, 400, true), &["exceeds 1000000 elements", "Pulumi.yaml:3:", "failed"]).await;
+    check(nested(2, 999_999, false), &["exceed 1000000 iterations", "Pulumi.yaml:3:", "failed"]).await;
+}
+
+#[tokio::test]
+async fn long_chain_of_conditionals_is_checked_and_evaluated() {
+    let program = chain(2000, "{fn::pulumi:if: [true, PREVIOUS, PREVIOUS]}") + "outputs:\n  last: ${v2000}";
+    check(program, &["last = \"x\"", "succeeded"]).await;
+}
+
+/// A copy of the map takes over 2 MiB, so 100 uses of any one kind would exceed the bound.
+#[cfg(target_os = "linux")]
+#[tokio::test]
+async fn uses_of_a_large_value_share_its_memory() {
+    let map: String = (0..20_000).map(|index| format!("    key{index}: a string of about thirty bytes\n")).collect();
+    let mut program =
+        format!("resources:\n  box: {{type: store:Box, properties: {{data: '${{big}}'}}}}\nvariables:\n  big:\n{map}");
+    let uses = [
+        "${big}",
+        "[{nested: '${big}'}]",
+        "${box.data}",
+        "{fn::secret: '${big}'}",
+        "{fn::select: [0, ['${big}']]}",
+        "{fn::pulumi:if: [true, '${big}', null]}",
+        "{fn::pulumi:for: {in: 2, as: i, value: '${big}'}}",
+    ];
+    for (index, expression) in uses.iter().cycle().take(100 * uses.len()).enumerate() {
+        program += &format!("  v{index}: {expression}\n");
+    }
+    let host = Host::with_program(program).await;
+    assert!(host.run().await.ends_with("succeeded\n"));
+    assert!(host.peak_mebibytes() < 120, "{} MiB", host.peak_mebibytes());
+}

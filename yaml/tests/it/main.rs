@@ -7,6 +7,7 @@ mod fake_methods;
 mod golden;
 mod host;
 mod limits;
+mod manual;
 mod resource_limits;
 mod service;
 mod transcript;
