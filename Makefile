@@ -248,7 +248,7 @@ fuzz: ## Fuzz the provider [SECONDS=120] [SEED=N] [KEEP=1 saves new inputs]
 	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(if $(KEEP),FUZZ_KEEP=1) $(CARGO) test $(QUIET) -p tests --test fuzz -- --nocapture
 
 .PHONY: fuzz-yaml
-fuzz-yaml: ## Fuzz the YAML reader and the expression parser [SECONDS=120] [SEED=N]
+fuzz-yaml: ## Fuzz the YAML reader, the expression parser and the operators [SECONDS=120] [SEED=N]
 	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) -p yaml --lib fuzz:: -- --nocapture
 
 .PHONY: kill

@@ -43,9 +43,11 @@ use crate::graph::Graph;
 use crate::marks::Marks;
 use crate::packages::Packages;
 use crate::packages::descriptor::Descriptor;
+use crate::packages::types::Ty;
 use crate::settings::Settings;
 
 /// The deployment that a body runs in.
+#[cfg_attr(test, derive(Default))]
 pub(crate) struct Deployment {
     pub organization: String,
     pub project: String,
@@ -224,7 +226,7 @@ impl<'a> Evaluator<'a> {
     }
 
     async fn require_version(&self, range: &Expr) -> Outcome<Value> {
-        let value = Marks::default().flatten(&self.eval(range).await?);
+        let value = Marks::default().flatten(&self.eval(range, &Ty::String).await?);
         self.ctx.monitor.require_version(Operand::new(&value, range.span).string()?, range.span).await?;
         Ok(Value::Null)
     }

@@ -1,5 +1,7 @@
 //! Seeded mutation fuzzing, starting from the golden programs. `FUZZ_SECONDS` and `FUZZ_SEED` extend the search.
 
+mod operators;
+
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -88,14 +90,19 @@ fn golden_programs() -> Vec<String> {
     cases.map(|case| case.split("\n=== ").next().unwrap().to_owned()).collect()
 }
 
-#[allow(clippy::disallowed_methods, reason = "the environment configures the test")]
 fn fuzz(corpus: &[String], target: fn(&str)) {
+    search(|below| mutate(corpus, below), target);
+}
+
+/// Runs `target` on the inputs that `generate` builds from random numbers below a bound.
+#[allow(clippy::disallowed_methods, reason = "the environment configures the test")]
+fn search(generate: impl Fn(&mut dyn FnMut(usize) -> usize) -> String, target: fn(&str)) {
     let setting = |name| std::env::var(name).map_or(0, |value| value.parse().unwrap());
     let deadline = Instant::now() + Duration::from_secs(setting("FUZZ_SECONDS"));
     let mut rng = ChaCha8Rng::seed_from_u64(setting("FUZZ_SEED"));
     let mut inputs = 0;
     while inputs < MIN_INPUTS || Instant::now() < deadline {
-        let text = mutate(corpus, |bound| rng.next_u32() as usize % bound);
+        let text = generate(&mut |bound| rng.next_u32() as usize % bound);
         assert!(std::panic::catch_unwind(|| target(&text)).is_ok(), "failing input: {text:?}");
         inputs += 1;
     }

@@ -16,9 +16,9 @@ use crate::marks::Marks;
 use crate::packages::types::Ty;
 
 impl Evaluator<'_> {
-    /// Evaluates an expression, and copies the result.
-    pub(super) async fn eval(&self, expr: &Expr) -> Outcome<Value> {
-        Ok(self.share(expr).await?.to_value())
+    /// Evaluates an expression, and copies the result for a place that expects `ty`.
+    pub(super) async fn eval(&self, expr: &Expr, ty: &Ty) -> Outcome<Value> {
+        Ok(self.read_as(&self.share(expr).await?, ty, expr.span))
     }
 
     pub(super) fn share<'e>(&'e self, expr: &'e Expr) -> Pending<'e, Shared> {

@@ -22,7 +22,7 @@ impl Evaluator<'_> {
     /// Unlike a function, a method also gets unknown arguments in a preview, because it may register resources.
     pub(super) async fn method(&self, method: &Method) -> Outcome<Value> {
         let mut marks = Marks { typed: true, ..Marks::default() };
-        let receiver = marks.flatten(&self.eval(&method.receiver).await?);
+        let receiver = marks.flatten(&self.eval(&method.receiver, &Ty::AnyResource).await?);
         if marks.unknown {
             return Ok(marks.apply(UNKNOWN));
         }

@@ -7,6 +7,7 @@ use super::effects::{Alias, Options, Outcome, Route, Timeouts};
 use super::inputs::{Tracking, lower};
 use super::operand::Operand;
 use crate::ast::{OptionName, Target};
+use crate::check::signatures;
 use crate::diagnostic::{Result, Span, error, warning};
 use crate::marks::Marks;
 use crate::packages::types::ObjectType;
@@ -24,7 +25,8 @@ impl Evaluator<'_> {
             options.provider = Some(provider_entry(Operand::new(&value.to_value(), target.token.span))?);
         }
         for (name, expr) in &target.options {
-            self.set_option(&mut options, *name, &self.option_value(*name, expr).await?, expr.span)?;
+            let value = self.eval(expr, &signatures::option(*name)).await?;
+            self.set_option(&mut options, *name, &value, expr.span)?;
         }
         if target.component.is_some() {
             self.pass_default_providers(&mut options, target.token.span)?;

@@ -8,10 +8,7 @@ use std::collections::HashMap;
 use value::Value;
 
 use super::Evaluator;
-use super::effects::Outcome;
 use super::shared::{Kind, OtherReading, Shared};
-use crate::ast::{Expr, OptionName};
-use crate::check::signatures;
 use crate::config::Inputs;
 use crate::diagnostic::{Span, warning};
 use crate::packages::types::Ty;
@@ -62,10 +59,6 @@ impl Shared {
 impl Evaluator<'_> {
     pub(super) fn input(&self, name: &str) -> Option<Shared> {
         self.inputs.get(self.ctx.graph.inputs.local_name(name)).cloned()
-    }
-
-    pub(super) async fn option_value(&self, name: OptionName, expr: &Expr) -> Outcome<Value> {
-        Ok(self.read_as(&self.share(expr).await?, &signatures::option(name), expr.span))
     }
 
     /// Copies a value, with the reading of each config value in it that fits `ty`.

@@ -15,7 +15,7 @@ use crate::ast::{ExprKind, Name, Resource};
 use crate::diagnostic::{Result, Span, warning};
 use crate::marks::{Marks, UNKNOWN};
 use crate::packages::STACK_REFERENCE;
-use crate::packages::types::ResourceType;
+use crate::packages::types::{ResourceType, Ty};
 
 impl Evaluator<'_> {
     pub(super) async fn resource(&self, name: &Name, resource: &Resource, instance: Instance) -> Outcome<Value> {
@@ -28,7 +28,7 @@ impl Evaluator<'_> {
                 let stack = inputs.entry("name".to_owned()).or_insert_with(|| name.text.as_str().into());
                 Some(read_id(stack, name.span, &mut options)?)
             }
-            Some(id) => Some(read_id(&self.eval(id).await?, id.span, &mut options)?),
+            Some(id) => Some(read_id(&self.eval(id, &Ty::String).await?, id.span, &mut options)?),
             None => None,
         };
         let (is_component, is_local) = (ty.schema.is_component, target.component.is_some());
