@@ -313,8 +313,8 @@ scale: build pulumi ## Measure many concurrent resources [COUNT=1000] [PEER=DIR]
 		--profile "$(or $(PROFILE),test)" --seed $(or $(SEED),1) $(if $(PEER),--peer "$(PEER)")
 
 .PHONY: bench-yaml
-bench-yaml: build tools ## Measure the YAML host beside the reference host [PEER=DIR]
-	@python3 -B scripts/yaml-host/bench.py bin $(if $(PEER),--peer "$(PEER)")
+bench-yaml: build tools $(GRPC_PYTHON) ## Measure the YAML host beside the reference host [PEER=DIR]
+	@$(TARGET)/replay/bin/python -B scripts/yaml-host/bench.py bin $(if $(PEER),--peer "$(PEER)")
 
 .PHONY: bench-ubx
 bench-ubx: build pulumi ## Measure the overhead of Compile and Apply [COUNT=1000] [ROUNDS=5]

@@ -11,6 +11,9 @@ from pathlib import Path
 from statistics import median
 
 from harness import HOST, PROVIDER, REFERENCE, Stack, emulator, progress, server
+from stub_engine import host_seconds
+
+MAX_REPETITION_GROWTH = 11
 
 
 def write_program(project: Path, resources: int) -> None:
@@ -23,6 +26,13 @@ def write_program(project: Path, resources: int) -> None:
     )
     project.mkdir(exist_ok=True)
     (project / "Pulumi.yaml").write_text("name: bench\nruntime: yaml\nresources:\n" + "".join(pairs))
+
+
+def write_repeated_program(project: Path, instances: int) -> None:
+    """Repeats a built-in type, so that no time for loading a schema hides the growth."""
+    resource = {"type": "pulumi:index:Stash", "properties": {"input": "item-${index}"}}
+    resources = {"item": {"fn::pulumi:for": {"in": instances, "as": "index", "resource": resource}}}
+    (project / "Pulumi.yaml").write_text(json.dumps({"name": "bench", "runtime": "yaml", "resources": resources}))
 
 
 def deploy(host: Path, provider: Path, endpoint: str, cleanup: ExitStack) -> Stack:
@@ -69,6 +79,18 @@ def time_row(name: str, samples: list[list[float]]) -> None:
     row(name, "ms", *(1000 * median(column) for column in zip(*samples)))
 
 
+def repetition_rows(host: Path, runs: int) -> None:
+    """Fails if the CPU time of a repeated resource grows faster than its instances."""
+    seconds = []
+    with tempfile.TemporaryDirectory() as work:
+        for instances in (1000, 10_000):
+            write_repeated_program(Path(work), instances)
+            seconds.append(median(host_seconds(host, Path(work), instances) for _ in range(runs)))
+            print(f"| host CPU, {instances} repeated resources | {1000 * seconds[-1]:.1f} ms | | |", flush=True)
+    if seconds[1] > MAX_REPETITION_GROWTH * seconds[0]:
+        sys.exit(f"ten times the instances cost {seconds[1] / seconds[0]:.1f} times the CPU time")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binaries", type=Path, help="the directory with our host, provider and emulator")
@@ -97,6 +119,7 @@ def main() -> None:
         for resources in (200, 600, 2000):
             cpu = host_usage(stacks[0], ours, resources)["cpu"]
             print(f"| host CPU, {resources} new resources | {1000 * cpu:.1f} ms | | |", flush=True)
+    repetition_rows(ours, arguments.runs)
 
 
 if __name__ == "__main__":

@@ -55,9 +55,33 @@ def forms() -> Iterator[tuple[str, dict[str, dict[str, object]]]]:
         yield option, {"resources": {"user": stash(**{option: value})}}
 
 
+def resource_forms() -> Iterator[tuple[str, dict[str, dict[str, object]]]]:
+    """Yields the extensions for resources. None uses a name that the other host would miss."""
+    yield "repeated", {"resources": {"user": {"fn::pulumi:for": {"in": 2, "as": "item", "resource": stash()}}}}
+    yield "conditional", {"resources": {"user": {"fn::pulumi:if": [False, stash()]}}}
+    yield "include", {"resources": {"fn::pulumi:include": "included.yaml"}}
+    yield "includes", {"resources": {"fn::pulumi:include": ["included.yaml"]}}
+    yield "component", {"components": {"Unused": {"resources": {"child": stash()}}}}
+    # The receiver is untyped and unknown, so that our host accepts the call without a package that has methods.
+    call = {"fn::pulumi:call": {"self": {"fn::fromBase64": "${first.id}"}, "function": "method"}}
+    yield "call", {"resources": {"user": stash(call)}}
+
+
+def write_plugin(project: Path) -> None:
+    """Writes the package `plugin`, whose components each have a loop or a condition."""
+    forms = dict(resource_forms())
+    components = {name.title(): forms[name] for name in ("repeated", "conditional")}
+    (project / "plugin").mkdir()
+    (project / "plugin/PulumiPlugin.yaml").write_text(
+        json.dumps({"name": "plugin", "runtime": "yaml", "components": components})
+    )
+
+
 def manual_examples() -> list[str]:
     section = (ROOT / "docs/user/yaml.md").read_text().split("\n## Extensions\n")[1].split("\n## ")[0]
-    return re.findall(r"```yaml\n(.*?)```", section, re.DOTALL)
+    examples = re.findall(r"```yaml\n(.*?)```", section, re.DOTALL)
+    # An included file is not a program.
+    return [example for example in examples if "fn::pulumi:" in example]
 
 
 def preview(stack: Stack, program: str) -> tuple[bool, bool]:
@@ -79,14 +103,21 @@ def main() -> None:
     failures = []
     with tempfile.TemporaryDirectory() as work, emulator(ours) as endpoint:
         Path(work, "project").mkdir()
-        Path(work, "project/Pulumi.yaml").write_text("name: rejection\nruntime: yaml\n")
+        Path(work, "project/Pulumi.yaml").write_text(
+            "name: rejection\nruntime: yaml\nplugins: {providers: [{name: plugin, path: ./plugin}]}\n"
+        )
+        write_plugin(Path(work, "project"))
+        Path(work, "project/included.yaml").write_text(json.dumps({"resources": {"included": stash()}}))
         stack = Stack(Path(work), endpoint, ours, ours)
         programs = {}
-        for name, program in forms():
+        for name, program in [*forms(), *resource_forms()]:
             programs[name] = json.dumps(program | {"resources": {"first": stash(), **program.get("resources", {})}})
             progress(f"ours: {name}")
             if preview(stack, programs[name]) != (True, True):
                 failures.append(f"{name}: our host does not run it")
+        in_plugin = [json.dumps({"resources": {"user": {"type": f"plugin:{it}"}}}) for it in ("Repeated", "Conditional")]
+        if not all(preview(stack, text)[0] for text in in_plugin):
+            failures.append("our host does not run the plugin's components")
         programs |= {f"example {index + 1} of the manual": text for index, text in enumerate(manual_examples())}
         stack.use(HOST, arguments.host)
         if preview(stack, json.dumps({"resources": {"first": stash()}})) != (True, True):
@@ -95,6 +126,13 @@ def main() -> None:
             progress(f"other: {name}")
             if preview(stack, text) != (False, False):
                 failures.append(f"{name}: the other host does not fail before the first resource")
+        if any(preview(stack, text)[0] for text in in_plugin):
+            failures.append("the other host runs a component with a loop or condition")
+        stack.environment["PULUMI_DEBUG_YAML_DISABLE_TYPE_CHECKING"] = "true"
+        for name, _ in resource_forms():
+            progress(f"other, without type checks: {name}")
+            if preview(stack, programs[name]) != (False, False):
+                failures.append(f"{name}: without type checks, the other host does not fail before the first resource")
     if failures:
         sys.exit("\n".join(failures))
     print(f"the other host rejects all {len(programs)} extended programs")

@@ -37,7 +37,7 @@ use shared::Shared;
 use state::ResourceState;
 use value::{Map, Urn, Value};
 
-use crate::ast::{Component, Config, Declaration, DeclarationKind, Expr, Name};
+use crate::ast::{Component, Config, ConfigType, Declaration, DeclarationKind, Expr, Name};
 use crate::diagnostic::{Diagnostics, error};
 use crate::graph::Graph;
 use crate::marks::Marks;
@@ -222,7 +222,10 @@ impl<'a> Evaluator<'a> {
                 return Err(missing.help("set it in the component's `properties`, or add a `default`").into());
             }
         };
-        Ok(value.marked(Marks { secret: config.secret, ..Marks::default() }))
+        // Like typed stack config, a typed input converts to the type of the property that it is passed to.
+        let typed = self.ctx.root.is_local
+            && matches!(config.ty, ConfigType::Boolean | ConfigType::Integer | ConfigType::Number);
+        Ok(value.marked(Marks { secret: config.secret, typed, ..Marks::default() }))
     }
 
     async fn require_version(&self, range: &Expr) -> Outcome<Value> {

@@ -39,6 +39,62 @@ fn check_uses_the_installed_plugin() {
 }
 
 #[test]
+fn missing_types_lead_to_their_native_equivalents() {
+    let cloud = Cloud::start().unwrap();
+    let program = "name: host
+runtime: yaml
+resources:
+  a: {type: aws-native:iam:Policy}
+  b: {type: aws-native:sqs:QueuePolicy}
+  c: {type: aws-native:route53:RecordSetGroup}
+";
+    let output = Sandbox::of_text(program, cloud.url()).unwrap().run(&["preview"]).unwrap().all();
+    for token in ["iam:RolePolicy", "iam:UserPolicy", "iam:GroupPolicy", "sqs:QueueInlinePolicy", "route53:RecordSet"] {
+        assert!(output.contains(&format!("`aws-native:{token}`")), "{output}");
+    }
+}
+
+/// Returns the `yaml` blocks below a heading of the manual.
+fn manual_examples(heading: &str) -> Vec<String> {
+    let page = fs::read_to_string(binaries::repository().join("docs/user/yaml.md")).unwrap().replace("\r\n", "\n");
+    let section = page.split("\n### ").find(|section| section.starts_with(heading)).unwrap();
+    section.split("```").filter_map(|block| block.strip_prefix("yaml\n")).map(str::to_owned).collect()
+}
+
+#[test]
+fn extended_examples_deploy_and_a_removed_key_deletes_only_its_instance() {
+    let cloud = Cloud::start().unwrap();
+    let [main, included] = &manual_examples("Several files")[..] else { panic!("expected two files") };
+    let files = ["Repeated resources", "Conditional resources", "Components in a program"];
+    let main = main.replace("[lib/logs.yaml]", "[lib/logs.yaml, 0.yaml, 1.yaml, 2.yaml]");
+    let sandbox = Sandbox::of_text(&format!("name: host\nruntime: yaml\n{main}"), cloud.url()).unwrap();
+    fs::create_dir(sandbox.program().join("lib")).unwrap();
+    fs::write(sandbox.program().join("lib/logs.yaml"), included).unwrap();
+    for (index, heading) in files.iter().enumerate() {
+        fs::write(sandbox.program().join(format!("{index}.yaml")), &manual_examples(heading)[0]).unwrap();
+    }
+    sandbox.up().unwrap();
+    let state = sandbox.state().unwrap();
+    let mut names: Vec<_> = state.iter().map(|it| it["urn"].as_str().unwrap().rsplit("::").next().unwrap()).collect();
+    names.sort_unstable();
+    let expected = "access app-blue-group app-green-group debug queues-mail queues-orders queues-reports";
+    assert_eq!(names.join(" "), expected);
+    let plan = sandbox.preview().unwrap();
+    assert!(plan.is_empty(), "{plan:?}");
+
+    let repeated = manual_examples(files[0]).remove(0);
+    fs::write(sandbox.program().join("0.yaml"), repeated.replace("[orders, mail, reports]", "[orders, reports]"))
+        .unwrap();
+    cloud.clear_log().unwrap();
+    sandbox.up().unwrap();
+    assert_eq!(cloud.mutations().unwrap().len(), 1);
+    let mut queues: Vec<_> =
+        cloud.resources("AWS::SQS::Queue").unwrap().into_iter().map(|(_, it)| it["QueueName"].clone()).collect();
+    queues.sort_by_key(ToString::to_string);
+    assert_eq!(queues, ["dev-orders", "dev-reports"]);
+}
+
+#[test]
 fn added_component_package_is_deployed() {
     let cloud = Cloud::start().unwrap();
     let program =

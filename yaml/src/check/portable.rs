@@ -47,6 +47,7 @@ fn option_extension(graph: &Graph<'_>, option: OptionName, expr: &Expr) -> Optio
         | OptionName::HideDiffs
         | OptionName::IgnoreChanges
         | OptionName::ReplaceOnChanges => matches!(&expr.kind, ExprKind::List(items) if items.iter().all(is_literal)),
+        OptionName::Aliases if expr.children().into_iter().any(is_former_name) => return Some("a name as an alias"),
         OptionName::Aliases => matches!(expr.kind, ExprKind::List(_)),
         OptionName::CustomTimeouts => matches!(expr.kind, ExprKind::Object(_)),
         OptionName::DeleteBeforeReplace | OptionName::Import | OptionName::RetainOnDelete => is_literal(expr),
@@ -59,6 +60,10 @@ fn option_extension(graph: &Graph<'_>, option: OptionName, expr: &Expr) -> Optio
         OptionName::DeletedWith | OptionName::Parent | OptionName::Provider | OptionName::ReplacementTrigger => true,
     };
     (!is_portable).then_some("this expression in an option")
+}
+
+fn is_former_name(alias: &Expr) -> bool {
+    matches!(&alias.kind, ExprKind::Literal(value::Value::String(text)) if !text.is_empty() && !text.starts_with("urn:"))
 }
 
 /// The reference host does not wait for the references in config defaults and in some options.

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use value::{Map, Reference, Urn, Value};
+use value::{Map, Reference, Urn};
 
 use super::effects::{Options, Pending, ResourceRequest};
 use super::operand::Operand;
 use super::options::provider_entry;
 use super::state::ResourceState;
 use super::{Context, Evaluator, Root};
-use crate::ast::{Body, ConfigType, DeclarationKind};
+use crate::ast::{Body, DeclarationKind};
 use crate::config::Inputs;
 use crate::diagnostic::{Result, Span, error};
 use crate::graph::Graph;
@@ -75,12 +75,8 @@ fn declared_inputs(body: &Body, mut given: Map) -> Map {
     for declaration in &body.declarations {
         let DeclarationKind::Config(config) = &declaration.kind else { continue };
         let Some((name, value)) = given.remove_entry(&declaration.name.text) else { continue };
-        let mut marks = Marks { typed: config.ty != ConfigType::Any, ..Marks::default() };
-        match marks.peel(&value) {
-            Value::Null if config.default.is_some() => {}
-            // Like typed config, a typed input converts to the type of the property that it is passed to.
-            scalar @ (Value::Bool(_) | Value::Number(_)) => drop(inputs.insert(name, marks.apply(scalar.clone()))),
-            _ => drop(inputs.insert(name, value)),
+        if config.default.is_none() || !Marks::default().peel(&value).is_null() {
+            inputs.insert(name, value);
         }
     }
     inputs

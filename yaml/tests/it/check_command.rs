@@ -99,6 +99,25 @@ outputs:
 }
 
 #[test]
+fn portable_mode_reports_the_extensions_for_resources() {
+    let program = r#"components: {Empty: {}}
+resources:
+  fn::pulumi:include: more.yaml
+  many: {fn::pulumi:for: {in: 2, as: i, resource: {type: components:Empty}}}
+  maybe: {fn::pulumi:if: [true, {type: store:Shelf}]}
+  renamed: {type: store:Box, options: {aliases: [old]}}
+"#;
+    let more = r#"outputs: {a: {fn::pulumi:call: {self: "${maybe}", function: find}}}"#;
+    let files = [("Pulumi.yaml", program), ("more.yaml", more)];
+    assert_eq!(check(&files, &["--strict"]), (true, String::new()));
+    let (_, output) = check(&files, &["--portable", "--short"]);
+    let places =
+        ["Pulumi.yaml:1:", "Pulumi.yaml:3:", "Pulumi.yaml:4:", "Pulumi.yaml:5:", "Pulumi.yaml:6:", "more.yaml:1:"];
+    assert_contains(&output, &places);
+    assert_eq!(output.lines().count(), places.len(), "{output}");
+}
+
+#[test]
 fn portable_mode_has_no_limit_and_accepts_the_interop_program() {
     let program = format!("outputs: {{a: [{}]}}", "{fn::pulumi:not: true}, ".repeat(80));
     assert_eq!(check(&[("Pulumi.yaml", &program)], &["--portable", "--short"]).1.lines().count(), 80);
