@@ -10,7 +10,9 @@ pub(crate) mod portable;
 mod repetition;
 pub(crate) mod signatures;
 
+use std::cell::RefCell;
 use std::collections::{HashMap, HashSet};
+use std::mem::Discriminant;
 use std::rc::Rc;
 
 use assign::Assignment;
@@ -34,6 +36,7 @@ pub(crate) fn check(graph: &Graph<'_>, packages: &Packages<'_>, settings: Settin
         failed_packages: HashSet::new(),
         locals: Vec::new(),
         in_attempt: false,
+        searched_for_nulls: RefCell::default(),
     };
     for &index in graph.order.iter().take_while(|_| !diagnostics.is_full()) {
         let inferred = checker.declaration(&graph.body.declarations[index]);
@@ -67,6 +70,8 @@ struct Checker<'a> {
     locals: Vec<(&'a str, Inferred<'a>)>,
     /// `try` or `can` catches the errors of the current expression, so they are warnings.
     in_attempt: bool,
+    /// A large variable is searched once per kind of type, not once per resource that uses it.
+    searched_for_nulls: RefCell<HashSet<(*const Expr, Discriminant<Ty>)>>,
 }
 
 impl<'a> Checker<'a> {

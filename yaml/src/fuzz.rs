@@ -10,7 +10,7 @@ use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng as _, SeedableRng as _};
 
 use crate::ast::{Accessor, ExprKind};
-use crate::check::check;
+use crate::check::{check, portable};
 use crate::config::Inputs;
 use crate::diagnostic::{Diagnostics, Result};
 use crate::graph::Graph;
@@ -48,6 +48,7 @@ fn mutated_programs_are_read_checked_and_reported_without_panic() {
             let graph = Graph::build(&program.body, &inputs, &diagnostics);
             assert_eq!(graph.order.len(), program.body.declarations.len());
             check(&graph, &Packages::new(&Store, &[]), Settings::default(), &diagnostics);
+            portable::record_extensions(&graph, &diagnostics);
         }
         for diagnostic in diagnostics.take_unshown() {
             assert_eq!(diagnostics.render_for_engine(&diagnostic).contains("--> f:"), diagnostic.span.is_some());

@@ -3,7 +3,7 @@
 //! Both hosts omit null properties. In a schema's object that means "unset", but in a document a null can be data:
 //! a state machine without its `ResultPath: null` behaves differently. Sending it would change deployed programs.
 
-use std::collections::HashSet;
+use std::mem::discriminant;
 
 use value::Value;
 
@@ -15,11 +15,11 @@ use crate::packages::types::Ty;
 impl<'a> Checker<'a> {
     /// Warns about each `key: null` that is written in a free-form part of `properties`, or in a variable used there.
     pub(super) fn warn_about_dropped_nulls(&self, properties: &Expr, ty: Ty) {
-        let mut visited = HashSet::new();
+        let mut visited = self.searched_for_nulls.borrow_mut();
         let mut pending = vec![(self.type_of(properties), ty)];
         while let Some((found, ty)) = pending.pop() {
             let expr = match found {
-                Inferred::Written(expr) if visited.insert((std::ptr::from_ref(expr), matches!(ty, Ty::Any))) => expr,
+                Inferred::Written(expr) if visited.insert((std::ptr::from_ref(expr), discriminant(&ty))) => expr,
                 Inferred::Either(members) => {
                     pending.extend(members.iter().map(|member| (member.clone(), ty.clone())));
                     continue;
