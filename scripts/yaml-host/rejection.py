@@ -15,7 +15,7 @@ ARGUMENTS: dict[str, object] = {
     **dict.fromkeys(["add", "subtract", "multiply", "divide", "modulo", "min", "max", "range"], (1, 2)),
     **dict.fromkeys(["equals", "notEquals", "lessThan", "lessOrEqual", "greaterThan", "greaterOrEqual"], (1, 2)),
     **dict.fromkeys(["and", "or", "try", "entries"], (True, False)),
-    **dict.fromkeys(["not", "can"], True),
+    **dict.fromkeys(["not", "can", "toString"], True),
     "if": [True, 1, 2],
     "index": [[1], 0],
     "lookup": [{}, "a", 1],

@@ -22,8 +22,10 @@ pub(crate) enum Operator {
     Lookup,
     Not,
     NotEquals,
+    NotImplemented,
     Or,
     Range,
+    ToString,
     Try,
 }
 
@@ -64,16 +66,18 @@ impl Operator {
         ("multiply", Self::Arithmetic(Arithmetic::Multiply)),
         ("not", Self::Not),
         ("notEquals", Self::NotEquals),
+        ("notImplemented", Self::NotImplemented),
         ("or", Self::Or),
         ("range", Self::Range),
         ("subtract", Self::Arithmetic(Arithmetic::Subtract)),
+        ("toString", Self::ToString),
         ("try", Self::Try),
     ];
 
     /// Returns the number and the usage of the arguments, or `None` if there is one argument that is not in a list.
     pub fn argument_list(self) -> Option<(RangeInclusive<usize>, &'static str)> {
         Some(match self {
-            Self::Can | Self::Entries | Self::Not => return None,
+            Self::Can | Self::Entries | Self::Not | Self::NotImplemented | Self::ToString => return None,
             Self::And | Self::Or | Self::Try | Self::Arithmetic(Arithmetic::Add | Arithmetic::Multiply) => {
                 (2..=usize::MAX, "[A, B, …]")
             }

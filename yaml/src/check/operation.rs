@@ -59,6 +59,10 @@ impl<'a> Checker<'a> {
                 let found = self.index(&self.type_of(&arguments[0]), &arguments[1], false);
                 Inferred::either([found, self.type_of(&arguments[2])])
             }
+            Operator::NotImplemented => ANY,
+            Operator::ToString => {
+                self.uniform(arguments, &Ty::Union([Ty::String, Ty::Number, Ty::Boolean].into()), Ty::String)
+            }
             Operator::Range => self.uniform(arguments, &Ty::Number, Ty::Number.list()),
             Operator::Try => Inferred::either(arguments.iter().map(|attempt| self.type_of(attempt))),
         }

@@ -43,10 +43,20 @@ impl Evaluator<'_> {
             Operator::Index => Some(self.index(&arguments[0], &arguments[1..], None).await?),
             Operator::Lookup => Some(self.index(&arguments[0], &arguments[1..2], Some(&arguments[2])).await?),
             Operator::Not => self.condition(&arguments[0], &mut marks).await?.map(|holds| boolean(!holds)),
+            Operator::NotImplemented => {
+                let placeholder = error(arguments[0].span, "this part of the program is not implemented");
+                return Err(Failure::Fatal(placeholder.help("replace `fn::pulumi:notImplemented` with a value")));
+            }
             Operator::Or => self.until(true, arguments, &mut marks).await?.map(boolean),
             Operator::Range => {
                 let bounds = self.numbers(arguments, &mut marks).await?;
                 bounds.map(|bounds| range(bounds[0], bounds[1], arguments[1].span)).transpose()?
+            }
+            Operator::ToString => {
+                let (value, span) = (self.share(&arguments[0]).await?, arguments[0].span);
+                let text = self.key_text(&value, span, &mut marks);
+                let text = text.map_err(|_| value.peel(&mut marks).expected("a string, number or boolean", span))?;
+                text.map(|text| Value::String(text).into())
             }
             Operator::Try => Some(self.first_success(arguments, &mut marks).await?),
         };
