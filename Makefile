@@ -222,7 +222,7 @@ interop-yaml: tools generate ## Switch stacks to the reference YAML host and bac
 
 .PHONY: conformance
 conformance: generate $(GRPC_PYTHON) ## Run Pulumi's language conformance suite on the YAML host [ONLY=REGEX]
-	@scripts/tools.sh pulumi-language-yaml pulumi-test-language
+	@scripts/tools.sh pulumi-test-language
 	@$(BUILD) --bin pulumi-language-yaml
 	@$(TARGET)/replay/bin/python -B scripts/yaml-host/conformance.py $(TARGET)/debug/pulumi-language-yaml $(if $(ONLY),--only "$(ONLY)")
 
@@ -248,7 +248,7 @@ fuzz: ## Fuzz the provider [SECONDS=120] [SEED=N] [KEEP=1 saves new inputs]
 	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(if $(KEEP),FUZZ_KEEP=1) $(CARGO) test $(QUIET) -p tests --test fuzz -- --nocapture
 
 .PHONY: fuzz-yaml
-fuzz-yaml: ## Fuzz the YAML reader, the expression parser and the operators [SECONDS=120] [SEED=N]
+fuzz-yaml: ## Fuzz the YAML reader, the expression parser, the operators and the PCL reader [SECONDS=120] [SEED=N]
 	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) -p yaml --lib fuzz:: -- --nocapture
 
 .PHONY: kill

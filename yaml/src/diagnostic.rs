@@ -137,9 +137,14 @@ impl Diagnostics {
         self.unshown.borrow_mut().push(diagnostic);
     }
 
-    /// Records the use of a feature that the reference host lacks. Only `check --portable` shows it.
+    /// Records the use of a feature that the reference host lacks. `check --portable` and code generation show it.
     pub fn extension(&self, span: Span, feature: &str) {
         self.extensions.borrow_mut().insert((span, feature.to_owned()));
+    }
+
+    /// Returns the feature of each use of an extension.
+    pub fn extension_features(&self) -> Vec<String> {
+        self.extensions.borrow().iter().map(|(_, feature)| feature.clone()).collect()
     }
 
     /// Returns an error for each use of an extension, in source order and without a limit.

@@ -1,6 +1,7 @@
 //! Seeded mutation fuzzing, starting from the golden programs. `FUZZ_SECONDS` and `FUZZ_SEED` extend the search.
 
 mod operators;
+mod pcl;
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -86,7 +87,12 @@ fn parse_string(text: &str) -> Option<ExprKind> {
 }
 
 fn golden_programs() -> Vec<String> {
-    let paths = list_directory(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden")).unwrap();
+    first_files("tests/golden")
+}
+
+/// Returns the first file of each case in `directory`.
+fn first_files(directory: &str) -> Vec<String> {
+    let paths = list_directory(&Path::new(env!("CARGO_MANIFEST_DIR")).join(directory)).unwrap();
     let cases = paths.iter().map(|path| std::fs::read_to_string(path).unwrap());
     cases.map(|case| case.split("\n=== ").next().unwrap().to_owned()).collect()
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod compiler;
 mod components;
+pub(crate) mod convert;
 mod declarations;
 pub(crate) mod files;
 mod includes;

@@ -4,6 +4,7 @@ mod call;
 mod codegen;
 mod component;
 mod connection;
+mod generate_project;
 pub(crate) mod host;
 mod messages;
 mod monitor;

@@ -128,3 +128,47 @@ fn code_generated_by_import_previews_empty() {
     let plan = sandbox.preview().unwrap();
     assert!(plan.is_empty(), "{plan:?}");
 }
+
+#[test]
+fn code_generated_for_an_imported_component_previews_empty() {
+    let cloud = Cloud::start().unwrap();
+    cloud.create_resource("eu-west-1", "AWS::Logs::LogGroup", &serde_json::json!({"LogGroupName": "app"})).unwrap();
+    let sandbox = Sandbox::of_text("name: host\nruntime: yaml\n", cloud.url()).unwrap();
+    let resources = serde_json::json!({"resources": [
+        {"type": "shop:index:Group", "name": "group", "component": true},
+        {"type": "aws-native:logs:LogGroup", "name": "logs", "id": "app", "parent": "group"},
+    ]});
+    fs::write(sandbox.program().join("../import.json"), resources.to_string()).unwrap();
+    sandbox.succeed(&["import", "-f", "../import.json", "--yes", "--skip-preview", "--out", "../out.yaml"]).unwrap();
+    fs::rename(sandbox.program().join("../out.yaml"), sandbox.program().join("Main.yaml")).unwrap();
+    let plan = sandbox.preview().unwrap();
+    assert!(plan.is_empty(), "{plan:?}");
+}
+
+#[test]
+fn converted_program_is_deployed_and_its_errors_and_warnings_are_shown() {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::of_text("name: host\nruntime: yaml\n", cloud.url()).unwrap();
+    let convert = ["convert", "--from", "pcl", "--language", "yaml", "--strict", "--out", "../converted"];
+    let converted = sandbox.program().join("../converted");
+    let pcl = r#"resource logs "aws-native:logs:LogGroup" {
+  options { range = ["a", "b"] }
+  logGroupName = "app-${range.value}"
+  retentionInDays = "7"
+}
+output names { value = join(",", logs[*].logGroupName) }
+"#;
+    fs::write(sandbox.program().join("main.pp"), pcl.replace("join", "concat")).unwrap();
+    let output = sandbox.run(&convert).unwrap();
+    assert!(!output.ok && output.all().contains("--> main.pp:6:24"), "{}", output.all());
+    assert_eq!(fs::read_dir(&converted).unwrap().count(), 0);
+
+    fs::write(sandbox.program().join("main.pp"), pcl).unwrap();
+    let output = sandbox.succeed(&convert).unwrap();
+    assert!(output.all().contains("`fn::pulumi:for`"), "{}", output.all());
+    for file in ["Pulumi.yaml", "Main.yaml"] {
+        fs::rename(converted.join(file), sandbox.program().join(file)).unwrap();
+    }
+    sandbox.up().unwrap();
+    assert_eq!(sandbox.succeed(&["stack", "output", "names"]).unwrap().out.trim(), "app-a,app-b");
+}

@@ -1,36 +1,48 @@
 //! The RPCs that generate code and package declarations.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 use std::{fs, io};
 
 use package_schema::Package;
 use protocol::pulumirpc as wire;
-use protocol::pulumirpc::generate_program_response::Diagnostic;
-use protocol::pulumirpc::generate_program_response::diagnostic::Severity;
 use tonic::Status;
 
+use super::connection::show;
 use crate::diagnostic::Diagnostics;
 use crate::packages::descriptor::emit_declaration;
-use crate::pcl;
+use crate::pcl::PROGRAM_FILE;
+use crate::project::convert::generate_fragment;
 use crate::project::files::list_directory;
-use crate::syntax::writer::Yaml;
 
-pub(super) fn generate_program(request: &wire::GenerateProgramRequest) -> wire::GenerateProgramResponse {
+/// A status travels percent-encoded in a header, and clients limit headers to as little as 8 KiB.
+const MAX_STATUS_BYTES: usize = 2000;
+
+pub(super) async fn generate_program(
+    request: &wire::GenerateProgramRequest,
+    engine_address: &str,
+) -> Result<wire::GenerateProgramResponse, Status> {
     let diagnostics = Diagnostics::default();
-    let sources =
-        BTreeMap::from_iter(&request.source).into_iter().map(|(name, text)| diagnostics.add_source(name, text));
-    let resources = sources.filter_map(|source| diagnostics.recover(pcl::translate(&source))).flatten().collect();
-    let mut response = wire::GenerateProgramResponse::default();
+    let program = generate_fragment(&request.source, &diagnostics);
+    conclude(&diagnostics, engine_address).await?;
+    let source = program.map(|program| (PROGRAM_FILE.to_owned(), program.into())).into_iter().collect();
+    Ok(wire::GenerateProgramResponse { diagnostics: Vec::new(), source })
+}
+
+/// Returns errors as the status of the call, and logs warnings.
+///
+/// The response's own diagnostics are not used: `pulumi import` drops them all, and `pulumi convert` drops warnings
+/// and presents errors as a bug in the CLI.
+pub(super) async fn conclude(diagnostics: &Diagnostics, engine_address: &str) -> Result<(), Status> {
     if diagnostics.has_errors() {
-        response
-            .diagnostics
-            .push(Diagnostic { severity: Severity::Error.into(), summary: diagnostics.render_errors() });
-    } else {
-        let program = Yaml::Mapping(vec![("resources".to_owned(), Yaml::Mapping(resources))]);
-        response.source.insert("Main.yaml".to_owned(), program.to_document().into());
+        let mut message = diagnostics.render_errors();
+        if message.len() > MAX_STATUS_BYTES {
+            show(diagnostics, engine_address).await;
+            message = "the errors above prevent the conversion to YAML".to_owned();
+        }
+        return Err(Status::invalid_argument(message));
     }
-    response
+    show(diagnostics, engine_address).await;
+    Ok(())
 }
 
 /// Writes the package declaration, which is the whole SDK of a YAML program.

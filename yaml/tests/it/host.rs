@@ -26,7 +26,7 @@ pub struct Host {
     pub directory: PathBuf,
     /// Runs the project as stack `dev` of project `shop`.
     pub request: wire::RunRequest,
-    client: LanguageRuntimeClient<Channel>,
+    pub channel: Channel,
     #[cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "dropping it stops the host"))]
     process: Child,
     _parent_directory: TempDir,
@@ -52,7 +52,7 @@ impl Host {
             .spawn()
             .unwrap();
         let port = BufReader::new(process.stdout.as_mut().unwrap()).lines().next_line().await.unwrap().unwrap();
-        let client = LanguageRuntimeClient::connect(format!("http://127.0.0.1:{port}")).await.unwrap();
+        let channel = Channel::from_shared(format!("http://127.0.0.1:{port}")).unwrap().connect().await.unwrap();
         let directory = parent.path().join("shop");
         let path = directory.display().to_string();
         let request = wire::RunRequest {
@@ -65,11 +65,11 @@ impl Host {
             info: Some(wire::ProgramInfo { root_directory: path.clone(), program_directory: path, options: None }),
             ..Default::default()
         };
-        Self { engine, directory, request, client, process, _parent_directory: parent }
+        Self { engine, directory, request, channel, process, _parent_directory: parent }
     }
 
     pub fn client(&self) -> LanguageRuntimeClient<Channel> {
-        self.client.clone()
+        LanguageRuntimeClient::new(self.channel.clone())
     }
 
     #[cfg(target_os = "linux")]

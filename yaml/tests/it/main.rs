@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
 
 mod check_command;
+mod convert;
 mod fake_engine;
 mod fake_methods;
 mod golden;

@@ -77,41 +77,6 @@ async fn required_packages_are_those_used_even_in_a_broken_program() {
     assert_eq!(packages[1].parameterization, Some(geo));
 }
 
-async fn generate(host: &Host, pcl: &str) -> wire::GenerateProgramResponse {
-    let request = wire::GenerateProgramRequest { source: [("main.pp".into(), pcl.into())].into() };
-    host.client().generate_program(request).await.unwrap().into_inner()
-}
-
-#[tokio::test]
-async fn imported_resources_run_with_their_original_values() {
-    let host = Host::with_program("{}").await;
-    let pcl = r#"
-        package "store" { baseProviderName = "store" }
-        resource first "store:index:Box" {}
-        resource my_box "store:index:Box" {
-            __logicalName = "my box"
-            label = first.arn
-            data = ["$${aws:user}", "a$$b", "012", "true", "a: b\n#", -1.5, null, [], { "1" = secret("s"), b = [[1]] }]
-            options {
-                protect = true
-                ignoreChanges = [data[0], "size"]
-            }
-        }
-    "#;
-    host.write("Main.yaml", &generate(&host, pcl).await.source["Main.yaml"]);
-    let data =
-        r#"data = ["${aws:user}", "a$$b", "012", "true", "a: b\n#", -1.5, null, [], {1: secret("s"), b: [[1.0]]}]"#;
-    assert_contains(&host.run().await, &["custom my box", data, "arn:first", "[protect]", r#"["data[0]", "size"]"#]);
-}
-
-#[tokio::test]
-async fn conversion_is_rejected_with_an_alternative() {
-    let host = Host::with_program("{}").await;
-    let response = generate(&host, "resource a \"a:A\" {\n  b = 1 + 2\n}").await;
-    assert_contains(&response.diagnostics[0].summary, &["main.pp:2:7", "Pulumi's own YAML host"]);
-    assert_contains(host.client().generate_project(()).await.unwrap_err().message(), &["Pulumi's own YAML host"]);
-}
-
 #[cfg(unix)]
 #[tokio::test]
 async fn compiler_output_is_the_program() {

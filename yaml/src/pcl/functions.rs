@@ -1,0 +1,145 @@
+//! PCL's built-in functions.
+
+use hcl_edit::expr::{Expression, FuncCall};
+
+use super::Translator;
+use super::term::{Kind, Term};
+use super::traversal::index;
+use crate::diagnostic::{Result, warning};
+use crate::packages::types::Ty;
+
+/// The functions of one argument: the PCL name, the YAML name, whether the argument is a string, and the result.
+const UNARY: &[(&str, &str, bool, Kind)] = &[
+    ("assetArchive", "assetArchive", false, Kind::Unknown),
+    ("entries", "pulumi:entries", false, Kind::Unknown),
+    ("fileArchive", "fileArchive", true, Kind::Unknown),
+    ("fileAsset", "fileAsset", true, Kind::Unknown),
+    ("filebase64", "filebase64", true, Kind::String),
+    ("filebase64sha256", "filebase64sha256", true, Kind::String),
+    ("fromBase64", "fromBase64", true, Kind::String),
+    ("length", "length", false, Kind::Number),
+    ("notImplemented", "pulumi:notImplemented", true, Kind::Unknown),
+    ("pulumiResourceName", "pulumiResourceName", false, Kind::String),
+    ("pulumiResourceType", "pulumiResourceType", false, Kind::String),
+    ("range", "pulumi:range", false, Kind::Unknown),
+    ("readFile", "readFile", true, Kind::String),
+    ("remoteArchive", "remoteArchive", true, Kind::Unknown),
+    ("remoteAsset", "remoteAsset", true, Kind::Unknown),
+    ("sha1", "sha1", true, Kind::String),
+    ("singleOrNone", "singleOrNone", false, Kind::Unknown),
+    ("stringAsset", "stringAsset", true, Kind::Unknown),
+    ("toBase64", "toBase64", true, Kind::String),
+    ("toJSON", "toJSON", false, Kind::String),
+];
+
+impl Translator<'_> {
+    pub(super) fn function(&mut self, call: &FuncCall, expected: &Ty) -> Result<Term> {
+        if let Some(term) = self.remote_call(call, None)? {
+            return Ok(term);
+        }
+        let name = call.name.name.as_str();
+        if call.name.is_namespaced() {
+            return Err(self.unsupported(call, "a function with a namespace"));
+        }
+        let mut arguments: Vec<_> = call.args.iter().collect();
+        if call.args.expand_final() {
+            match (arguments.pop(), name) {
+                (Some(Expression::Array(items)), _) => arguments.extend(items),
+                (Some(list), "min" | "max") => return self.extremum(name, &arguments, Some(list)),
+                _ => return Err(self.unsupported(call, &format!("`...` in a call of `{name}`"))),
+            }
+        }
+        if name == "notImplemented" {
+            let placeholder =
+                warning(self.span(call), "the source has a placeholder, which fails when the program runs");
+            self.request.diagnostics.report(placeholder.help("replace `fn::pulumi:notImplemented` with a value"));
+        }
+        Ok(match (name, arguments.as_slice()) {
+            ("cwd" | "organization" | "project" | "rootDirectory" | "stack", []) => {
+                Term::Path(format!("pulumi.{name}"), Kind::String)
+            }
+            ("secret" | "unsecret", [value]) => {
+                let value = self.expr(value, expected)?;
+                let kind = value.kind();
+                Term::call(name, value, kind)
+            }
+            ("join", [separator, list]) => {
+                let arguments = [self.expr(separator, &Ty::String)?, self.expr(list, &Ty::String.list())?];
+                Term::call(name, Term::list(arguments), Kind::String)
+            }
+            ("split", [_, _]) => Term::call(name, self.arguments(&arguments, &Ty::String)?, Kind::Unknown),
+            ("range", [_, _]) => Term::call("pulumi:range", self.arguments(&arguments, &Ty::Number)?, Kind::Unknown),
+            ("element", [list, position]) => {
+                let list = self.expr(list, &Ty::Any)?;
+                Term::call("select", Term::list([self.expr(position, &Ty::Number)?, list]), Kind::Unknown)
+            }
+            ("min" | "max", [_, ..]) => self.extremum(name, &arguments, None)?,
+            ("lookup", [map, key]) => self.read_key(map, None, key, call)?,
+            ("lookup", [map, key, default]) => {
+                let (map, key) = (self.expr(map, &Ty::Any)?, self.expr(key, &Ty::String)?);
+                let default = self.in_place(|it| it.expr(default, expected))?;
+                Term::call("pulumi:lookup", Term::list([map, key, default]), Kind::Unknown)
+            }
+            ("getOutput", [stack, key]) => self.read_key(stack, Some("outputs"), key, call)?,
+            ("can", [attempt]) => Term::call("pulumi:can", self.attempt(attempt, &Ty::Any)?, Kind::Boolean),
+            ("try", [only]) => self.expr(only, expected)?,
+            ("try", [attempts @ .., last]) => {
+                let mut terms = attempts.iter().map(|it| self.attempt(it, expected)).collect::<Result<Vec<_>>>()?;
+                terms.push(self.in_place(|it| it.expr(last, expected))?);
+                Term::call("pulumi:try", Term::list(terms), Kind::Unknown)
+            }
+            _ => match (UNARY.iter().find(|(known, ..)| *known == name), arguments.as_slice()) {
+                (Some((_, name, takes_string, result)), [argument]) => {
+                    Term::call(name, self.expr(argument, if *takes_string { &Ty::String } else { &Ty::Any })?, *result)
+                }
+                _ => {
+                    let count = arguments.len();
+                    let plural = if count == 1 { "" } else { "s" };
+                    return Err(self.unsupported(call, &format!("`{name}` with {count} argument{plural}")));
+                }
+            },
+        })
+    }
+
+    fn arguments(&mut self, arguments: &[&Expression], expected: &Ty) -> Result<Term> {
+        Ok(Term::list(arguments.iter().map(|argument| self.expr(argument, expected)).collect::<Result<Vec<_>>>()?))
+    }
+
+    /// Translates `min` or `max` of `numbers` and of the items of `expanded`.
+    fn extremum(&mut self, name: &str, numbers: &[&Expression], expanded: Option<&Expression>) -> Result<Term> {
+        let name = format!("pulumi:{name}");
+        let mut operands = numbers.iter().map(|number| self.expr(number, &Ty::Number)).collect::<Result<Vec<_>>>()?;
+        if let Some(list) = expanded {
+            let of_list = Term::call(&name, self.expr(list, &Ty::Number.list())?, Kind::Number);
+            if operands.is_empty() {
+                return Ok(of_list);
+            }
+            operands.push(of_list);
+        }
+        Ok(Term::call(&name, Term::list(operands), Kind::Number))
+    }
+
+    /// Translates `value.attribute[key]`, which is null if the key is missing.
+    fn read_key(
+        &mut self,
+        value: &Expression,
+        attribute: Option<&str>,
+        key: &Expression,
+        call: &FuncCall,
+    ) -> Result<Term> {
+        let (mut value, mut keys) = (self.expr(value, &Ty::Any)?, Vec::new());
+        if let Some(attribute) = attribute {
+            value = self.step(value, &mut keys, Term::Text(attribute.to_owned()), false, call);
+        }
+        let key = self.expr(key, &Ty::String)?;
+        value = self.step(value, &mut keys, key, true, call);
+        Ok(index(value, keys))
+    }
+
+    fn attempt(&mut self, attempt: &Expression, expected: &Ty) -> Result<Term> {
+        let guarded = std::mem::replace(&mut self.guarded, true);
+        let term = self.in_place(|it| it.expr(attempt, expected));
+        self.guarded = guarded;
+        term
+    }
+}

@@ -1,0 +1,163 @@
+//! Converts the cases in `tests/pcl` and runs the result. `UPDATE_GOLDEN=1` rewrites what they expect.
+//!
+//! A case is `main.pp`, further files after `=== PATH` lines, and after `=== expected` the errors, or the generated
+//! files and the transcript of the warnings and the run. The comment `# strict` sets that option.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use protocol::pulumirpc as wire;
+use tonic::codegen::http::uri::PathAndQuery;
+
+use crate::host::{Host, assert_contains, write};
+
+const EXPECTED: &str = "=== expected\n";
+const PROJECT: &str = r#"{"runtime": {}, "name": "shop", "description": "Boxes: ${many}", "AdditionalKeys": null}"#;
+
+#[derive(Clone, PartialEq, prost::Message)]
+struct GenerateProjectRequest {
+    #[prost(string, tag = "1")]
+    source_directory: String,
+    #[prost(string, tag = "2")]
+    target_directory: String,
+    #[prost(string, tag = "3")]
+    project: String,
+    #[prost(bool, tag = "4")]
+    strict: bool,
+    #[prost(string, tag = "5")]
+    loader_target: String,
+}
+
+fn source_directory(host: &Host) -> PathBuf {
+    host.directory.with_file_name("pcl")
+}
+
+/// Converts `case` into the host's project directory.
+async fn convert(host: &Host, case: &str, project: &str) -> Result<(), String> {
+    for file in format!("main.pp\n{case}").split("=== ") {
+        let (name, content) = file.split_once('\n').unwrap();
+        write(&source_directory(host).join(name), content);
+    }
+    let request = GenerateProjectRequest {
+        source_directory: source_directory(host).display().to_string(),
+        target_directory: host.directory.display().to_string(),
+        project: project.to_owned(),
+        strict: case.starts_with("# strict"),
+        loader_target: host.request.loader_target.clone(),
+    };
+    let mut client = tonic::client::Grpc::new(host.channel.clone());
+    client.ready().await.unwrap();
+    let method = PathAndQuery::from_static("/pulumirpc.LanguageRuntime/GenerateProject");
+    let response = client.unary(tonic::Request::new(request), method, tonic_prost::ProstCodec::default()).await;
+    response.map(tonic::Response::into_inner).map_err(|status| status.message().to_owned())
+}
+
+fn files(directory: &Path) -> Vec<PathBuf> {
+    let mut paths: Vec<_> = fs::read_dir(directory).into_iter().flatten().map(|entry| entry.unwrap().path()).collect();
+    paths.sort();
+    paths.into_iter().flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
+}
+
+async fn outcome(case: &str) -> String {
+    let host = Host::start(false, &[]).await;
+    if let Err(errors) = convert(&host, case, PROJECT).await {
+        assert!(!host.directory.exists(), "a failed conversion wrote files");
+        let parent = host.directory.parent().unwrap().canonicalize().unwrap();
+        return format!(
+            "{}{}\nnot converted\n",
+            host.engine.take_transcript(),
+            errors.replace(parent.to_str().unwrap(), "")
+        );
+    }
+    let mut outcome = String::new();
+    for path in files(&host.directory) {
+        let name = path.strip_prefix(&host.directory).unwrap().display();
+        outcome += &format!("--- {name}\n{}", fs::read_to_string(&path).unwrap());
+    }
+    outcome += &format!("--- conversion\n{}", host.engine.take_transcript());
+    outcome + "--- run\n" + &host.run().await
+}
+
+#[tokio::test]
+#[allow(clippy::disallowed_methods, reason = "the environment configures the test")]
+async fn pcl_converts_to_its_golden_project() {
+    let mut differences = Vec::new();
+    for path in files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/pcl")) {
+        let content = fs::read_to_string(&path).unwrap().replace("\r\n", "\n");
+        let (case, expected) = content.split_once(EXPECTED).unwrap_or((&content, ""));
+        let actual = outcome(case).await;
+        let is_error_case = path.file_name().unwrap().to_string_lossy().starts_with("error-");
+        assert_eq!(is_error_case, actual.ends_with("not converted\n"), "{}:\n{actual}", path.display());
+        if std::env::var_os("UPDATE_GOLDEN").is_some() {
+            fs::write(&path, [case, EXPECTED, &actual].concat()).unwrap();
+        } else if actual != expected {
+            differences.push(format!("{}:\n{actual}", path.display()));
+        }
+    }
+    assert!(differences.is_empty(), "unexpected results:\n{}", differences.join("\n"));
+}
+
+#[tokio::test]
+async fn oversized_and_deep_pcl_is_rejected() {
+    let host = Host::start(false, &[]).await;
+    for (case, message) in [
+        (format!("a = \"{}\"", "x".repeat(16 << 20)), "limit of 16 MiB"),
+        (format!("a = {}", "[".repeat(100_000)), "at most 64 nested levels"),
+        (format!("a = {}1", "-!".repeat(100_000)), "at most 64 nested levels"),
+        (format!("a = {}", "b {\n".repeat(100_000)), "invalid PCL"),
+        (format!("a = 1{}", " + 1".repeat(100_000)), "at most 128 chained binary operators"),
+        (format!("a = {}1 & 1", "1 + 1 + (".repeat(60)), "chains of operators are nested"),
+        (format!("a = []{}", "[*]".repeat(100_000)), "more than 200 levels"),
+        ((0..100).map(|index| format!("a{index} = undefined\n")).collect(), "only the first 50 are shown"),
+    ] {
+        let error = convert(&host, &case, PROJECT).await.unwrap_err();
+        assert_contains(&(host.engine.take_transcript() + &error), &[message]);
+    }
+    assert!(!host.directory.exists());
+}
+
+#[tokio::test]
+async fn conversion_writes_all_files_or_none() {
+    let host = Host::start(false, &[]).await;
+    let error = convert(&host, "", r#"{"name": "shop", "main": "../out"}"#).await.unwrap_err();
+    assert_contains(&error, &["outside the project"]);
+    host.write("app", "a file in place of the program's directory");
+    let error = convert(&host, "", r#"{"name": "shop", "main": "app"}"#).await.unwrap_err();
+    assert_contains(&error, &["failed to write"]);
+    assert_eq!(files(&host.directory), [host.directory.join("app")]);
+}
+
+#[cfg(unix)]
+#[tokio::test]
+async fn links_cannot_leave_the_project_or_recurse() {
+    let host = Host::start(false, &[]).await;
+    let source = source_directory(&host);
+    write(&source.with_file_name("elsewhere").join("main.pp"), "");
+    fs::create_dir(&source).unwrap();
+    for (link, target, message) in [("out", "../elsewhere", "outside the project"), ("loop", ".", "32 levels")] {
+        std::os::unix::fs::symlink(target, source.join(link)).unwrap();
+        let error = convert(&host, &format!("component c \"./{link}\" {{}}"), PROJECT).await.unwrap_err();
+        assert_contains(&error, &[message, "main.pp:1:13"]);
+    }
+}
+
+async fn generate_program(host: &Host, pcl: &str) -> Result<String, tonic::Status> {
+    let request = wire::GenerateProgramRequest { source: [("anonymous.pp".into(), pcl.into())].into() };
+    let response = host.client().generate_program(request).await?.into_inner();
+    Ok(String::from_utf8(response.source["Main.yaml"].to_vec()).unwrap())
+}
+
+#[tokio::test]
+async fn imported_code_may_refer_to_the_existing_program() {
+    let host = Host::start(false, &[]).await;
+    let pcl = "package \"store\" {}\nresource box \"store:index:Box\" {\n  options { parent = shelf }\n}";
+    let expected = "resources:\n  box:\n    type: store:index:Box\n    options:\n      parent: ${shelf}\n";
+    assert_eq!(generate_program(&host, pcl).await.unwrap(), expected);
+}
+
+#[tokio::test]
+async fn import_errors_fail_the_call_because_the_cli_drops_diagnostics() {
+    let host = Host::start(false, &[]).await;
+    let status = generate_program(&host, "resource a \"a:A\" {\n  b = md5(1)\n}").await.unwrap_err();
+    assert_contains(status.message(), &["anonymous.pp:2:7", "`md5` with 1 argument cannot be expressed"]);
+}
