@@ -1,74 +1,24 @@
-"""Runs Pulumi's language conformance suite against a YAML host, and fails if a supported test fails.
-
-The suite asks the host to translate each test program from PCL, which ours does not do. A proxy answers that one
-call from yaml/tests/conformance/programs or with the reference host, and forwards every other call unchanged.
-"""
+"""Runs Pulumi's language conformance suite against a YAML host, and fails if a supported test fails."""
 
 import argparse
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
-from fnmatch import fnmatch
 from pathlib import Path
 from typing import Any
 
 import grpc
-from harness import HOST, REFERENCE, ROOT, TOOLS, progress, server
-from pulumi.runtime.proto import language_pb2
+from harness import HOST, ROOT, TOOLS, progress, server
 from pulumi.runtime.proto.testing import language_pb2 as testing_pb2
 
-FIXTURES = ROOT / "yaml/tests/conformance"
-GENERATE_PROJECT = "/pulumirpc.LanguageRuntime/GenerateProject"
+UNSUPPORTED = ROOT / "yaml/tests/conformance/unsupported.tsv"
 GRPC_OPTIONS = [("grpc.max_receive_message_length", 1 << 30), ("grpc.enable_http_proxy", 0)]
 TIMEOUT_SECONDS = 180
-
-
-def forward(port: str, method: str, request: bytes, context: Any) -> Iterator[bytes]:
-    """Forwards a call as a server stream, which has the same wire format as a unary call."""
-    with grpc.insecure_channel(f"127.0.0.1:{port}", GRPC_OPTIONS) as channel:
-        call = channel.unary_stream(method)(request)
-        context.add_callback(call.cancel)
-        try:
-            yield from call
-        except grpc.RpcError as error:
-            context.abort(error.code(), error.details())
-
-
-def generate_project(request: bytes, context: Any) -> Iterator[bytes]:
-    message = language_pb2.GenerateProjectRequest.FromString(request)
-    name = json.loads(message.project)["name"]
-    program = FIXTURES / "programs" / f"{name}.yaml"
-    if not program.exists():
-        # One process per program, because the reference host crashes on some.
-        with server([REFERENCE / HOST]) as port:
-            yield from forward(port, GENERATE_PROJECT, request, context)
-        return
-    target = Path(message.target_directory)
-    (target / "sdks").mkdir(parents=True)
-    (target / "Pulumi.yaml").write_text(f"name: {name}\nruntime: yaml\n")
-    shutil.copy(program, target / "Main.yaml")
-    for declaration in message.local_dependencies.values():
-        shutil.copy(declaration, target / "sdks")
-    yield b""
-
-
-class Proxy:
-    """A generic gRPC handler in front of the host under test."""
-
-    def __init__(self, port: str) -> None:
-        self.port = port
-
-    def service(self, call: Any) -> Any:
-        if call.method == GENERATE_PROJECT:
-            return grpc.unary_stream_rpc_method_handler(generate_project)
-        return grpc.unary_stream_rpc_method_handler(lambda *arguments: forward(self.port, call.method, *arguments))
 
 
 class Suite:
@@ -84,11 +34,7 @@ class Suite:
         }
         address = cleanup.enter_context(server([TOOLS / "pulumi-test-language"], os.environ | environment))
         self.channel = cleanup.enter_context(grpc.insecure_channel(address, GRPC_OPTIONS))
-        handler = Proxy(cleanup.enter_context(server([host, address])))
-        proxy = grpc.server(ThreadPoolExecutor(64), [handler], options=GRPC_OPTIONS)
-        port = proxy.add_insecure_port("127.0.0.1:0")
-        proxy.start()
-        cleanup.callback(proxy.stop, 0)
+        port = cleanup.enter_context(server([host, address]))
         self.token = self.call(
             "PrepareLanguageTests",
             language_plugin_name="yaml",
@@ -130,16 +76,18 @@ def main() -> int:
     parser.add_argument("host", type=Path)
     parser.add_argument("--only", metavar="REGEX", help="run the matching tests, even unsupported ones")
     arguments = parser.parse_args()
-    unsupported = [row.split("\t")[0] for row in (FIXTURES / "unsupported.tsv").read_text().splitlines()[1:]]
+    unsupported = [row.split("\t")[0] for row in UNSUPPORTED.read_text().splitlines()[1:]]
     testdata = reference_testdata()
     failed = 0
     with ExitStack() as cleanup:
         suite = Suite(arguments.host.resolve(), testdata, cleanup)
         tests = sorted(suite.call("GetLanguageTests").tests)
+        if unknown := set(unsupported) - set(tests):
+            sys.exit(f"{UNSUPPORTED} lists tests that the suite does not have: {sorted(unknown)}")
         if arguments.only:
             selected = [test for test in tests if re.search(arguments.only, test)]
         else:
-            selected = [test for test in tests if not any(fnmatch(test, pattern) for pattern in unsupported)]
+            selected = [test for test in tests if test not in unsupported]
         for index, test in enumerate(selected, 1):
             progress(f"{index}/{len(selected)} {test}")
             if (failure := suite.failure(test)) is not None:
