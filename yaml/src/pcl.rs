@@ -52,9 +52,9 @@ pub(crate) struct ProjectContext<'a> {
 
 /// Returns the program for the files of the root directory, or `None` after reporting errors.
 pub(crate) fn generate(request: &Request<'_>, files: &[File]) -> Option<Document> {
-    let components = RefCell::default();
+    let components = RefCell::<Components>::default();
     let (mut sections, final_comment) = module::translate(request, &components, "", files);
-    sections.extend(module::section("components", components.into_inner().definitions));
+    sections.extend(module::section("components", components.into_inner().into_definitions()));
     sections.iter_mut().for_each(|(_, section)| section.spaced = true);
     let mut document = Document::new(&Yaml::Mapping(sections));
     document.comment(&final_comment, 0);

@@ -1,10 +1,12 @@
 //! Translates each directory that a `component` block names into one entry of the section `components`.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use hcl_edit::structure::{Block, BlockLabel};
 
+use super::module::LOGICAL_NAME;
 use super::names::camel_case;
+use super::term::Term;
 use super::{Entries, Translator, config, module};
 use crate::ast::LOCAL_PACKAGE;
 use crate::diagnostic::{Diagnostic, Result};
@@ -18,7 +20,9 @@ const MAX_COMPONENTS: usize = 1000;
 
 #[derive(Default)]
 pub(super) struct Components {
-    pub definitions: Entries,
+    definitions: Entries,
+    /// The names of the inputs of each component that has only a type token.
+    without_source: BTreeMap<String, BTreeSet<String>>,
     /// The name of each component by its directory.
     names: HashMap<String, String>,
     /// The types of the inputs by type token.
@@ -28,6 +32,15 @@ pub(super) struct Components {
 }
 
 impl Components {
+    pub fn into_definitions(mut self) -> Entries {
+        for (token, inputs) in self.without_source {
+            let optional = || Term::mapping([("default", Term::null())]).into_yaml().into();
+            let inputs = module::section("inputs", inputs.into_iter().map(|name| (name, optional())).collect());
+            self.definitions.push((token, Item { spaced: true, ..Yaml::Mapping(Vec::from_iter(inputs)).into() }));
+        }
+        self.definitions
+    }
+
     pub fn input_type(&self, token: &str, name: &str) -> Option<Ty> {
         self.inputs.get(token)?.get(name).cloned()
     }
@@ -84,13 +97,13 @@ impl Translator<'_> {
         Ok(token(&name))
     }
 
-    /// Defines an empty component for `component NAME { token = "…" }`, which only groups imported resources.
+    /// Notes `component NAME { token = "…" }`, which only groups resources and records its inputs.
     pub(super) fn component_without_source(&mut self, block: &Block) -> Result<String> {
         let token = self.constant(&self.required(block, "token")?.value)?;
-        let definitions = &mut self.components.borrow_mut().definitions;
-        if definitions.iter().all(|(name, _)| *name != token) {
-            definitions.push((token.clone(), self.item(block, Yaml::mapping([]), String::new())));
-        }
+        let inputs =
+            block.body.attributes().map(|it| it.key.as_str()).filter(|it| !["token", LOGICAL_NAME].contains(it));
+        let mut components = self.components.borrow_mut();
+        components.without_source.entry(token.clone()).or_default().extend(inputs.map(str::to_owned));
         Ok(token)
     }
 }

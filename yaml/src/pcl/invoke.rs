@@ -37,7 +37,7 @@ impl Translator<'_> {
             _ => return Ok(None),
         };
         fields.extend(selected.map(|name| ("return", Term::Text(name.to_owned()))));
-        Ok(Some(Term::call(name, Term::mapping(fields), Kind::Unknown)))
+        Ok(Some(Term::call(name, Term::mapping(fields), Kind::Remote)))
     }
 
     fn invoke(

@@ -8,6 +8,7 @@ use hcl_edit::structure::{Attribute, Block, Structure};
 use super::components::Components;
 use super::names::{Names, camel_case};
 use super::read::File;
+use super::term::Kind;
 use super::{Entries, Request, Translator, comments, config};
 use crate::diagnostic::Result;
 use crate::packages::types::Ty;
@@ -78,8 +79,12 @@ fn declare(files: &[File], is_component: bool) -> Names {
         declarations.extend(name_of(structure).map(|name| (name, logical_name)));
     }
     let mut names = Names::new(&declarations);
-    for block in structures().filter_map(Structure::as_block).filter(|block| block.has_ident("config")) {
-        block.labels.iter().take(1).for_each(|name| names.set_kind(name.as_str(), config::kind(block)));
+    for block in structures().filter_map(Structure::as_block) {
+        match (block.ident.as_str(), block.labels.first()) {
+            ("config", Some(name)) => names.set_kind(name.as_str(), config::kind(block)),
+            ("resource" | "read", Some(name)) => names.set_kind(name.as_str(), Kind::Remote),
+            _ => {}
+        }
     }
     names
 }

@@ -91,6 +91,11 @@ impl Translator<'_> {
                 let paths = items.iter().map(|item| self.property_path(item).map(Term::Text));
                 Ok(Term::list(paths.collect::<Result<Vec<_>>>()?))
             }
+            // A provider knows its package, and the reference host accepts only a list.
+            ("providers", Expression::Object(providers)) => {
+                let providers = providers.iter().map(|(_, provider)| self.expr(provider.expr(), &Ty::Any));
+                Ok(Term::list(providers.collect::<Result<Vec<_>>>()?))
+            }
             ("version" | "pluginDownloadURL", value) => self.constant(value).map(Term::Text),
             (name, value) if OptionName::FOR_RESOURCES.iter().any(|(known, _)| *known == name) => {
                 self.expr(value, &Ty::Any)

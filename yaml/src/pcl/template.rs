@@ -206,7 +206,7 @@ fn interpolate(run: Vec<Term>) -> Option<Term> {
 
 fn to_string(term: Term) -> Term {
     match term.kind() {
-        Kind::Unknown => Term::call("pulumi:toString", term, Kind::String),
+        Kind::Unknown | Kind::Remote => Term::call("pulumi:toString", term, Kind::String),
         _ => term.convert(&Ty::String),
     }
 }

@@ -7,6 +7,8 @@ use crate::syntax::writer::Yaml;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     Unknown,
+    /// A resource, the result of a provider function, or a part of one. Its type is in a schema.
+    Remote,
     Boolean,
     Number,
     String,
@@ -92,6 +94,10 @@ pub(super) fn accessor(key: &str) -> Option<String> {
     if is_simple_name(key) {
         return Some(format!(".{key}"));
     }
+    subscript(key)
+}
+
+pub(super) fn subscript(key: &str) -> Option<String> {
     (!key.ends_with('\\')).then(|| format!("[\"{}\"]", key.replace('"', "\\\"")))
 }
 

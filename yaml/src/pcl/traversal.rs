@@ -4,7 +4,7 @@ use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator as Operator};
 
 use super::Translator;
-use super::term::{Kind, Term, accessor};
+use super::term::{Kind, Term, accessor, subscript};
 use crate::diagnostic::Result;
 use crate::packages::types::Ty;
 
@@ -61,6 +61,14 @@ impl Translator<'_> {
                     continue;
                 }
             };
+            // The reference host checks types past the key of a schema's map only if it is in brackets.
+            if let (Operator::Index(_), Term::Path(path, Kind::Remote), Term::Text(name)) =
+                (operator.value(), &mut value, &key)
+                && let Some(subscript) = subscript(name).filter(|_| keys.is_empty() && !operators.is_empty())
+            {
+                *path += &subscript;
+                continue;
+            }
             // A missing attribute is an unset optional property, whereas a missing key is an error.
             let is_optional = operators.is_empty()
                 && matches!(operator.value(), Operator::GetAttr(name) if !matches!(name.as_str(), "id" | "urn"));
@@ -88,7 +96,10 @@ impl Translator<'_> {
                 value = self.reference(value, origin);
             }
             match (&value, accessor) {
-                (Term::Path(path, _), Some(accessor)) => return Term::Path(format!("{path}{accessor}"), Kind::Unknown),
+                (Term::Path(path, kind), Some(accessor)) => {
+                    let kind = if *kind == Kind::Remote { Kind::Remote } else { Kind::Unknown };
+                    return Term::Path(format!("{path}{accessor}"), kind);
+                }
                 _ if key.kind() == Kind::Number && self.locals.is_empty() => {
                     return Term::call("select", Term::list([key, value]), Kind::Unknown);
                 }
