@@ -9,7 +9,7 @@ pub(crate) const MAX_INSTANCES: usize = 100_000;
 /// The function around a resource that decides which instances it has.
 pub(crate) enum Repetition {
     If(Expr),
-    For { header: Loop, key: Option<Expr> },
+    For { header: Box<Loop>, key: Option<Expr> },
 }
 
 impl Repetition {

@@ -39,7 +39,7 @@ impl Evaluator<'_> {
     /// Whether the configuration of an explicit provider can be unknown. That of a default provider never is.
     fn may_be_unconfigured(&self, provider: &str, invoke: &Invoke) -> bool {
         let Ok(provider) = ProviderReference::parse(provider) else { return false };
-        let has_unknown_inputs = match self.stored(&provider.urn.to_string()) {
+        let has_unknown_inputs = match self.stored(provider.urn.as_str()) {
             Some(state) => state.outputs.values().any(Value::contains_unknown),
             // A component cannot see the inputs of an inherited provider. With `return`, an empty result would fail.
             None => invoke.selected.is_some(),

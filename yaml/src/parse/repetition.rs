@@ -54,7 +54,7 @@ impl Parser<'_> {
         let (key, resource) = self.with_locals(&header.locals(), || {
             (record.get_nullable("key").map(|node| self.expr(node)), self.wrapped(entry, node))
         });
-        Ok(Resource { repetition: Some(Repetition::For { header, key }), ..resource? })
+        Ok(Resource { repetition: Some(Repetition::For { header: Box::new(header), key }), ..resource? })
     }
 
     fn conditional(&self, entry: &Entry, call: &Entry) -> Result<Resource> {

@@ -159,7 +159,7 @@ impl Services {
             service,
             status: error.raw_response().map(|response| response.status().as_u16()),
             next_step: error.raw_response().and_then(|response| error::region_advice(response, &region, &self.region)),
-            request: crate::aws::cloud_control::sdk::request_error(action, error),
+            request: Box::new(crate::aws::cloud_control::sdk::request_error(action, error)),
         })
     }
 

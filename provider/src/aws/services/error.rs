@@ -14,7 +14,7 @@ use crate::model::requests::{Code, Failure};
 #[derive(Debug)]
 pub(crate) struct ServiceError {
     pub(super) service: Service,
-    pub(super) request: RequestError,
+    pub(super) request: Box<RequestError>,
     /// The HTTP status, if the service responded.
     pub(super) status: Option<u16>,
     /// Replaces the usual advice for this kind of error.
@@ -23,7 +23,7 @@ pub(crate) struct ServiceError {
 
 impl ServiceError {
     pub(super) fn new(service: Service, call: &'static str, kind: CloudErrorKind, message: impl Into<String>) -> Self {
-        Self { service, request: RequestError::new(kind, call, message), status: None, next_step: None }
+        Self { service, request: Box::new(RequestError::new(kind, call, message)), status: None, next_step: None }
     }
 
     /// Reports a response that cannot be parsed, without quoting it: it may contain a secret.
@@ -85,7 +85,7 @@ fn iam_action(call: &str) -> &str {
 
 impl std::fmt::Display for ServiceError {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let RequestError { call, message, request_id, .. } = &self.request;
+        let RequestError { call, message, request_id, .. } = self.request.as_ref();
         match self.code() {
             Some(code) => write!(formatter, "{call} failed with {code:?}: {message}")?,
             None => write!(formatter, "{call} failed: {message}")?,
