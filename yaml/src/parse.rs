@@ -54,7 +54,13 @@ impl Parser<'_> {
         let root = self.match_fields(entries, ROOT_FIELDS, Severity::Error);
         // Other keys belong to the CLI or hold anchors. A misspelled section would silently delete its resources.
         for entry in &root.unknown {
-            if let Some(section) = package_schema::closest(&entry.key, ["config", "variables", "resources", "outputs"])
+            if entry.key.to_ascii_lowercase().starts_with("fn::") {
+                let severity = if repetition::is_include(entry) { Severity::Error } else { Severity::Warning };
+                let ignored = error(entry.key_span, format!("`{}` has no effect at the top level", entry.key));
+                let help = "to include a file, write `fn::pulumi:include: PATH` under `resources`";
+                self.diagnostics.report(ignored.with_severity(severity).help(help));
+            } else if let Some(section) =
+                package_schema::closest(&entry.key, ["config", "variables", "resources", "outputs"])
             {
                 let ignored = warning(entry.key_span, format!("unknown section `{}` is ignored", entry.key));
                 self.diagnostics.report(ignored.help(format!("did you mean `{section}`?")));

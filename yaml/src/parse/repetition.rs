@@ -37,10 +37,27 @@ impl Parser<'_> {
 
     /// Parses the resource, with or without a function around it, that becomes the next declaration of `body`.
     pub(super) fn resource_entry(&self, entry: &Entry, body: &mut Body) -> Result<Resource> {
+        if entry.key.starts_with("fn::") && !matches!(entry.value.kind, NodeKind::Mapping(_)) {
+            return Err(error(entry.key_span, format!("`{}` is not a resource", entry.key))
+                .help("to include a file, write `fn::pulumi:include: PATH`"));
+        }
         match entry.value.entries()? {
             [call] if is_extension(call, "for") => self.repeated(entry, call),
             [call] if is_extension(call, "if") => self.conditional(entry, call),
-            _ => self.resource(entry, &entry.value, Some(body)),
+            [call] if call.key.starts_with(EXTENSION_PREFIX) => {
+                Err(error(call.key_span, format!("`{}` cannot declare a resource", call.key))
+                    .help("use `fn::pulumi:for` or `fn::pulumi:if`"))
+            }
+            fields => {
+                let has_type = fields.iter().any(|field| field.key.eq_ignore_ascii_case("type"));
+                match fields.iter().find(|field| is_extension(field, "for") || is_extension(field, "if")) {
+                    Some(call) if !has_type => {
+                        Err(error(call.key_span, format!("`{}` must be the only key", call.key))
+                            .help("move the other keys into the resource that it wraps"))
+                    }
+                    _ => self.resource(entry, &entry.value, Some(body)),
+                }
+            }
         }
     }
 
