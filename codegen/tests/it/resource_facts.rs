@@ -112,8 +112,8 @@ fn names_know_their_limits() {
             [json!({"typeName": type_name, "properties": properties,
                 "definitions": {"Short": {"type": "string", "maxLength": 9}}})],
         );
-        let token =
-            output.package.resources.keys().find(|token| !token.contains("index") && !token.contains("Emulator"));
+        let module = format!(":{}:", type_name.split("::").nth(1).unwrap().to_lowercase());
+        let token = output.package.resources.keys().find(|token| token.contains(&module));
         let published = published(&output, token.unwrap())["autoNamingSpec"].clone();
         (published, view(&output, type_name).auto_name.clone())
     };

@@ -10,6 +10,7 @@ use super::inputs::{Inputs, Source, UNKNOWN};
 use super::plan::{self, generated_key, key_prefix};
 use super::state::{self, Ownership, Record, State, Write};
 use super::upload::Upload;
+use crate::aws::cloud_control::notices::NoticeKind;
 use crate::aws::services::{Attributes, Condition, LiveObject, ObjectLocation};
 use crate::diagnostics::redact::Secrets;
 use crate::model::requests::{Code, CreateRequest, CreateResult, Failure, UpdateRequest};
@@ -53,6 +54,13 @@ impl BucketObject<'_> {
         let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&request.news]));
         let live = call.bounded(call.prepare_update(&mut state)).await?;
         call.write(&mut state, &inputs, live.as_ref(), false).await?;
+        // An archive is usually code, which Lambda copies only when the function's own inputs change.
+        let is_archive = matches!(inputs.source, Some(Source::Archive(_)));
+        if is_archive && is_other_content && state.record.current.version.is_none() {
+            let message = "the archive has the same key as before and no version, so a function or layer that uses it \
+                           keeps its old code; remove `key`, or enable versioning and pass `versionId`";
+            call.show(NoticeKind::Warning, message.to_owned()).await;
+        }
         Ok(state.to_map())
     }
 }

@@ -141,3 +141,16 @@ fn rerun_without_the_journal_aborts_the_upload_to_a_generated_key_and_shows_prog
     assert!(output.contains("uploaded 80%"), "{output}");
     assert_eq!((bucket.list("uploads"), bucket.keys().len()), (vec!["object-of-another".to_owned()], 1));
 }
+
+#[test]
+fn archive_that_is_overwritten_without_a_version_warns_about_its_consumers() {
+    let (cloud, _bucket) = Bucket::on_emulator();
+    let properties = json!({"bucket": BUCKET, "key": "app.zip", "source": {"fn::fileArchive": "./code"}});
+    let sandbox = Sandbox::of_text(&program(&properties, &json!({})), cloud.url()).unwrap();
+    fs::create_dir(sandbox.program().join("code")).unwrap();
+    for (code, warns) in [("first", false), ("second", true)] {
+        fs::write(sandbox.program().join("code/index.mjs"), code).unwrap();
+        let output = sandbox.up().unwrap().out;
+        assert_eq!(output.contains("keeps its old code"), warns, "{output}");
+    }
+}
