@@ -54,21 +54,31 @@ YAML
   cmp "$provider" "$PULUMI_HOME/plugins/resource-aws-native-v$version/pulumi-resource-aws-native"
 }
 
-# Creates a root directory with only the provider, the YAML host and the files that a host name lookup reads.
+# Creates a root directory with only the provider, the YAML host, the random devices and the files that a host name
+# lookup reads, and the script `in-root` that runs a command there.
 create_empty_root() {
-  mkdir -p "$work/root/"{etc,tmp}
+  mkdir -p "$work/root/"{dev,etc,tmp}
+  touch "$work/root/dev/"{random,urandom}
   cp "$provider" "$work/bin/pulumi-language-yaml" "$work/root"
   echo '127.0.0.1 localhost' >"$work/root/etc/hosts"
   # A binary that follows this line cannot resolve any name.
   echo 'hosts: absent [UNAVAIL=return] files' >"$work/root/etc/nsswitch.conf"
-  unshare --map-root-user --root "$work/root" /pulumi-language-yaml --version
+  cat >"$work/in-root" <<'SCRIPT'
+#!/usr/bin/env -S unshare --map-root-user --mount bash
+set -e
+root=$(dirname "$0")/root
+for device in /dev/{random,urandom}; do mount --bind "$device" "$root$device"; done
+exec unshare --root "$root" "$@"
+SCRIPT
+  chmod +x "$work/in-root"
+  "$work/in-root" /pulumi-language-yaml --version
 }
 
 # Makes the engine start the installed plugin of version $1 in that root.
 move_plugin_to_empty_root() {
   local plugin=$PULUMI_HOME/plugins/resource-aws-native-v$1/pulumi-resource-aws-native
   rm "$plugin"
-  printf '#!/usr/bin/env bash\nexec unshare --map-root-user --root %q /pulumi-resource-aws-native "$@"\n' "$work/root" >"$plugin"
+  printf '#!/usr/bin/env bash\nexec %q /pulumi-resource-aws-native "$@"\n' "$work/in-root" >"$plugin"
   chmod +x "$plugin"
 }
 
