@@ -6,3 +6,5 @@ pub mod journal;
 pub(crate) mod partition;
 pub(crate) mod rate_limit;
 pub(crate) mod services;
+
+pub use services::CloudFormation;

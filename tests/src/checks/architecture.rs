@@ -4,6 +4,7 @@
 pub const ALLOWED: &[(&str, &[&str])] = &[
     ("cfn", &[]),
     ("codegen", &["cfn", "lowering", "metadata"]),
+    ("converter", &["cfn", "generated", "metadata", "protocol", "provider", "value"]),
     ("emulator", &["cfn", "generated"]),
     ("generated", &["metadata"]),
     ("lowering", &["cfn", "metadata"]),
@@ -25,4 +26,5 @@ pub const IMPURE_DEPENDENCIES: &[&str] =
     &["axum", "prost", "prost-types", "reqwest", "tokio", "tonic", "tonic-prost", "ureq"];
 
 /// The only folders whose sources may name protobuf types.
-pub const WIRE_FOLDERS: &[&str] = &["protocol/", "provider/src/rpc/", "tests/", "ubx/src/rpc/", "yaml/src/rpc"];
+pub const WIRE_FOLDERS: &[&str] =
+    &["converter/src/rpc", "protocol/", "provider/src/rpc/", "tests/", "ubx/src/rpc/", "yaml/src/rpc"];

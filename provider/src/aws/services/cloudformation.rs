@@ -3,9 +3,13 @@
 use std::collections::HashSet;
 
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
 use super::endpoint::Service;
 use super::{ServiceError, Services};
+use crate::aws::identity::Session;
+use crate::config::Configuration;
+use crate::model::requests::Failure;
 
 const VERSION: (&str, &str) = ("Version", "2010-05-15");
 
@@ -68,5 +72,32 @@ impl Services {
         let request = self.request(Service::CloudFormation, "DescribeType", &self.region);
         let parameters = [VERSION, ("Type", "RESOURCE"), ("TypeName", type_name)];
         Ok(self.query::<Response<TypeDescription>>(request, &parameters).await?.result.schema)
+    }
+}
+
+/// Sends CloudFormation requests for the converter, with the provider's credentials, endpoints and retries.
+pub struct CloudFormation(Services);
+
+impl CloudFormation {
+    /// Creates a client in the region of `session`.
+    #[must_use]
+    pub fn new(session: &Session, configuration: &Configuration) -> Self {
+        Self(Services::new(session, configuration, false))
+    }
+
+    /// Calls `action` and parses the XML response.
+    ///
+    /// # Errors
+    ///
+    /// Returns AWS's error after `context`, with a next step.
+    pub async fn query<T: DeserializeOwned>(
+        &self,
+        action: &'static str,
+        parameters: &[(&str, &str)],
+        context: &str,
+    ) -> Result<T, Failure> {
+        let request = self.0.request(Service::CloudFormation, action, &self.0.region);
+        let parameters = [&[VERSION], parameters].concat();
+        self.0.query(request, &parameters).await.map_err(|error| error.into_failure(context))
     }
 }

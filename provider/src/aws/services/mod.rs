@@ -16,6 +16,7 @@ mod s3;
 mod ssm;
 
 pub(crate) use client::Services;
+pub use cloudformation::CloudFormation;
 pub(crate) use endpoint::is_host_label;
 pub(crate) use error::ServiceError;
 pub(crate) use multipart::UploadedPart;

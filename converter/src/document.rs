@@ -1,0 +1,90 @@
+//! A YAML or JSON file as a tree with locations. Short tags such as `!Ref` are in their long form.
+
+mod reader;
+mod scalar;
+
+use std::collections::HashSet;
+
+pub(crate) use reader::{MAX_BYTES, MAX_NODES, read};
+
+use crate::diagnostic::{Diagnostic, Location, error};
+
+#[derive(Debug, Clone)]
+pub(crate) struct Node {
+    /// The start of the node, or of its key in a mapping.
+    pub at: Location,
+    pub kind: Kind,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) enum Kind {
+    Null,
+    Boolean(bool),
+    /// In JSON syntax, with the digits as written: `1.10` is a version as often as a number.
+    Number(String),
+    String(String),
+    List(Vec<Node>),
+    /// In the order of the file, without duplicate keys.
+    Mapping(Vec<(String, Node)>),
+}
+
+impl Node {
+    /// Returns the value of a key, if this is a mapping that has it.
+    pub fn get(&self, key: &str) -> Option<&Node> {
+        self.entries().ok()?.iter().find(|(name, _)| name == key).map(|(_, value)| value)
+    }
+
+    /// Returns the text of a scalar. CloudFormation accepts a number or boolean wherever it expects a string.
+    pub fn text(&self) -> Result<&str, Diagnostic> {
+        match &self.kind {
+            Kind::String(text) | Kind::Number(text) => Ok(text),
+            Kind::Boolean(value) => Ok(if *value { "true" } else { "false" }),
+            _ => Err(self.expected("a string")),
+        }
+    }
+
+    pub fn items(&self) -> Result<&[Node], Diagnostic> {
+        match &self.kind {
+            Kind::List(items) => Ok(items),
+            _ => Err(self.expected("a list")),
+        }
+    }
+
+    /// Returns the entries of a mapping. A key without a value counts as an empty mapping.
+    pub fn entries(&self) -> Result<&[(String, Node)], Diagnostic> {
+        match &self.kind {
+            Kind::Mapping(entries) => Ok(entries),
+            Kind::Null => Ok(&[]),
+            _ => Err(self.expected("a mapping")),
+        }
+    }
+
+    /// Returns the only entry of a mapping, which is how a template writes a function call.
+    pub fn single_entry(&self) -> Option<(&str, &Node)> {
+        match self.entries() {
+            Ok([(key, value)]) => Some((key, value)),
+            _ => None,
+        }
+    }
+
+    pub fn expected(&self, expected: &str) -> Diagnostic {
+        let found = match self.kind {
+            Kind::Null => "no value",
+            Kind::Boolean(_) => "a boolean",
+            Kind::Number(_) => "a number",
+            Kind::String(_) => "a string",
+            Kind::List(_) => "a list",
+            Kind::Mapping(_) => "a mapping",
+        };
+        error(&self.at, format!("expected {expected}, found {found}"), "correct the value, and check its indentation")
+    }
+}
+
+/// Fails at the second use of a key.
+pub(crate) fn reject_duplicates(entries: &[(String, Node)]) -> Result<(), Diagnostic> {
+    let mut keys = HashSet::new();
+    match entries.iter().find(|(key, _)| !keys.insert(key)) {
+        Some((key, value)) => Err(error(&value.at, format!("the key `{key}` appears twice"), "remove or rename one")),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,31 @@
+//! Converts CloudFormation templates to Pulumi programs, and adopts the resources of running stacks.
+//!
+//! A template is read, parsed and translated to PCL, from which Pulumi generates a program in any language.
+//! Only `load`, `adopt`, `rpc` and `cli` do I/O. A module may import only modules that are listed before it.
+//!
+//! | module | purpose |
+//! |---|---|
+//! | `diagnostic` | errors and warnings with template locations |
+//! | `document` | YAML and JSON to nodes with locations |
+//! | `template` | nodes to declarations and expressions; native equivalents of types that Cloud Control lacks |
+//! | `physical_id` | the relation between `Ref` and the Cloud Control identifier |
+//! | `pcl` | the syntax tree of PCL, and its printer |
+//! | `translate` | a template and its nested stacks to a project |
+//! | `load` | template files, local nested stacks and the SAM translator |
+//! | `adopt` | running stacks: their templates, the resources to import, and the release from CloudFormation |
+//! | `rpc` | the gRPC service |
+//! | `cli` | the command line |
+
+// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
+#![cfg_attr(doc, doc(hidden))]
+
+mod adopt;
+pub mod cli;
+mod diagnostic;
+mod document;
+mod load;
+mod pcl;
+mod physical_id;
+mod rpc;
+mod template;
+mod translate;

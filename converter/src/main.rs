@@ -1,0 +1,5 @@
+//! The `pulumi-converter-cloudformation` executable.
+
+fn main() -> std::process::ExitCode {
+    converter::cli::main()
+}

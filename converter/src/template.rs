@@ -1,0 +1,113 @@
+//! The declarations of a template, with `Fn::ForEach` expanded and every reference checked.
+
+mod equivalents;
+mod expr;
+mod for_each;
+mod functions;
+mod order;
+mod sections;
+mod strings;
+
+use std::collections::BTreeMap;
+
+pub(crate) use expr::{Condition, DynamicReference, Expr, ExprKind, Pseudo};
+pub(crate) use sections::parse;
+
+use crate::diagnostic::Location;
+
+/// A template with the templates of its nested stacks.
+#[derive(Debug, Clone)]
+pub(crate) struct Stack {
+    pub template: Template,
+    /// By the logical id of the `AWS::CloudFormation::Stack`. One without an entry stays a CloudFormation stack.
+    pub nested: BTreeMap<String, Stack>,
+    /// The ARN of the stack if it is running. `AWS::StackId` and `AWS::StackName` then keep their values.
+    pub id: Option<String>,
+}
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Template {
+    /// The name of the file. Nested stacks with the same file share a component.
+    pub file: String,
+    pub description: Option<String>,
+    pub parameters: Vec<Parameter>,
+    /// Constant objects with two levels of keys.
+    pub mappings: Vec<(String, Expr)>,
+    /// Each follows those that it uses.
+    pub conditions: Vec<(String, Condition)>,
+    /// Each follows those that it depends on. Types with a native equivalent are already replaced.
+    pub resources: Vec<Resource>,
+    pub outputs: Vec<Output>,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Parameter {
+    pub name: String,
+    pub at: Location,
+    pub description: Option<String>,
+    pub is_number: bool,
+    /// `Ref` returns a list, although the value is written with commas.
+    pub is_list: bool,
+    /// The value is the name of an SSM parameter, and `Ref` returns the value of that.
+    pub is_ssm_name: bool,
+    /// `NoEcho`.
+    pub is_secret: bool,
+    pub default: Option<String>,
+    /// `AllowedValues`, `MinLength` and the like, in words.
+    pub constraints: Vec<String>,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Resource {
+    /// The logical name in Pulumi. It is the logical id, with a suffix if one resource became several.
+    pub name: String,
+    pub at: Location,
+    /// The CloudFormation type name, after replacement by a native equivalent.
+    pub type_name: String,
+    /// The logical id and the type in the template, if this resource is a native equivalent.
+    pub origin: Option<Origin>,
+    pub condition: Option<Condition>,
+    /// A computed list. There is one instance for each item, named `NAME-0`, `NAME-1`, …; see [`ExprKind::Item`].
+    pub for_each: Option<Expr>,
+    /// With CloudFormation's names.
+    pub properties: Vec<(String, Expr)>,
+    /// The `name` of each resource in `DependsOn`.
+    pub depends_on: Vec<String>,
+    /// `Delete`, `Retain`, `RetainExceptOnCreate` or `Snapshot`, or a function that returns one.
+    pub deletion_policy: Option<Expr>,
+    pub update_replace_policy: Option<Expr>,
+    /// Attributes that Pulumi has no equivalent for, such as `CreationPolicy`.
+    pub unsupported: Vec<(&'static str, Location)>,
+    /// The construct path that the CDK records, which makes a better name than its hashed logical id.
+    pub construct_path: Option<String>,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Origin {
+    pub logical_id: String,
+    pub type_name: String,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Output {
+    pub name: String,
+    pub at: Location,
+    pub description: Option<String>,
+    pub condition: Option<Condition>,
+    pub value: Expr,
+    pub export_name: Option<Expr>,
+}
+
+impl Resource {
+    pub fn property(&self, name: &str) -> Option<&Expr> {
+        self.properties.iter().find(|(key, _)| key == name).map(|(_, value)| value)
+    }
+
+    pub fn is_custom(&self) -> bool {
+        self.type_name.starts_with("Custom::") || self.type_name == "AWS::CloudFormation::CustomResource"
+    }
+
+    pub fn is_nested_stack(&self) -> bool {
+        self.type_name == "AWS::CloudFormation::Stack"
+    }
+}
