@@ -24,6 +24,8 @@ pub(crate) struct Import {
     pub parent: Option<String>,
     /// Write-only inputs, which a read does not return.
     pub inputs: value::Map,
+    /// The complete state, which takes the place of the provider's read unless it is empty.
+    pub outputs: value::Map,
 }
 
 /// Converts a running stack to a project that includes the files for its release from CloudFormation.
