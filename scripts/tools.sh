@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Provides the real Pulumi CLI and the reference Pulumi YAML language host in bin/tools: the ones on PATH, else built from
 # the Go modules pinned under tools/. Quiet when there is nothing to do.
-# usage: tools.sh [pulumi] [pulumi-language-yaml] [pulumi-test-language] [gen-sdk]; without arguments, the first two.
+# usage: tools.sh [pulumi] [pulumi-language-yaml] [pulumi-test-language] [gen-sdk] [bind-pcl]; without arguments, the first two.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$PWD/bin/tools
@@ -48,6 +48,9 @@ for tool; do
       # Go builds nothing when nothing has changed; only the first build deserves a word.
       [ -x "$out/gen-sdk" ] || echo "tools: building gen-sdk from tools/gen-sdk (a few minutes, once)"
       (cd tools/gen-sdk && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/gen-sdk" .) ;;
+    bind-pcl)
+      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
+      (cd tools/gen-sdk && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/bind-pcl" ./bind-pcl) ;;
     *) echo "tools: unknown tool $tool" >&2; exit 2 ;;
   esac
 done
