@@ -1,7 +1,7 @@
 //! Converts CloudFormation templates to Pulumi programs, and adopts the resources of running stacks.
 //!
 //! A template is read, parsed and translated to PCL, from which Pulumi generates a program in any language.
-//! Only `load`, `adopt`, `rpc` and `cli` do I/O. A module may import only modules that are listed before it.
+//! Only `load` and later modules do I/O. A module may import only modules that are listed before it.
 //!
 //! | module | purpose |
 //! |---|---|
@@ -13,6 +13,7 @@
 //! | `translate` | a template and its nested stacks to a project |
 //! | `load` | template files, local nested stacks and the SAM translator |
 //! | `adopt` | running stacks: their templates, the resources to import, and the release from CloudFormation |
+//! | `conversion` | the arguments of a conversion, its thread and its output |
 //! | `rpc` | the gRPC service |
 //! | `cli` | the command line |
 
@@ -21,6 +22,7 @@
 
 mod adopt;
 pub mod cli;
+mod conversion;
 mod diagnostic;
 mod document;
 mod load;
