@@ -1,6 +1,7 @@
 //! Reads a template file, with the local templates of its nested stacks.
 
 mod file;
+mod sam;
 
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
@@ -111,7 +112,7 @@ impl Loader<'_> {
     fn read(&self, path: &Path, name: &str, at: Option<&Location>, diagnostics: &mut Diagnostics) -> Option<File> {
         let bytes = diagnostics.check(file::read(path, name, at))?;
         let root = diagnostics.check(document::read(name, &bytes))?;
-        let _ = self.region;
+        let root = sam::expand(root, self.region, diagnostics)?;
         let template = Template { file: name.to_owned(), ..template::parse(&root, diagnostics) };
         let mut nested = Vec::new();
         for resource in template.resources.iter().filter(|resource| resource.is_nested_stack()) {

@@ -1,0 +1,93 @@
+//! Runs `expand.py`, which describes the response.
+
+use std::io::{self, Seek as _, Write as _};
+use std::process::{Command, Output};
+
+use crate::diagnostic::{Diagnostic, Location, error};
+use crate::document::{self, Kind, Node};
+
+const SCRIPT: &str = include_str!("expand.py");
+const INTERPRETER: &str = if cfg!(windows) { "python" } else { "python3" };
+const DEFAULT_REGION: &str = "us-east-1";
+const PROCESSED_TEMPLATE: &str = "convert the deployed stack with `--stack NAME`, or the output of \
+    `aws cloudformation get-template --stack-name NAME --template-stage Processed --query TemplateBody`";
+
+/// Returns the response of the script. `at` is the place of the transform.
+pub(super) fn translate(template: &Node, region: Option<&str>, at: &Location) -> Result<Node, Diagnostic> {
+    let output =
+        run(template, region).map_err(|cause| missing(at, &format!("failed to run {INTERPRETER}: {cause}")))?;
+    if !output.status.success() {
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        let cause = stderr.lines().last().map_or_else(|| output.status.to_string(), str::to_owned);
+        let help =
+            format!("check the template with `sam validate`, upgrade aws-sam-translator, or {PROCESSED_TEMPLATE}");
+        return Err(error(at, format!("the SAM translator failed: {cause}"), help));
+    }
+    let unusable = |cause: &str| {
+        error(at, format!("failed to read the output of the SAM translator: {cause}"), PROCESSED_TEMPLATE)
+    };
+    let response = document::read(&at.file, &output.stdout).map_err(|cause| unusable(&cause.message))?;
+    if let Some(cause) = response.get("missing") {
+        return Err(missing(at, cause.text()?));
+    }
+    if response.get("template").or(response.get("errors")).is_none() {
+        return Err(unusable("it has no template"));
+    }
+    Ok(response)
+}
+
+fn missing(at: &Location, cause: &str) -> Diagnostic {
+    error(
+        at,
+        format!("a SAM template needs AWS's translator, which is not installed ({cause})"),
+        format!("run `pip install aws-sam-translator` in an active virtual environment, or {PROCESSED_TEMPLATE}"),
+    )
+}
+
+fn run(template: &Node, region: Option<&str>) -> io::Result<Output> {
+    // Unlike a pipe, a file cannot block this thread if the script ends early.
+    let mut input = tempfile::tempfile()?;
+    let mut json = String::new();
+    write_json(template, &mut json);
+    input.write_all(json.as_bytes())?;
+    input.rewind()?;
+    // The translator creates a boto3 session only for its region, which must not depend on the user's profile.
+    Command::new(INTERPRETER)
+        .args(["-c", SCRIPT])
+        .env("AWS_DEFAULT_REGION", region.unwrap_or(DEFAULT_REGION))
+        .env_remove("AWS_PROFILE")
+        .env_remove("AWS_DEFAULT_PROFILE")
+        .stdin(input)
+        .output()
+}
+
+fn write_json(node: &Node, json: &mut String) {
+    match &node.kind {
+        Kind::Null => json.push_str("null"),
+        Kind::Boolean(value) => json.push_str(if *value { "true" } else { "false" }),
+        Kind::Number(digits) => json.push_str(digits),
+        Kind::String(text) => write_string(text, json),
+        Kind::List(items) => {
+            json.push('[');
+            for (index, item) in items.iter().enumerate() {
+                json.push_str(if index == 0 { "" } else { "," });
+                write_json(item, json);
+            }
+            json.push(']');
+        }
+        Kind::Mapping(entries) => {
+            json.push('{');
+            for (index, (key, value)) in entries.iter().enumerate() {
+                json.push_str(if index == 0 { "" } else { "," });
+                write_string(key, json);
+                json.push(':');
+                write_json(value, json);
+            }
+            json.push('}');
+        }
+    }
+}
+
+fn write_string(text: &str, json: &mut String) {
+    json.push_str(&serde_json::Value::from(text).to_string());
+}
