@@ -10,6 +10,7 @@ mod resources;
 mod rules;
 mod schemas;
 mod snapshot;
+mod stacks;
 mod validate_snapshot;
 mod view;
 

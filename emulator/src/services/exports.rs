@@ -1,4 +1,4 @@
-//! Storage of CloudFormation exports. The emulator has no stacks, so exports are set through the admin API.
+//! Storage of CloudFormation exports. The emulator deploys no stacks, so exports are set through the admin API.
 
 use std::collections::BTreeMap;
 

@@ -10,6 +10,7 @@ mod iam;
 pub(crate) mod lambda;
 mod s3;
 mod ssm;
+pub(crate) mod stacks;
 mod sts;
 
 use std::pin::Pin;

@@ -34,3 +34,21 @@ pub(crate) fn error(status: u16, namespace: &str, hmac: &str, message: &str, req
 pub(crate) fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").chars().filter(|c| !c.is_control()).collect()
 }
+
+/// Builds an element with text content. Unlike [`escape`], it preserves tabs and line breaks.
+pub(crate) fn element(name: &str, text: &str) -> String {
+    let mut content = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => content.push_str("&amp;"),
+            '<' => content.push_str("&lt;"),
+            '>' => content.push_str("&gt;"),
+            '"' => content.push_str("&quot;"),
+            // A parser would turn a literal carriage return into a line feed.
+            '\r' => content.push_str("&#xD;"),
+            '\t' | '\n' | ' '.. => content.push(character),
+            _ => {}
+        }
+    }
+    format!("<{name}>{content}</{name}>")
+}

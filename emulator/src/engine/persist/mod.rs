@@ -37,11 +37,12 @@ pub(crate) enum Table {
     Sessions,
     TypeConfigurations,
     Exports,
+    Stacks,
 }
 
 impl Table {
     /// Every table, in the order in which they are loaded.
-    pub(crate) const ALL: [Table; 12] = [
+    pub(crate) const ALL: [Table; 13] = [
         Table::Meta,
         Table::Resources,
         Table::Requests,
@@ -54,6 +55,7 @@ impl Table {
         Table::Sessions,
         Table::TypeConfigurations,
         Table::Exports,
+        Table::Stacks,
     ];
 
     /// The name on disk.
@@ -71,6 +73,7 @@ impl Table {
             Table::Sessions => "sessions",
             Table::TypeConfigurations => "type-configurations",
             Table::Exports => "exports",
+            Table::Stacks => "stacks",
         }
     }
 }

@@ -150,7 +150,8 @@ impl State {
             | Table::Functions
             | Table::Sessions
             | Table::TypeConfigurations
-            | Table::Exports => {
+            | Table::Exports
+            | Table::Stacks => {
                 self.blobs.entry(table).or_default().insert(text(key)?.into(), value.to_vec());
             }
         }

@@ -135,6 +135,7 @@ fn handle_json(core: &Arc<Core>, parts: &Parts, endpoint: &str, body: &[u8]) -> 
         ("GET", "functions") => Ok(json!(admin.functions())),
         ("PUT", "functions") => set_functions(&admin, body),
         ("PUT", "exports") => set_exports(&admin, query, body),
+        ("PUT", "stacks") => set_stacks(&admin, query, body),
         ("POST", "clock/advance") => advance(&admin, core, body),
         ("GET", "snapshot") => scope(query).map(|scope| admin.export(borrowed(&scope))),
         ("PUT", "snapshot") => scope(query).and_then(|scope| {
@@ -238,6 +239,11 @@ fn set_exports(admin: &Admin, query: &str, body: &[u8]) -> Result<Value, AdminEr
     let exports: BTreeMap<String, String> = read_body(body)?;
     admin.set_exports(&exports, borrowed(&scope(query)?))?;
     Ok(json!({"exports": exports.len()}))
+}
+
+fn set_stacks(admin: &Admin, query: &str, body: &[u8]) -> Result<Value, AdminError> {
+    let ids = admin.set_stacks(&read_body(body)?, borrowed(&scope(query)?))?;
+    Ok(json!({"stacks": ids}))
 }
 
 fn advance(admin: &Admin, core: &Core, body: &[u8]) -> Result<Value, AdminError> {

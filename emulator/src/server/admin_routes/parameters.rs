@@ -40,6 +40,7 @@ const ENDPOINTS: &[Endpoint] = &[
     ("GET", "functions", &[], false),
     ("PUT", "functions", &[], true),
     ("PUT", "exports", SCOPE, true),
+    ("PUT", "stacks", SCOPE, true),
     ("POST", "clock/advance", &[], true),
     ("GET", "snapshot", SCOPE, false),
     ("PUT", "snapshot", SCOPE, true),

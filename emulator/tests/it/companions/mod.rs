@@ -6,6 +6,7 @@ mod exports;
 mod lambda;
 mod s3;
 mod ssm;
+mod stacks;
 mod sts;
 use crate::support;
 mod unsupported;

@@ -60,7 +60,7 @@ impl Txn<'_> {
         rules.into_iter().for_each(|id| self.touch(|| Key::RuleCount(id)));
     }
 
-    /// Removes the resources, requests, client tokens, parameters and exports of a scope.
+    /// Removes the resources, requests, client tokens, parameters, exports and stacks of a scope.
     ///
     /// Without a scope, clears all scopes and also S3 objects, sessions, occurrence counts and rule counters. Rules
     /// remain.
@@ -101,9 +101,9 @@ impl Txn<'_> {
     fn clear_service_data(&mut self, scope: Option<&Scope>) {
         let prefix = scope.map(|scope| format!("{}\0{}\0", scope.account, scope.region));
         let tables: &[Table] = if scope.is_none() {
-            &[Table::Parameters, Table::Exports, Table::Objects, Table::Sessions]
+            &[Table::Parameters, Table::Exports, Table::Stacks, Table::Objects, Table::Sessions]
         } else {
-            &[Table::Parameters, Table::Exports]
+            &[Table::Parameters, Table::Exports, Table::Stacks]
         };
         for table in tables {
             self.remove_blobs(*table, prefix.as_deref().unwrap_or_default());

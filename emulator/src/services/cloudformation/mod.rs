@@ -1,4 +1,6 @@
-//! CloudFormation: the types of the loaded schemas, and exports. There are no stacks.
+//! CloudFormation: the types of the loaded schemas, and the exports and stacks that the admin API sets.
+
+mod stack_reads;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE;
@@ -11,7 +13,7 @@ use crate::wire::xml;
 
 const NAMESPACE: &str = "http://cloudformation.amazonaws.com/doc/2010-05-15/";
 
-/// The maximum number of types or exports on a page.
+/// The maximum number of types, exports or stack resources on a page.
 const MAX_PAGE_SIZE: usize = 100;
 
 pub(super) struct CloudFormation;
@@ -26,7 +28,15 @@ impl Service for CloudFormation {
     }
 
     fn operations(&self) -> &'static [&'static str] {
-        &["DescribeType", "ListTypes", "ListExports", "DescribeStacks"]
+        &[
+            "DescribeType",
+            "ListTypes",
+            "ListExports",
+            "DescribeStacks",
+            "GetTemplate",
+            "ListStackResources",
+            "ListImports",
+        ]
     }
 
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
@@ -34,13 +44,10 @@ impl Service for CloudFormation {
             "DescribeType" => describe(call)?,
             "ListTypes" => list(call)?,
             "ListExports" => list_exports(call)?,
-            _ => match call.parameter("StackName") {
-                None => "<Stacks/>".to_owned(),
-                Some(name) => {
-                    let text = format!("Stack with id {name} does not exist");
-                    return Err(ServiceError::new(400, "ValidationError", text));
-                }
-            },
+            "GetTemplate" => stack_reads::get_template(call)?,
+            "ListStackResources" => stack_reads::list_stack_resources(call)?,
+            "ListImports" => stack_reads::list_imports(call)?,
+            _ => stack_reads::describe_stacks(call)?,
         };
         Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.request.id)))
     }
