@@ -208,6 +208,13 @@ desired-states: generate $(GRPC_PYTHON) ## Check the provider against public tem
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@scripts/desired-states.sh $(TARGET)/replay/bin/python $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)"
 
+.PHONY: check-converter
+check-converter: pulumi generate $(GRPC_PYTHON) ## Convert, deploy and compile public templates: FACTS=DIR [PERCENT=100] [SEED=N] [ONLY=REGEX] [STEPS=bind,...] [RESUME=1]
+	@test -n "$(FACTS)" || { echo "check-converter: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(BUILD) --bins
+	@scripts/converter/run.sh check_converter.py $(TARGET)/debug "$(FACTS)" --percent $(or $(PERCENT),100) --seed $(or $(SEED),1) \
+		--only '$(value ONLY)' $(if $(STEPS),--steps "$(STEPS)") $(if $(RESUME),--resume)
+
 .PHONY: interop
 interop: pulumi generate ## Switch stacks to the Go provider and back: PEER=DIR [RECORD=1]
 	@test -n "$(PEER)" || { echo "interop: set PEER=DIR with the Go provider's pulumi-resource-aws-native" >&2; exit 1; }

@@ -1,0 +1,162 @@
+"""Evaluates a template with ministack's CloudFormation engine, which shares no code with the converter."""
+
+import json
+import re
+import threading
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any
+
+import sample_values
+from ministack.core import responses
+from ministack.services import cloudformation
+from ministack.services.cloudformation import engine, language_extensions
+from sample_values import ACCOUNT, REGION, text
+
+import yaml
+
+STACK_NAME = "corpus"
+STACK_ID = f"arn:aws:cloudformation:{REGION}:{ACCOUNT}:stack/{STACK_NAME}/11111111-2222-4333-8444-555555555555"
+UNKNOWN = "\0unknown\0"
+"""Stands for a value that cannot be resolved, also inside a string."""
+
+# ministack looks up exports in a module variable.
+_ENGINE_LOCK = threading.Lock()
+# ministack lacks the short tags of the functions in `Rules`, which do not affect any property.
+engine.CfnLoader.add_multi_constructor("!", lambda *_: UNKNOWN)
+
+
+class Outside(dict[str, str]):
+    """Exports or SSM parameters. Each gets a value when it is first read, so the keys are what the template needs."""
+
+    def __missing__(self, name: str) -> str:
+        if UNKNOWN in name:
+            return UNKNOWN
+        return self.setdefault(name, sample_values.for_name(name))
+
+
+class Attributes:
+    """The attributes of a resource, by dotted path in its model."""
+
+    def __init__(self, model: Mapping[str, Any]) -> None:
+        self.model = model
+
+    def __contains__(self, path: str) -> bool:
+        return True
+
+    def __getitem__(self, path: str) -> Any:
+        value: Any = self.model
+        for key in path.split("."):
+            value = value.get(key, UNKNOWN) if isinstance(value, dict) else UNKNOWN
+        return value
+
+
+class Template:
+    """A template with values for all of its parameters. `ssm` has the SSM parameters whose values are given."""
+
+    def __init__(self, path: Path, ssm: Mapping[str, str] | None = None) -> None:
+        source = path.read_text()
+        self.body: dict[str, Any] = json.loads(source) if source.lstrip()[:1] == "{" else yaml.load(source, engine.CfnLoader)
+        self.exports = Outside()
+        self.ssm = Outside(ssm or {})
+        self.supplied: dict[str, str] = {}
+        """The values of the parameters that have no default."""
+        self.parameters = {name: self._parameter(name, value) for name, value in self.section("Parameters").items()}
+        if language_extensions.TRANSFORM in engine.declared_transforms(self.body):
+            values = {name: parameter["Value"] for name, parameter in self.parameters.items()}
+            self.body = self._in_engine(lambda: language_extensions.apply(self.body, values))
+        self._created = {
+            name: {"PhysicalResourceId": UNKNOWN, "Attributes": Attributes({})} for name in self.section("Resources")
+        }
+        self.conditions: dict[str, bool] = {}
+        operands_resolved = {"Conditions": self._with_text_operands(self.section("Conditions"))}
+        self.conditions = engine._evaluate_conditions(operands_resolved, self.parameters)
+
+    def section(self, name: str) -> dict[str, Any]:
+        return self.body.get(name) or {}
+
+    def active(self, section: str) -> dict[str, Any]:
+        """Returns the resources or outputs whose condition holds."""
+        members = self.section(section).items()
+        return {name: value for name, value in members if self.conditions.get(value.get("Condition"), True)}
+
+    def set_created(self, name: str, physical_id: str, model: Mapping[str, Any]) -> None:
+        """Defines what `Ref` and `Fn::GetAtt` return for a resource."""
+        self._created[name] = {"PhysicalResourceId": physical_id, "Attributes": Attributes(model)}
+
+    def read_outside(self) -> None:
+        """Fills `exports` and `ssm` with what the active resources and outputs read, and nothing else."""
+        for resource in self.active("Resources").values():
+            self.properties(resource)
+        for output in self.active("Outputs").values():
+            self.resolve(output.get("Value"))
+
+    def properties(self, resource: Mapping[str, Any]) -> dict[str, Any]:
+        resolved = {key: self.resolve(value) for key, value in (resource.get("Properties") or {}).items()}
+        return {key: value for key, value in resolved.items() if value is not None}
+
+    def resolve(self, node: Any) -> Any:
+        """Returns the value of `node`: `None` for `AWS::NoValue`, and `UNKNOWN` if ministack rejects it."""
+        arguments = (self._created, self.parameters, self.conditions, self.section("Mappings"), STACK_NAME, STACK_ID)
+        try:
+            value = self._in_engine(lambda: engine._resolve_refs(node, *arguments))
+        except (ValueError, TypeError, LookupError, AttributeError):
+            return UNKNOWN
+        return None if value is engine._NO_VALUE else self._dereference(value)
+
+    def _in_engine(self, function: Callable[[], Any]) -> Any:
+        with _ENGINE_LOCK:
+            responses.set_request_account_id(ACCOUNT)
+            cloudformation._exports = _Exports(self.exports)
+            return function()
+
+    def _parameter(self, name: str, declaration: Mapping[str, Any]) -> dict[str, str]:
+        kind = str(declaration.get("Type", "String"))
+        if declaration.get("Default") is None:
+            self.supplied[name] = sample_values.for_parameter(name, declaration)
+        default = declaration.get("Default")
+        value = self.supplied.get(name, ",".join(map(text, default)) if isinstance(default, list) else text(default))
+        if stored := re.fullmatch(r"AWS::SSM::Parameter::Value<(.*)>", kind):
+            value = self.ssm.setdefault(value, sample_values.for_parameter(name, {"Type": stored[1]}))
+        return {"Value": value, "Type": kind}
+
+    def _with_text_operands(self, node: Any) -> Any:
+        """ministack's conditions resolve neither pseudo parameters nor mappings, and spell `true` as Python does."""
+        if isinstance(node, list):
+            return [self._with_text_operands(item) for item in node]
+        if not isinstance(node, dict):
+            return node
+        if "Fn::Equals" in node:
+            return {"Fn::Equals": [text(self.resolve(operand)) for operand in node["Fn::Equals"]]}
+        return {key: self._with_text_operands(value) for key, value in node.items()}
+
+    def _dereference(self, value: Any) -> Any:
+        if isinstance(value, list):
+            return [self._dereference(item) for item in value]
+        if isinstance(value, dict):
+            return {text(key): self._dereference(item) for key, item in value.items()}
+        if isinstance(value, str):
+            return engine._DYNAMIC_REFERENCE.sub(self._dynamic_reference, value)
+        return value
+
+    def _dynamic_reference(self, match: re.Match[str]) -> str:
+        service, parts = match[1], match[2].split(":")
+        if service != "secretsmanager":
+            return self.ssm[parts[0]]
+        length = 7 if parts[0] == "arn" else 1
+        # Parameter Store serves the secrets of Secrets Manager under this prefix.
+        name = "/aws/reference/secretsmanager/" + ":".join(parts[:length])
+        key = "".join(parts[length + 1 : length + 2])
+        if not key or UNKNOWN in name:
+            return self.ssm[name]
+        value = sample_values.for_name(key)
+        self.ssm[name] = json.dumps(json.loads(self.ssm.get(name, "{}")) | {key: value})
+        return value
+
+
+class _Exports:
+    def __init__(self, exports: Outside) -> None:
+        self.exports = exports
+
+    def get(self, name: str) -> dict[str, str]:
+        return {"Value": self.exports[name]}

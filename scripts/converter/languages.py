@@ -1,0 +1,176 @@
+"""Checks the Python and TypeScript that Pulumi's generators write, against SDKs from our schema."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import bind
+from compare import Comparison
+from corpus import ROOT, TOOLS, Case, Failure, cause_of, in_parallel
+from evaluator import Template
+from sample_values import ACCOUNT, REGION
+from sandbox import configuration
+
+HERE = Path(__file__).parent
+NODE_PROJECT = ROOT / "tools/check-sdk/nodejs"
+VERSION = "1.0.0"
+LANGUAGES = ("python", "nodejs")
+FUNCTIONS = {
+    "getAccountId": {"accountId": ACCOUNT},
+    "getRegion": {"region": REGION},
+    "getPartition": {"partition": "aws", "dnsSuffix": "amazonaws.com"},
+    "getUrlSuffix": {"urlSuffix": "amazonaws.com"},
+    "getAzs": {"azs": [REGION + letter for letter in "abcdef"]},
+    "cidr": {"subnets": [f"10.0.{index}.0/24" for index in range(256)]},
+    "getSsmParameterList": {"value": ["first", "second", "third"]},
+}
+
+
+def check(cases: Sequence[Case], binaries: Path, work: Path) -> tuple[list[Failure], list[Failure]]:
+    """Returns the programs that do not compile, then those that do not run under mocks or differ between languages."""
+    schema = _prepare(cases, binaries, work)
+    not_compiled = [failure for language in LANGUAGES for failure in bind.generate(cases, schema, language)]
+    not_generated = {failure.case for failure in not_compiled}
+    generated = [case for case in cases if case not in not_generated]
+    not_compiled += _compile_typescript(generated, work)
+    not_compiled += [failure for case in generated if (failure := _compile_python(case))]
+    package = json.loads(schema.read_text())
+    results = in_parallel("running", lambda case: _run_both(case, package, work), generated)
+    return not_compiled, [failure for failure in results if failure]
+
+
+def registered(case: Case, language: str) -> dict[str, Any]:
+    """Returns the inputs of each resource that the program registered under mocks, by name."""
+    path = case.directory / f"inputs.{language}.json"
+    return dict(json.loads(path.read_text())) if path.exists() else {}
+
+
+def _prepare(cases: Sequence[Case], binaries: Path, work: Path) -> Path:
+    """Generates the SDKs of the services that `cases` use, and installs the compiler. Returns the SDKs' schema."""
+    services = {service for case in cases for service in re.findall(r'"aws-native:(\w+):\w+"', case.sources())}
+    schema, sdk = work / "sdk-schema.json", work / "sdk"
+    export = [str(binaries / "pulumi-gen-aws-native"), "export", "schema", "--without-docs", "-o", str(schema)]
+    subprocess.run([*export, "--services", ",".join(sorted(services - {"index"}))], cwd=ROOT, check=True)
+    for language in LANGUAGES:
+        command = [str(TOOLS / "gen-sdk"), language, "--schema", str(schema), "--out", str(sdk), "--version", VERSION]
+        subprocess.run(command, env=os.environ | {"GOGC": "400"}, stdout=subprocess.DEVNULL, check=True)
+    # The Python SDK reads its version from the metadata of an installed package.
+    installed = sdk / f"python/pulumi_aws_native-{VERSION}.dist-info"
+    installed.mkdir(exist_ok=True)
+    (installed / "METADATA").write_text(f"Metadata-Version: 2.1\nName: pulumi_aws_native\nVersion: {VERSION}\n")
+
+    lock = (NODE_PROJECT / "package-lock.json").read_text()
+    stamp = work / "node_modules/.installed"
+    if not stamp.exists() or stamp.read_text() != lock:
+        for name in ("package.json", "package-lock.json"):
+            shutil.copy(NODE_PROJECT / name, work)
+        subprocess.run(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"], cwd=work, check=True)
+        stamp.write_text(lock)
+    return schema
+
+
+def _compile_typescript(cases: Sequence[Case], work: Path) -> list[Failure]:
+    """Compiles all programs in one run, with the options that Pulumi generated, to `work / "javascript"`."""
+    if not cases:
+        return []
+    project = {
+        "extends": str(cases[0].directory / "pcl.nodejs/tsconfig.json"),
+        "compilerOptions": {
+            "rootDir": ".",
+            "outDir": "javascript",
+            "sourceMap": False,
+            "paths": {"@pulumi/aws-native": ["./sdk/nodejs/index.ts"]},
+        },
+        "files": [str(case.directory / "pcl.nodejs/index.ts") for case in cases],
+    }
+    (work / "tsconfig.json").write_text(json.dumps(project))
+    shutil.rmtree(work / "javascript", ignore_errors=True)
+    command = ["node_modules/.bin/tsc", "--project", ".", "--pretty", "false"]
+    result = subprocess.run(command, cwd=work, capture_output=True, text=True, check=False)
+    (work / "tsc.log").write_text(result.stdout)
+    errors = [line for line in result.stdout.splitlines() if " error TS" in line]
+    failures = []
+    for case in cases:
+        own = [line for line in errors if line.startswith(f"cases/{case.directory.name}/")]
+        if own:
+            failures.append(Failure(case, f"tsc: {cause_of(own[0].split(' error ', 1)[1])}", own[0]))
+    if any(not line.startswith("cases/") for line in errors) or (result.returncode and not errors):
+        sys.exit(f"check-converter: tsc failed outside the programs:\n{result.stdout[:2000]}{result.stderr}")
+    # After a syntax error, the compiler checks no types in any program.
+    unparsed = [failure for failure in failures if re.match(r"tsc: TS1\d{3}:", failure.cause)]
+    if unparsed:
+        broken = {failure.case for failure in unparsed}
+        return unparsed + _compile_typescript([case for case in cases if case not in broken], work)
+    link = work / "javascript/node_modules/@pulumi/aws-native"
+    link.parent.mkdir(parents=True)
+    link.symlink_to(work / "javascript/sdk/nodejs")
+    shutil.copy(work / "sdk/nodejs/package.json", link)
+    return failures
+
+
+def _compile_python(case: Case) -> Failure | None:
+    for path in sorted((case.directory / "pcl.python").glob("*.py")):
+        try:
+            compile(path.read_text(), path.name, "exec")
+        except SyntaxError as error:
+            return Failure(case, f"python: {cause_of(error.msg)}", str(error))
+    return None
+
+
+def _run_both(case: Case, package: Mapping[str, Any], work: Path) -> Failure | None:
+    mocks = case.directory / "mocks.json"
+    mocks.write_text(json.dumps(_mocks(case, package)))
+    commands = {
+        "python": [sys.executable, str(HERE / "run_mocked.py"), str(case.directory / "pcl.python")],
+        "nodejs": ["node", str(HERE / "run_mocked.js"), str(work / "javascript/cases" / case.directory.name / "pcl.nodejs")],
+    }
+    environment = os.environ | {"PYTHONPATH": str(work / "sdk/python"), "NODE_PATH": str(work / "node_modules")}
+    failures = []
+    for language, command in commands.items():
+        inputs = case.directory / f"inputs.{language}.json"
+        inputs.unlink(missing_ok=True)
+        result = subprocess.run([*command, mocks, inputs], env=environment, capture_output=True, text=True, check=False)
+        (case.directory / f"run.{language}.log").write_text(result.stderr)
+        if result.returncode:
+            message = (re.findall(r"(?m)^[\w.]*(?:Error|Exception)\b.*", result.stderr) or ["no error message"])[-1]
+            failures.append(Failure(case, f"{language} fails: {cause_of(message)}", message))
+    if failures:
+        return failures[0]
+    comparison = Comparison()
+    comparison.add("", registered(case, "python"), registered(case, "nodejs"))
+    if comparison.differences:
+        return Failure(case, "TypeScript does not send what Python sends", ": ".join(comparison.differences[0]))
+    return None
+
+
+def _mocks(case: Case, package: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns the config and the responses that both `run_mocked` scripts serve."""
+    template = Template(case.template)
+    template.read_outside()
+    tokens = set(re.findall(r'"(aws-native:\w+:\w+)"', case.sources())) & package["resources"].keys()
+    return {
+        "config": {f"project:{key}": value for key, value in configuration(case.pcl, template).items()},
+        "outputs": {token: _output(package["resources"][token], "", package, 0) for token in tokens},
+        "functions": {f"aws-native:index:{name}": result for name, result in FUNCTIONS.items()},
+        "named": {"aws-native:index:importValue": template.exports, "aws-native:index:getSsmParameterString": template.ssm},
+    }
+
+
+def _output(spec: Mapping[str, Any], path: str, package: Mapping[str, Any], depth: int) -> Any:
+    """Returns a value of a schema type. A string has enough `:` and `/` for the templates that split ARNs and URLs."""
+    spec = package["types"].get(spec.get("$ref", "").removeprefix("#/types/"), spec)
+    if "enum" in spec:
+        return spec["enum"][0]["value"]
+    if "properties" in spec:
+        members = spec["properties"].items() if depth < 2 else []
+        return {name: _output(member, f"{path}/{name}", package, depth + 1) for name, member in members}
+    if spec.get("type") == "array":
+        return [_output(spec["items"], f"{path}/{index}", package, depth) for index in range(2)]
+    scalars = {"integer": 5432, "number": 5432, "boolean": True, "object": {}}
+    return scalars.get(spec.get("type", ""), f"arn:aws:mock:{REGION}:{ACCOUNT}:RESOURCE_NAME{path}/a/b/c:d")

@@ -1,0 +1,155 @@
+"""An emulator and a Pulumi file backend for one converted project."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import urllib.request
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from corpus import TOOLS
+from evaluator import STACK_ID, STACK_NAME, Template
+from sample_values import ACCOUNT, REGION
+
+import yaml
+
+TIMEOUT_SECONDS = 600
+PASSPHRASE = "test passphrase"
+SALT = "v1:sulEK++FseE=:v1:vhVSqDK0E5uGAzYn:IPQ4vk+QkMka2n3d6zYVD4WcnIBEsA=="
+"""From `pulumi stack init` with `PASSPHRASE`."""
+# Proxy variables in the environment must not divert calls to the emulator.
+_OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+class CommandFailed(Exception):
+    """A Pulumi command failed. The message is its output."""
+
+
+class Emulator:
+    def __init__(self, url: str) -> None:
+        self.url = url
+
+    def admin(self, method: str, path: str, body: object = None) -> Any:
+        return self._call(method, f"/_emu/{path}", body, {})
+
+    def prepare(self, path: Path) -> Template:
+        """Evaluates a template, and stores the exports and SSM parameters that it reads."""
+        template = Template(path)
+        template.read_outside()
+        # The emulator chooses the values of public parameters, so the template is evaluated again with them.
+        public = [name for name in template.ssm if name.startswith("/aws/service/")]
+        found = self._ssm("GetParameters", {"Names": public})["Parameters"] if public else []
+        template = Template(path, {parameter["Name"]: parameter["Value"] for parameter in found})
+        template.read_outside()
+        self.admin("PUT", "exports", template.exports)
+        for name, value in template.ssm.items():
+            if not name.startswith("/aws/"):
+                self._ssm("PutParameter", {"Name": name, "Value": value, "Type": "String", "Overwrite": True})
+        return template
+
+    def _ssm(self, operation: str, request: object) -> Any:
+        headers = {"X-Amz-Target": f"AmazonSSM.{operation}", "Content-Type": "application/x-amz-json-1.1"}
+        return self._call("POST", "/", request, headers)
+
+    def _call(self, method: str, path: str, body: object, headers: dict[str, str]) -> Any:
+        data = None if body is None else json.dumps(body).encode()
+        with _OPENER.open(urllib.request.Request(self.url + path, data, headers, method=method)) as response:
+            return json.loads(response.read() or "null")
+
+
+@contextmanager
+def emulator(binaries: Path, *flags: str) -> Iterator[Emulator]:
+    command = [str(binaries / "cloudcontrol-emulator"), "--show-secrets", "--default-account", ACCOUNT, *flags]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
+        try:
+            yield Emulator(json.loads(process.stdout.readline() if process.stdout else "")["url"])
+        finally:
+            process.kill()
+
+
+class Sandbox:
+    """The YAML project in `work / "project"` and its stack `dev`. Plugins come from `binaries`, and AWS is the emulator."""
+
+    def __init__(self, work: Path, binaries: Path, aws: Emulator) -> None:
+        shutil.rmtree(work, ignore_errors=True)
+        self.work = work
+        self.project = work / "project"
+        self.project.mkdir(parents=True)
+        self.environment = {
+            "PATH": f"{binaries}{os.pathsep}{os.environ['PATH']}",
+            "HOME": str(work),
+            "USER": "test",
+            # The CLI's runs are short, so garbage collection only costs time.
+            "GOGC": "400",
+            "PULUMI_BACKEND_URL": work.as_uri(),
+            "PULUMI_CONFIG_PASSPHRASE": PASSPHRASE,
+            "PULUMI_SKIP_UPDATE_CHECK": "true",
+            "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
+            "PULUMI_DISABLE_REGISTRY_RESOLVE": "true",
+            "PULUMI_SKIP_CHECKPOINTS": "true",
+            "PULUMI_AWS_NATIVE_JOURNAL": "off",
+            "AWS_ENDPOINT_URL": aws.url,
+            "AWS_REGION": REGION,
+            "AWS_ACCESS_KEY_ID": "test",
+            "AWS_SECRET_ACCESS_KEY": "test",
+            "AWS_EC2_METADATA_DISABLED": "true",
+        }
+
+    def generate(self, pcl: Path) -> None:
+        """Writes the project, from PCL."""
+        self.pulumi("convert", "--from", "pcl", "--language", "yaml", "--generate-only", "--out", str(self.project), cwd=pcl)
+
+    def init(self, config: Mapping[str, str]) -> None:
+        """Creates the stack. The keys of `config` have no namespace."""
+        # Writing the files of `pulumi stack init` directly saves a quarter of a deployment's time.
+        project = yaml.safe_load((self.project / "Pulumi.yaml").read_text())["name"]
+        stacks = self.work / ".pulumi/stacks" / project
+        stacks.mkdir(parents=True)
+        (self.work / ".pulumi/meta.yaml").write_text("version: 1\n")
+        (stacks / "dev.json").write_text(json.dumps({"version": 3, "checkpoint": {"stack": f"organization/{project}/dev"}}))
+        settings = {"encryptionsalt": SALT, "config": {f"{project}:{key}": value for key, value in config.items()}}
+        (self.project / "Pulumi.dev.yaml").write_text(yaml.safe_dump(settings))
+
+    def resources(self) -> list[dict[str, Any]]:
+        """Returns the resources in the stack's state."""
+        checkpoint = json.loads(next(self.work.glob(".pulumi/stacks/*/dev.json")).read_text())["checkpoint"]
+        return list(checkpoint.get("latest", {}).get("resources") or [])
+
+    def pulumi(self, *arguments: str, cwd: Path | None = None) -> str:
+        command = [str(TOOLS / "pulumi"), "--non-interactive", *arguments]
+        try:
+            result = subprocess.run(
+                command,
+                cwd=cwd or self.project,
+                env=self.environment,
+                capture_output=True,
+                text=True,
+                check=False,
+                timeout=TIMEOUT_SECONDS,
+            )
+        except subprocess.TimeoutExpired as error:
+            raise CommandFailed(f"error: pulumi {arguments[0]} timed out") from error
+        if result.returncode:
+            raise CommandFailed(result.stdout + result.stderr)
+        return result.stdout
+
+
+def configuration(pcl: Path, template: Template) -> dict[str, str]:
+    """Returns the config for the project in `pcl`: the parameters without defaults, and the pseudo parameters."""
+    pseudo = {"stackName": STACK_NAME, "stackId": STACK_ID, "region": REGION, "accountId": ACCOUNT, "partition": "aws"}
+    pseudo["customResourceBucket"] = "custom-resource-responses"
+    values = {name.lower(): value for name, value in (pseudo | template.supplied).items()}
+    defaulted = {name.lower() for name in template.parameters if name not in template.supplied}
+    config = {}
+    blocks = re.findall(r'^config "?([\w-]+)"? (.*?) ?\{(\}|.*?^\})', (pcl / "main.pp").read_text(), re.DOTALL | re.MULTILINE)
+    for variable, kind, body in blocks:
+        logical_name = re.search(r'__logicalName *= "(.*)"', body)
+        key = logical_name[1] if logical_name else variable
+        if key.lower() in values and key.lower() not in defaulted:
+            value = values[key.lower()]
+            config[key] = json.dumps(value.split(",")) if "list" in kind else value
+    return config
