@@ -119,7 +119,7 @@ class Sandbox:
         checkpoint = json.loads(next(self.work.glob(".pulumi/stacks/*/dev.json")).read_text())["checkpoint"]
         return list(checkpoint.get("latest", {}).get("resources") or [])
 
-    def pulumi(self, *arguments: str, cwd: Path | None = None) -> str:
+    def pulumi(self, *arguments: str, cwd: Path | None = None, with_stderr: bool = False) -> str:
         command = [str(TOOLS / "pulumi"), "--non-interactive", *arguments]
         try:
             result = subprocess.run(
@@ -135,7 +135,7 @@ class Sandbox:
             raise CommandFailed(f"error: pulumi {arguments[0]} timed out") from error
         if result.returncode:
             raise CommandFailed(result.stdout + result.stderr)
-        return result.stdout
+        return result.stdout + result.stderr if with_stderr else result.stdout
 
 
 def configuration(pcl: Path, template: Template) -> dict[str, str]:
