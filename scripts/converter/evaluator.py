@@ -17,6 +17,8 @@ import yaml
 
 STACK_NAME = "corpus"
 STACK_ID = f"arn:aws:cloudformation:{REGION}:{ACCOUNT}:stack/{STACK_NAME}/11111111-2222-4333-8444-555555555555"
+SECRETS = "/aws/reference/secretsmanager/"
+"""The prefix under which Parameter Store serves the secrets of Secrets Manager."""
 UNKNOWN = "\0unknown\0"
 """Stands for a value that cannot be resolved, also inside a string."""
 
@@ -144,8 +146,7 @@ class Template:
         if service != "secretsmanager":
             return self.ssm[parts[0]]
         length = 7 if parts[0] == "arn" else 1
-        # Parameter Store serves the secrets of Secrets Manager under this prefix.
-        name = "/aws/reference/secretsmanager/" + ":".join(parts[:length])
+        name = SECRETS + ":".join(parts[:length])
         key = "".join(parts[length + 1 : length + 2])
         if not key or UNKNOWN in name:
             return self.ssm[name]

@@ -22,10 +22,10 @@ class Recorder(pulumi.runtime.Mocks):
         outputs = json.dumps(self.mocks["outputs"].get(args.typ, {})).replace("RESOURCE_NAME", args.name)
         return f"{args.name}-id", json.loads(outputs) | args.inputs
 
-    def call(self, args: pulumi.runtime.MockCallArgs) -> tuple[dict[str, Any], None]:
+    def call(self, args: pulumi.runtime.MockCallArgs) -> tuple[dict[str, Any], list[tuple[str, str]]]:
         if args.token in self.mocks["named"]:
-            return {"value": self.mocks["named"][args.token].get(args.args["name"], args.args["name"])}, None
-        return self.mocks["functions"][args.token], None
+            return {"value": self.mocks["named"][args.token].get(args.args["name"], args.args["name"])}, []
+        return self.mocks["functions"][args.token], []
 
 
 def main(program: str, mocks: str, inputs: str) -> None:

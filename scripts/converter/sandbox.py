@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from corpus import TOOLS
-from evaluator import STACK_ID, STACK_NAME, Template
+from evaluator import SECRETS, STACK_ID, STACK_NAME, Template
 from sample_values import ACCOUNT, REGION
 
 import yaml
@@ -47,7 +47,12 @@ class Emulator:
         template.read_outside()
         self.admin("PUT", "exports", template.exports)
         for name, value in template.ssm.items():
-            if not name.startswith("/aws/"):
+            if name.startswith(SECRETS):
+                # A secret that is given by its ARN is stored under the name in that ARN.
+                secret = re.sub(r"^arn:.*:secret:(.*?)(-\w{6})?$", r"\1", name.removeprefix(SECRETS))
+                model = {"Name": secret, "SecretString": value}
+                self.admin("POST", f"resources/{ACCOUNT}/{REGION}/AWS::SecretsManager::Secret", model)
+            elif not name.startswith("/aws/"):
                 self._ssm("PutParameter", {"Name": name, "Value": value, "Type": "String", "Overwrite": True})
         return template
 
