@@ -1,11 +1,14 @@
 //! A YAML or JSON file as a tree with locations. Short tags such as `!Ref` are in their long form.
 
+mod json;
 mod reader;
 mod scalar;
+mod yaml;
 
 use std::collections::HashSet;
 
-pub(crate) use reader::{MAX_BYTES, MAX_NODES, read};
+pub(crate) use reader::{Budget, MAX_BYTES, MAX_NODES, read};
+pub(crate) use scalar::is_number;
 
 use crate::diagnostic::{Diagnostic, Location, error};
 

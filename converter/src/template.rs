@@ -5,12 +5,15 @@ mod expr;
 mod for_each;
 mod functions;
 mod order;
+mod parameter;
+mod resource;
 mod sections;
 mod strings;
 
 use std::collections::BTreeMap;
 
 pub(crate) use expr::{Condition, DynamicReference, Expr, ExprKind, Pseudo};
+pub(crate) use for_each::expand as expand_loops;
 pub(crate) use sections::parse;
 
 use crate::diagnostic::Location;
@@ -53,7 +56,10 @@ pub(crate) struct Parameter {
     /// `NoEcho`.
     pub is_secret: bool,
     pub default: Option<String>,
-    /// `AllowedValues`, `MinLength` and the like, in words.
+    /// The default is `!Ref AWS::NoValue`.
+    pub is_optional: bool,
+    pub allowed_values: Vec<String>,
+    /// `MinLength`, `AllowedPattern` and the like, in words.
     pub constraints: Vec<String>,
 }
 
@@ -78,8 +84,6 @@ pub(crate) struct Resource {
     pub update_replace_policy: Option<Expr>,
     /// Attributes that Pulumi has no equivalent for, such as `CreationPolicy`.
     pub unsupported: Vec<(&'static str, Location)>,
-    /// The construct path that the CDK records, which makes a better name than its hashed logical id.
-    pub construct_path: Option<String>,
 }
 
 #[derive(Debug, Clone)]
@@ -101,6 +105,12 @@ pub(crate) struct Output {
 impl Resource {
     pub fn property(&self, name: &str) -> Option<&Expr> {
         self.properties.iter().find(|(key, _)| key == name).map(|(_, value)| value)
+    }
+
+    /// Returns the names of the resources in `DependsOn` and in the properties, with repetitions.
+    pub fn dependencies(&self) -> Vec<&str> {
+        let values = self.for_each.iter().chain(self.properties.iter().map(|(_, value)| value));
+        values.flat_map(Expr::resources).chain(self.depends_on.iter().map(String::as_str)).collect()
     }
 
     pub fn is_custom(&self) -> bool {

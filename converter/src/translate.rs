@@ -1,8 +1,30 @@
 //! Translates a template and its nested stacks to a Pulumi project in PCL.
+//!
+//! Resources and outputs are translated first. Config, conditions and helper variables are declared only if those use
+//! them, so the program has nothing unused.
+
+mod catalog;
+mod components;
+mod conditions;
+mod config;
+mod functions;
+mod names;
+mod program;
+mod references;
+mod resources;
+mod retention;
+mod settings;
+mod shape;
+mod values;
 
 use std::collections::BTreeMap;
 
+pub(crate) use components::component_tokens;
+pub(crate) use names::config_key;
+use serde_json::Value as Json;
+
 use crate::diagnostic::Diagnostics;
+use crate::pcl::comment_text;
 use crate::template::Stack;
 
 #[derive(Debug, Clone, Default)]
@@ -18,17 +40,41 @@ pub(crate) struct RunningStack {
     pub region: String,
     /// The stack's tags, which become `defaultTags`.
     pub tags: BTreeMap<String, String>,
+    pub notification_arns: Vec<String>,
 }
 
 /// The text of each file by its relative path: `Pulumi.yaml`, `main.pp`, and a directory for each component.
 pub(crate) type Project = BTreeMap<String, String>;
 
 /// Translates a stack. The result is incomplete if `diagnostics` has errors afterwards.
-pub(crate) fn translate(_stack: &Stack, _options: &Options, _diagnostics: &mut Diagnostics) -> Project {
-    Project::new()
+pub(crate) fn translate(stack: &Stack, options: &Options, diagnostics: &mut Diagnostics) -> Project {
+    let mut project = Project::from([("Pulumi.yaml".to_owned(), project_file(stack, options))]);
+    let mut interfaces = BTreeMap::new();
+    for (nested, directory) in components::directories(stack) {
+        let (text, interface) = program::translate(nested, Some(&directory), options, &interfaces, diagnostics);
+        project.insert(format!("{directory}/main.pp"), text);
+        interfaces.insert(nested.template.file.as_str(), interface);
+    }
+    project.insert("main.pp".to_owned(), program::translate(stack, None, options, &interfaces, diagnostics).0);
+    project
 }
 
-/// Returns the type token of the component that each nested template becomes, by [`crate::template::Template::file`].
-pub(crate) fn component_tokens(_stack: &Stack) -> BTreeMap<String, String> {
-    BTreeMap::new()
+/// Writes `Pulumi.yaml`. Values are in JSON syntax, which YAML reads as written.
+fn project_file(stack: &Stack, options: &Options) -> String {
+    let mut text = format!("name: {}\nruntime: pcl\n", Json::from(options.project.as_str()));
+    if let Some(summary) = comment_text(stack.template.description.as_deref().unwrap_or_default()).lines().next() {
+        text += &format!("description: {}\n", Json::from(summary));
+    }
+    // A logical id can be longer than the name that is generated from it may be.
+    text += "config:\n  aws-native:autoNaming:\n    value:\n      autoTrim: true\n";
+    if let Some(running) = &options.running {
+        text += &format!("  aws-native:region:\n    value: {}\n", Json::from(running.region.as_str()));
+        if !running.tags.is_empty() {
+            text += "  aws-native:defaultTags:\n    value:\n      tags:\n";
+        }
+        for (key, value) in &running.tags {
+            text += &format!("        {}: {}\n", Json::from(key.as_str()), Json::from(value.as_str()));
+        }
+    }
+    text
 }

@@ -1,5 +1,7 @@
 //! Values and intrinsic functions.
 
+use std::fmt;
+
 use crate::diagnostic::Location;
 
 #[derive(Debug, Clone)]
@@ -61,7 +63,7 @@ pub(crate) enum ExprKind {
     Placeholder(String),
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Pseudo {
     AccountId,
     NotificationArns,
@@ -90,4 +92,132 @@ pub(crate) enum Condition {
     Not(Box<Condition>),
     And(Vec<Condition>),
     Or(Vec<Condition>),
+}
+
+impl Pseudo {
+    pub const ALL: [(&str, Self); 7] = [
+        ("AWS::AccountId", Self::AccountId),
+        ("AWS::NotificationARNs", Self::NotificationArns),
+        ("AWS::Partition", Self::Partition),
+        ("AWS::Region", Self::Region),
+        ("AWS::StackId", Self::StackId),
+        ("AWS::StackName", Self::StackName),
+        ("AWS::URLSuffix", Self::UrlSuffix),
+    ];
+
+    pub fn name(self) -> &'static str {
+        Self::ALL.iter().find(|(_, pseudo)| *pseudo == self).map_or("", |(name, _)| name)
+    }
+}
+
+impl Expr {
+    /// Returns another expression at the same location.
+    pub fn with(&self, kind: ExprKind) -> Self {
+        Self { at: self.at.clone(), kind }
+    }
+
+    /// Returns the text of a constant scalar.
+    pub fn constant(&self) -> Option<&str> {
+        match &self.kind {
+            ExprKind::String(text) | ExprKind::Number(text) => Some(text),
+            ExprKind::Boolean(value) => Some(if *value { "true" } else { "false" }),
+            _ => None,
+        }
+    }
+
+    /// Whether the value can be `AWS::NoValue`.
+    pub fn may_be_absent(&self) -> bool {
+        match &self.kind {
+            ExprKind::NoValue => true,
+            ExprKind::If { then, otherwise, .. } => then.may_be_absent() || otherwise.may_be_absent(),
+            ExprKind::FindInMap { default: Some(default), .. } => default.may_be_absent(),
+            _ => false,
+        }
+    }
+
+    /// Calls `visit` for this expression and all inside it, except those in conditions.
+    pub fn walk<'e>(&'e self, visit: &mut dyn FnMut(&'e Self)) {
+        visit(self);
+        match &self.kind {
+            ExprKind::List(items) | ExprKind::Concat(items) => items.iter().for_each(|item| item.walk(visit)),
+            ExprKind::Object(entries) => entries.iter().for_each(|(_, value)| value.walk(visit)),
+            ExprKind::Join(_, argument)
+            | ExprKind::Split(_, argument)
+            | ExprKind::Base64(argument)
+            | ExprKind::GetAzs(argument)
+            | ExprKind::ImportValue(argument)
+            | ExprKind::Length(argument)
+            | ExprKind::ToJsonString(argument) => argument.walk(visit),
+            ExprKind::Select { index: first, list: second } | ExprKind::If { then: first, otherwise: second, .. } => {
+                first.walk(visit);
+                second.walk(visit);
+            }
+            ExprKind::FindInMap { keys, default, .. } => {
+                keys.iter().chain(default.as_deref()).for_each(|it| it.walk(visit));
+            }
+            ExprKind::Cidr(arguments) => arguments.iter().for_each(|argument| argument.walk(visit)),
+            ExprKind::Dynamic(reference) => match &**reference {
+                DynamicReference::Parameter { name, .. } | DynamicReference::Secret { id: name, .. } => {
+                    name.walk(visit)
+                }
+            },
+            ExprKind::NoValue
+            | ExprKind::Null
+            | ExprKind::Boolean(_)
+            | ExprKind::Number(_)
+            | ExprKind::String(_)
+            | ExprKind::Parameter(_)
+            | ExprKind::Pseudo(_)
+            | ExprKind::Ref(_)
+            | ExprKind::Attribute(..)
+            | ExprKind::Item
+            | ExprKind::Placeholder(_) => {}
+        }
+    }
+
+    /// Returns the names of the resources that the expression reads, in order and with repetitions.
+    pub fn resources(&self) -> Vec<&str> {
+        let mut names = Vec::new();
+        self.walk(&mut |expr| {
+            if let ExprKind::Ref(name) | ExprKind::Attribute(name, _) = &expr.kind {
+                names.push(name.as_str());
+            }
+        });
+        names
+    }
+}
+
+impl Condition {
+    /// Calls `visit` for this condition and all inside it. It does not follow names.
+    pub fn walk<'c>(&'c self, visit: &mut dyn FnMut(&'c Self)) {
+        visit(self);
+        match self {
+            Self::Not(operand) => operand.walk(visit),
+            Self::And(operands) | Self::Or(operands) => operands.iter().for_each(|operand| operand.walk(visit)),
+            Self::Equals(values) => values.iter().for_each(|value| {
+                value.walk(&mut |expr| {
+                    if let ExprKind::If { condition, .. } = &expr.kind {
+                        condition.walk(visit);
+                    }
+                });
+            }),
+            Self::Constant(_) | Self::Named(_) => {}
+        }
+    }
+}
+
+/// Describes a string for comments and messages, in the syntax of `Fn::Sub`.
+impl fmt::Display for Expr {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.kind {
+            ExprKind::Concat(parts) => parts.iter().try_for_each(|part| part.fmt(formatter)),
+            ExprKind::Parameter(name) | ExprKind::Ref(name) => write!(formatter, "${{{name}}}"),
+            ExprKind::Pseudo(pseudo) => write!(formatter, "${{{}}}", pseudo.name()),
+            ExprKind::Attribute(name, attribute) => write!(formatter, "${{{name}.{attribute}}}"),
+            _ => match self.constant() {
+                Some(text) => formatter.write_str(text),
+                None => write!(formatter, "${{the value at {}:{}}}", self.at.line, self.at.column),
+            },
+        }
+    }
 }

@@ -1,0 +1,105 @@
+//! Translates conditions.
+//!
+//! Pulumi's generators can only make a resource conditional on a plain value: with an output, they create it in a
+//! callback, after its dependents. Inside a condition the region is therefore config, not the result of a function.
+
+use std::collections::HashSet;
+
+use super::program::Translator;
+use super::shape::Shape;
+use crate::pcl::{Body, Declaration, Operator, Term};
+use crate::template::{Condition, Expr, ExprKind, Template};
+
+pub(super) fn compared_parameters(template: &Template) -> HashSet<&str> {
+    let mut names = HashSet::new();
+    for (_, condition) in &template.conditions {
+        condition.walk(&mut |operand| {
+            let Condition::Equals(values) = operand else { return };
+            for value in values.iter() {
+                value.walk(&mut |expr| {
+                    if let ExprKind::Parameter(name) = &expr.kind {
+                        names.insert(name.as_str());
+                    }
+                });
+            }
+        });
+    }
+    names
+}
+
+impl<'a> Translator<'a> {
+    pub(super) fn condition(&mut self, condition: &'a Condition) -> Term {
+        match condition {
+            Condition::Constant(value) => Term::Boolean(*value),
+            Condition::Named(name) => self.conditions.get_mut(name.as_str()).map_or(Term::Null, |variable| {
+                variable.is_used = true;
+                Term::name(&variable.name)
+            }),
+            Condition::Equals(values) => {
+                let [left, right] = &**values;
+                Term::Operation(Operator::Equal, vec![self.operand(left, right), self.operand(right, left)])
+            }
+            Condition::Not(operand) => self.condition(operand).negated(),
+            Condition::And(operands) => self.operation(Operator::And, operands),
+            Condition::Or(operands) => self.operation(Operator::Or, operands),
+        }
+    }
+
+    fn operation(&mut self, operator: Operator, operands: &'a [Condition]) -> Term {
+        match operands {
+            [only] => self.condition(only),
+            _ => Term::Operation(operator, operands.iter().map(|operand| self.condition(operand)).collect()),
+        }
+    }
+
+    /// Translates one side of `Fn::Equals`. CloudFormation compares text, so both sides need the same type.
+    fn operand(&mut self, value: &'a Expr, other: &Expr) -> Term {
+        match (self.shape_of(value), self.shape_of(other)) {
+            _ if matches!(value.kind, ExprKind::NoValue) && !self.is_optional_parameter(other) => Term::string(""),
+            (Shape::List(_), _) => self.joined(value),
+            (own, theirs) if own.is_numeric() && theirs.is_numeric() => self.value(value, &own),
+            (_, theirs) if theirs.is_numeric() && value.constant().is_some_and(|it| theirs.scalar(it).is_some()) => {
+                self.value(value, &theirs)
+            }
+            (own, _) if own.is_numeric() && other.constant().is_some_and(|it| own.scalar(it).is_some()) => {
+                self.value(value, &own)
+            }
+            (own, _) if own.is_numeric() => super::references::as_string(self.value(value, &own)),
+            _ => self.string(value),
+        }
+    }
+
+    fn joined(&mut self, list: &'a Expr) -> Term {
+        Term::Call("join", vec![Term::string(","), self.value(list, &Shape::strings())])
+    }
+
+    fn shape_of(&self, value: &Expr) -> Shape {
+        match &value.kind {
+            ExprKind::Parameter(name) => {
+                self.parameters.get(name.as_str()).map_or(Shape::String, |it| it.source.shape())
+            }
+            ExprKind::Length(_) => Shape::Integer,
+            ExprKind::List(_) | ExprKind::Split(..) => Shape::strings(),
+            _ => Shape::String,
+        }
+    }
+
+    fn is_optional_parameter(&self, value: &Expr) -> bool {
+        let ExprKind::Parameter(name) = &value.kind else { return false };
+        self.parameters.get(name.as_str()).is_some_and(|it| it.source.is_optional && it.source.default.is_none())
+    }
+
+    /// Declares the conditions that are used, directly or by another.
+    pub(super) fn condition_declarations(&mut self) -> Vec<Declaration> {
+        let mut declarations = Vec::new();
+        (self.in_condition, self.guards) = (true, 1);
+        for (name, condition) in self.stack.template.conditions.iter().rev() {
+            let Some(variable) = self.conditions.get(name.as_str()).filter(|it| it.is_used) else { continue };
+            let body = Body::Local(variable.name.clone(), self.condition(condition));
+            declarations.push(Declaration { comments: std::mem::take(&mut self.notes), body });
+        }
+        self.in_condition = false;
+        declarations.reverse();
+        declarations
+    }
+}

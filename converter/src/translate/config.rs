@@ -1,0 +1,223 @@
+//! Parameters and mappings, which become config.
+
+use std::collections::HashSet;
+
+use super::functions::entries;
+use super::names::config_key;
+use super::program::Translator;
+use super::references::as_string;
+use super::shape::Shape;
+use crate::diagnostic::warning;
+use crate::pcl::{Body, Declaration, Operator, Term, comment_text};
+use crate::template::{Expr, ExprKind, Parameter};
+
+/// The parameter with which the CDK checks its own deployment tooling.
+const BOOTSTRAP_PARAMETER: &str = "BootstrapVersion";
+
+impl Parameter {
+    /// Returns the type of `Ref`.
+    pub(super) fn shape(&self) -> Shape {
+        // Python would write a `number` as 80.0 in a string.
+        let has_fraction = self.default.iter().chain(&self.allowed_values).any(|it| it.contains(['.', 'e', 'E']));
+        let scalar = match self.is_number && !self.is_ssm_name {
+            true if has_fraction => Shape::Number,
+            true => Shape::Integer,
+            false => Shape::String,
+        };
+        if self.is_list { Shape::List(Box::new(scalar)) } else { scalar }
+    }
+
+    /// Returns the type of the value that users set.
+    pub(super) fn config_shape(&self) -> Shape {
+        if self.is_ssm_name { Shape::String } else { self.shape() }
+    }
+
+    /// Converts a value as CloudFormation receives it.
+    pub(super) fn term(&self, text: &str) -> Term {
+        match self.config_shape() {
+            Shape::List(item) => Term::List(text.split(',').filter_map(|it| item.scalar(it.trim())).collect()),
+            shape => shape.scalar(text).unwrap_or_else(|| Term::string(text)),
+        }
+    }
+
+    /// A dynamic reference in the default would reach AWS as text, so the parameter is required instead.
+    fn has_dynamic_default(&self) -> bool {
+        self.default.as_ref().is_some_and(|default| default.contains("{{resolve:"))
+    }
+
+    pub(super) fn default_term(&self) -> Option<Term> {
+        match &self.default {
+            _ if self.has_dynamic_default() => None,
+            Some(default) => Some(self.term(default)),
+            None => self.is_optional.then_some(Term::Null),
+        }
+    }
+
+    fn help_text(&self) -> String {
+        let mut lines = Vec::from_iter(self.description.clone());
+        lines.extend(self.is_ssm_name.then(|| "The name of an SSM parameter.".to_owned()));
+        lines.extend((!self.allowed_values.is_empty()).then(|| format!("One of: {}", self.allowed_values.join(", "))));
+        lines.extend(self.constraints.iter().cloned());
+        lines.iter().map(|line| line.trim()).collect::<Vec<_>>().join("\n")
+    }
+}
+
+impl<'a> Translator<'a> {
+    pub(super) fn parameter(&mut self, name: &str, expected: &Shape) -> Term {
+        let Some(variable) = self.parameters.get_mut(name) else { return Term::Null };
+        variable.is_used = true;
+        let parameter = variable.source;
+        let mut term = Term::name(&variable.name);
+        if parameter.is_ssm_name {
+            let function = if parameter.is_list { "getSsmParameterList" } else { "getSsmParameterString" };
+            term = self.share(&format!("{name} value"), Term::invoke(function, vec![("name", term)], "value"));
+        }
+        if self.is_marked_at_use(parameter) && !self.in_condition {
+            term = Term::Call("secret", vec![term]);
+        }
+        match (parameter.shape(), expected) {
+            // In free-form JSON, CloudFormation passes every parameter as a string.
+            (Shape::Integer | Shape::Number, Shape::Any) => as_string(term),
+            (Shape::String, Shape::Boolean) => truth(term, parameter),
+            _ => term,
+        }
+    }
+
+    /// Secret config is an output, which a condition cannot use. Such a parameter is made secret where it is read.
+    fn is_marked_at_use(&self, parameter: &Parameter) -> bool {
+        parameter.is_secret && (self.is_component || self.compared.contains(parameter.name.as_str()))
+    }
+
+    pub(super) fn parameter_declarations(&mut self) -> Vec<Declaration> {
+        let mut declarations = Vec::new();
+        let mut keys = HashSet::new();
+        for parameter in &self.stack.template.parameters {
+            let Some(variable) = self.parameters.get(parameter.name.as_str()).filter(|it| it.is_used) else {
+                if parameter.name != BOOTSTRAP_PARAMETER {
+                    let message = format!("the parameter `{}` is not used, so the program omits it", parameter.name);
+                    self.diagnostics.report(warning(&parameter.at, message, "nothing, unless you expected a use"));
+                }
+                continue;
+            };
+            let mut config = Config {
+                name: variable.name.clone(),
+                key: Some(config_key(&parameter.name)).filter(|key| !self.is_component && keys.insert(key.clone())),
+                shape: parameter.config_shape(),
+                description: parameter.help_text(),
+                default: parameter.default_term(),
+                is_secret: parameter.is_secret && !self.is_marked_at_use(parameter),
+            };
+            if parameter.has_dynamic_default() {
+                let help = format!("set it with `pulumi config set --secret {}`", config_key(&parameter.name));
+                let message = format!("the default of `{}` is a dynamic reference", parameter.name);
+                self.diagnostics.report(warning(&parameter.at, message, help));
+                config.is_secret = !self.is_component && !self.compared.contains(parameter.name.as_str());
+            }
+            declarations.push(config.declaration());
+        }
+        declarations
+    }
+
+    /// Declares the mappings that are read with a computed key.
+    ///
+    /// TypeScript cannot index an object literal with a string, and only config has a declared type in PCL.
+    pub(super) fn mapping_declarations(&mut self) -> Vec<Declaration> {
+        let mut declarations = Vec::new();
+        for (name, mapping) in &self.stack.template.mappings {
+            let Some(variable) = self.mappings.get(name.as_str()).filter(|it| it.is_used) else { continue };
+            let name = variable.name.clone();
+            let shape = table_shape(mapping);
+            let value = self.table(mapping);
+            declarations.push(match shape.filter(|_| !self.is_component) {
+                Some(shape) => {
+                    let (description, default) = (String::new(), Some(value));
+                    Config { name, key: None, shape, description, default, is_secret: false }.declaration()
+                }
+                None => Declaration { comments: Vec::new(), body: Body::Local(name, value) },
+            });
+        }
+        declarations
+    }
+
+    /// Translates a mapping. Its scalars are strings, as for CloudFormation.
+    fn table(&mut self, value: &'a Expr) -> Term {
+        match &value.kind {
+            ExprKind::Object(entries) => {
+                Term::Object(entries.iter().map(|(key, value)| (key.clone(), self.table(value))).collect())
+            }
+            ExprKind::List(items) => Term::List(items.iter().map(|item| self.table(item)).collect()),
+            _ => self.string(value),
+        }
+    }
+}
+
+/// Pulumi converts only `true`, so a parameter that is spelled `True` needs its own comparison.
+fn truth(term: Term, parameter: &Parameter) -> Term {
+    let values = parameter.default.iter().chain(&parameter.allowed_values);
+    let spelling = values.into_iter().find_map(|value| match value.as_str() {
+        "True" | "False" => Some("True"),
+        "TRUE" | "FALSE" => Some("TRUE"),
+        _ => None,
+    });
+    let Some(spelling) = spelling else { return term };
+    let tests = [spelling, "true"].map(|it| Term::Operation(Operator::Equal, vec![term.clone(), Term::string(it)]));
+    Term::Operation(Operator::Or, tests.into())
+}
+
+/// Returns the type of a mapping, or `None` if it has dynamic references.
+fn table_shape(mapping: &Expr) -> Option<Shape> {
+    let mut is_constant = true;
+    mapping.walk(&mut |it| {
+        is_constant &= it.constant().is_some() || matches!(it.kind, ExprKind::List(_) | ExprKind::Object(_))
+    });
+    let mut values = entries(mapping).iter().flat_map(|(_, row)| entries(row)).map(|(_, value)| value);
+    let value = if values.clone().all(|value| value.constant().is_some()) {
+        Shape::String
+    } else if values.all(|value| matches!(value.kind, ExprKind::List(_))) {
+        Shape::strings()
+    } else {
+        Shape::Any
+    };
+    is_constant.then(|| Shape::Map(Box::new(Shape::Map(Box::new(value)))))
+}
+
+pub(super) struct Config {
+    pub name: String,
+    /// The key in the stack's config, if it is not the name.
+    pub key: Option<String>,
+    pub shape: Shape,
+    pub description: String,
+    pub default: Option<Term>,
+    pub is_secret: bool,
+}
+
+impl Config {
+    pub fn declaration(self) -> Declaration {
+        let key = self.key.filter(|key| *key != self.name).map(|key| ("__logicalName", Term::String(key)));
+        let description = Some(comment_text(&self.description)).filter(|text| !text.is_empty());
+        let attributes = [
+            key,
+            description.map(|text| ("description", Term::String(text))),
+            self.default.map(|default| ("default", default)),
+            self.is_secret.then_some(("secret", Term::Boolean(true))),
+        ];
+        let attributes = attributes.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)).collect();
+        let labels = vec![self.name, type_name(&self.shape)];
+        Declaration {
+            comments: Vec::new(),
+            body: Body::Block { keyword: "config", labels, attributes, options: Vec::new() },
+        }
+    }
+}
+
+fn type_name(shape: &Shape) -> String {
+    match shape {
+        Shape::Boolean => "bool".to_owned(),
+        Shape::Integer => "int".to_owned(),
+        Shape::Number => "number".to_owned(),
+        Shape::String => "string".to_owned(),
+        Shape::List(item) => format!("list({})", type_name(item)),
+        Shape::Map(value) => format!("map({})", type_name(value)),
+        Shape::Any | Shape::Object(_) | Shape::Union(_) => "any".to_owned(),
+    }
+}

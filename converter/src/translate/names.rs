@@ -1,0 +1,86 @@
+//! Chooses the names of variables.
+
+use std::collections::{HashMap, HashSet};
+
+use heck::ToLowerCamelCase;
+
+/// Names that PCL or the code from Pulumi's generators gives another meaning. The generators rename keywords themselves.
+const RESERVED: &str = "args awsnative base64 buffer config ctx element entries err false float for if in int invoke item \
+    join json len length lookup max min name notimplemented null opts project pulumi range secret self split stack str \
+    this tobase64 tojson true undefined";
+
+/// The length of the hash at the end of a logical id from the CDK.
+const HASH_LENGTH: usize = 8;
+
+/// Returns the key of a parameter in the stack's config.
+pub(crate) fn config_key(parameter: &str) -> String {
+    parameter.to_lower_camel_case()
+}
+
+pub(super) struct Names {
+    /// In lower case, because Python's names ignore the difference between `subnetAB` and `subnetAb`.
+    taken: HashSet<String>,
+    /// The last number that was appended to a name, which keeps many uses of one name linear.
+    numbers: HashMap<String, usize>,
+}
+
+impl Names {
+    pub fn new() -> Self {
+        Self { taken: RESERVED.split_whitespace().map(str::to_owned).collect(), numbers: HashMap::new() }
+    }
+
+    /// Reserves `name` in camel case. If that is not possible, it adds `kind`, and then a number.
+    pub fn add(&mut self, name: &str, kind: &str) -> String {
+        let words = name.replace(|it: char| !it.is_ascii_alphanumeric(), " ");
+        let mut name = words.to_lower_camel_case();
+        if !name.starts_with(|first: char| first.is_ascii_alphabetic()) {
+            name = format!("{kind} {words}").to_lower_camel_case();
+        }
+        if self.taken.insert(name.to_lowercase()) {
+            return name;
+        }
+        if !name.to_lowercase().ends_with(&kind.to_lowercase()) {
+            name = format!("{name} {kind}").to_lower_camel_case();
+        } else if RESERVED.split_whitespace().any(|reserved| reserved == name) {
+            name = format!("main {name}").to_lower_camel_case();
+        }
+        let mut candidate = name.clone();
+        while !self.taken.insert(candidate.to_lowercase()) {
+            let number = self.numbers.entry(name.clone()).or_insert(1);
+            *number += 1;
+            candidate = format!("{name}{number}");
+        }
+        candidate
+    }
+}
+
+/// Removes the hash that the CDK appends to a logical id: `UploadsBucket4A1B2C3D` is `UploadsBucket`.
+pub(super) fn without_hash(logical_id: &str) -> &str {
+    match logical_id.split_at_checked(logical_id.len().saturating_sub(HASH_LENGTH)) {
+        Some((name, hash)) if !name.is_empty() && hash.chars().all(|it| matches!(it, '0'..='9' | 'A'..='F')) => name,
+        _ => logical_id,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_unique_identifiers() {
+        let mut names = Names::new();
+        for (name, kind, expected) in [
+            ("VPC", "Vpc", "vpc"),
+            ("Vpc", "Parameter", "vpcParameter"),
+            ("vpc", "Vpc", "vpc2"),
+            ("Secret", "Secret", "mainSecret"),
+            ("Config", "Bucket", "configBucket"),
+            ("2Tier", "Subnet", "subnet2Tier"),
+            ("/app/é${x}", "Value", "appX"),
+            ("", "Value", "value"),
+            (without_hash("UploadsBucket4A1B2C3D"), "Bucket", "uploadsBucket"),
+        ] {
+            assert_eq!(names.add(name, kind), expected);
+        }
+    }
+}

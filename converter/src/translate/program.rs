@@ -1,0 +1,212 @@
+//! Translates one template to one PCL file, and holds the state of that translation.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use super::catalog::{self, Target};
+use super::components::{Interface, Interfaces};
+use super::names::{Names, without_hash};
+use super::settings::{Purpose, Setting};
+use super::shape::Shape;
+use super::{Options, RunningStack};
+use crate::diagnostic::{Diagnostics, Location, warning};
+use crate::pcl::{self, Body, Declaration, Term};
+use crate::template::{Expr, Output, Parameter, Resource, Stack};
+
+pub(super) struct Translator<'a> {
+    pub stack: &'a Stack,
+    pub running: Option<&'a RunningStack>,
+    pub is_component: bool,
+    pub diagnostics: &'a mut Diagnostics,
+    pub names: Names,
+    pub parameters: HashMap<&'a str, Variable<&'a Parameter>>,
+    pub mappings: HashMap<&'a str, Variable<&'a Expr>>,
+    pub conditions: HashMap<&'a str, Variable<()>>,
+    pub resources: HashMap<&'a str, Variable<(&'a Resource, Target<'a>)>>,
+    /// Parameters that a condition compares.
+    pub compared: HashSet<&'a str>,
+    /// Config that the template has no parameter for, with its name in the program.
+    pub settings: BTreeMap<Purpose, (String, Setting)>,
+    /// The name of each value that has a variable.
+    shared: HashMap<Term, String>,
+    /// Variables that need no other declaration, such as the region.
+    pub constants: Vec<Declaration>,
+    /// Resources and outputs, each after the variables that it introduced.
+    pub body: Vec<Declaration>,
+    /// Comments for the declaration that is being translated.
+    pub notes: Vec<String>,
+    /// The resources that this declaration reads.
+    pub read: HashSet<&'a str>,
+    /// The number of conditions around the current expression. Under one, a call must not move to a variable.
+    pub guards: usize,
+    /// Whether the current expression is part of a condition.
+    pub in_condition: bool,
+}
+
+pub(super) struct Variable<T> {
+    pub name: String,
+    pub source: T,
+    pub is_used: bool,
+}
+
+/// Returns the PCL of the program, or of the component in `directory`.
+pub(super) fn translate(
+    stack: &Stack,
+    directory: Option<&str>,
+    options: &Options,
+    interfaces: &Interfaces,
+    diagnostics: &mut Diagnostics,
+) -> (String, Interface) {
+    let template = &stack.template;
+    let mut translator = Translator::new(stack, options, directory.is_some(), diagnostics);
+    translator.declare(interfaces);
+    template.resources.iter().for_each(|resource| translator.resource(resource));
+    let mut output_names = Names::new();
+    let mut interface = Interface { directory: directory.unwrap_or_default().to_owned(), ..Interface::default() };
+    for output in &template.outputs {
+        let name = if directory.is_some() { output_names.add(&output.name, "Output") } else { output.name.clone() };
+        translator.output(output, &name);
+        interface.outputs.insert(output.name.clone(), name);
+    }
+    // Each of these steps can use the declarations of the next, so they run in the reverse of the file's order.
+    let body = std::mem::take(&mut translator.body);
+    let conditions = translator.condition_declarations();
+    let mappings = translator.mapping_declarations();
+    let mut declarations = translator.parameter_declarations();
+    declarations.extend(translator.setting_declarations());
+    declarations.append(&mut translator.constants);
+    declarations.extend(mappings.into_iter().chain(conditions).chain(body));
+
+    let used = translator.parameters.into_iter().filter(|(_, variable)| variable.is_used);
+    interface.parameters = used.map(|(name, variable)| (name.to_owned(), variable.name)).collect();
+    interface.settings = translator.settings.into_values().collect();
+    (pcl::print(template.description.as_deref(), &declarations), interface)
+}
+
+impl<'a> Translator<'a> {
+    fn new(stack: &'a Stack, options: &'a Options, is_component: bool, diagnostics: &'a mut Diagnostics) -> Self {
+        Self {
+            stack,
+            running: options.running.as_ref(),
+            is_component,
+            diagnostics,
+            names: Names::new(),
+            parameters: HashMap::new(),
+            mappings: HashMap::new(),
+            conditions: HashMap::new(),
+            resources: HashMap::new(),
+            compared: super::conditions::compared_parameters(&stack.template),
+            settings: BTreeMap::new(),
+            shared: HashMap::new(),
+            constants: Vec::new(),
+            body: Vec::new(),
+            notes: Vec::new(),
+            read: HashSet::new(),
+            guards: 0,
+            in_condition: false,
+        }
+    }
+
+    /// Names the template's declarations. Parameters choose first, because users type their names.
+    fn declare(&mut self, interfaces: &'a Interfaces) {
+        let template = &self.stack.template;
+        for parameter in &template.parameters {
+            let variable = self.variable(&parameter.name, "Parameter", parameter);
+            self.parameters.insert(&parameter.name, variable);
+        }
+        for resource in &template.resources {
+            let target = catalog::target(resource, self.stack, interfaces);
+            let target = self.diagnostics.check(target).unwrap_or(Target::Unsupported(""));
+            let kind =
+                resource.type_name.rsplit("::").next().filter(|it| it.starts_with(|it: char| it.is_ascii_alphabetic()));
+            let kind: String = kind.unwrap_or("Resource").chars().filter(char::is_ascii_alphanumeric).collect();
+            let variable = self.variable(without_hash(&resource.name), &kind, (resource, target));
+            self.resources.insert(&resource.name, variable);
+        }
+        for (name, mapping) in &template.mappings {
+            let variable = self.variable(name, "Mapping", mapping);
+            self.mappings.insert(name, variable);
+        }
+        for (name, _) in &template.conditions {
+            let variable = self.variable(name, "Condition", ());
+            self.conditions.insert(name, variable);
+        }
+    }
+
+    fn variable<T>(&mut self, name: &str, kind: &str, source: T) -> Variable<T> {
+        Variable { name: self.names.add(name, kind), source, is_used: false }
+    }
+
+    fn output(&mut self, output: &'a Output, name: &str) {
+        self.notes.extend(output.description.clone());
+        if let Some(export) = &output.export_name {
+            let help = "keep the exporting stack until its importers read this output with a stack reference";
+            self.note(&export.at, format!("`{export}` is a stack output now, not a CloudFormation export"), help);
+        }
+        let shape = if output.value.constant().is_some() { Shape::String } else { Shape::Union(vec![Shape::Any]) };
+        self.guards += usize::from(output.condition.is_some());
+        let mut value = self.value(&output.value, &shape);
+        self.guards = 0;
+        if let Some(condition) = &output.condition {
+            value = Term::choice(self.condition(condition), value, Term::Null);
+        }
+        // Pulumi's Python generator does not translate other expressions in the output of a component.
+        if self.is_component && !matches!(value, Term::Name(_) | Term::Attribute(..)) {
+            value = self.share(&format!("{name} value"), value);
+        }
+        self.block("output", vec![name.to_owned()], vec![("value".to_owned(), value)], Vec::new());
+    }
+
+    /// Ends the current declaration.
+    pub fn block(
+        &mut self,
+        keyword: &'static str,
+        labels: Vec<String>,
+        attributes: Vec<(String, Term)>,
+        options: Vec<(String, Term)>,
+    ) {
+        let comments = std::mem::take(&mut self.notes);
+        self.body.push(Declaration { comments, body: Body::Block { keyword, labels, attributes, options } });
+    }
+
+    /// Returns a variable for a value, and declares it before the current declaration if it is new.
+    ///
+    /// Under a condition the value stays in place: an export that only production imports may not exist elsewhere.
+    pub fn share(&mut self, name: &str, value: Term) -> Term {
+        if self.guards > 0 && !self.shared.contains_key(&value) {
+            return value;
+        }
+        let (variable, declaration) = self.intern(name, value);
+        self.body.extend(declaration);
+        variable
+    }
+
+    /// Returns a variable at the top of the file for a value that needs nothing else and cannot fail.
+    pub fn share_constant(&mut self, name: &str, value: Term) -> Term {
+        let (variable, declaration) = self.intern(name, value);
+        self.constants.extend(declaration);
+        variable
+    }
+
+    fn intern(&mut self, name: &str, value: Term) -> (Term, Option<Declaration>) {
+        if let Some(known) = self.shared.get(&value) {
+            return (Term::name(known), None);
+        }
+        let name = self.names.add(name, "Value");
+        self.shared.insert(value.clone(), name.clone());
+        (Term::name(&name), Some(Declaration { comments: Vec::new(), body: Body::Local(name, value) }))
+    }
+
+    /// Warns about something that the program lacks, and marks the current declaration.
+    pub fn note(&mut self, at: &Location, message: String, help: &str) {
+        self.notes.push(format!("TODO: {message} (line {}); {help}.", at.line));
+        self.diagnostics.report(warning(at, message, help));
+    }
+
+    /// Warns about a value without an equivalent, and returns a placeholder that stops the program.
+    pub fn placeholder(&mut self, at: &Location, message: String, help: &str) -> Term {
+        let placeholder = Term::placeholder(&format!("{message} (line {})", at.line));
+        let help = format!("{}; the program stops at its placeholder until then", help.trim_end_matches('?'));
+        self.diagnostics.report(warning(at, message, help));
+        placeholder
+    }
+}

@@ -1,0 +1,135 @@
+//! Translates `Ref` and `Fn::GetAtt` of resources.
+
+use metadata::view::{Properties, Type};
+
+use super::catalog::Target;
+use super::program::Translator;
+use super::shape::{Shape, find_property};
+use crate::diagnostic::{Location, error, suggest};
+use crate::pcl::{self, Term};
+use crate::physical_id::{self, Part};
+use crate::template::Resource;
+
+impl<'a> Translator<'a> {
+    /// Returns the variable of a resource, and notes that the current declaration reads it.
+    fn instance(&mut self, name: &'a str) -> Option<(Term, &'a Resource, Target<'a>)> {
+        let variable = self.resources.get(name)?;
+        let (resource, target) = variable.source;
+        self.read.insert(name);
+        let term = Term::name(&variable.name);
+        Some((if resource.for_each.is_some() { term.index(Term::Number("0".into())) } else { term }, resource, target))
+    }
+
+    pub(super) fn physical_id(&mut self, name: &'a str, at: &Location) -> Term {
+        match self.instance(name) {
+            Some((instance, _, Target::Custom)) => instance.attribute("physicalResourceId"),
+            Some((instance, _, Target::Extension)) => instance.attribute("id"),
+            Some((instance, _, Target::Unsupported(_))) => instance,
+            // The physical id of a replaced type is an opaque name, so any id serves.
+            Some((instance, Resource { origin: Some(_), .. }, _)) => instance.attribute("id"),
+            Some((instance, resource, Target::Native(native))) => native_physical_id(&instance, resource, native)
+                .unwrap_or_else(|| {
+                    let message = format!("the value of `Ref` for {} is not known", resource.type_name);
+                    self.note(at, message, "check that the resource's `id` is the right value");
+                    instance.attribute("id")
+                }),
+            Some((_, _, Target::Component(_))) | None => {
+                self.read.remove(name);
+                self.placeholder(at, format!("`{name}` has no id in the program"), "use another value")
+            }
+        }
+    }
+
+    pub(super) fn attribute(&mut self, name: &'a str, attribute: &str, shape: &Shape, at: &Location) -> Term {
+        let Some((instance, resource, target)) = self.instance(name) else { return self.physical_id(name, at) };
+        let key = pcl::text(vec![Term::string(attribute)]);
+        match target {
+            Target::Custom => instance.attribute("data").index(key),
+            Target::Extension => {
+                attribute.split('.').fold(instance.attribute("outputs"), |it, key| it.index(Term::string(key)))
+            }
+            Target::Unsupported(_) => Term::placeholder(&format!("{attribute} of {name}")),
+            Target::Component(interface) => {
+                let output = attribute.strip_prefix("Outputs.").unwrap_or(attribute);
+                if let Some(output) = interface.outputs.get(output) {
+                    return instance.attribute(output);
+                }
+                let help = suggest(output, interface.outputs.keys().map(String::as_str), "declare it in that template");
+                self.diagnostics.report(error(at, format!("the nested stack `{name}` has no output `{output}`"), help));
+                Term::Null
+            }
+            Target::Native(_) if resource.origin.is_some() && attribute == "Id" => instance.attribute("id"),
+            Target::Native(_) if resource.is_nested_stack() && attribute.starts_with("Outputs.") => {
+                stack_output(instance, &attribute["Outputs.".len()..])
+            }
+            Target::Native(native) => match output(instance, native.properties(), attribute) {
+                // In free-form JSON, CloudFormation passes a port as a string.
+                Some((term, Type::Integer | Type::Number | Type::Boolean)) if matches!(shape, Shape::Any) => {
+                    as_string(term)
+                }
+                Some((term, _)) => term,
+                None => {
+                    let known = native.properties().iter().map(|it| it.cfn_name());
+                    let help = suggest(attribute, known, "use an attribute that the type has");
+                    let message = format!("{} has no attribute `{attribute}`", resource.type_name);
+                    self.diagnostics.report(error(at, message, help));
+                    Term::Null
+                }
+            },
+        }
+    }
+}
+
+/// PCL has no conversion function, and `"${x}"` is `x` itself.
+pub(super) fn as_string(term: Term) -> Term {
+    Term::Call("join", vec![Term::string(""), Term::List(vec![term])])
+}
+
+/// Reads an output of a stack that stays in CloudFormation.
+fn stack_output(stack: Term, name: &str) -> Term {
+    Term::Matching(Box::new(stack.attribute("outputs")), ["outputKey", "outputValue"], name.to_owned())
+        .index(Term::Number("0".into()))
+}
+
+/// Follows the path of an attribute, such as `Endpoint.Port`.
+fn output(object: Term, properties: Properties, path: &str) -> Option<(Term, Type)> {
+    if let Some(property) = find_property(properties, path).or_else(|| properties.get_cfn(&path.replace('.', ""))) {
+        return Some((object.attribute(property.name()), property.ty()));
+    }
+    let (first, rest) = path.split_once('.')?;
+    let property = find_property(properties, first)?;
+    let object = object.attribute(property.name());
+    match property.ty() {
+        Type::Object(inner) if !inner.properties().is_empty() => output(object, inner.properties(), rest),
+        Type::Map(value) => Some((object.index(Term::string(rest)), value.get())),
+        Type::Any | Type::Object(_) => {
+            Some((rest.split('.').fold(object, |it, key| it.index(Term::string(key))), Type::Any))
+        }
+        _ => None,
+    }
+}
+
+fn native_physical_id(instance: &Term, resource: &Resource, native: metadata::view::Resource) -> Option<Term> {
+    let mut terms = Vec::new();
+    for part in physical_id::parts(native, &|name| resource.property(name).is_some())? {
+        terms.push(match part {
+            Part::Text(text) => Term::string(text),
+            Part::Identifier => instance.clone().attribute("id"),
+            Part::Property(path) => property_value(instance, native, path)?,
+        });
+    }
+    Some(pcl::text(terms))
+}
+
+/// Reads a property for a physical id. An optional output has a nullable type, so a part of `id` is preferred to it.
+fn property_value(instance: &Term, native: metadata::view::Resource, path: &str) -> Option<Term> {
+    let optional = native.properties().get_cfn(path).filter(|it| it.input() && !it.required());
+    let identifier = native.primary_identifier();
+    match optional.and_then(|property| identifier.iter().position(|part| part == property.name())) {
+        Some(position) => {
+            let parts = Term::Call("split", vec![Term::string("|"), instance.clone().attribute("id")]);
+            Some(parts.index(Term::Number(position.to_string())))
+        }
+        None => output(instance.clone(), native.properties(), path).map(|(term, _)| term),
+    }
+}

@@ -1,0 +1,155 @@
+//! Translates resources.
+
+use std::collections::HashSet;
+
+use super::catalog::Target;
+use super::program::Translator;
+use super::shape::Shape;
+use crate::diagnostic::{error, warning};
+use crate::pcl::{Body, Declaration, Term};
+use crate::template::{Pseudo, Resource};
+
+const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
+const EXTENSION_RESOURCE: &str = "aws-native:index:ExtensionResource";
+
+impl<'a> Translator<'a> {
+    pub(super) fn resource(&mut self, resource: &'a Resource) {
+        let Some(variable) = self.resources.get(resource.name.as_str()) else { return };
+        let (name, (_, target)) = (variable.name.clone(), variable.source);
+        self.read.clear();
+        self.guards = usize::from(resource.condition.is_some());
+        let (keyword, token, mut inputs) = match target {
+            Target::Native(native) => {
+                let inputs = self.properties(&resource.properties, native.properties(), &resource.at);
+                ("resource", native.token().to_owned(), inputs)
+            }
+            Target::Custom => ("resource", CUSTOM_RESOURCE.to_owned(), self.custom_inputs(resource)),
+            Target::Extension => ("resource", EXTENSION_RESOURCE.to_owned(), self.extension_inputs(resource)),
+            Target::Component(interface) => {
+                let path = format!("{}/{}", if self.is_component { ".." } else { "." }, interface.directory);
+                ("component", path, self.component_inputs(resource, interface))
+            }
+            Target::Unsupported(classic) => return self.unsupported(resource, name, classic),
+        };
+        if name != resource.name {
+            inputs.insert(0, ("__logicalName".to_owned(), Term::string(&resource.name)));
+        }
+        self.note_attributes(resource, target);
+        let options = [
+            ("range", self.range(resource)),
+            ("dependsOn", self.depends_on(resource)),
+            ("retainOnDelete", self.retention(resource)),
+            ("customTimeouts", custom_timeouts(resource)),
+        ];
+        self.guards = 0;
+        let options = options.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect();
+        self.block(keyword, vec![name, token], inputs, options);
+    }
+
+    fn note_attributes(&mut self, resource: &Resource, target: Target) {
+        for (attribute, at) in &resource.unsupported {
+            let help = match *attribute {
+                "CreationPolicy" => "Pulumi waits for no signal, so remove `cfn-signal` from the user data",
+                "UpdatePolicy" => "updates follow the service's defaults, so roll out changes to instances yourself",
+                _ => "`cfn-init` needs a CloudFormation stack, so move this setup into the user data",
+            };
+            self.note(at, format!("{attribute} has no equivalent"), help);
+        }
+        if resource.is_nested_stack() && !matches!(target, Target::Component(_)) {
+            let message =
+                format!("`{}` stays a CloudFormation stack, because its template is not a local file", resource.name);
+            let help = "to get a component, set TemplateURL to the path of a copy, or convert the running stack";
+            self.diagnostics.report(warning(&resource.at, message, help));
+        }
+    }
+
+    fn unsupported(&mut self, resource: &'a Resource, name: String, classic: &str) {
+        let help = match classic {
+            "" => "manage it with another provider, or remove it".to_owned(),
+            token => format!("declare it as `{token}` of the `aws` package"),
+        };
+        let message = format!("`{}` is an {}, which Cloud Control does not manage", resource.name, resource.type_name);
+        let mut value = self.placeholder(&resource.at, message, &help);
+        if let Some(condition) = &resource.condition {
+            value = Term::choice(self.condition(condition), value, Term::Null);
+        }
+        self.guards = 0;
+        self.body.push(Declaration { comments: vec![format!("TODO: {help}.")], body: Body::Local(name, value) });
+    }
+
+    fn custom_inputs(&mut self, resource: &'a Resource) -> Vec<(String, Term)> {
+        let Some(service_token) = resource.property("ServiceToken") else {
+            let message = format!("the custom resource `{}` has no `ServiceToken`", resource.name);
+            self.diagnostics.report(error(&resource.at, message, "add the ARN of its function"));
+            return Vec::new();
+        };
+        let is_topic = service_token
+            .resources()
+            .iter()
+            .filter_map(|name| self.resources.get(name))
+            .any(|it| it.source.0.type_name == "AWS::SNS::Topic");
+        let service_token = if is_topic || service_token.to_string().contains(":sns:") {
+            let message = format!("the custom resource `{}` is backed by an SNS topic", resource.name);
+            self.placeholder(&service_token.at, message, "use the ARN of the function that handles its events")
+        } else {
+            self.string(service_token)
+        };
+        let mut inputs = vec![
+            ("resourceType", Term::string(&resource.type_name)),
+            ("serviceToken", service_token),
+            ("bucketName", self.response_bucket(&resource.at)),
+            ("bucketKeyPrefix", Term::string("custom-resources/")),
+            // Handlers also get `ServiceToken` here, and some fail without it.
+            ("customResourceProperties", self.map(&resource.properties, &Shape::Any)),
+        ];
+        if self.stack.id.is_some() {
+            inputs.push(("stackId", self.pseudo(Pseudo::StackId, &resource.at)));
+        }
+        inputs.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
+    }
+
+    fn extension_inputs(&mut self, resource: &'a Resource) -> Vec<(String, Term)> {
+        let message = format!("the schema of {} is not known, so values keep their written types", resource.type_name);
+        self.note(
+            &resource.at,
+            message,
+            "list its create-only and write-only properties in `createOnly` and `writeOnly`",
+        );
+        let properties = self.map(&resource.properties, &Shape::Any);
+        vec![("type".to_owned(), Term::string(&resource.type_name)), ("properties".to_owned(), properties)]
+    }
+
+    fn range(&mut self, resource: &'a Resource) -> Option<Term> {
+        let condition = resource.condition.as_ref().map(|condition| self.condition(condition));
+        let items = resource.for_each.as_ref().map(|list| self.value(list, &Shape::strings()));
+        match (condition, items) {
+            (Some(condition), Some(items)) => Some(Term::choice(condition, items, Term::List(Vec::new()))),
+            (condition, items) => condition.or(items),
+        }
+    }
+
+    /// Lists the dependencies that the inputs do not show: `DependsOn`, and references that became config.
+    fn depends_on(&mut self, resource: &'a Resource) -> Option<Term> {
+        let (mut terms, mut listed) = (Vec::new(), HashSet::new());
+        let explicit: HashSet<_> = resource.depends_on.iter().map(String::as_str).collect();
+        let mut is_sparse = false;
+        for name in resource.dependencies() {
+            let Some(variable) = self.resources.get(name) else { continue };
+            let (dependency, target) = variable.source;
+            let is_implied = self.read.contains(name) && !explicit.contains(name);
+            if !is_implied && !matches!(target, Target::Unsupported(_)) && listed.insert(name) {
+                is_sparse |= dependency.condition.is_some();
+                terms.push(Term::name(&variable.name));
+            }
+        }
+        (!terms.is_empty()).then(|| if is_sparse { Term::Present(terms) } else { Term::List(terms) })
+    }
+}
+
+fn custom_timeouts(resource: &Resource) -> Option<Term> {
+    let seconds: u32 =
+        resource.property("ServiceTimeout").filter(|_| resource.is_custom())?.constant()?.parse().ok()?;
+    let limits =
+        ["create", "update", "delete"].map(|operation| (operation.to_owned(), Term::String(format!("{seconds}s"))));
+    Some(Term::Object(limits.into()))
+}

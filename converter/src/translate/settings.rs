@@ -1,0 +1,141 @@
+//! Values that CloudFormation supplies: pseudo parameters, secrets and the response bucket of custom resources.
+//!
+//! Those without a provider function become config.
+
+use super::config::Config;
+use super::functions::last_words;
+use super::program::Translator;
+use super::shape::Shape;
+use crate::diagnostic::{Location, warning};
+use crate::pcl::{self, Declaration, Term};
+use crate::template::{Expr, Pseudo};
+
+const EXAMPLE_STACK_ID: &str = "arn:aws:cloudformation:REGION:ACCOUNT:stack/NAME/UUID";
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Purpose {
+    Pseudo(Pseudo),
+    ResponseBucket,
+    /// With the text of the dynamic reference.
+    Secret(String),
+}
+
+#[derive(Clone)]
+pub(super) struct Setting {
+    pub purpose: Purpose,
+    pub name: String,
+    /// The first use.
+    pub at: Location,
+    /// A noun phrase.
+    pub description: String,
+    pub default: Option<Term>,
+}
+
+impl<'a> Translator<'a> {
+    pub(super) fn pseudo(&mut self, pseudo: Pseudo, at: &Location) -> Term {
+        let (function, result) = match pseudo {
+            Pseudo::AccountId if !self.in_condition => ("getAccountId", "accountId"),
+            Pseudo::Partition if !self.in_condition => ("getPartition", "partition"),
+            Pseudo::Region if !self.in_condition => ("getRegion", "region"),
+            Pseudo::UrlSuffix if !self.in_condition => ("getUrlSuffix", "urlSuffix"),
+            _ => return self.setting(self.pseudo_setting(pseudo, at)),
+        };
+        self.share_constant(result, Term::invoke(function, Vec::new(), result))
+    }
+
+    pub(super) fn pseudo_setting(&self, pseudo: Pseudo, at: &Location) -> Setting {
+        let id = self.stack.id.as_deref();
+        let field = |position| id.and_then(|id| id.split(':').nth(position)).map(Term::string);
+        let (name, description, default) = match pseudo {
+            Pseudo::AccountId => ("awsAccountId", "the account of the deployment, for conditions".to_owned(), field(4)),
+            Pseudo::Partition => {
+                ("awsPartition", "the partition of the deployment, for conditions".to_owned(), field(1))
+            }
+            Pseudo::Region => {
+                ("awsRegion", "the same region as aws-native:region, for conditions".to_owned(), field(3))
+            }
+            Pseudo::UrlSuffix => ("awsUrlSuffix", "the domain of AWS's endpoints, for conditions".to_owned(), None),
+            Pseudo::NotificationArns => {
+                let topics = self.running.iter().flat_map(|running| &running.notification_arns);
+                let default = Term::List(topics.map(Term::string).collect());
+                ("notificationArns", "the topics that AWS::NotificationARNs lists".to_owned(), Some(default))
+            }
+            Pseudo::StackId => {
+                let description = format!("the value of AWS::StackId, which must be unique: {EXAMPLE_STACK_ID}");
+                ("stackId", description, id.map(Term::string))
+            }
+            Pseudo::StackName => {
+                let [project, stack] = ["project", "stack"].map(|function| Term::Call(function, Vec::new()));
+                let default = id.map_or_else(
+                    || pcl::text(vec![project, Term::string("-"), stack]),
+                    |id| Term::string(stack_name(id)),
+                );
+                ("stackName", "the value of AWS::StackName".to_owned(), Some(default))
+            }
+        };
+        Setting { purpose: Purpose::Pseudo(pseudo), name: name.to_owned(), at: at.clone(), description, default }
+    }
+
+    pub(super) fn response_bucket(&mut self, at: &Location) -> Term {
+        self.setting(Setting {
+            purpose: Purpose::ResponseBucket,
+            name: "customResourceBucket".to_owned(),
+            at: at.clone(),
+            description: "an existing bucket in this region for the responses of custom resources".to_owned(),
+            default: None,
+        })
+    }
+
+    /// Cloud Control cannot read the value of a secret, and PCL cannot parse the JSON in it.
+    pub(super) fn secret(&mut self, id: &Expr, selector: &str, at: &Location) -> Term {
+        let mut fields = selector.split(':').skip(1);
+        let key = fields.next().unwrap_or_default();
+        let mut description = format!("the Secrets Manager secret {id}");
+        description.extend(fields.filter(|version| !version.is_empty()).map(|version| format!(", version {version}")));
+        if !key.is_empty() {
+            description = format!("the key {key} of {description}");
+        }
+        if !id.resources().is_empty() {
+            description += " (to create that secret first, set any value and run `pulumi up --target`)";
+        }
+        let (purpose, name) = (Purpose::Secret(format!("{id}:{selector}")), format!("{} {key}", last_words(id)));
+        let term = self.setting(Setting { purpose, name, at: at.clone(), description, default: None });
+        if self.is_component { Term::Call("secret", vec![term]) } else { term }
+    }
+
+    pub(super) fn setting(&mut self, setting: Setting) -> Term {
+        let entry = self.settings.entry(setting.purpose.clone());
+        Term::name(&entry.or_insert_with(|| (self.names.add(&setting.name, "Setting"), setting)).0)
+    }
+
+    pub(super) fn setting_declarations(&mut self) -> Vec<Declaration> {
+        let mut declarations = Vec::new();
+        for (name, setting) in self.settings.values() {
+            let is_secret = matches!(setting.purpose, Purpose::Secret(_)) && !self.is_component;
+            if setting.default.is_none() && !self.is_component {
+                let help = format!("run `pulumi config set {}{name}`", if is_secret { "--secret " } else { "" });
+                self.diagnostics.report(warning(
+                    &setting.at,
+                    format!("the program needs {}", setting.description),
+                    help,
+                ));
+            }
+            let is_list = setting.purpose == Purpose::Pseudo(Pseudo::NotificationArns);
+            let config = Config {
+                name: name.clone(),
+                key: None,
+                shape: if is_list { Shape::strings() } else { Shape::String },
+                description: format!("Set this to {}.", setting.description),
+                default: setting.default.clone().filter(|_| !self.is_component),
+                is_secret,
+            };
+            declarations.push(config.declaration());
+        }
+        declarations
+    }
+}
+
+/// Returns the name in the ARN of a stack.
+pub(super) fn stack_name(id: &str) -> &str {
+    id.split('/').nth(1).unwrap_or(id)
+}

@@ -1,0 +1,130 @@
+//! Translates written values together with the schema, so that only the names of typed properties change.
+
+use metadata::view::Properties;
+
+use super::program::Translator;
+use super::shape::{Shape, find_property};
+use crate::diagnostic::{Location, suggest, warning};
+use crate::pcl::{Body, Declaration, Term};
+use crate::template::{Condition, Expr, ExprKind};
+
+impl<'a> Translator<'a> {
+    pub(super) fn value(&mut self, expr: &'a Expr, shape: &Shape) -> Term {
+        match (&expr.kind, shape.arm(expr)) {
+            (ExprKind::NoValue | ExprKind::Null, _) => Term::Null,
+            (ExprKind::If { condition, then, otherwise }, _) => {
+                self.choice(condition, [then, otherwise], |it, branch| it.value(branch, shape))
+            }
+            (ExprKind::Boolean(value), Shape::Any) => Term::Boolean(*value),
+            (ExprKind::Number(text), Shape::Any) => Term::Number(text.clone()),
+            (ExprKind::Boolean(_) | ExprKind::Number(_) | ExprKind::String(_), shape) => self.scalar(expr, shape),
+            (ExprKind::List(items), Shape::Any) => self.list(items, &Shape::Any),
+            (ExprKind::List(items), Shape::List(item)) => self.list(items, item),
+            (ExprKind::Object(entries), Shape::Any) => self.map(entries, &Shape::Any),
+            (ExprKind::Object(entries), Shape::Map(value)) => self.map(entries, value),
+            (ExprKind::Object(entries), Shape::Object(properties)) => {
+                Term::Object(self.properties(entries, *properties, &expr.at))
+            }
+            // CloudFormation serializes a document for a property that holds JSON as a string.
+            (ExprKind::Object(entries), Shape::String) => Term::Call("toJSON", vec![self.map(entries, &Shape::Any)]),
+            (ExprKind::List(_) | ExprKind::Object(_), shape) => self.mismatch(expr, shape),
+            _ => self.computed(expr, shape),
+        }
+    }
+
+    pub(super) fn choice(
+        &mut self,
+        condition: &'a Condition,
+        branches: [&'a Expr; 2],
+        translate: impl Fn(&mut Self, &'a Expr) -> Term,
+    ) -> Term {
+        let condition = self.condition(condition);
+        self.guards += 1;
+        let [then, otherwise] = branches.map(|branch| translate(self, branch));
+        self.guards -= 1;
+        Term::choice(condition, then, otherwise)
+    }
+
+    fn scalar(&mut self, expr: &Expr, shape: &Shape) -> Term {
+        let text = expr.constant().unwrap_or_default();
+        match shape.scalar(text) {
+            Some(term) => term,
+            // Templates write an empty string for "not set", whatever the type.
+            None if text.is_empty() => Term::Null,
+            None => self.mismatch(expr, shape),
+        }
+    }
+
+    fn mismatch(&mut self, expr: &Expr, shape: &Shape) -> Term {
+        self.placeholder(&expr.at, format!("the schema expects {} here", shape.noun()), "correct the value")
+    }
+
+    fn list(&mut self, items: &'a [Expr], shape: &Shape) -> Term {
+        let is_sparse = items.iter().any(Expr::may_be_absent);
+        let mut terms: Vec<_> = items.iter().map(|item| self.value(item, shape)).collect();
+        if !matches!(shape, Shape::Any) {
+            terms.retain(|term| *term != Term::Null);
+        }
+        match <[Term; 1]>::try_from(terms) {
+            Ok([only]) if is_sparse => list_of_optional(only),
+            Ok(only) => Term::List(only.into()),
+            Err(terms) if is_sparse => Term::Present(terms),
+            Err(terms) => Term::List(terms),
+        }
+    }
+
+    pub(super) fn map(&mut self, entries: impl IntoIterator<Item = &'a (String, Expr)>, shape: &Shape) -> Term {
+        Term::Object(entries.into_iter().map(|(key, value)| (key.clone(), self.value(value, shape))).collect())
+    }
+
+    /// Translates the properties of a resource or of a typed object.
+    pub(super) fn properties(
+        &mut self,
+        entries: &'a [(String, Expr)],
+        properties: Properties,
+        at: &Location,
+    ) -> Vec<(String, Term)> {
+        let mut terms: Vec<(String, Term)> = Vec::new();
+        for (key, value) in entries {
+            let property = find_property(properties, key).filter(|it| it.input());
+            let Some(property) = property.filter(|it| terms.iter().all(|(name, _)| name != it.name())) else {
+                self.unknown_property(key, value, properties);
+                continue;
+            };
+            if property.cfn_name() != key {
+                let message = format!("`{key}` is read as `{}`", property.cfn_name());
+                self.diagnostics.report(warning(&value.at, message, "check that CloudFormation did not ignore it"));
+            }
+            let term = self.value(value, &property.ty().into());
+            terms.extend((term != Term::Null).then(|| (property.name().to_owned(), term)));
+        }
+        for property in properties.iter().filter(|it| it.input() && it.required()) {
+            if terms.iter().all(|(name, _)| name != property.name()) {
+                let message = format!("the required property `{}` is missing", property.cfn_name());
+                terms.push((property.name().to_owned(), self.placeholder(at, message, "give it a value")));
+            }
+        }
+        terms
+    }
+
+    /// A program cannot name such a property, so its placeholder is a variable.
+    fn unknown_property(&mut self, key: &str, value: &Expr, properties: Properties) {
+        let known = properties.iter().filter(|it| it.input()).map(|it| it.cfn_name());
+        let help = suggest(key, known, "remove it, or check its indentation");
+        let placeholder = self.placeholder(&value.at, format!("the schema has no input `{key}` here"), &help);
+        let name = self.names.add(&format!("unknown {key}"), "Property");
+        self.body.push(Declaration { comments: Vec::new(), body: Body::Local(name, placeholder) });
+    }
+}
+
+/// Turns `c ? item : null` into `c ? [item] : []`.
+fn list_of_optional(item: Term) -> Term {
+    match item {
+        Term::Null => Term::List(Vec::new()),
+        Term::Choice(operands) => {
+            let [condition, then, otherwise] = *operands;
+            Term::choice(condition, list_of_optional(then), list_of_optional(otherwise))
+        }
+        item => Term::List(vec![item]),
+    }
+}
