@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
@@ -14,14 +15,15 @@ import (
 	"github.com/pulumi/pulumi/pkg/v3/codegen/pcl"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
 	"github.com/pulumi/pulumi/sdk/v3/go/common/util/rpcutil"
+	"github.com/pulumi/pulumi/sdk/v3/go/common/workspace"
 	pulumirpc "github.com/pulumi/pulumi/sdk/v3/proto/go"
 )
 
 // hostPrefix starts the name under which the engine looks for a language host.
 const hostPrefix = "pulumi-language-"
 
-// host is the part of a language host that `pulumi import` needs to print code. It cannot run programs.
-// Tests link this binary as pulumi-language-python, so that they need no language plugin.
+// host is the part of a language host that `pulumi import` and `pulumi convert` need to generate code.
+// It cannot run programs. Tests link this binary as pulumi-language-python, so that they need no language plugin.
 type host struct {
 	pulumirpc.UnimplementedLanguageRuntimeServer
 	language language
@@ -74,6 +76,30 @@ func (h *host) GenerateProgram(
 	}
 	source, diagnostics, err := h.language.program(program)
 	return &pulumirpc.GenerateProgramResponse{Source: source}, failure(err, diagnostics)
+}
+
+func (h *host) GenerateProject(
+	_ context.Context, request *pulumirpc.GenerateProjectRequest,
+) (*pulumirpc.GenerateProjectResponse, error) {
+	var project workspace.Project
+	if err := json.Unmarshal([]byte(request.Project), &project); err != nil {
+		return nil, err
+	}
+	loader, err := schema.NewLoaderClient(request.LoaderTarget)
+	if err != nil {
+		return nil, err
+	}
+	defer loader.Close()
+	program, diagnostics, err := pcl.BindDirectory(request.SourceDirectory, schema.NewCachedLoader(loader))
+	if err := failure(err, diagnostics); err != nil {
+		return nil, err
+	}
+	return &pulumirpc.GenerateProjectResponse{}, h.language.project(request.TargetDirectory, project, program)
+}
+
+// Link has nothing to do, but `pulumi convert` calls it even for a project without local packages.
+func (*host) Link(context.Context, *pulumirpc.LinkRequest) (*pulumirpc.LinkResponse, error) {
+	return &pulumirpc.LinkResponse{}, nil
 }
 
 func failure(err error, diagnostics hcl.Diagnostics) error {

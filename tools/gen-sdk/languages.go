@@ -13,6 +13,7 @@ import (
 	"github.com/pulumi/pulumi/pkg/v3/codegen/pcl"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/python"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
+	"github.com/pulumi/pulumi/sdk/v3/go/common/workspace"
 )
 
 // files maps a path below an SDK's folder, with forward slashes, to the file's contents.
@@ -26,6 +27,8 @@ type language struct {
 	generate func(*schema.Package) (map[string][]byte, error)
 	// program prints a bound program in this language.
 	program func(*pcl.Program) (map[string][]byte, hcl.Diagnostics, error)
+	// project writes a bound program and its project files to a directory.
+	project func(string, workspace.Project, *pcl.Program) error
 	// extras optionally returns additional files of the published SDK.
 	extras func(files) files
 	// beside optionally returns files for the SDK's parent directory.
@@ -40,6 +43,9 @@ var languages = []language{
 	{
 		name:    "python",
 		program: python.GenerateProgram,
+		project: func(directory string, project workspace.Project, program *pcl.Program) error {
+			return python.GenerateProject(directory, project, program, nil, "", "")
+		},
 		generate: func(pkg *schema.Package) (map[string][]byte, error) {
 			return python.GeneratePackage("pulumi-language-python", pkg, nil, noLoader)
 		},
@@ -48,6 +54,9 @@ var languages = []language{
 	{
 		name:    "nodejs",
 		program: nodejs.GenerateProgram,
+		project: func(directory string, project workspace.Project, program *pcl.Program) error {
+			return nodejs.GenerateProject(directory, project, program, nil, false, "nodejs")
+		},
 		generate: func(pkg *schema.Package) (map[string][]byte, error) {
 			return nodejs.GeneratePackage("pulumi-language-nodejs", pkg, nil, nil, false, noLoader)
 		},
@@ -55,6 +64,9 @@ var languages = []language{
 	{
 		name:    "go",
 		program: gogen.GenerateProgram,
+		project: func(directory string, project workspace.Project, program *pcl.Program) error {
+			return gogen.GenerateProject(directory, project, program, nil)
+		},
 		generate: func(pkg *schema.Package) (map[string][]byte, error) {
 			return gogen.GeneratePackage("pulumi-language-go", pkg, nil)
 		},
