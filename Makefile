@@ -14,9 +14,11 @@ TYPED := --workspace --test types $(addprefix --features generated/,dynamodb iam
 TEST = GOGC=400 OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
+# A Python environment with AWS's SAM translator, which the converter's tests run.
+SAM_PYTHON := $(TARGET)/sam/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
 PLUGIN := pulumi-resource-aws-native
-TOOLS := cloudcontrol-emulator pulumi-gen-aws-native ubx-pulumi
+TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
 BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
 STATIC_BUILD = $(CARGO) --config scripts/static.toml build --workspace
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
@@ -44,6 +46,11 @@ demo-package: pulumi generate ## Build a typed package from a third-party schema
 	@$(BUILD) --bins
 	@$(TARGET)/debug/services $@
 
+.PHONY: demo-convert
+demo-convert: pulumi generate ## Convert and deploy a CloudFormation template, then adopt a running stack, on the emulator
+	@$(BUILD) --bins
+	@$(TARGET)/debug/services $@
+
 .PHONY: demo-ubx
 demo-ubx: pulumi generate ## Compile, plan, apply and destroy a stack through the UbxPlugin server
 	@$(BUILD) --bins
@@ -60,6 +67,7 @@ build: release-generate ## Build release binaries into bin/
 	@mkdir -p bin
 	@cp $(addprefix $(TARGET)/release/,$(BINARIES)) bin/
 	@ln -sf pulumi-resource-aws-native bin/lumi-resource-aws-native
+	@ln -sf pulumi-converter-cloudformation bin/cf2pulumi
 
 .PHONY: install
 install: release-generate pulumi ## Build the plugin and install it into the Pulumi home
@@ -91,7 +99,7 @@ tools: ## Do the same for the CLI and the reference YAML host
 ##@ Maintainers
 
 .PHONY: test
-test: pulumi generate $(GRPC_PYTHON) ## Run the test suite [FACTS=DIR adds the tests of recordings]
+test: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) ## Run the test suite [FACTS=DIR adds the tests of recordings]
 	@scripts/tools.sh gen-sdk
 	$(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast$(if $(FACTS), -- --include-ignored)
 	$(TEST) $(TYPED)
@@ -333,7 +341,7 @@ bench-emulator: generate ## Measure the emulator's throughput, latency and memor
 	@$(CARGO) build $(QUIET) --release -p emulator
 	@$(CARGO) run $(QUIET) -p tests --bin load -- --emulator $(TARGET)/release/cloudcontrol-emulator $(LOAD)
 
-$(GRPC_PYTHON): scripts/replay.txt
+$(GRPC_PYTHON) $(SAM_PYTHON): $(TARGET)/%/installed.txt: scripts/%.txt
 	@python3 -m venv $(@D)
 	@$(@D)/bin/pip install --quiet --disable-pip-version-check --require-hashes --only-binary=:all: -r $<
 	@cp $< $@

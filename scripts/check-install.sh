@@ -54,6 +54,16 @@ YAML
   cmp "$provider" "$PULUMI_HOME/plugins/resource-aws-native-v$version/pulumi-resource-aws-native"
 }
 
+# Installs the converter from its archive in $1. With the plugin and with cf2pulumi, a template becomes the same program.
+convert_template() (
+  local version template=$repository/examples/cloudformation/orders.yaml
+  export PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true
+  version=$("$provider" --version | cut -d ' ' -f 2)
+  pulumi plugin install converter cloudformation "$version" --file "$1"/pulumi-converter-cloudformation-v*.tar.gz
+  pulumi convert --from cloudformation --language pcl --strict --out "$work/converted" -- "$template"
+  "$work/bin/cf2pulumi" pcl "$template" | cmp - "$work/converted/main.pp"
+)
+
 # Creates a root directory with only the provider, the YAML host, the random devices and the files that a host name
 # lookup reads, and the script `in-root` that runs a command there.
 create_empty_root() {
@@ -113,5 +123,8 @@ if [ "$1" = static ]; then
   AWS_ENDPOINT_URL=${AWS_ENDPOINT_URL/127.0.0.1/localhost}
 fi
 deploy_with_published_sdk
-if [ "$1" = archive ]; then deploy_with_download_url "$2"; fi
+if [ "$1" = archive ]; then
+  deploy_with_download_url "$2"
+  convert_template "$2"
+fi
 echo "check-install: passed"

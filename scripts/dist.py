@@ -19,11 +19,14 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 PLUGIN = "pulumi-resource-aws-native"
 YAML_HOST = "pulumi-language-yaml"
+CONVERTER = "pulumi-converter-cloudformation"
 # Archive name -> {installed name: built name}. Pulumi derives a plugin's URL from the archive name.
 ARCHIVES = {
     PLUGIN: {PLUGIN: PLUGIN},
     YAML_HOST: {YAML_HOST: YAML_HOST},
+    CONVERTER: {CONVERTER: CONVERTER},
     "aws-native-tools": {
+        "cf2pulumi": CONVERTER,
         "cloudcontrol-emulator": "cloudcontrol-emulator",
         "lumi-resource-aws-native": PLUGIN,
         "pulumi-gen-aws-native": "pulumi-gen-aws-native",

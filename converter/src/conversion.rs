@@ -19,13 +19,13 @@ pub(crate) struct Source {
     /// Convert this running stack with its parameter values, instead of a file
     #[arg(long, value_name = "NAME")]
     pub stack: Option<String>,
-    /// The region of the stack, or the region that a SAM template is expanded for
+    /// The region of the stack, or the one to expand a SAM template for
     #[arg(long)]
     pub region: Option<String>,
     /// The AWS profile that reads the stack
     #[arg(long, requires = "stack", conflicts_with = "template")]
     pub profile: Option<String>,
-    /// The name of the Pulumi project [default: the name of the template or stack]
+    /// The name of the Pulumi project [default: that of the template or stack]
     #[arg(long, value_parser = project_name::parse)]
     pub name: Option<String>,
 }

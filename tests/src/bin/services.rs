@@ -1,4 +1,4 @@
-//! `make demo-package`, `make demo-ubx`, `make demo-lumi` and `make bench-ubx`.
+//! `make demo-package`, `make demo-convert`, `make demo-ubx`, `make demo-lumi` and `make bench-ubx`.
 #![allow(clippy::print_stdout, reason = "this program prints a report")]
 
 use std::path::Path;
@@ -9,11 +9,13 @@ use serde_json::{Value as Json, json};
 use tests::harness::lumi::Lumi;
 use tests::harness::ubx::{IR_FILE, Ubx, example};
 
-/// Runs a parameterized package and the UbxPlugin and lumirpc services against the emulator.
+/// Runs a parameterized package, the converter, and the UbxPlugin and lumirpc services against the emulator.
 #[derive(clap::Parser)]
 enum Arguments {
     /// Takes a third-party type through its lifecycle.
     DemoPackage,
+    /// Converts and deploys a CloudFormation template, and adopts a running stack.
+    DemoConvert,
     /// Compiles, plans, applies and destroys the example stack.
     DemoUbx,
     /// Runs the lifecycle of a queue.
@@ -36,6 +38,7 @@ const COMPARISONS: [(&str, &str); 4] =
 fn main() -> Result<()> {
     match clap::Parser::parse() {
         Arguments::DemoPackage => tests::scenarios::package::demo(&mut std::io::stdout()),
+        Arguments::DemoConvert => tests::scenarios::convert::demo(&mut std::io::stdout()),
         Arguments::DemoUbx => demo_ubx(),
         Arguments::DemoLumi => demo_lumi(),
         Arguments::BenchUbx { count, rounds } => bench_ubx(count, rounds),

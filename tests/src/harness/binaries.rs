@@ -18,7 +18,7 @@ pub fn built(name: &str) -> Result<PathBuf> {
     let folders = program.ancestors().skip(1).take(2).chain([default_folder.as_path()]);
     match folders.map(|folder| folder.join(name)).find(|path| path.is_file()) {
         Some(path) => Ok(path),
-        None => bail!("{name} is not built; run `cargo build -p provider -p emulator -p yaml -p ubx`"),
+        None => bail!("{name} is not built; run `cargo build --workspace`"),
     }
 }
 

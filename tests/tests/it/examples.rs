@@ -1,4 +1,4 @@
-//! Runs every program in `examples/` in the real engine. The demos' tests run `first-steps` and `package`,
+//! Runs every program in `examples/` in the real engine. The demos' tests run `cloudformation`, `first-steps` and `package`,
 //! and `bucket_object` runs `function-from-folder`.
 
 use std::process::Command;
@@ -61,7 +61,17 @@ fn every_example_has_a_test() {
     names.sort();
     assert_eq!(
         names,
-        ["first-steps", "function-from-folder", "network", "package", "python", "serverless-api", "typescript", "ubx"]
+        [
+            "cloudformation",
+            "first-steps",
+            "function-from-folder",
+            "network",
+            "package",
+            "python",
+            "serverless-api",
+            "typescript",
+            "ubx"
+        ]
     );
 }
 

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use tests::harness::binaries::repository;
 
-const LAYERED_CRATES: [&str; 6] = ["codegen", "emulator", "lowering", "provider", "ubx", "yaml"];
+const LAYERED_CRATES: [&str; 7] = ["codegen", "converter", "emulator", "lowering", "provider", "ubx", "yaml"];
 
 /// The modules in the first column of the table, lowest first.
 fn layers(lib: &str) -> Vec<&str> {

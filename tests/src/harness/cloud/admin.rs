@@ -31,6 +31,12 @@ impl Cloud {
         Ok(text(&response["id"]))
     }
 
+    /// Replaces the CloudFormation stacks of a region.
+    pub(crate) fn place_stacks(&self, region: &str, stacks: &Json) -> Result<()> {
+        ureq::put(format!("{}/_emu/stacks?region={region}", self.url)).send_json(stacks)?;
+        Ok(())
+    }
+
     /// Finishes a request.
     pub fn complete(&self, request_token: &str) -> Result<()> {
         ureq::post(format!("{}/_emu/requests/{request_token}/complete", self.url)).send_empty()?;

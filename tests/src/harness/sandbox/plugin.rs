@@ -1,4 +1,4 @@
-//! Installs the provider plugin into a sandbox.
+//! Installs the provider and converter plugins into a sandbox.
 
 use std::path::Path;
 use std::process::Command;
@@ -15,10 +15,21 @@ impl Sandbox {
         if plugins.exists() {
             std::fs::remove_dir_all(&plugins)?;
         }
-        let folder = plugins.join(format!("resource-aws-native-v{version}"));
+        self.link_plugin("resource-aws-native", version, binary)
+    }
+
+    /// Adds the freshly built CloudFormation converter to the plugins.
+    pub fn add_converter(&self) -> Result<()> {
+        let binary = binaries::built("pulumi-converter-cloudformation")?;
+        self.link_plugin("converter-cloudformation", env!("CARGO_PKG_VERSION"), &binary)
+    }
+
+    /// `name` starts with the kind of the plugin.
+    fn link_plugin(&self, name: &str, version: &str, binary: &Path) -> Result<()> {
+        let folder = self.home().join(format!("plugins/{name}-v{version}"));
         std::fs::create_dir_all(&folder)?;
         let binary = binary.canonicalize().with_context(|| format!("looking for {}", binary.display()))?;
-        let plugin = folder.join(format!("pulumi-resource-aws-native{}", std::env::consts::EXE_SUFFIX));
+        let plugin = folder.join(format!("pulumi-{name}{}", std::env::consts::EXE_SUFFIX));
         #[cfg(unix)]
         std::os::unix::fs::symlink(binary, plugin).context("linking the plugin")?;
         // Creating a symlink on Windows requires a privilege.
