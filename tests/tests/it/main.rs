@@ -10,6 +10,7 @@ mod chaos;
 mod cli;
 mod clients;
 mod compatibility;
+mod convert;
 mod custom_resource;
 mod default_tags;
 mod demo;
