@@ -1,0 +1,267 @@
+//! Computes the values that CloudFormation gave the expressions of a running stack.
+//!
+//! A value that cannot be read back, such as a `NoEcho` parameter or a dynamic reference, is unknown. Secrets and unknowns
+//! spread to every value that is computed from them.
+
+use std::collections::{BTreeMap, HashMap};
+
+use base64::Engine as _;
+use serde_json::Value as Json;
+use value::{Map, Unknown, Value};
+
+use super::deployed::{Deployed, url_suffix};
+use super::parameters::is_unset;
+use crate::template::{Condition, DynamicReference, Expr, ExprKind, Parameter, Pseudo, Stack};
+
+pub(super) const UNKNOWN: Value = Value::Unknown(Unknown::String);
+
+/// Everything that the expressions of one stack can refer to.
+pub(super) struct Scope<'a> {
+    pub stack: &'a Stack,
+    pub deployed: &'a Deployed,
+    pub exports: &'a BTreeMap<String, String>,
+    /// The Cloud Control model of each resource that was read so far.
+    pub models: HashMap<String, Json>,
+    parameters: Map,
+    conditions: HashMap<&'a str, bool>,
+}
+
+impl<'a> Scope<'a> {
+    /// `passed` has the values that the parent gives a nested stack.
+    pub fn new(stack: &'a Stack, deployed: &'a Deployed, exports: &'a BTreeMap<String, String>, passed: &Map) -> Self {
+        let parameters = stack.template.parameters.iter();
+        let parameters =
+            parameters.map(|it| (it.name.clone(), parameter(it, deployed, passed.get(&it.name)))).collect();
+        let mut scope =
+            Self { stack, deployed, exports, models: HashMap::new(), parameters, conditions: HashMap::new() };
+        for (name, condition) in &stack.template.conditions {
+            if let Some(holds) = scope.holds(condition) {
+                scope.conditions.insert(name, holds);
+            }
+        }
+        scope
+    }
+
+    /// Returns `None` if the condition depends on an unknown value.
+    pub fn holds(&self, condition: &Condition) -> Option<bool> {
+        match condition {
+            Condition::Constant(value) => Some(*value),
+            Condition::Named(name) => self.conditions.get(name.as_str()).copied(),
+            Condition::Equals(sides) => {
+                let [left, right] = sides.each_ref().map(|side| comparable(&self.operand(side, &UNKNOWN)));
+                Some(left? == right?)
+            }
+            Condition::Not(inner) => self.holds(inner).map(|holds| !holds),
+            Condition::And(operands) => self.any_is(false, operands).map(|any| !any),
+            Condition::Or(operands) => self.any_is(true, operands),
+        }
+    }
+
+    /// Evaluates properties or other entries, without those that are `AWS::NoValue`.
+    pub fn entries(&self, entries: &[(String, Expr)], item: &Value) -> Map {
+        entries.iter().filter_map(|(key, value)| Some((key.clone(), self.value(value, item)?))).collect()
+    }
+
+    /// Returns `None` for `AWS::NoValue`. `item` is the value of [`ExprKind::Item`].
+    pub fn value(&self, expr: &Expr, item: &Value) -> Option<Value> {
+        Some(match &expr.kind {
+            ExprKind::NoValue => return None,
+            ExprKind::Null => Value::Null,
+            ExprKind::Boolean(value) => Value::Bool(*value),
+            ExprKind::Number(digits) => number(digits),
+            ExprKind::String(text) => text.as_str().into(),
+            ExprKind::List(items) => items.iter().filter_map(|it| self.value(it, item)).collect(),
+            ExprKind::Object(entries) => self.entries(entries, item).into(),
+            ExprKind::Parameter(name) => return self.parameters.get(name).filter(|it| !it.is_null()).cloned(),
+            ExprKind::Pseudo(pseudo) => self.pseudo(*pseudo),
+            ExprKind::Ref(name) => string(self.deployed.resources.get(name).map(|member| &member.physical_id)),
+            ExprKind::Attribute(name, attribute) => self.attribute(name, attribute).unwrap_or(UNKNOWN),
+            ExprKind::Item => item.clone(),
+            ExprKind::Concat(parts) => join("", &parts.iter().filter_map(|it| self.value(it, item)).collect()),
+            ExprKind::Join(separator, list) => join(separator, &self.operand(list, item)),
+            ExprKind::Split(separator, text) => apply(&self.operand(text, item), |text| {
+                Some(scalar(text)?.split(separator.as_str()).map(Value::from).collect())
+            }),
+            ExprKind::Select { index, list } => select(&self.operand(index, item), &self.operand(list, item)),
+            ExprKind::If { condition, then, otherwise } => match self.holds(condition) {
+                Some(holds) => return self.value(if holds { then } else { otherwise }, item),
+                None => self.unknown(expr),
+            },
+            ExprKind::FindInMap { mapping, keys, default } => {
+                let keys: Value = keys.iter().map(|key| self.operand(key, item)).collect();
+                return self.find_in_map(mapping, &keys, default.as_deref());
+            }
+            ExprKind::Base64(text) => apply(&self.operand(text, item), |text| {
+                Some(base64::engine::general_purpose::STANDARD.encode(scalar(text)?).into())
+            }),
+            ExprKind::ImportValue(name) => {
+                apply(&self.operand(name, item), |name| Some(string(self.exports.get(&scalar(name)?))))
+            }
+            ExprKind::Length(list) => {
+                apply(&self.operand(list, item), |list| Some(Value::Number(list.as_array()?.len() as f64)))
+            }
+            ExprKind::ToJsonString(inner) => apply(&self.operand(inner, item), json_text),
+            ExprKind::Dynamic(_) | ExprKind::Cidr(_) | ExprKind::GetAzs(_) | ExprKind::Placeholder(_) => {
+                self.unknown(expr)
+            }
+        })
+    }
+
+    fn operand(&self, expr: &Expr, item: &Value) -> Value {
+        self.value(expr, item).unwrap_or_else(|| "".into())
+    }
+
+    /// Returns an unknown that is secret if anything in the expression is.
+    fn unknown(&self, expr: &Expr) -> Value {
+        let is_secret = has_secret(expr, &|name| self.parameters.get(name).is_some_and(Value::is_secret));
+        if is_secret { Value::secret(UNKNOWN) } else { UNKNOWN }
+    }
+
+    /// One operand with the result `wanted` decides, even if the others are unknown.
+    fn any_is(&self, wanted: bool, operands: &[Condition]) -> Option<bool> {
+        let results: Vec<_> = operands.iter().map(|operand| self.holds(operand)).collect();
+        if results.contains(&Some(wanted)) { Some(true) } else { (!results.contains(&None)).then_some(false) }
+    }
+
+    fn pseudo(&self, pseudo: Pseudo) -> Value {
+        let description = &self.deployed.description;
+        match pseudo {
+            Pseudo::AccountId => description.account().id.into(),
+            Pseudo::NotificationArns => description.notification_arns.iter().map(|arn| string(Some(arn))).collect(),
+            Pseudo::Partition => description.account().partition.into(),
+            Pseudo::Region => description.account().region.into(),
+            Pseudo::StackId => description.id.as_str().into(),
+            Pseudo::StackName => description.name.as_str().into(),
+            Pseudo::UrlSuffix => url_suffix(&description.account()).into(),
+        }
+    }
+
+    fn attribute(&self, name: &str, attribute: &str) -> Option<Value> {
+        if let Some(child) = self.deployed.nested.get(name) {
+            let key = attribute.strip_prefix("Outputs.")?;
+            let value = string(child.description.outputs.get(key));
+            let template = &self.stack.nested.get(name)?.template;
+            let output = template.outputs.iter().find(|output| output.name == key)?;
+            let is_secret =
+                has_secret(&output.value, &|name| template.parameters.iter().any(|it| it.is_secret && it.name == name));
+            return Some(if is_secret { Value::secret(UNKNOWN) } else { value });
+        }
+        let model = self.models.get(name)?;
+        let found = model.get(attribute).or_else(|| attribute.split('.').try_fold(model, |json, key| json.get(key)));
+        found.map(value::json::from_json)
+    }
+
+    fn find_in_map(&self, mapping: &str, keys: &Value, default: Option<&Expr>) -> Option<Value> {
+        let Some(texts) = texts(keys) else { return Some(apply(keys, |_| None)) };
+        let mut found = entry(&self.stack.template.mappings, mapping);
+        for key in &texts {
+            found = match found.map(|expr| &expr.kind) {
+                Some(ExprKind::Object(entries)) => entry(entries, key),
+                _ => None,
+            };
+        }
+        let value = found.or(default).map_or(Some(UNKNOWN), |expr| self.value(expr, &UNKNOWN))?;
+        Some(apply(keys, |_| Some(value)))
+    }
+}
+
+/// Returns the text of a known string, number or boolean.
+pub(super) fn scalar(value: &Value) -> Option<String> {
+    match value.unsecret() {
+        Value::String(text) => Some(text.clone()),
+        Value::Number(number) => Some(number.to_string()),
+        Value::Bool(value) => Some(value.to_string()),
+        _ => None,
+    }
+}
+
+/// Returns a value as JSON without secret marks. An unknown becomes an empty string.
+pub(super) fn plain_json(value: &Value) -> Json {
+    match value.unsecret() {
+        Value::Array(items) => items.iter().map(plain_json).collect(),
+        Value::Object(entries) => Json::Object(entries.iter().map(|(key, it)| (key.clone(), plain_json(it))).collect()),
+        other => value::json::to_json(other).unwrap_or_else(|_| "".into()),
+    }
+}
+
+pub(super) fn json_text(value: &Value) -> Option<Value> {
+    (!value.contains_unknown()).then(|| plain_json(value).to_string().into())
+}
+
+/// Applies a function to its operand. The result is unknown if the function has none, and secret if the operand is.
+pub(super) fn apply(operand: &Value, function: impl FnOnce(&Value) -> Option<Value>) -> Value {
+    let result = function(operand.unsecret()).unwrap_or(UNKNOWN);
+    if operand.contains_secret() { Value::secret(result) } else { result }
+}
+
+fn parameter(parameter: &Parameter, deployed: &Deployed, passed: Option<&Value>) -> Value {
+    let running = &deployed.description;
+    if is_unset(parameter, running.parameters.get(&parameter.name)) {
+        return Value::Null;
+    }
+    let text = match running.resolved.get(&parameter.name).or(running.parameters.get(&parameter.name)) {
+        _ if parameter.is_ssm_name => None,
+        Some(text) if !parameter.is_secret && !text.contains("{{resolve:") => Some(text.clone()),
+        _ => passed.map_or_else(|| parameter.default.clone(), scalar),
+    };
+    let value = match text {
+        Some(text) if parameter.is_list => text.split(',').map(|item| Value::from(item.trim())).collect(),
+        text => string(text.as_ref()),
+    };
+    if parameter.is_secret || passed.is_some_and(Value::contains_secret) { Value::secret(value) } else { value }
+}
+
+/// Returns an expression and everything in it.
+pub(super) fn parts(expr: &Expr) -> Vec<&Expr> {
+    let mut parts = Vec::new();
+    expr.walk(&mut |part| parts.push(part));
+    parts
+}
+
+fn has_secret(expr: &Expr, is_secret_parameter: &dyn Fn(&str) -> bool) -> bool {
+    parts(expr).into_iter().any(|part| match &part.kind {
+        ExprKind::Parameter(name) => is_secret_parameter(name),
+        ExprKind::Dynamic(reference) => !matches!(**reference, DynamicReference::Parameter { is_secure: false, .. }),
+        _ => false,
+    })
+}
+
+/// `1.10` stays text, because as a number it would print as `1.1`.
+fn number(digits: &str) -> Value {
+    digits
+        .parse::<f64>()
+        .ok()
+        .filter(|number| number.to_string() == digits)
+        .map_or_else(|| digits.into(), Value::Number)
+}
+
+fn string(text: Option<&String>) -> Value {
+    text.map_or(UNKNOWN, |text| text.as_str().into())
+}
+
+fn texts(list: &Value) -> Option<Vec<String>> {
+    list.unsecret().as_array()?.iter().map(scalar).collect()
+}
+
+fn comparable(value: &Value) -> Option<String> {
+    scalar(value).or_else(|| Some(texts(value)?.join(",")))
+}
+
+fn join(separator: &str, list: &Value) -> Value {
+    apply(list, |list| Some(texts(list)?.join(separator).into()))
+}
+
+fn select(index: &Value, list: &Value) -> Value {
+    let position = scalar(index).and_then(|text| text.parse::<usize>().ok());
+    match position.and_then(|position| list.unsecret().as_array()?.get(position)) {
+        Some(item) if !list.is_secret() && !index.is_secret() => item.clone(),
+        item => apply(&vec![index.clone(), list.clone()].into(), |_| item.cloned()),
+    }
+}
+
+fn entry<'e>(entries: &'e [(String, Expr)], key: &str) -> Option<&'e Expr> {
+    entries.iter().find(|(name, _)| name == key).map(|(_, value)| value)
+}
+
+#[cfg(test)]
+mod tests;

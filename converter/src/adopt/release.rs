@@ -1,0 +1,284 @@
+//! Writes the script that deletes a stack and keeps its resources. The converter never runs it.
+
+use super::deployed::{Deployed, url_suffix};
+use super::retain::{self, FILE, MAX_BODY_BYTES};
+use crate::diagnostic::{Diagnostics, warning};
+use crate::template::Stack;
+use crate::translate::Project;
+
+const DIRECTORY: &str = "release";
+/// Stands for the user's bucket in a `TemplateURL`. No bucket has this name, so a template that still has it fails.
+const BUCKET_MARKER: &str = "PULUMI-RELEASE-BUCKET";
+/// The length of a time in ISO 8601 up to the seconds. The AWS CLI reformats the rest.
+const TIME_PREFIX_LENGTH: usize = 19;
+
+const CHECKS: &str = r#"fail() { echo "$1" >&2; exit 1; }
+retains() {
+  test "$(cfn get-template --stack-name "$1" --template-stage Processed --output text \
+    --query "length(values(TemplateBody.Resources)[?DeletionPolicy != 'Retain'])")" = 0
+}
+unchanged() {
+  time=$(cfn describe-stacks --stack-name "$1" --output text --query 'Stacks[0].LastUpdatedTime || Stacks[0].CreationTime')
+  case $time in "$2"*) ;; *) fail "$1 was updated after the conversion; convert it again" ;; esac
+}"#;
+
+/// An update resolves `{{resolve:ssm:…}}` again, so even an unchanged template can replace a resource.
+const NO_REPLACEMENT: &str = concat!(
+    r#"{"Statement":[{"Effect":"Allow","Action":"Update:*","Principal":"*","Resource":"*"},"#,
+    r#"{"Effect":"Deny","Action":["Update:Replace","Update:Delete"],"Principal":"*","Resource":"*"}]}"#,
+);
+
+/// A stack with its retaining template.
+struct Step<'a> {
+    stack: &'a Deployed,
+    /// Relative to the script.
+    path: String,
+    template: String,
+}
+
+/// Returns the retaining templates and the script, and shows the script in a warning.
+pub(super) fn files(stack: &Stack, root: &Deployed, profile: Option<&str>, diagnostics: &mut Diagnostics) -> Project {
+    let account = root.description.account();
+    let host = format!("https://s3.{}.{}", account.region, url_suffix(&account));
+    let mut steps = Vec::new();
+    collect(stack, root, &format!("{host}/{BUCKET_MARKER}/{}", key_prefix(root)), "", &mut steps);
+    let needs_bucket = steps.len() > 1 || steps.iter().any(|step| step.template.len() > MAX_BODY_BYTES);
+    let commands = script(root, &steps, needs_bucket.then_some(&host), profile);
+    let usage = format!("sh {DIRECTORY}/release.sh{}", if needs_bucket { " BUCKET" } else { "" });
+    diagnostics.report(warning(
+        None,
+        format!("CloudFormation manages the resources of `{}` until you release them", root.description.name),
+        format!("after `pulumi import` and `pulumi up`, run `{usage}`, which contains these commands:\n\n{commands}"),
+    ));
+    let mut files: Project =
+        steps.into_iter().map(|step| (format!("{DIRECTORY}/{}", step.path), step.template)).collect();
+    files.insert(format!("{DIRECTORY}/release.sh"), format!("#!/bin/sh\n{commands}"));
+    files
+}
+
+/// Lists the stacks in the order of deletion: a parent first, and a stack before the siblings that it depends on.
+fn collect<'a>(stack: &Stack, deployed: &'a Deployed, url: &str, directory: &str, steps: &mut Vec<Step<'a>>) {
+    steps.push(Step { stack: deployed, path: format!("{directory}{FILE}"), template: retain::template(deployed, url) });
+    for name in stack.template.resources.iter().rev().map(|resource| &resource.name) {
+        if let Some((stack, deployed)) = stack.nested.get(name).zip(deployed.nested.get(name)) {
+            collect(stack, deployed, &format!("{url}/{name}"), &format!("{directory}{name}/"), steps);
+        }
+    }
+}
+
+/// `s3_host` is set if the templates are passed through a bucket.
+fn script(root: &Deployed, steps: &[Step<'_>], s3_host: Option<&String>, profile: Option<&str>) -> String {
+    let mut options = format!("--region {}", quote(&root.description.account().region));
+    options.extend(profile.map(|profile| format!(" --profile {}", quote(profile))));
+    let mut lines = vec![
+        "# Deletes a CloudFormation stack and keeps its resources. A failed step stops the script.".to_owned(),
+        "set -eu".to_owned(),
+        r#"cd "$(dirname "$0")""#.to_owned(),
+        "export AWS_CLI_FILE_ENCODING=UTF-8 AWS_PAGER=".to_owned(),
+        format!(r#"cfn() {{ aws cloudformation "$@" {options}; }}"#),
+        CHECKS.to_owned(),
+    ];
+    let mut source = format!("--template-body file://{FILE}");
+    if let Some(host) = s3_host {
+        let prefix = quote(&key_prefix(root));
+        lines.push(format!(
+            r#"bucket=${{1:?pass an S3 bucket in the region of the stack, for the templates}}
+upload() {{
+  text=$(sed "s|{BUCKET_MARKER}|$bucket|g" "$1")
+  printf '%s' "$text" | aws s3 cp - "s3://$bucket/"{prefix}"/$1" {options}
+}}"#
+        ));
+        source = format!(r#"--template-url {}"/$bucket/"{prefix}/{FILE}"#, quote(host));
+    }
+    let ids: Vec<String> = steps.iter().map(|step| quote(&step.stack.description.id)).collect();
+    lines.push(format!("all_retain() {{\n  retains {}\n}}", ids.join(" &&\n    retains ")));
+
+    lines.push(
+        "\n# Retain every resource. The temporary stack policy rejects a replacement.\nif ! all_retain; then"
+            .to_owned(),
+    );
+    for (step, id) in steps.iter().zip(&ids) {
+        let time = step.stack.description.changed_at.as_ref().and_then(|time| time.get(..TIME_PREFIX_LENGTH));
+        lines.extend(time.map(|time| format!("  unchanged {id} {}", quote(time))));
+    }
+    lines.extend(steps.iter().filter(|_| s3_host.is_some()).map(|step| format!("  upload {}", quote(&step.path))));
+    let root_id = quote(&root.description.id);
+    lines.push(update(root, &source));
+    lines.push(format!("  cfn wait stack-update-complete --stack-name {root_id}\nfi"));
+    lines.push("all_retain || fail 'not every resource is retained, so no stack was deleted'".to_owned());
+
+    lines.push("\n# Delete each stack. A nested one is retained by its parent, and follows it.".to_owned());
+    if root.description.is_protected {
+        lines.push(format!(
+            "cfn update-termination-protection --no-enable-termination-protection --stack-name {root_id}"
+        ));
+    }
+    for id in &ids {
+        lines.push(format!("cfn delete-stack --stack-name {id}\ncfn wait stack-delete-complete --stack-name {id}"));
+    }
+    lines.join("\n") + "\n"
+}
+
+fn update(root: &Deployed, source: &str) -> String {
+    let description = &root.description;
+    let mut lines = vec![
+        format!("  cfn update-stack --stack-name {}", quote(&description.id)),
+        source.to_owned(),
+        "--capabilities CAPABILITY_IAM CAPABILITY_NAMED_IAM CAPABILITY_AUTO_EXPAND".to_owned(),
+        format!("--stack-policy-during-update-body '{NO_REPLACEMENT}'"),
+    ];
+    // A pinned parameter takes its new default. Its previous value is the name of the SSM parameter.
+    let unpinned = description.parameters.keys().filter(|name| !description.resolved.contains_key(*name));
+    for (index, name) in unpinned.enumerate() {
+        let option = if index == 0 { "--parameters" } else { " " };
+        lines.push(format!("{option} {}", quote(&format!("ParameterKey={name},UsePreviousValue=true"))));
+    }
+    lines.join(" \\\n    ")
+}
+
+fn key_prefix(root: &Deployed) -> String {
+    format!("pulumi-release/{}", root.description.name)
+}
+
+fn quote(text: &str) -> String {
+    // Quoting fails only for a NUL, which no argument can contain.
+    shlex::try_quote(&text.replace('\0', "")).map(String::from).unwrap_or_default()
+}
+
+#[cfg(test)]
+#[allow(clippy::disallowed_methods, reason = "the tests run the script with a stub of the AWS CLI")]
+mod tests {
+    use std::process::Command;
+
+    use super::*;
+    use crate::adopt::parameters;
+
+    const QUEUE: &str = "Resources: {Queue: {Type: AWS::SQS::Queue}}";
+    /// Logs each call. The stacks retain their resources after an update, unless `$UPDATE_IS_LOST` is set.
+    const AWS_STUB: &str = r#"aws() {
+  printf '%s\n' "$*" >> "$LOG"
+  case $2 in
+    "$FAILING") return 1 ;;
+    cp) cat >> "$LOG.s3" ;;
+    describe-stacks) echo "$CHANGED_AT" ;;
+    get-template) if grep -q update-stack "$LOG" && test -z "$UPDATE_IS_LOST"; then echo 0; else echo 1; fi ;;
+  esac
+}
+. "$0""#;
+
+    struct Run {
+        succeeded: bool,
+        calls: Vec<String>,
+        uploaded: String,
+    }
+
+    impl Run {
+        /// Returns the command and the stack or object of each call that changes something.
+        fn changes(&self) -> Vec<String> {
+            let calls = self.calls.iter().map(|call| call.split(' ').collect::<Vec<_>>());
+            let changes = calls.filter(|words| !["get-template", "describe-stacks", "wait"].contains(&words[1]));
+            let target = |words: &[&str]| words.iter().find(|word| word.contains(':')).unwrap().replace(ARN, "");
+            changes.map(|words| format!("{} {}", words[1], target(&words))).collect()
+        }
+    }
+
+    const ARN: &str = "arn:aws:cloudformation:eu-west-1:111122223333:stack/";
+
+    fn run(root: &Deployed, environment: &[(&str, &str)]) -> Run {
+        let (directory, mut diagnostics) = (tempfile::tempdir().unwrap(), Diagnostics::default());
+        let stack = parameters::parse(root, &mut diagnostics);
+        for (path, text) in files(&stack, root, Some("it's $HOME"), &mut diagnostics) {
+            let path = directory.path().join(path);
+            std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+            std::fs::write(path, text).unwrap();
+        }
+        let log = directory.path().join("log");
+        let output = Command::new("sh")
+            .args(["-c", AWS_STUB])
+            .arg(directory.path().join("release/release.sh"))
+            .arg("my-bucket")
+            .envs([("FAILING", ""), ("UPDATE_IS_LOST", ""), ("CHANGED_AT", "2026-01-02T03:04:05.678000+00:00")])
+            .envs(environment.iter().copied())
+            .env("LOG", &log)
+            .output()
+            .unwrap();
+        Run {
+            succeeded: output.status.success(),
+            calls: std::fs::read_to_string(&log).unwrap().lines().map(str::to_owned).collect(),
+            uploaded: std::fs::read_to_string(log.with_extension("s3")).unwrap_or_default(),
+        }
+    }
+
+    fn shop() -> Deployed {
+        let mut stack = Deployed::example("shop", QUEUE);
+        stack.description.is_protected = true;
+        stack.description.changed_at = Some("2026-01-02T03:04:05.678Z".to_owned());
+        stack.description.parameters =
+            ["Image", "Password", "Size"].map(|name| (name.to_owned(), "*".to_owned())).into();
+        stack.description.resolved.insert("Image".to_owned(), "ami-1".to_owned());
+        stack
+    }
+
+    #[test]
+    fn stack_is_updated_then_unprotected_then_deleted() {
+        let run = run(&shop(), &[]);
+        assert!(run.succeeded);
+        assert_eq!(
+            run.changes(),
+            ["update-stack shop/1", "update-termination-protection shop/1", "delete-stack shop/1"]
+        );
+        assert!(run.calls.iter().all(|call| call.ends_with(" --region eu-west-1 --profile it's $HOME")));
+        let update = run.calls.iter().find(|call| call.contains("update-stack")).unwrap();
+        let kept =
+            "--parameters ParameterKey=Password,UsePreviousValue=true ParameterKey=Size,UsePreviousValue=true --";
+        assert!(update.contains(kept) && update.contains("--template-body file://template.json"), "{update}");
+    }
+
+    #[test]
+    fn failed_step_stops_before_the_delete() {
+        for (variable, expected) in [
+            (("FAILING", "describe-stacks"), &[][..]),
+            (("CHANGED_AT", "2026-02-02T00:00:00+00:00"), &[]),
+            (("FAILING", "update-stack"), &["update-stack shop/1"]),
+            (("FAILING", "wait"), &["update-stack shop/1"]),
+            (("FAILING", "get-template"), &["update-stack shop/1"]),
+            (("UPDATE_IS_LOST", "yes"), &["update-stack shop/1"]),
+        ] {
+            let run = run(&shop(), &[variable]);
+            assert!(!run.succeeded, "{variable:?}");
+            assert_eq!(run.changes(), expected, "{variable:?}");
+        }
+    }
+
+    #[test]
+    fn nested_stacks_go_through_s3_and_are_deleted_after_their_dependents() {
+        let parent = "
+Resources:
+  Net: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: 'https://example.com/t'}}
+  Web: {Type: AWS::CloudFormation::Stack, DependsOn: Net, Properties: {TemplateURL: 'https://example.com/t'}}";
+        let mut root = Deployed::example("shop", parent);
+        root.nested = ["Net", "Web"].map(|name| (name.to_owned(), Deployed::example(name, QUEUE))).into();
+        let run = run(&root, &[]);
+        let expected = [
+            "cp s3://my-bucket/pulumi-release/shop/template.json",
+            "cp s3://my-bucket/pulumi-release/shop/Web/template.json",
+            "cp s3://my-bucket/pulumi-release/shop/Net/template.json",
+            "update-stack shop/1",
+            "delete-stack shop/1",
+            "delete-stack Web/1",
+            "delete-stack Net/1",
+        ];
+        assert_eq!(run.changes(), expected);
+        let url = "https://s3.eu-west-1.amazonaws.com/my-bucket/pulumi-release/shop";
+        assert!(run.uploaded.contains(&format!("\"{url}/Net/template.json\"")), "{}", run.uploaded);
+        assert!(run.calls.iter().any(|call| call.contains(&format!("--template-url {url}/template.json "))));
+    }
+
+    #[test]
+    fn oversized_template_goes_through_s3() {
+        let template = format!("{QUEUE}\nMetadata: {{Text: {}}}", "x".repeat(MAX_BODY_BYTES));
+        let run = run(&Deployed::example("shop", &template), &[("FAILING", "cp")]);
+        assert!(!run.succeeded);
+        assert_eq!(run.changes(), ["cp s3://my-bucket/pulumi-release/shop/template.json"]);
+    }
+}
