@@ -3,6 +3,7 @@
 mod file;
 mod sam;
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
@@ -112,7 +113,9 @@ impl Loader<'_> {
     fn read(&self, path: &Path, name: &str, at: Option<&Location>, diagnostics: &mut Diagnostics) -> Option<File> {
         let bytes = diagnostics.check(file::read(path, name, at))?;
         let root = diagnostics.check(document::read(name, &bytes))?;
-        let root = sam::expand(root, self.region, diagnostics)?;
+        // SAM cannot read loops, and the size of a stack includes their instances.
+        let root = template::expand_loops(&root, diagnostics).map(Cow::into_owned);
+        let root = sam::expand(diagnostics.check(root)?, self.region, diagnostics)?;
         let template = Template { file: name.to_owned(), ..template::parse(&root, diagnostics) };
         let mut nested = Vec::new();
         for resource in template.resources.iter().filter(|resource| resource.is_nested_stack()) {

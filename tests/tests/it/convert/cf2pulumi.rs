@@ -32,7 +32,7 @@ fn link_prints_only_the_program_in_each_language() {
 fn files_of_components_are_printed_with_their_names() {
     let templates = Templates::new(&[("app.yaml", &parent_of(&["jobs.yaml"])), ("jobs.yaml", QUEUE)]);
     let output = templates.command(&["cf2pulumi", "pcl", "app.yaml"]);
-    assert_contains(&output.out, &["// File: main.pp\n", "jobs/main.pp\n", "aws-native:sqs:Queue"]);
+    assert_contains(&output.out, &["// File: main.pp\n", "-component/main.pp\n", "aws-native:sqs:Queue"]);
     assert_contains(&output.err, &["the program has 2 files"]);
 }
 

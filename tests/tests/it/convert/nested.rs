@@ -57,7 +57,7 @@ fn cdk_asset_is_followed_and_a_remote_template_stays_a_stack() {
     let app = json!({"Resources": {"Local": stack("Jobs.nested.template.json"), "Remote": stack("absent.json")}});
     let templates = Templates::new(&[("cdk/App.json", &app.to_string()), ("cdk/Jobs.nested.template.json", QUEUE)]);
     let output = templates.command(&["cf2pulumi", "pcl", "cdk/App.json"]);
-    assert_contains(&output.out, &["component local ", "aws-native:sqs:Queue", "aws-native:cloudformation:Stack"]);
+    assert_contains(&output.out, &["component \"local\" ", "aws-native:sqs:Queue", "aws-native:cloudformation:Stack"]);
 }
 
 #[test]

@@ -90,7 +90,7 @@ fn what_the_program_lacks_is_reported_at_its_line() {
     let program = templates.read("out/main.pp");
     assert_contains(
         &program,
-        &["TODO_UPLOAD", "arn:aws-cn:iam::aws:policy/", "component local ", "${greeting}.example"],
+        &["TODO_UPLOAD", "arn:aws-cn:iam::aws:policy/", "component \"local\" ", "${greeting}.example"],
     );
     assert!(!program.contains("cn-north-1"), "{program}");
 }
