@@ -17,8 +17,6 @@ import yaml
 
 STACK_NAME = "corpus"
 STACK_ID = f"arn:aws:cloudformation:{REGION}:{ACCOUNT}:stack/{STACK_NAME}/11111111-2222-4333-8444-555555555555"
-SECRETS = "/aws/reference/secretsmanager/"
-"""The prefix under which Parameter Store serves the secrets of Secrets Manager."""
 UNKNOWN = "\0unknown\0"
 """Stands for a value that cannot be resolved, also inside a string."""
 
@@ -145,14 +143,9 @@ class Template:
         service, parts = match[1], match[2].split(":")
         if service != "secretsmanager":
             return self.ssm[parts[0]]
-        length = 7 if parts[0] == "arn" else 1
-        name = SECRETS + ":".join(parts[:length])
-        key = "".join(parts[length + 1 : length + 2])
-        if not key or UNKNOWN in name:
-            return self.ssm[name]
-        value = sample_values.for_name(key)
-        self.ssm[name] = json.dumps(json.loads(self.ssm.get(name, "{}")) | {key: value})
-        return value
+        # The id is a name or an ARN, and `SecretString` and the JSON key may follow it.
+        selector = parts[7 if parts[0] == "arn" else 1 :]
+        return sample_values.for_secret(selector[1] if len(selector) > 1 else "")
 
 
 class _Exports:

@@ -61,6 +61,11 @@ def for_name(name: str) -> str:
     return _fill(_form(name), name)
 
 
+def for_secret(key: str) -> str:
+    """Returns the value of a key in any Secrets Manager secret, or of the whole secret if `key` is empty."""
+    return for_name(f"secret {key}")
+
+
 def for_parameter(name: str, declaration: Mapping[str, Any]) -> str:
     """Returns a value for a parameter without a default. A list is separated by commas, as CloudFormation takes it."""
     kind = str(declaration.get("Type", "String"))

@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 from corpus import TOOLS
-from evaluator import SECRETS, STACK_ID, STACK_NAME, Template
-from sample_values import ACCOUNT, REGION
+from evaluator import STACK_ID, STACK_NAME, Template
+from sample_values import ACCOUNT, REGION, for_secret
 
 import yaml
 
@@ -21,6 +21,7 @@ TIMEOUT_SECONDS = 600
 PASSPHRASE = "test passphrase"
 SALT = "v1:sulEK++FseE=:v1:vhVSqDK0E5uGAzYn:IPQ4vk+QkMka2n3d6zYVD4WcnIBEsA=="
 """From `pulumi stack init` with `PASSPHRASE`."""
+CONFIG_BLOCK = re.compile(r'^config "?([\w-]+)"? (.*?) ?\{(\}|.*?^\})', re.DOTALL | re.MULTILINE)
 # Proxy variables in the environment must not divert calls to the emulator.
 _OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -47,12 +48,7 @@ class Emulator:
         template.read_outside()
         self.admin("PUT", "exports", template.exports)
         for name, value in template.ssm.items():
-            if name.startswith(SECRETS):
-                # A secret that is given by its ARN is stored under the name in that ARN.
-                secret = re.sub(r"^arn:.*:secret:(.*?)(-\w{6})?$", r"\1", name.removeprefix(SECRETS))
-                model = {"Name": secret, "SecretString": value}
-                self.admin("POST", f"resources/{ACCOUNT}/{REGION}/AWS::SecretsManager::Secret", model)
-            elif not name.startswith("/aws/"):
+            if not name.startswith("/aws/"):
                 self._ssm("PutParameter", {"Name": name, "Value": value, "Type": "String", "Overwrite": True})
         return template
 
@@ -92,6 +88,7 @@ class Sandbox:
             "GOGC": "400",
             "PULUMI_BACKEND_URL": work.as_uri(),
             "PULUMI_CONFIG_PASSPHRASE": PASSPHRASE,
+            "PULUMI_STACK": "dev",
             "PULUMI_SKIP_UPDATE_CHECK": "true",
             "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
             "PULUMI_DISABLE_REGISTRY_RESOLVE": "true",
@@ -144,17 +141,22 @@ class Sandbox:
 
 
 def configuration(pcl: Path, template: Template) -> dict[str, str]:
-    """Returns the config for the project in `pcl`: the parameters without defaults, and the pseudo parameters."""
-    pseudo = {"stackName": STACK_NAME, "stackId": STACK_ID, "region": REGION, "accountId": ACCOUNT, "partition": "aws"}
-    pseudo["customResourceBucket"] = "custom-resource-responses"
-    values = {name.lower(): value for name, value in (pseudo | template.supplied).items()}
-    defaulted = {name.lower() for name in template.parameters if name not in template.supplied}
+    """Returns values for the config that the project in `pcl` requires, and the name of the CloudFormation stack."""
+    values = {"stackId": STACK_ID, "awsRegion": REGION, "awsAccountId": ACCOUNT, "customResourceBucket": "responses"}
+    # A parameter whose default is a dynamic reference is required too.
+    values |= {name: template.resolve(parameter["Value"]) for name, parameter in template.parameters.items()}
+    values = {name.lower(): value for name, value in (values | template.supplied).items()}
     config = {}
-    blocks = re.findall(r'^config "?([\w-]+)"? (.*?) ?\{(\}|.*?^\})', (pcl / "main.pp").read_text(), re.DOTALL | re.MULTILINE)
-    for variable, kind, body in blocks:
+    for variable, kind, body in CONFIG_BLOCK.findall((pcl / "main.pp").read_text()):
         logical_name = re.search(r'__logicalName *= "(.*)"', body)
         key = logical_name[1] if logical_name else variable
-        if key.lower() in values and key.lower() not in defaulted:
+        secret = re.search(r"(?i)(?:the key (\S+) of )?the Secrets Manager secret", body)
+        if re.search(r"(?m)^ *default *=", body):
+            if re.fullmatch(r"stackName(Setting)?", key) and key.lower() not in values:
+                config[key] = STACK_NAME
+        elif key.lower() in values:
             value = values[key.lower()]
             config[key] = json.dumps(value.split(",")) if "list" in kind else value
+        elif secret:
+            config[key] = for_secret(secret[1] or "")
     return config

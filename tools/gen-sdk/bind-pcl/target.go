@@ -97,7 +97,9 @@ func (t *target) write(directory string, program *pcl.Program) error {
 
 func describe(diagnostic *hcl.Diagnostic) string {
 	message := diagnostic.Summary
-	if diagnostic.Detail != "" && diagnostic.Detail != message {
+	if message == "" {
+		message = diagnostic.Detail
+	} else if diagnostic.Detail != "" && diagnostic.Detail != message {
 		message += ": " + diagnostic.Detail
 	}
 	if subject := diagnostic.Subject; subject != nil {
