@@ -120,8 +120,16 @@ fn place_stack(cloud: &Cloud, template: &str) -> Result<()> {
 fn step(sandbox: &Sandbox, title: &str, arguments: &[&str], out: &mut impl Write) -> Result<()> {
     writeln!(out, "\n# {title}\n$ pulumi {}", arguments.join(" "))?;
     let output = sandbox.succeed(arguments)?.all();
-    // Omit the progress lines of a run without a terminal.
-    let mut lines =
-        output.lines().filter(|line| !line.is_empty() && !line.starts_with('@') && !line.contains("ing (0s)"));
-    Ok(lines.try_for_each(|line| writeln!(out, "{line}"))?)
+    for line in output.lines().filter(|line| !is_noise(line)) {
+        // The row of a resource repeats the warning that follows under `Diagnostics`.
+        let is_row = line.contains(" aws-native:");
+        writeln!(out, "{}", if is_row { line.split("warning: ").next().unwrap_or(line) } else { line })?;
+    }
+    Ok(())
+}
+
+/// Progress messages of a run without a terminal, and the notice that our YAML host is on PATH.
+fn is_noise(line: &str) -> bool {
+    let is_progress = line.starts_with('@') || line.starts_with("    aws-native:") || line.contains("ing (0s)");
+    line.is_empty() || is_progress || ["from $PATH", "pulumi:pulumi:Stack"].iter().any(|it| line.contains(it))
 }

@@ -3,7 +3,7 @@
 use anyhow::{Context, Result};
 use serde_json::Value as Json;
 
-use super::{Cloud, text};
+use super::{ACCOUNT, Cloud, text};
 
 impl Cloud {
     /// All live resources: type, identifier and model.
@@ -33,7 +33,7 @@ impl Cloud {
 
     /// Replaces the CloudFormation stacks of a region.
     pub(crate) fn place_stacks(&self, region: &str, stacks: &Json) -> Result<()> {
-        ureq::put(format!("{}/_emu/stacks?region={region}", self.url)).send_json(stacks)?;
+        ureq::put(format!("{}/_emu/stacks?account={ACCOUNT}&region={region}", self.url)).send_json(stacks)?;
         Ok(())
     }
 
