@@ -114,6 +114,8 @@ pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) ->
 async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source> {
     let (session, client) = diagnostics.check(connect(request).await)?;
     let mut deployed = diagnostics.check(cloudformation::read_stack(&client, &request.stack, &session.region).await)?;
+    let expanded = parameters::expand_loops(&mut deployed, diagnostics);
+    diagnostics.check(expanded)?;
     parameters::pin(&mut deployed);
     let stack = parameters::parse(&deployed, diagnostics);
     (!diagnostics.has_errors()).then_some(Source { session, client, deployed, stack })

@@ -6,7 +6,7 @@ use provider::aws::CloudFormation;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use super::deployed::{Deployed, Description, Member, NESTED_STACK};
+use super::deployed::{Deployed, Description, Member};
 use crate::diagnostic::{Diagnostic, error};
 use crate::document;
 
@@ -89,7 +89,7 @@ async fn read_tree(
         if physical_id.is_empty() || summary.resource_status == "DELETE_COMPLETE" {
             continue;
         }
-        if resource_type == NESTED_STACK {
+        if resource_type == "AWS::CloudFormation::Stack" {
             // The logical id becomes the name of a directory.
             if name.is_empty() || !name.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
                 return Err(malformed(&context, "ListStackResources"));

@@ -6,8 +6,6 @@ use crate::diagnostic::{Diagnostic, error};
 use crate::document::Node;
 use crate::physical_id::Account;
 
-pub(super) const NESTED_STACK: &str = "AWS::CloudFormation::Stack";
-
 /// It has no `Debug`, because parameter values and outputs may be secrets.
 #[derive(Clone)]
 pub(super) struct Deployed {

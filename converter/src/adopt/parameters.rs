@@ -1,10 +1,11 @@
 //! Gives the templates of a running stack the parameter values that it was deployed with.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use super::deployed::Deployed;
 use super::edit;
-use crate::diagnostic::{Diagnostics, warning};
+use crate::diagnostic::{Diagnostic, Diagnostics, warning};
 use crate::document::{Kind, Node, is_number};
 use crate::template::{self, Parameter, Stack};
 use crate::translate::config_key;
@@ -13,15 +14,31 @@ const SSM_TYPE: &str = "AWS::SSM::Parameter::Value<";
 /// These constrain the name of an SSM parameter, and would reject its value.
 const NAME_CONSTRAINTS: [&str; 4] = ["AllowedPattern", "AllowedValues", "MaxLength", "MinLength"];
 
+/// Expands any `Fn::ForEach` that is left in the processed templates, over the deployed values of its parameters.
+pub(super) fn expand_loops(stack: &mut Deployed, diagnostics: &mut Diagnostics) -> Result<(), Diagnostic> {
+    let mut template = stack.template.clone();
+    for (name, declaration) in edit::section_mut(&mut template, "Parameters") {
+        if let Some(value) = stack.description.resolved.get(name).or(stack.description.parameters.get(name)) {
+            edit::set(declaration, "Default", Kind::String(value.clone()));
+        }
+    }
+    if let Cow::Owned(mut expanded) = template::expand_loops(&template, diagnostics)? {
+        if let Some(original) = stack.template.get("Parameters") {
+            edit::set(&mut expanded, "Parameters", original.kind.clone());
+        }
+        stack.template = expanded;
+    }
+    stack.nested.values_mut().try_for_each(|child| expand_loops(child, diagnostics))
+}
+
 /// Turns each SSM-typed parameter into a plain one whose default is the value that was deployed.
 ///
 /// Both the program and the update that releases the stack would otherwise read today's value. For a parameter such as
 /// the latest AMI, that replaces the instance.
 pub(super) fn pin(stack: &mut Deployed) {
     let description = &mut stack.description;
-    let declarations = edit::get_mut(&mut stack.template, "Parameters").map(edit::entries_mut).unwrap_or_default();
     let mut pinned = BTreeMap::new();
-    for (name, declaration) in declarations {
+    for (name, declaration) in edit::section_mut(&mut stack.template, "Parameters") {
         let inner_type = text(declaration, "Type").and_then(|text| text.strip_prefix(SSM_TYPE));
         let (Some(inner_type), Some(value)) = (inner_type, description.resolved.remove(name)) else { continue };
         if text(declaration, "NoEcho").is_some_and(|text| text.eq_ignore_ascii_case("true")) {
@@ -35,10 +52,9 @@ pub(super) fn pin(stack: &mut Deployed) {
     }
     description.resolved = pinned;
     stack.nested.values_mut().for_each(pin);
-    for (key, resource) in edit::resources_mut(&mut stack.template) {
-        let children = stack.nested.iter().filter(|(logical_id, _)| edit::declares(key, logical_id));
-        let names: Vec<&str> =
-            children.flat_map(|(_, it)| it.description.resolved.keys()).map(String::as_str).collect();
+    for (logical_id, resource) in edit::section_mut(&mut stack.template, "Resources") {
+        let Some(child) = stack.nested.get(logical_id) else { continue };
+        let names: Vec<&str> = child.description.resolved.keys().map(String::as_str).collect();
         if let Some(passed) = edit::get_mut(resource, "Properties").and_then(|it| edit::get_mut(it, "Parameters")) {
             edit::remove(passed, &names);
         }
@@ -157,6 +173,21 @@ Resources: {Queue: {Type: AWS::SQS::Queue}}";
             [(Some("3"), false, false), secret, secret, (Some("ami-1"), false, false), (Some("a,b"), false, true)]
         );
         assert!(parameters.iter().all(|it| !it.is_ssm_name && it.allowed_values.is_empty()));
+    }
+
+    #[test]
+    fn loop_follows_the_deployed_value() {
+        let template = "
+Transform: AWS::LanguageExtensions
+Parameters: {Names: {Type: CommaDelimitedList, Default: A}}
+Resources: {'Fn::ForEach::Queues': [Name, !Ref Names, {'Queue${Name}': {Type: AWS::SQS::Queue}}]}";
+        let mut deployed = Deployed::example("shop", template);
+        deployed.description.parameters = pairs(&[("Names", "B,C")]);
+        expand_loops(&mut deployed, &mut Diagnostics::default()).unwrap();
+        let resources = deployed.template.get("Resources").unwrap().entries().unwrap();
+        assert_eq!(resources.iter().map(|(name, _)| name).collect::<Vec<_>>(), ["QueueB", "QueueC"]);
+        let declaration = deployed.template.get("Parameters").unwrap().get("Names").unwrap();
+        assert_eq!(text(declaration, "Default"), Some("A"));
     }
 
     #[test]

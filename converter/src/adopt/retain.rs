@@ -1,6 +1,6 @@
 //! Writes the templates that make CloudFormation keep every resource when its stack is deleted.
 
-use super::deployed::{Deployed, NESTED_STACK};
+use super::deployed::Deployed;
 use super::edit;
 use crate::document::{Kind, Node};
 
@@ -11,18 +11,12 @@ pub(super) const FILE: &str = "template.json";
 /// Returns the retaining template of one stack. That of its nested stack `Net` is expected at `URL/Net/template.json`.
 pub(super) fn template(stack: &Deployed, url: &str) -> String {
     let mut template = stack.template.clone();
-    for (key, resource) in edit::resources_mut(&mut template) {
+    for (name, resource) in edit::section_mut(&mut template, "Resources") {
         for policy in ["DeletionPolicy", "UpdateReplacePolicy"] {
             edit::set(resource, policy, Kind::String("Retain".to_owned()));
         }
-        let is_nested = resource.get("Type").is_some_and(|name| name.text() == Ok(NESTED_STACK));
-        let is_running = is_nested && stack.nested.keys().any(|logical_id| edit::declares(key, logical_id));
-        if let Some(properties) = edit::get_mut(resource, "Properties").filter(|_| is_running) {
-            let mut kind = Kind::String(format!("{url}/{key}/{FILE}"));
-            if key.contains('{') {
-                kind = Kind::Mapping(vec![("Fn::Sub".to_owned(), Node { at: properties.at.clone(), kind })]);
-            }
-            edit::set(properties, "TemplateURL", kind);
+        if let Some(properties) = edit::get_mut(resource, "Properties").filter(|_| stack.nested.contains_key(name)) {
+            edit::set(properties, "TemplateURL", Kind::String(format!("{url}/{name}/{FILE}")));
         }
     }
     let indented = json(&template, Some(0));
@@ -74,7 +68,7 @@ fn quoted(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::{Value as Json, json};
+    use serde_json::Value as Json;
 
     use super::*;
 
@@ -95,25 +89,17 @@ Resources:
     }
 
     #[test]
-    fn loops_and_nested_stacks_are_retained() {
+    fn running_nested_stack_gets_its_retaining_template() {
         let source = "
 Resources:
   Net: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: old}}
-  Absent: {Type: AWS::CloudFormation::Stack, Condition: Never, Properties: {TemplateURL: old}}
-  Fn::ForEach::Outer:
-    - X
-    - [A]
-    - Fn::ForEach::Inner: [Y, [B], {'Part${X}${Y}': {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: old}}}]";
+  Absent: {Type: AWS::CloudFormation::Stack, Condition: Never, Properties: {TemplateURL: old}}";
         let mut stack = Deployed::example("shop", source);
-        for name in ["Net", "PartAB"] {
-            stack.nested.insert(name.to_owned(), Deployed::example(name, "Resources: {}"));
-        }
+        stack.nested.insert("Net".to_owned(), Deployed::example("shop-Net", "Resources: {}"));
         let resources = &serde_json::from_str::<Json>(&template(&stack, "https://s3")).unwrap()["Resources"];
         assert_eq!(resources["Net"]["Properties"]["TemplateURL"], "https://s3/Net/template.json");
         assert_eq!(resources["Absent"]["Properties"]["TemplateURL"], "old");
-        let part = &resources["Fn::ForEach::Outer"][2]["Fn::ForEach::Inner"][2]["Part${X}${Y}"];
-        assert_eq!(part["Properties"]["TemplateURL"], json!({"Fn::Sub": "https://s3/Part${X}${Y}/template.json"}));
-        assert!([&resources["Net"], &resources["Absent"], part].iter().all(|it| it["DeletionPolicy"] == "Retain"));
+        assert!(["Net", "Absent"].iter().all(|name| resources[name]["DeletionPolicy"] == "Retain"));
     }
 
     #[test]
