@@ -1,5 +1,6 @@
 //! The CloudFormation converter, as a plugin of the real CLI and as a command.
 
+mod adopt;
 mod cf2pulumi;
 mod nested;
 mod plugin;
