@@ -30,7 +30,8 @@ mod state;
 use std::collections::{BTreeMap, HashSet};
 
 use provider::aws::CloudFormation;
-use provider::aws::identity::{self, Session};
+use provider::aws::identity::{self, IdentityError, Session};
+use provider::config::ConfigError;
 use value::Map;
 
 use self::cloudformation::provider_error;
@@ -87,7 +88,7 @@ pub(crate) async fn convert(request: &Request, project: &str, diagnostics: &mut 
     if diagnostics.has_errors() {
         return None;
     }
-    parameters::report(&stack, &deployed, diagnostics);
+    parameters::report(&stack, &deployed, files.get("main.pp").map_or("", String::as_str), diagnostics);
     risks::report(&stack, &deployed, None, diagnostics);
     report_exports(&client, &deployed, diagnostics).await;
     files.extend(release::files(&stack, &deployed, request.profile.as_deref(), diagnostics));
@@ -129,7 +130,12 @@ async fn connect(request: &Request) -> Result<(Session, CloudFormation), Diagnos
     settings.extend(request.profile.as_deref().map(|profile| ("profile".to_owned(), profile.into())));
     let configuration = provider::config::read(&settings, &BTreeMap::new(), &|name| std::env::var(name).ok())
         .map_err(provider_error)?;
-    let session = identity::connect(&configuration).await.map_err(provider_error)?;
+    let session = identity::connect(&configuration).await.map_err(|failure| match failure {
+        IdentityError::Config(ConfigError::MissingRegion) => {
+            error(None, "the region of the stack is not set", "pass --region, or set AWS_REGION")
+        }
+        failure => provider_error(failure),
+    })?;
     let client = CloudFormation::new(&session, &configuration);
     Ok((session, client))
 }

@@ -17,6 +17,10 @@ const MAX_PAGES: usize = 1000;
 
 /// Reads a root stack with all nested ones.
 pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str) -> Result<Deployed, Diagnostic> {
+    // Without a name, DescribeStacks returns every stack of the account.
+    if name.trim().is_empty() {
+        return Err(error(None, "the name of the stack is empty", "pass the name or ARN of a stack to --stack"));
+    }
     let description =
         describe(client, name).await.map_err(|failure| match failure.message.contains("does not exist") {
             true => error(

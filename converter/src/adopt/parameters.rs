@@ -85,8 +85,11 @@ pub(super) fn is_unset(parameter: &Parameter, value: Option<&String>) -> bool {
 }
 
 /// Reports the config that the user must supply, and the values that no longer follow SSM.
-pub(super) fn report(stack: &Stack, deployed: &Deployed, diagnostics: &mut Diagnostics) {
-    for parameter in stack.template.parameters.iter().filter(|it| it.is_secret) {
+pub(super) fn report(stack: &Stack, deployed: &Deployed, program: &str, diagnostics: &mut Diagnostics) {
+    // The program omits a parameter that nothing uses.
+    for parameter in
+        stack.template.parameters.iter().filter(|it| it.is_secret && program.contains(&config_key(&it.name)))
+    {
         let Parameter { name, at, .. } = parameter;
         let command = format!("pulumi config set --secret {}", config_key(name));
         diagnostics.report(warning(

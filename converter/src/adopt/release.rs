@@ -46,7 +46,7 @@ pub(super) fn files(stack: &Stack, root: &Deployed, profile: Option<&str>, diagn
     let commands = script(root, &steps, needs_bucket.then_some(&host), profile);
     let usage = format!("sh {DIRECTORY}/release.sh{}", if needs_bucket { " BUCKET" } else { "" });
     diagnostics.report(warning(
-        None,
+        &root.template.at,
         format!("CloudFormation manages the resources of `{}` until you release them", root.description.name),
         format!("after `pulumi import` and `pulumi up`, run `{usage}`, which contains these commands:\n\n{commands}"),
     ));
@@ -93,10 +93,9 @@ upload() {{
     let ids: Vec<String> = steps.iter().map(|step| quote(&step.stack.description.id)).collect();
     lines.push(format!("all_retain() {{\n  retains {}\n}}", ids.join(" &&\n    retains ")));
 
-    lines.push(
-        "\n# Retain every resource. The temporary stack policy rejects a replacement.\nif ! all_retain; then"
-            .to_owned(),
-    );
+    lines.push("\n# Retain every resource. The temporary stack policy rejects a replacement.".to_owned());
+    // The query fails for a template in YAML, which is then not the retaining one.
+    lines.push("if ! all_retain 2>/dev/null; then".to_owned());
     for (step, id) in steps.iter().zip(&ids) {
         let time = step.stack.description.changed_at.as_ref().and_then(|time| time.get(..TIME_PREFIX_LENGTH));
         lines.extend(time.map(|time| format!("  unchanged {id} {}", quote(time))));

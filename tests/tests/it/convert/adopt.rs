@@ -336,3 +336,10 @@ fn unsuitable_stack_is_an_error_with_a_next_step() {
         assert!(!account.has("rejected"), "{stacks}");
     }
 }
+
+#[test]
+fn empty_name_selects_no_stack() {
+    let account = Templates::new(&[]);
+    account.place(&json!({"shop": {"template": LOGS}}));
+    assert_fails(&account.command(&["convert", "--stack", "", "--name", "shop", "--out", "rejected"]), &["--stack"]);
+}
