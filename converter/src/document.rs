@@ -10,7 +10,7 @@ use std::collections::HashSet;
 pub(crate) use reader::{Budget, MAX_BYTES, MAX_NODES, read};
 pub(crate) use scalar::is_number;
 
-use crate::diagnostic::{Diagnostic, Location, error};
+use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, warning};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Node {
@@ -83,11 +83,18 @@ impl Node {
     }
 }
 
-/// Fails at the second use of a key.
-pub(crate) fn reject_duplicates(entries: &[(String, Node)]) -> Result<(), Diagnostic> {
+/// Keeps the last value of each key, as CloudFormation does.
+fn without_duplicates(mut entries: Vec<(String, Node)>, diagnostics: &mut Diagnostics) -> Vec<(String, Node)> {
     let mut keys = HashSet::new();
-    match entries.iter().find(|(key, _)| !keys.insert(key)) {
-        Some((key, value)) => Err(error(&value.at, format!("the key `{key}` appears twice"), "remove or rename one")),
-        None => Ok(()),
-    }
+    entries.reverse();
+    entries.retain(|(key, value)| {
+        let is_last = keys.insert(key.clone());
+        if !is_last {
+            let message = format!("the key `{key}` appears again below, so this value is ignored");
+            diagnostics.report(warning(&value.at, message, "remove or rename one of them"));
+        }
+        is_last
+    });
+    entries.reverse();
+    entries
 }

@@ -112,7 +112,8 @@ impl Loader<'_> {
 
     fn read(&self, path: &Path, name: &str, at: Option<&Location>, diagnostics: &mut Diagnostics) -> Option<File> {
         let bytes = diagnostics.check(file::read(path, name, at))?;
-        let root = diagnostics.check(document::read(name, &bytes))?;
+        let root = document::read(name, &bytes, diagnostics);
+        let root = diagnostics.check(root)?;
         // SAM cannot read loops, and the size of a stack includes their instances.
         let root = template::expand_loops(&root, diagnostics).map(Cow::into_owned);
         let root = sam::expand(diagnostics.check(root)?, self.region, diagnostics)?;

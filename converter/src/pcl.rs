@@ -61,11 +61,16 @@ impl Term {
         Self::Choice(Box::new([condition, then, otherwise]))
     }
 
-    /// Calls a function of the provider and selects a property of its result.
-    pub fn invoke(function: &str, arguments: Vec<(&str, Self)>, result: &str) -> Self {
+    pub fn all(conditions: Vec<Self>) -> Self {
+        <[Self; 1]>::try_from(conditions)
+            .map_or_else(|conditions| Self::Operation(Operator::And, conditions), |[only]| only)
+    }
+
+    /// Calls a function of the provider.
+    pub fn invoke(function: &str, arguments: Vec<(&str, Self)>) -> Self {
         let arguments = arguments.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
         let token = Self::String(format!("aws-native:index:{function}"));
-        Self::Call("invoke", vec![token, Self::Object(arguments)]).attribute(result)
+        Self::Call("invoke", vec![token, Self::Object(arguments)])
     }
 
     /// A value that fails when the program runs.
@@ -79,6 +84,54 @@ impl Term {
 
     pub fn index(self, key: Self) -> Self {
         Self::Index(Box::new([self, key]))
+    }
+
+    /// Converts a number or an untyped value. PCL has no function for that, and `"${x}"` is `x` itself.
+    pub fn into_string(self) -> Self {
+        Self::Call("join", vec![Self::string(""), Self::List(vec![self])])
+    }
+
+    /// Undoes [`Self::into_string`], where the context converts the value anyway.
+    pub fn unconverted(self) -> Self {
+        if let Self::Call("join", arguments) = &self
+            && let [_, Self::List(items)] = arguments.as_slice()
+            && let [only] = items.as_slice()
+        {
+            return only.clone();
+        }
+        self
+    }
+
+    /// Turns a plain value into an output. It would also remove the mark of a secret.
+    pub fn into_output(self) -> Self {
+        Self::Call("unsecret", vec![Self::Call("secret", vec![self])])
+    }
+
+    /// Applies an operation inside each branch of a choice: `f(c ? a : b)` becomes `c ? f(a) : f(b)`.
+    ///
+    /// The TypeScript generator omits the parentheses around a choice that is the receiver of a method.
+    pub fn in_branches(self, operation: &dyn Fn(Self) -> Self) -> Self {
+        let Self::Choice(operands) = self else { return operation(self) };
+        let [condition, then, otherwise] = *operands;
+        Self::choice(condition, then.in_branches(operation), otherwise.in_branches(operation))
+    }
+
+    /// Whether this term or one inside it passes a test.
+    pub fn any(&self, test: &mut dyn FnMut(&Self) -> bool) -> bool {
+        let children: &[Self] = match self {
+            _ if test(self) => return true,
+            Self::Object(entries) => return entries.iter().any(|(_, value)| value.any(test)),
+            Self::Null | Self::Boolean(_) | Self::Number(_) | Self::String(_) | Self::Name(_) => &[],
+            Self::Interpolation(terms)
+            | Self::List(terms)
+            | Self::Call(_, terms)
+            | Self::Operation(_, terms)
+            | Self::Present(terms) => terms,
+            Self::Attribute(term, _) | Self::Not(term) | Self::Matching(term, ..) => std::slice::from_ref(term),
+            Self::Index(terms) => &terms[..],
+            Self::Choice(terms) => &terms[..],
+        };
+        children.iter().any(|child| child.any(test))
     }
 
     pub fn negated(self) -> Self {

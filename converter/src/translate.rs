@@ -7,7 +7,9 @@ mod catalog;
 mod components;
 mod conditions;
 mod config;
+mod eventual;
 mod functions;
+mod lists;
 mod names;
 mod program;
 mod references;
@@ -17,7 +19,7 @@ mod settings;
 mod shape;
 mod values;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 pub(crate) use components::component_tokens;
 pub(crate) use names::config_key;
@@ -50,12 +52,19 @@ pub(crate) type Project = BTreeMap<String, String>;
 pub(crate) fn translate(stack: &Stack, options: &Options, diagnostics: &mut Diagnostics) -> Project {
     let mut project = Project::from([("Pulumi.yaml".to_owned(), project_file(stack, options))]);
     let mut interfaces = BTreeMap::new();
-    for (nested, directory) in components::directories(stack) {
-        let (text, interface) = program::translate(nested, Some(&directory), options, &interfaces, diagnostics);
+    let directories = components::directories(stack);
+    let mut eventual = eventual::parameters(std::iter::once(stack).chain(directories.iter().rev().map(|(it, _)| *it)));
+    for (nested, directory) in directories {
+        let eventual = eventual.remove(nested.template.file.as_str()).unwrap_or_default();
+        let (text, interface) =
+            program::translate(nested, Some(&directory), eventual, options, &interfaces, diagnostics);
         project.insert(format!("{directory}/main.pp"), text);
         interfaces.insert(nested.template.file.as_str(), interface);
     }
-    project.insert("main.pp".to_owned(), program::translate(stack, None, options, &interfaces, diagnostics).0);
+    project.insert(
+        "main.pp".to_owned(),
+        program::translate(stack, None, HashMap::new(), options, &interfaces, diagnostics).0,
+    );
     project
 }
 

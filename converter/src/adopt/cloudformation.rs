@@ -86,7 +86,7 @@ async fn read_tree(
     let context = format!("failed to read the stack `{}`", description.name);
     let stack = ("StackName", description.id.as_str());
     let body: TemplateBody = call(client, "GetTemplate", &[stack, ("TemplateStage", "Processed")], &context).await?;
-    let template = document::read(&template_file(path), body.template_body.as_bytes())?;
+    let template = document::read(&template_file(path), body.template_body.as_bytes(), &mut Default::default())?;
     let (mut resources, mut nested) = (BTreeMap::new(), BTreeMap::new());
     for summary in list::<Summary>(client, "ListStackResources", &[stack], &context).await? {
         let Summary { logical_resource_id: name, physical_resource_id: physical_id, resource_type, .. } = summary;

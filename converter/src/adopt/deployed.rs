@@ -114,7 +114,7 @@ impl Deployed {
         let id = format!("arn:aws:cloudformation:eu-west-1:111122223333:stack/{name}/1");
         Self {
             description: Description { id, name: name.to_owned(), ..Description::default() },
-            template: crate::document::read(name, template.as_bytes()).unwrap(),
+            template: crate::document::read(name, template.as_bytes(), &mut Default::default()).unwrap(),
             resources: BTreeMap::new(),
             nested: BTreeMap::new(),
         }

@@ -75,6 +75,7 @@ impl<'a> Scope<'a> {
             ExprKind::Parameter(name) => return self.parameters.get(name).filter(|it| !it.is_null()).cloned(),
             ExprKind::Pseudo(pseudo) => self.pseudo(*pseudo),
             ExprKind::Ref(name) => string(self.deployed.resources.get(name).map(|member| &member.physical_id)),
+            ExprKind::ComputedAttribute(..) => UNKNOWN,
             ExprKind::Attribute(name, attribute) => self.attribute(name, attribute).unwrap_or(UNKNOWN),
             ExprKind::Item => item.clone(),
             ExprKind::Concat(parts) => join("", &parts.iter().filter_map(|it| self.value(it, item)).collect()),

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use serde::de::IgnoredAny;
 
-use super::{Budget, Kind, Node, reject_duplicates, scalar};
-use crate::diagnostic::{Diagnostic, Location, error};
+use super::{Budget, Kind, Node, scalar, without_duplicates};
+use crate::diagnostic::{Diagnostic, Diagnostics, Location, error};
 
-pub(super) fn read(file: &Arc<str>, text: &str) -> Result<Node, Diagnostic> {
+pub(super) fn read(file: &Arc<str>, text: &str, diagnostics: &mut Diagnostics) -> Result<Node, Diagnostic> {
     if let Err(cause) = serde_json::from_str::<IgnoredAny>(text) {
         return Err(invalid(
             &Location { file: file.clone(), line: cause.line(), column: cause.column().max(1) },
@@ -15,7 +15,7 @@ pub(super) fn read(file: &Arc<str>, text: &str) -> Result<Node, Diagnostic> {
         ));
     }
     let at = Location { file: file.clone(), line: 1, column: 1 };
-    Reader { rest: text, at, budget: Budget::default() }.node(0)
+    Reader { rest: text, at, budget: Budget::default(), diagnostics }.node(0)
 }
 
 fn invalid(at: &Location, cause: &serde_json::Error) -> Diagnostic {
@@ -28,6 +28,7 @@ struct Reader<'t> {
     rest: &'t str,
     at: Location,
     budget: Budget,
+    diagnostics: &'t mut Diagnostics,
 }
 
 impl<'t> Reader<'t> {
@@ -47,8 +48,7 @@ impl<'t> Reader<'t> {
                 let at = self.at.clone();
                 entries.push((self.string()?, Node { at, ..self.node(depth + 1)? }));
             }
-            reject_duplicates(&entries)?;
-            Kind::Mapping(entries)
+            Kind::Mapping(without_duplicates(entries, self.diagnostics))
         } else if self.rest.starts_with('"') {
             Kind::String(self.string()?)
         } else {

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::{Node, json, yaml};
-use crate::diagnostic::{Diagnostic, Location, error};
+use crate::diagnostic::{Diagnostic, Diagnostics, Location, error};
 
 /// The largest file. CloudFormation's own limit is 1 MB.
 pub(crate) const MAX_BYTES: usize = 16 << 20;
@@ -19,7 +19,7 @@ const MAX_DEPTH: usize = 100;
 const BYTES_PER_NODE: usize = 64;
 
 /// Reads a YAML or JSON file.
-pub(crate) fn read(file: &str, bytes: &[u8]) -> Result<Node, Diagnostic> {
+pub(crate) fn read(file: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> Result<Node, Diagnostic> {
     let file = Arc::from(file);
     if bytes.len() > MAX_BYTES {
         let message = format!("the template is larger than {} MiB", MAX_BYTES >> 20);
@@ -28,7 +28,7 @@ pub(crate) fn read(file: &str, bytes: &[u8]) -> Result<Node, Diagnostic> {
     let text = decode(&file, bytes)?;
     // A YAML parser would also accept broken JSON, and read a `//` comment as part of the next key.
     let is_json = text.trim_start().strip_prefix('{').is_some_and(|rest| rest.trim_start().starts_with(['"', '/']));
-    if is_json { json::read(&file, &text) } else { yaml::read(&file, &text) }
+    if is_json { json::read(&file, &text, diagnostics) } else { yaml::read(&file, &text, diagnostics) }
 }
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark.

@@ -6,13 +6,14 @@ use std::sync::Arc;
 use granit_parser::{ErrorKind, Event, Marker, Parser, ScalarStyle, ScanError, StrInput, Tag};
 
 use super::reader::too_deep;
-use super::{Budget, Kind, Node, reject_duplicates, scalar};
-use crate::diagnostic::{Diagnostic, Location, error};
+use super::{Budget, Kind, Node, scalar, without_duplicates};
+use crate::diagnostic::{Diagnostic, Diagnostics, Location, error};
 
-pub(super) fn read(file: &Arc<str>, text: &str) -> Result<Node, Diagnostic> {
+pub(super) fn read(file: &Arc<str>, text: &str, diagnostics: &mut Diagnostics) -> Result<Node, Diagnostic> {
     let options = granit_parser::options! { block_scalar_eof_without_line_feed: true };
     let parser = Parser::new_from_str_with_options(text, options);
-    let mut reader = Reader { file, text, parser, anchors: HashMap::new(), budget: Budget::default(), deepest: 0 };
+    let mut reader =
+        Reader { file, text, parser, anchors: HashMap::new(), budget: Budget::default(), diagnostics, deepest: 0 };
     let start = Location { file: file.clone(), line: 1, column: 1 };
     let root = reader.node(0)?.filter(|root| !matches!(root.kind, Kind::Null));
     let root = root.ok_or_else(|| error(&start, "the file is empty", "name a CloudFormation template"))?;
@@ -32,6 +33,7 @@ struct Reader<'t> {
     parser: Parser<'t, StrInput<'t>>,
     anchors: HashMap<usize, Anchor>,
     budget: Budget,
+    diagnostics: &'t mut Diagnostics,
     /// The greatest depth inside the node that is being read.
     deepest: usize,
 }
@@ -101,7 +103,7 @@ impl<'t> Reader<'t> {
                 _ => merged.push(value),
             }
         }
-        reject_duplicates(&entries)?;
+        let mut entries = without_duplicates(entries, self.diagnostics);
         if !merged.is_empty() {
             let mut keys: HashSet<_> = entries.iter().map(|(key, _)| key.clone()).collect();
             for mapping in merged {

@@ -66,7 +66,7 @@ pub(super) fn replace(resources: Vec<Resource>, budget: &mut Budget) -> Result<V
     let mut replacements: HashMap<String, Vec<String>> = HashMap::new();
     let mut result = Vec::new();
     for resource in resources {
-        if resource.type_name == CDK_METADATA {
+        if resource.type_name == CDK_METADATA || is_filler(&resource) {
             replacements.insert(resource.name, Vec::new());
         } else if EQUIVALENTS.iter().any(|it| it.source == resource.type_name) {
             let parts = split(&resource, &mut taken, budget)?;
@@ -82,6 +82,13 @@ pub(super) fn replace(resources: Vec<Resource>, budget: &mut Budget) -> Result<V
         budget.spend(resource.depends_on.len(), 0, &resource.at)?;
     }
     Ok(result)
+}
+
+/// A template needs one resource, so one that has only outputs declares an empty resource that is never created.
+fn is_filler(resource: &Resource) -> bool {
+    resource.properties.is_empty()
+        && resource.is_custom()
+        && matches!(resource.condition, Some(Condition::Constant(false)))
 }
 
 fn split(resource: &Resource, taken: &mut HashSet<String>, budget: &mut Budget) -> Result<Vec<Resource>> {

@@ -28,6 +28,7 @@ pub(crate) enum ExprKind {
     Ref(String),
     /// `Fn::GetAtt` of a resource and an attribute, which may contain dots.
     Attribute(String, String),
+    ComputedAttribute(String, Box<Expr>),
     /// The current item of [`super::Resource::for_each`].
     Item,
     /// Strings without a separator: `Fn::Sub`, `Fn::Join` of a written list, or text around a dynamic reference.
@@ -125,6 +126,11 @@ impl Expr {
         }
     }
 
+    /// Returns the entries of a written mapping, and none for other values.
+    pub fn entries(&self) -> &[(String, Self)] {
+        if let ExprKind::Object(entries) = &self.kind { entries } else { &[] }
+    }
+
     /// Whether the value can be `AWS::NoValue`.
     pub fn may_be_absent(&self) -> bool {
         match &self.kind {
@@ -142,6 +148,7 @@ impl Expr {
             ExprKind::List(items) | ExprKind::Concat(items) => items.iter().for_each(|item| item.walk(visit)),
             ExprKind::Object(entries) => entries.iter().for_each(|(_, value)| value.walk(visit)),
             ExprKind::Join(_, argument)
+            | ExprKind::ComputedAttribute(_, argument)
             | ExprKind::Split(_, argument)
             | ExprKind::Base64(argument)
             | ExprKind::GetAzs(argument)
@@ -179,7 +186,9 @@ impl Expr {
     pub fn resources(&self) -> Vec<&str> {
         let mut names = Vec::new();
         self.walk(&mut |expr| {
-            if let ExprKind::Ref(name) | ExprKind::Attribute(name, _) = &expr.kind {
+            if let ExprKind::Ref(name) | ExprKind::Attribute(name, _) | ExprKind::ComputedAttribute(name, _) =
+                &expr.kind
+            {
                 names.push(name.as_str());
             }
         });

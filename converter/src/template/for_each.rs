@@ -1,10 +1,10 @@
 //! Expands `Fn::ForEach`. It runs before parsing, because a loop declares logical ids.
 
 use std::borrow::Cow;
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, warning};
-use crate::document::{Budget, Kind, MAX_BYTES, Node, reject_duplicates};
+use crate::document::{Budget, Kind, MAX_BYTES, Node};
 
 const PREFIX: &str = "Fn::ForEach";
 
@@ -24,6 +24,12 @@ fn has_loop(node: &Node) -> bool {
         Kind::Mapping(entries) => entries.iter().any(|(key, value)| key.starts_with(PREFIX) || has_loop(value)),
         _ => false,
     }
+}
+
+fn reject_duplicates(entries: &[(String, Node)]) -> Result<(), Diagnostic> {
+    let mut keys = HashSet::new();
+    let Some((key, value)) = entries.iter().find(|(key, _)| !keys.insert(key)) else { return Ok(()) };
+    Err(error(&value.at, format!("a loop declares `{key}` twice"), "use the loop's variable in the key"))
 }
 
 struct Expander<'n, 'd> {

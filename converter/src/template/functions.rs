@@ -27,6 +27,9 @@ const FUNCTIONS: [(&str, &str); 14] = [
     ("Ref", "NAME"),
 ];
 
+/// A mapping with the rows of all others, each under `MAPPING/KEY`. No logical id has a space.
+pub(super) const ALL_MAPPINGS: &str = "all mappings";
+
 pub(super) struct Parser<'d> {
     pub diagnostics: &'d mut Diagnostics,
     pub parameters: BTreeSet<String>,
@@ -35,6 +38,7 @@ pub(super) struct Parser<'d> {
     pub resources: BTreeSet<String>,
     /// Conditions whose value is the same in every deployment.
     pub constant_conditions: HashMap<String, bool>,
+    pub needs_all_mappings: bool,
     /// A variable of `Fn::Sub` is copied for each use, so nested uses multiply.
     pub budget: Budget,
 }
@@ -94,6 +98,14 @@ impl Parser<'_> {
                 let name = self.constant(argument)?;
                 self.reference(&name, at)?
             }
+            ("Fn::GetAtt", [resource, attribute]) => {
+                let (resource, attribute) = (self.constant(resource)?, self.boxed(attribute));
+                declared("resource", &resource, &self.resources, at)?;
+                match attribute.constant() {
+                    Some(name) => ExprKind::Attribute(resource, name.to_owned()),
+                    None => ExprKind::ComputedAttribute(resource, attribute),
+                }
+            }
             ("Fn::GetAtt", [resource, path @ ..]) if !path.is_empty() => {
                 let path = path.iter().map(|step| self.constant(step)).collect::<Result<Vec<_>>>()?;
                 let resource = self.constant(resource)?;
@@ -116,11 +128,10 @@ impl Parser<'_> {
                 }
             }
             ("Fn::FindInMap", [mapping, first, second, rest @ ..]) if rest.len() <= 1 => {
-                let mapping = self.constant(mapping)?;
-                declared("mapping", &mapping, &self.mappings, at)?;
+                let (mapping, first) = self.mapping_and_key(mapping, first)?;
                 let default = rest.first().map(|it| it.get("DefaultValue").ok_or_else(|| wrong_call(name, at)));
                 let default = default.transpose()?.map(|default| self.boxed(default));
-                ExprKind::FindInMap { mapping, keys: Box::new([self.expr(first), self.expr(second)]), default }
+                ExprKind::FindInMap { mapping, keys: Box::new([first, self.expr(second)]), default }
             }
             ("Fn::Cidr", [block, count, bits]) => {
                 ExprKind::Cidr(Box::new([block, count, bits].map(|it| self.expr(it))))
@@ -134,6 +145,18 @@ impl Parser<'_> {
             ("Fn::Transform", _) => return Err(macro_error(at, argument)),
             _ => return Err(wrong_call(name, at)),
         })
+    }
+
+    /// Parses the first two arguments of `Fn::FindInMap`. A computed name becomes part of a key in [`ALL_MAPPINGS`].
+    fn mapping_and_key(&mut self, mapping: &Node, key: &Node) -> Result<(String, Expr)> {
+        let (name, key) = (self.expr(mapping), self.expr(key));
+        if let Some(name) = name.constant() {
+            declared("mapping", name, &self.mappings, &mapping.at)?;
+            return Ok((name.to_owned(), key));
+        }
+        self.needs_all_mappings = true;
+        let kind = concat(&mapping.at, vec![name, string(&mapping.at, "/"), key])?;
+        Ok((ALL_MAPPINGS.to_owned(), Expr { at: mapping.at.clone(), kind }))
     }
 
     fn boxed(&mut self, node: &Node) -> Box<Expr> {

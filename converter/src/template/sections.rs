@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use super::functions::{Parser, Result, macro_error};
-use super::{Condition, ExprKind, Output, Template, equivalents, for_each, order, parameter};
+use super::functions::{ALL_MAPPINGS, Parser, Result, macro_error};
+use super::{Condition, Expr, ExprKind, Output, Template, equivalents, for_each, order, parameter};
 use crate::diagnostic::{Diagnostics, error, suggest, warning};
 use crate::document::{Budget, Kind, Node};
 
@@ -42,6 +42,7 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
         conditions: names(root, "Conditions", diagnostics)?,
         resources: names(root, "Resources", diagnostics)?,
         constant_conditions: HashMap::new(),
+        needs_all_mappings: false,
         budget: Budget::default(),
         diagnostics,
     };
@@ -68,6 +69,13 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
         template.outputs.extend(parser.diagnostics.check(output));
     }
     check_mappings(&template, parser.diagnostics);
+    if parser.needs_all_mappings {
+        let mut rows = Vec::new();
+        for (name, mapping) in &template.mappings {
+            rows.extend(mapping.entries().iter().map(|(key, row)| (format!("{name}/{key}"), row.clone())));
+        }
+        template.mappings.push((ALL_MAPPINGS.to_owned(), Expr { at: root.at.clone(), kind: ExprKind::Object(rows) }));
+    }
     let resources = equivalents::replace(template.resources, &mut parser.budget)?;
     template.resources = order::resources(resources, parser.diagnostics);
     Ok(template)
@@ -109,6 +117,7 @@ fn check_mappings(template: &Template, diagnostics: &mut Diagnostics) {
         mapping.walk(&mut |expr| {
             if let ExprKind::Ref(_)
             | ExprKind::Attribute(..)
+            | ExprKind::ComputedAttribute(..)
             | ExprKind::Parameter(_)
             | ExprKind::If { .. }
             | ExprKind::FindInMap { .. } = expr.kind

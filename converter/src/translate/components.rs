@@ -122,10 +122,10 @@ impl<'a> Translator<'a> {
                 self.choice(condition, [then, otherwise], |it, branch| it.argument(branch, parameter))
             }
             _ if !matches!(parameter.config_shape(), Shape::List(_)) => self.value(value, &parameter.config_shape()),
-            ExprKind::Join(separator, list) if separator == "," => self.value(list, &parameter.config_shape()),
+            ExprKind::Join(separator, list) if separator == "," => self.exact_list(list, &Shape::String),
             _ => match value.constant() {
                 Some(text) => parameter.term(text),
-                None => Term::Call("split", vec![Term::string(","), self.value(value, &Shape::String)]),
+                None => self.split(",", value),
             },
         }
     }

@@ -37,7 +37,10 @@ impl<'a> Translator<'a> {
             }),
             Condition::Equals(values) => {
                 let [left, right] = &**values;
-                Term::Operation(Operator::Equal, vec![self.operand(left, right), self.operand(right, left)])
+                Term::Operation(
+                    Operator::Equal,
+                    vec![self.compared_value(left, right), self.compared_value(right, left)],
+                )
             }
             Condition::Not(operand) => self.condition(operand).negated(),
             Condition::And(operands) => self.operation(Operator::And, operands),
@@ -53,7 +56,7 @@ impl<'a> Translator<'a> {
     }
 
     /// Translates one side of `Fn::Equals`. CloudFormation compares text, so both sides need the same type.
-    fn operand(&mut self, value: &'a Expr, other: &Expr) -> Term {
+    fn compared_value(&mut self, value: &'a Expr, other: &Expr) -> Term {
         match (self.shape_of(value), self.shape_of(other)) {
             _ if matches!(value.kind, ExprKind::NoValue) && !self.is_optional_parameter(other) => Term::string(""),
             (Shape::List(_), _) => self.joined(value),
@@ -64,13 +67,13 @@ impl<'a> Translator<'a> {
             (own, _) if own.is_numeric() && other.constant().is_some_and(|it| own.scalar(it).is_some()) => {
                 self.value(value, &own)
             }
-            (own, _) if own.is_numeric() => super::references::as_string(self.value(value, &own)),
+            (own, _) if own.is_numeric() => self.value(value, &own).into_string(),
             _ => self.string(value),
         }
     }
 
     fn joined(&mut self, list: &'a Expr) -> Term {
-        Term::Call("join", vec![Term::string(","), self.value(list, &Shape::strings())])
+        self.exact_list(list, &Shape::String).in_branches(&|list| Term::Call("join", vec![Term::string(","), list]))
     }
 
     fn shape_of(&self, value: &Expr) -> Shape {
@@ -92,7 +95,7 @@ impl<'a> Translator<'a> {
     /// Declares the conditions that are used, directly or by another.
     pub(super) fn condition_declarations(&mut self) -> Vec<Declaration> {
         let mut declarations = Vec::new();
-        (self.in_condition, self.guards) = (true, 1);
+        self.in_condition = true;
         for (name, condition) in self.stack.template.conditions.iter().rev() {
             let Some(variable) = self.conditions.get(name.as_str()).filter(|it| it.is_used) else { continue };
             let body = Body::Local(variable.name.clone(), self.condition(condition));

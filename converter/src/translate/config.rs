@@ -2,10 +2,9 @@
 
 use std::collections::HashSet;
 
-use super::functions::entries;
+use super::eventual::Eventual;
 use super::names::config_key;
 use super::program::Translator;
-use super::references::as_string;
 use super::shape::Shape;
 use crate::diagnostic::warning;
 use crate::pcl::{Body, Declaration, Operator, Term, comment_text};
@@ -41,7 +40,7 @@ impl Parameter {
     }
 
     /// A dynamic reference in the default would reach AWS as text, so the parameter is required instead.
-    fn has_dynamic_default(&self) -> bool {
+    pub(super) fn has_dynamic_default(&self) -> bool {
         self.default.as_ref().is_some_and(|default| default.contains("{{resolve:"))
     }
 
@@ -68,24 +67,32 @@ impl<'a> Translator<'a> {
         variable.is_used = true;
         let parameter = variable.source;
         let mut term = Term::name(&variable.name);
+        let eventual = self.eventual.get(name).copied();
+        let is_secret =
+            parameter.is_secret || parameter.has_dynamic_default() || eventual == Some(Eventual::MaybeSecret);
+        if is_secret && !self.is_secret_config(parameter) && !self.in_condition {
+            term = Term::Call("secret", vec![term]);
+        } else if eventual == Some(Eventual::Public) {
+            term = self.share_constant(&format!("{name} output"), term.into_output());
+        }
         if parameter.is_ssm_name {
             let function = if parameter.is_list { "getSsmParameterList" } else { "getSsmParameterString" };
-            term = self.share(&format!("{name} value"), Term::invoke(function, vec![("name", term)], "value"));
-        }
-        if self.is_marked_at_use(parameter) && !self.in_condition {
-            term = Term::Call("secret", vec![term]);
+            let call = Term::invoke(function, vec![("name", term)]);
+            term = self.share_call(&format!("{name} parameter"), call).attribute("value");
         }
         match (parameter.shape(), expected) {
             // In free-form JSON, CloudFormation passes every parameter as a string.
-            (Shape::Integer | Shape::Number, Shape::Any) => as_string(term),
+            (Shape::Integer | Shape::Number, Shape::Any) => term.into_string(),
             (Shape::String, Shape::Boolean) => truth(term, parameter),
             _ => term,
         }
     }
 
-    /// Secret config is an output, which a condition cannot use. Such a parameter is made secret where it is read.
-    fn is_marked_at_use(&self, parameter: &Parameter) -> bool {
-        parameter.is_secret && (self.is_component || self.compared.contains(parameter.name.as_str()))
+    /// Secret config is an output, which a condition cannot use, and a component cannot declare.
+    /// There the config is plain, and is made secret where it is read.
+    pub(super) fn is_secret_config(&self, parameter: &Parameter) -> bool {
+        let is_secret = parameter.is_secret || parameter.has_dynamic_default();
+        is_secret && !self.is_component && !self.compared.contains(parameter.name.as_str())
     }
 
     pub(super) fn parameter_declarations(&mut self) -> Vec<Declaration> {
@@ -99,19 +106,18 @@ impl<'a> Translator<'a> {
                 }
                 continue;
             };
-            let mut config = Config {
+            let config = Config {
                 name: variable.name.clone(),
                 key: Some(config_key(&parameter.name)).filter(|key| !self.is_component && keys.insert(key.clone())),
                 shape: parameter.config_shape(),
                 description: parameter.help_text(),
                 default: parameter.default_term(),
-                is_secret: parameter.is_secret && !self.is_marked_at_use(parameter),
+                is_secret: self.is_secret_config(parameter),
             };
             if parameter.has_dynamic_default() {
                 let help = format!("set it with `pulumi config set --secret {}`", config_key(&parameter.name));
                 let message = format!("the default of `{}` is a dynamic reference", parameter.name);
                 self.diagnostics.report(warning(&parameter.at, message, help));
-                config.is_secret = !self.is_component && !self.compared.contains(parameter.name.as_str());
             }
             declarations.push(config.declaration());
         }
@@ -170,7 +176,7 @@ fn table_shape(mapping: &Expr) -> Option<Shape> {
     mapping.walk(&mut |it| {
         is_constant &= it.constant().is_some() || matches!(it.kind, ExprKind::List(_) | ExprKind::Object(_))
     });
-    let mut values = entries(mapping).iter().flat_map(|(_, row)| entries(row)).map(|(_, value)| value);
+    let mut values = mapping.entries().iter().flat_map(|(_, row)| row.entries()).map(|(_, value)| value);
     let value = if values.clone().all(|value| value.constant().is_some()) {
         Shape::String
     } else if values.all(|value| matches!(value.kind, ExprKind::List(_))) {

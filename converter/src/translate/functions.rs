@@ -4,7 +4,7 @@ use super::program::Translator;
 use super::shape::Shape;
 use crate::diagnostic::{error, suggest};
 use crate::pcl::{self, Term};
-use crate::template::{DynamicReference, Expr, ExprKind};
+use crate::template::{DynamicReference, Expr, ExprKind, Pseudo};
 
 /// The longest name of a variable that is derived from a value.
 const MAX_DERIVED_NAME: usize = 40;
@@ -17,29 +17,29 @@ impl<'a> Translator<'a> {
             ExprKind::Pseudo(pseudo) => self.pseudo(*pseudo, &expr.at),
             ExprKind::Ref(name) => self.physical_id(name, &expr.at),
             ExprKind::Attribute(name, attribute) => self.attribute(name, attribute, shape, &expr.at),
+            ExprKind::ComputedAttribute(name, attribute) => self.computed_attribute(name, attribute),
             ExprKind::Item => Term::name("range").attribute("value"),
-            ExprKind::Concat(parts) => {
-                let mut terms = Vec::new();
-                for part in parts {
-                    terms.push(part.constant().map_or_else(|| self.string(part), Term::string));
-                }
-                pcl::text(terms)
-            }
+            ExprKind::Concat(parts) => self.concat(parts),
             ExprKind::Join(separator, list) => {
-                Term::Call("join", vec![pcl::text(vec![Term::string(separator)]), self.value(list, &Shape::strings())])
+                let list = self.exact_list(list, &Shape::String);
+                list.in_branches(&|list| Term::Call("join", vec![pcl::text(vec![Term::string(separator)]), list]))
             }
             ExprKind::Split(separator, text) => match text.constant().filter(|_| !separator.is_empty()) {
                 Some(text) => Term::List(text.split(separator).map(|it| pcl::text(vec![Term::string(it)])).collect()),
-                None => Term::Call("split", vec![pcl::text(vec![Term::string(separator)]), self.string(text)]),
+                None => self.split(separator, text),
             },
             ExprKind::Select { index, list } => {
-                let item = if matches!(list.kind, ExprKind::List(_)) { shape.clone() } else { Shape::String };
-                self.value(list, &Shape::List(Box::new(item))).index(self.value(index, &Shape::Integer))
+                let item = if matches!(list.kind, ExprKind::List(_)) { shape } else { &Shape::String };
+                let (list, index) = (self.exact_list(list, item), self.value(index, &Shape::Integer));
+                if index.any(&mut |it| matches!(it, Term::Choice(_))) {
+                    return list.index(index);
+                }
+                list.in_branches(&|list| list.index(index.clone()))
             }
             ExprKind::FindInMap { mapping, keys, default } => {
                 self.find_in_map(mapping, keys, default.as_deref(), shape)
             }
-            ExprKind::Base64(text) => Term::Call("toBase64", vec![self.string(text)]),
+            ExprKind::Base64(text) => self.string(text).in_branches(&|text| Term::Call("toBase64", vec![text])),
             ExprKind::Length(list) => Term::Call("length", vec![self.value(list, &Shape::Any)]),
             ExprKind::ToJsonString(value) => Term::Call("toJSON", vec![self.value(value, &Shape::Any)]),
             ExprKind::Cidr(arguments) => {
@@ -49,17 +49,20 @@ impl<'a> Translator<'a> {
                     ("count", self.value(count, &Shape::Integer)),
                     ("cidrBits", self.value(bits, &Shape::Integer)),
                 ];
-                self.share("subnetBlocks", Term::invoke("cidr", arguments, "subnets"))
+                self.share_call("cidrBlocks", Term::invoke("cidr", arguments)).attribute("subnets")
             }
             ExprKind::GetAzs(region) => self.availability_zones(region),
             ExprKind::ImportValue(name) => {
-                let call = Term::invoke("importValue", vec![("name", self.string(name))], "value");
-                self.share(&format!("imported {}", last_words(name)), call)
+                let call = Term::invoke("importValue", vec![("name", self.string(name))]);
+                let value = self.share_call(&format!("imported {}", last_words(name)), call).attribute("value");
+                // The result is declared as optional and untyped.
+                if matches!(shape, Shape::Any) { value } else { value.into_string() }
             }
             ExprKind::Dynamic(reference) => match &**reference {
                 DynamicReference::Parameter { name, is_secure } => {
-                    let value = Term::invoke("getSsmParameterString", vec![("name", self.string(name))], "value");
-                    self.share(&last_words(name), if *is_secure { Term::Call("secret", vec![value]) } else { value })
+                    let call = Term::invoke("getSsmParameterString", vec![("name", self.string(name))]);
+                    let value = self.share_call(&last_words(name), call).attribute("value");
+                    if *is_secure { Term::Call("secret", vec![value]) } else { value }
                 }
                 DynamicReference::Secret { id, selector } => self.secret(id, selector, &expr.at),
             },
@@ -79,12 +82,42 @@ impl<'a> Translator<'a> {
         self.value(expr, &Shape::String)
     }
 
-    fn availability_zones(&mut self, region: &'a Expr) -> Term {
-        if region.constant() == Some("") || matches!(region.kind, ExprKind::Pseudo(crate::template::Pseudo::Region)) {
-            return self.share_constant("availabilityZones", Term::invoke("getAzs", Vec::new(), "azs"));
+    /// Translates a string that another function uses.
+    fn operand(&mut self, expr: &'a Expr) -> Term {
+        match self.string(expr).in_branches(&Term::unconverted) {
+            // Python before 3.12 cannot read `args["name"]` inside an f-string.
+            Term::Name(name) if self.is_component && !self.output_variables.contains(&name) && !self.in_condition => {
+                self.share_constant(&format!("{name} value"), Term::Name(name))
+            }
+            term => term,
         }
-        let call = Term::invoke("getAzs", vec![("region", self.string(region))], "azs");
-        self.share(&format!("{} zones", last_words(region)), call)
+    }
+
+    fn concat(&mut self, parts: &'a [Expr]) -> Term {
+        let mut terms = Vec::new();
+        for part in parts {
+            terms.push(match part.constant().map_or_else(|| self.operand(part), Term::string) {
+                // The generators call `apply` on the result, which a plain branch does not have.
+                choice @ Term::Choice(_) if self.has_output(&choice) => self.all_outputs(choice),
+                term => term,
+            });
+        }
+        pcl::text(terms)
+    }
+
+    pub(super) fn split(&mut self, separator: &str, text: &'a Expr) -> Term {
+        self.operand(text)
+            .in_branches(&|text| Term::Call("split", vec![pcl::text(vec![Term::string(separator)]), text]))
+    }
+
+    fn availability_zones(&mut self, region: &'a Expr) -> Term {
+        let zones = if region.constant() == Some("") || matches!(region.kind, ExprKind::Pseudo(Pseudo::Region)) {
+            self.share_constant("zones", Term::invoke("getAzs", Vec::new()))
+        } else {
+            let call = Term::invoke("getAzs", vec![("region", self.string(region))]);
+            self.share_call(&format!("{} zones", last_words(region)), call)
+        };
+        zones.attribute("azs")
     }
 
     fn find_in_map(&mut self, mapping: &'a str, keys: &'a [Expr; 2], default: Option<&'a Expr>, shape: &Shape) -> Term {
@@ -96,7 +129,7 @@ impl<'a> Translator<'a> {
             }
             let (key, searched) = row.map_or((first, variable.source), |row| (second, row));
             let help =
-                suggest(key, entries(searched).iter().map(|(key, _)| key.as_str()), "add it, or correct the key");
+                suggest(key, searched.entries().iter().map(|(key, _)| key.as_str()), "add it, or correct the key");
             self.diagnostics.report(error(&keys[0].at, format!("the mapping `{mapping}` has no key `{key}`"), help));
             return Term::Null;
         }
@@ -111,12 +144,8 @@ impl<'a> Translator<'a> {
     }
 }
 
-pub(super) fn entries(object: &Expr) -> &[(String, Expr)] {
-    if let ExprKind::Object(entries) = &object.kind { entries } else { &[] }
-}
-
 fn entry<'e>(object: &'e Expr, key: &str) -> Option<&'e Expr> {
-    entries(object).iter().find(|(name, _)| name == key).map(|(_, value)| value)
+    object.entries().iter().find(|(name, _)| name == key).map(|(_, value)| value)
 }
 
 /// Derives the name of a variable from the end of a name: `/app/db/password` gives `app db password`.

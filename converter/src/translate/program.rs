@@ -4,18 +4,21 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::catalog::{self, Target};
 use super::components::{Interface, Interfaces};
+use super::eventual::Eventual;
 use super::names::{Names, without_hash};
 use super::settings::{Purpose, Setting};
 use super::shape::Shape;
 use super::{Options, RunningStack};
 use crate::diagnostic::{Diagnostics, Location, warning};
 use crate::pcl::{self, Body, Declaration, Term};
-use crate::template::{Expr, Output, Parameter, Resource, Stack};
+use crate::template::{Condition, Expr, Output, Parameter, Resource, Stack};
 
 pub(super) struct Translator<'a> {
     pub stack: &'a Stack,
     pub running: Option<&'a RunningStack>,
     pub is_component: bool,
+    /// The parameters of a component that an instance passes an output for.
+    pub eventual: HashMap<&'a str, Eventual>,
     pub diagnostics: &'a mut Diagnostics,
     pub names: Names,
     pub parameters: HashMap<&'a str, Variable<&'a Parameter>>,
@@ -26,6 +29,8 @@ pub(super) struct Translator<'a> {
     pub compared: HashSet<&'a str>,
     /// Config that the template has no parameter for, with its name in the program.
     pub settings: BTreeMap<Purpose, (String, Setting)>,
+    /// The variables that hold outputs, or resources.
+    pub output_variables: HashSet<String>,
     /// The name of each value that has a variable.
     shared: HashMap<Term, String>,
     /// Variables that need no other declaration, such as the region.
@@ -36,6 +41,8 @@ pub(super) struct Translator<'a> {
     pub notes: Vec<String>,
     /// The resources that this declaration reads.
     pub read: HashSet<&'a str>,
+    /// The condition of this declaration.
+    pub own_condition: Option<&'a Condition>,
     /// The number of conditions around the current expression. Under one, a call must not move to a variable.
     pub guards: usize,
     /// Whether the current expression is part of a condition.
@@ -52,12 +59,14 @@ pub(super) struct Variable<T> {
 pub(super) fn translate(
     stack: &Stack,
     directory: Option<&str>,
+    eventual: HashMap<&str, Eventual>,
     options: &Options,
     interfaces: &Interfaces,
     diagnostics: &mut Diagnostics,
 ) -> (String, Interface) {
     let template = &stack.template;
     let mut translator = Translator::new(stack, options, directory.is_some(), diagnostics);
+    translator.eventual = eventual;
     translator.declare(interfaces);
     template.resources.iter().for_each(|resource| translator.resource(resource));
     let mut output_names = Names::new();
@@ -69,6 +78,7 @@ pub(super) fn translate(
     }
     // Each of these steps can use the declarations of the next, so they run in the reverse of the file's order.
     let body = std::mem::take(&mut translator.body);
+    translator.guards = 1;
     let conditions = translator.condition_declarations();
     let mappings = translator.mapping_declarations();
     let mut declarations = translator.parameter_declarations();
@@ -88,6 +98,7 @@ impl<'a> Translator<'a> {
             stack,
             running: options.running.as_ref(),
             is_component,
+            eventual: HashMap::new(),
             diagnostics,
             names: Names::new(),
             parameters: HashMap::new(),
@@ -96,11 +107,13 @@ impl<'a> Translator<'a> {
             resources: HashMap::new(),
             compared: super::conditions::compared_parameters(&stack.template),
             settings: BTreeMap::new(),
+            output_variables: HashSet::new(),
             shared: HashMap::new(),
             constants: Vec::new(),
             body: Vec::new(),
             notes: Vec::new(),
             read: HashSet::new(),
+            own_condition: None,
             guards: 0,
             in_condition: false,
         }
@@ -111,6 +124,9 @@ impl<'a> Translator<'a> {
         let template = &self.stack.template;
         for parameter in &template.parameters {
             let variable = self.variable(&parameter.name, "Parameter", parameter);
+            if self.is_secret_config(parameter) {
+                self.output_variables.insert(variable.name.clone());
+            }
             self.parameters.insert(&parameter.name, variable);
         }
         for resource in &template.resources {
@@ -120,6 +136,7 @@ impl<'a> Translator<'a> {
                 resource.type_name.rsplit("::").next().filter(|it| it.starts_with(|it: char| it.is_ascii_alphabetic()));
             let kind: String = kind.unwrap_or("Resource").chars().filter(char::is_ascii_alphanumeric).collect();
             let variable = self.variable(without_hash(&resource.name), &kind, (resource, target));
+            self.output_variables.insert(variable.name.clone());
             self.resources.insert(&resource.name, variable);
         }
         for (name, mapping) in &template.mappings {
@@ -143,17 +160,30 @@ impl<'a> Translator<'a> {
             self.note(&export.at, format!("`{export}` is a stack output now, not a CloudFormation export"), help);
         }
         let shape = if output.value.constant().is_some() { Shape::String } else { Shape::Union(vec![Shape::Any]) };
-        self.guards += usize::from(output.condition.is_some());
-        let mut value = self.value(&output.value, &shape);
-        self.guards = 0;
+        self.begin(output.condition.as_ref());
+        let mut value = self.value(&output.value, &shape).unconverted();
         if let Some(condition) = &output.condition {
             value = Term::choice(self.condition(condition), value, Term::Null);
         }
-        // Pulumi's Python generator does not translate other expressions in the output of a component.
-        if self.is_component && !matches!(value, Term::Name(_) | Term::Attribute(..)) {
+        // In a component, the TypeScript generator needs an output, and the Python generator a bare reference.
+        let is_reference = matches!(&value, Term::Attribute(object, _) if matches!(**object, Term::Name(_)));
+        if self.is_component && !is_reference {
+            value = self.all_outputs(value);
             value = self.share(&format!("{name} value"), value);
         }
         self.block("output", vec![name.to_owned()], vec![("value".to_owned(), value)], Vec::new());
+    }
+
+    /// Starts a resource or output.
+    pub fn begin(&mut self, condition: Option<&'a Condition>) {
+        self.read.clear();
+        self.own_condition = condition;
+        self.guards = usize::from(condition.is_some());
+    }
+
+    /// Makes each branch an output.
+    pub fn all_outputs(&self, term: Term) -> Term {
+        term.in_branches(&|branch| if self.has_output(&branch) { branch } else { branch.into_output() })
     }
 
     /// Ends the current declaration.
@@ -169,15 +199,25 @@ impl<'a> Translator<'a> {
     }
 
     /// Returns a variable for a value, and declares it before the current declaration if it is new.
-    ///
-    /// Under a condition the value stays in place: an export that only production imports may not exist elsewhere.
     pub fn share(&mut self, name: &str, value: Term) -> Term {
-        if self.guards > 0 && !self.shared.contains_key(&value) {
-            return value;
-        }
         let (variable, declaration) = self.intern(name, value);
         self.body.extend(declaration);
         variable
+    }
+
+    /// Shares the result of a provider function, not a property of it: the generators lose the type of such a variable.
+    ///
+    /// Under a condition the call stays in place, since an export that only production imports may not exist elsewhere.
+    pub fn share_call(&mut self, name: &str, call: Term) -> Term {
+        if self.guards > 0 && !self.shared.contains_key(&call) { call } else { self.share(name, call) }
+    }
+
+    /// Whether a term is or contains a Pulumi output.
+    pub fn has_output(&self, term: &Term) -> bool {
+        term.any(&mut |term| match term {
+            Term::Name(name) => self.output_variables.contains(name),
+            _ => matches!(term, Term::Call("invoke" | "secret", _)),
+        })
     }
 
     /// Returns a variable at the top of the file for a value that needs nothing else and cannot fail.
@@ -192,6 +232,9 @@ impl<'a> Translator<'a> {
             return (Term::name(known), None);
         }
         let name = self.names.add(name, "Value");
+        if self.has_output(&value) {
+            self.output_variables.insert(name.clone());
+        }
         self.shared.insert(value.clone(), name.clone());
         (Term::name(&name), Some(Declaration { comments: Vec::new(), body: Body::Local(name, value) }))
     }

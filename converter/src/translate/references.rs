@@ -1,5 +1,7 @@
 //! Translates `Ref` and `Fn::GetAtt` of resources.
 
+use std::cell::Cell;
+
 use metadata::view::{Properties, Type};
 
 use super::catalog::Target;
@@ -8,7 +10,7 @@ use super::shape::{Shape, find_property};
 use crate::diagnostic::{Location, error, suggest};
 use crate::pcl::{self, Term};
 use crate::physical_id::{self, Part};
-use crate::template::Resource;
+use crate::template::{Condition, Expr, ExprKind, Resource};
 
 impl<'a> Translator<'a> {
     /// Returns the variable of a resource, and notes that the current declaration reads it.
@@ -21,18 +23,60 @@ impl<'a> Translator<'a> {
     }
 
     pub(super) fn physical_id(&mut self, name: &'a str, at: &Location) -> Term {
+        let term = self.unguarded_physical_id(name, at);
+        self.guarded(name, "id", term)
+    }
+
+    pub(super) fn attribute(&mut self, name: &'a str, attribute: &str, shape: &Shape, at: &Location) -> Term {
+        let term = self.unguarded_attribute(name, attribute, shape, at);
+        self.guarded(name, attribute, term)
+    }
+
+    /// Looks the name up among the attributes that have a string value.
+    pub(super) fn computed_attribute(&mut self, name: &'a str, attribute: &'a Expr) -> Term {
+        let Some((instance, _, Target::Native(native))) = self.instance(name) else {
+            return self.placeholder(
+                &attribute.at,
+                format!("the attribute of `{name}` is computed"),
+                "name one attribute",
+            );
+        };
+        let strings = native.properties().iter().filter(|it| matches!(it.ty(), Type::String));
+        let values = strings.map(|it| (it.cfn_name().to_owned(), instance.clone().attribute(it.name()))).collect();
+        Term::Call("lookup", vec![Term::Object(values), self.string(attribute), Term::Null])
+    }
+
+    /// Moves a value of a conditional resource to a variable, unless the current declaration has the same condition.
+    ///
+    /// The Python generator turns a whole property into `None` if any part of it names a resource that is absent.
+    fn guarded(&mut self, name: &str, attribute: &str, term: Term) -> Term {
+        let Some(variable) = self.resources.get(name) else { return term };
+        let (resource, _) = variable.source;
+        match (&resource.condition, self.own_condition) {
+            (None, _) => term,
+            (Some(Condition::Named(theirs)), Some(Condition::Named(own))) if theirs == own => term,
+            (Some(condition), _) => {
+                let name = format!("{} {attribute}", variable.name);
+                let value = Term::choice(self.condition(condition), term, Term::string("").into_output());
+                self.share(&name, value)
+            }
+        }
+    }
+
+    fn unguarded_physical_id(&mut self, name: &'a str, at: &Location) -> Term {
         match self.instance(name) {
             Some((instance, _, Target::Custom)) => instance.attribute("physicalResourceId"),
             Some((instance, _, Target::Extension)) => instance.attribute("id"),
             Some((instance, _, Target::Unsupported(_))) => instance,
             // The physical id of a replaced type is an opaque name, so any id serves.
             Some((instance, Resource { origin: Some(_), .. }, _)) => instance.attribute("id"),
-            Some((instance, resource, Target::Native(native))) => native_physical_id(&instance, resource, native)
-                .unwrap_or_else(|| {
+            Some((instance, resource, Target::Native(native))) => {
+                self.native_physical_id(&instance, resource, native).unwrap_or_else(|| {
                     let message = format!("the value of `Ref` for {} is not known", resource.type_name);
                     self.note(at, message, "check that the resource's `id` is the right value");
                     instance.attribute("id")
-                }),
+                })
+            }
             Some((_, _, Target::Component(_))) | None => {
                 self.read.remove(name);
                 self.placeholder(at, format!("`{name}` has no id in the program"), "use another value")
@@ -40,7 +84,30 @@ impl<'a> Translator<'a> {
         }
     }
 
-    pub(super) fn attribute(&mut self, name: &'a str, attribute: &str, shape: &Shape, at: &Location) -> Term {
+    /// The form of a physical id can depend on whether a property is set, which in turn can depend on a condition.
+    fn native_physical_id(
+        &mut self,
+        instance: &Term,
+        resource: &'a Resource,
+        native: metadata::view::Resource,
+    ) -> Option<Term> {
+        let deciding = Cell::new(None);
+        let [then, otherwise] = [true, false].map(|holds| {
+            compose(instance, native, &|name| match resource.property(name) {
+                Some(Expr { kind: ExprKind::If { condition, then, otherwise }, .. }) => {
+                    deciding.set(Some(condition));
+                    counts_as_set(if holds { then } else { otherwise })
+                }
+                value => value.is_some_and(counts_as_set),
+            })
+        });
+        match deciding.get().filter(|_| then != otherwise) {
+            Some(condition) => Some(Term::choice(self.condition(condition), then?, otherwise?)),
+            None => then,
+        }
+    }
+
+    fn unguarded_attribute(&mut self, name: &'a str, attribute: &str, shape: &Shape, at: &Location) -> Term {
         let Some((instance, resource, target)) = self.instance(name) else { return self.physical_id(name, at) };
         let key = pcl::text(vec![Term::string(attribute)]);
         match target {
@@ -65,7 +132,7 @@ impl<'a> Translator<'a> {
             Target::Native(native) => match output(instance, native.properties(), attribute) {
                 // In free-form JSON, CloudFormation passes a port as a string.
                 Some((term, Type::Integer | Type::Number | Type::Boolean)) if matches!(shape, Shape::Any) => {
-                    as_string(term)
+                    term.into_string()
                 }
                 Some((term, _)) => term,
                 None => {
@@ -78,11 +145,6 @@ impl<'a> Translator<'a> {
             },
         }
     }
-}
-
-/// PCL has no conversion function, and `"${x}"` is `x` itself.
-pub(super) fn as_string(term: Term) -> Term {
-    Term::Call("join", vec![Term::string(""), Term::List(vec![term])])
 }
 
 /// Reads an output of a stack that stays in CloudFormation.
@@ -109,9 +171,14 @@ fn output(object: Term, properties: Properties, path: &str) -> Option<(Term, Typ
     }
 }
 
-fn native_physical_id(instance: &Term, resource: &Resource, native: metadata::view::Resource) -> Option<Term> {
+/// Whether a value changes the form of the physical id. A rule on the bus `default` is named like one without a bus.
+fn counts_as_set(value: &Expr) -> bool {
+    !matches!(value.kind, ExprKind::NoValue | ExprKind::Null) && !matches!(value.constant(), Some("" | "default"))
+}
+
+fn compose(instance: &Term, native: metadata::view::Resource, is_set: &dyn Fn(&str) -> bool) -> Option<Term> {
     let mut terms = Vec::new();
-    for part in physical_id::parts(native, &|name| resource.property(name).is_some())? {
+    for part in physical_id::parts(native, is_set)? {
         terms.push(match part {
             Part::Text(text) => Term::string(text),
             Part::Identifier => instance.clone().attribute("id"),

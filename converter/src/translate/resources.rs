@@ -1,23 +1,26 @@
 //! Translates resources.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 use super::catalog::Target;
+use super::lists::without_nulls;
 use super::program::Translator;
 use super::shape::Shape;
 use crate::diagnostic::{error, warning};
-use crate::pcl::{Body, Declaration, Term};
-use crate::template::{Pseudo, Resource};
+use crate::pcl::{Body, Declaration, Operator, Term};
+use crate::template::{Condition, Pseudo, Resource};
 
 const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
 const EXTENSION_RESOURCE: &str = "aws-native:index:ExtensionResource";
+
+/// The most dependencies that share a test. Each repeats the test, so the cost is quadratic.
+const MAX_GROUP: usize = 16;
 
 impl<'a> Translator<'a> {
     pub(super) fn resource(&mut self, resource: &'a Resource) {
         let Some(variable) = self.resources.get(resource.name.as_str()) else { return };
         let (name, (_, target)) = (variable.name.clone(), variable.source);
-        self.read.clear();
-        self.guards = usize::from(resource.condition.is_some());
+        self.begin(resource.condition.as_ref());
         let (keyword, token, mut inputs) = match target {
             Target::Native(native) => {
                 let inputs = self.properties(&resource.properties, native.properties(), &resource.at);
@@ -41,7 +44,6 @@ impl<'a> Translator<'a> {
             ("retainOnDelete", self.retention(resource)),
             ("customTimeouts", custom_timeouts(resource)),
         ];
-        self.guards = 0;
         let options = options.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect();
         self.block(keyword, vec![name, token], inputs, options);
     }
@@ -73,7 +75,6 @@ impl<'a> Translator<'a> {
         if let Some(condition) = &resource.condition {
             value = Term::choice(self.condition(condition), value, Term::Null);
         }
-        self.guards = 0;
         self.body.push(Declaration { comments: vec![format!("TODO: {help}.")], body: Body::Local(name, value) });
     }
 
@@ -121,7 +122,7 @@ impl<'a> Translator<'a> {
 
     fn range(&mut self, resource: &'a Resource) -> Option<Term> {
         let condition = resource.condition.as_ref().map(|condition| self.condition(condition));
-        let items = resource.for_each.as_ref().map(|list| self.value(list, &Shape::strings()));
+        let items = resource.for_each.as_ref().map(|list| self.exact_list(list, &Shape::String));
         match (condition, items) {
             (Some(condition), Some(items)) => Some(Term::choice(condition, items, Term::List(Vec::new()))),
             (condition, items) => condition.or(items),
@@ -130,19 +131,31 @@ impl<'a> Translator<'a> {
 
     /// Lists the dependencies that the inputs do not show: `DependsOn`, and references that became config.
     fn depends_on(&mut self, resource: &'a Resource) -> Option<Term> {
-        let (mut terms, mut listed) = (Vec::new(), HashSet::new());
         let explicit: HashSet<_> = resource.depends_on.iter().map(String::as_str).collect();
-        let mut is_sparse = false;
+        let (mut terms, mut listed) = (Vec::new(), HashSet::new());
+        // Resources with the same condition share a test, because each further test doubles the list.
+        let mut conditional: BTreeMap<&str, Vec<Term>> = BTreeMap::new();
         for name in resource.dependencies() {
             let Some(variable) = self.resources.get(name) else { continue };
             let (dependency, target) = variable.source;
             let is_implied = self.read.contains(name) && !explicit.contains(name);
-            if !is_implied && !matches!(target, Target::Unsupported(_)) && listed.insert(name) {
-                is_sparse |= dependency.condition.is_some();
-                terms.push(Term::name(&variable.name));
+            if is_implied || matches!(target, Target::Unsupported(_)) || !listed.insert(name) {
+                continue;
+            }
+            let term = Term::name(&variable.name);
+            match dependency.condition.as_ref().filter(|_| dependency.for_each.is_none()) {
+                None => terms.push(term),
+                Some(Condition::Named(condition)) => conditional.entry(condition).or_default().push(term),
+                Some(_) => conditional.entry(&variable.name).or_default().push(term),
             }
         }
-        (!terms.is_empty()).then(|| if is_sparse { Term::Present(terms) } else { Term::List(terms) })
+        for group in conditional.values().flat_map(|group| group.chunks(MAX_GROUP)) {
+            // TypeScript narrows the type of a variable only after a test of that variable.
+            let tests = group.iter().map(|it| Term::Operation(Operator::NotEqual, vec![it.clone(), Term::Null]));
+            let exists = Term::all(tests.collect());
+            terms.extend(group.iter().map(|it| Term::choice(exists.clone(), it.clone(), Term::Null)));
+        }
+        (!terms.is_empty()).then(|| if conditional.is_empty() { Term::List(terms) } else { without_nulls(terms) })
     }
 }
 

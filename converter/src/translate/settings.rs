@@ -33,14 +33,12 @@ pub(super) struct Setting {
 
 impl<'a> Translator<'a> {
     pub(super) fn pseudo(&mut self, pseudo: Pseudo, at: &Location) -> Term {
-        let (function, result) = match pseudo {
-            Pseudo::AccountId if !self.in_condition => ("getAccountId", "accountId"),
-            Pseudo::Partition if !self.in_condition => ("getPartition", "partition"),
-            Pseudo::Region if !self.in_condition => ("getRegion", "region"),
-            Pseudo::UrlSuffix if !self.in_condition => ("getUrlSuffix", "urlSuffix"),
-            _ => return self.setting(self.pseudo_setting(pseudo, at)),
-        };
-        self.share_constant(result, Term::invoke(function, Vec::new(), result))
+        match function(pseudo).filter(|_| !self.in_condition) {
+            Some((function, result)) => {
+                self.share_constant(&format!("current {result}"), Term::invoke(function, Vec::new())).attribute(result)
+            }
+            None => self.setting(self.pseudo_setting(pseudo, at)),
+        }
     }
 
     pub(super) fn pseudo_setting(&self, pseudo: Pseudo, at: &Location) -> Setting {
@@ -100,7 +98,13 @@ impl<'a> Translator<'a> {
         }
         let (purpose, name) = (Purpose::Secret(format!("{id}:{selector}")), format!("{} {key}", last_words(id)));
         let term = self.setting(Setting { purpose, name, at: at.clone(), description, default: None });
-        if self.is_component { Term::Call("secret", vec![term]) } else { term }
+        if self.is_component {
+            return Term::Call("secret", vec![term]);
+        }
+        if let Term::Name(name) = &term {
+            self.output_variables.insert(name.clone());
+        }
+        term
     }
 
     pub(super) fn setting(&mut self, setting: Setting) -> Term {
@@ -132,6 +136,17 @@ impl<'a> Translator<'a> {
             declarations.push(config.declaration());
         }
         declarations
+    }
+}
+
+/// Returns the provider function for a pseudo parameter, and the property of its result.
+pub(super) fn function(pseudo: Pseudo) -> Option<(&'static str, &'static str)> {
+    match pseudo {
+        Pseudo::AccountId => Some(("getAccountId", "accountId")),
+        Pseudo::Partition => Some(("getPartition", "partition")),
+        Pseudo::Region => Some(("getRegion", "region")),
+        Pseudo::UrlSuffix => Some(("getUrlSuffix", "urlSuffix")),
+        Pseudo::NotificationArns | Pseudo::StackId | Pseudo::StackName => None,
     }
 }
 

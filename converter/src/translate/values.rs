@@ -15,11 +15,15 @@ impl<'a> Translator<'a> {
             (ExprKind::If { condition, then, otherwise }, _) => {
                 self.choice(condition, [then, otherwise], |it, branch| it.value(branch, shape))
             }
+            // Some handlers accept one value in place of a list, such as the `TopicARN` of an Auto Scaling group.
+            (_, Shape::List(item)) if matches!(**item, Shape::String) && self.is_string(expr) => {
+                Term::List(vec![self.value(expr, item)])
+            }
             (ExprKind::Boolean(value), Shape::Any) => Term::Boolean(*value),
             (ExprKind::Number(text), Shape::Any) => Term::Number(text.clone()),
             (ExprKind::Boolean(_) | ExprKind::Number(_) | ExprKind::String(_), shape) => self.scalar(expr, shape),
-            (ExprKind::List(items), Shape::Any) => self.list(items, &Shape::Any),
-            (ExprKind::List(items), Shape::List(item)) => self.list(items, item),
+            (ExprKind::List(items), Shape::Any) => self.property_list(items, &Shape::Any),
+            (ExprKind::List(items), Shape::List(item)) => self.property_list(items, item),
             (ExprKind::Object(entries), Shape::Any) => self.map(entries, &Shape::Any),
             (ExprKind::Object(entries), Shape::Map(value)) => self.map(entries, value),
             (ExprKind::Object(entries), Shape::Object(properties)) => {
@@ -45,6 +49,14 @@ impl<'a> Translator<'a> {
         Term::choice(condition, then, otherwise)
     }
 
+    fn is_string(&self, expr: &Expr) -> bool {
+        match &expr.kind {
+            ExprKind::Ref(_) | ExprKind::Concat(_) | ExprKind::Join(..) => true,
+            ExprKind::Parameter(name) => self.parameters.get(name.as_str()).is_some_and(|it| !it.source.is_list),
+            _ => expr.constant().is_some_and(|text| !text.is_empty()),
+        }
+    }
+
     fn scalar(&mut self, expr: &Expr, shape: &Shape) -> Term {
         let text = expr.constant().unwrap_or_default();
         match shape.scalar(text) {
@@ -59,22 +71,13 @@ impl<'a> Translator<'a> {
         self.placeholder(&expr.at, format!("the schema expects {} here", shape.noun()), "correct the value")
     }
 
-    fn list(&mut self, items: &'a [Expr], shape: &Shape) -> Term {
-        let is_sparse = items.iter().any(Expr::may_be_absent);
-        let mut terms: Vec<_> = items.iter().map(|item| self.value(item, shape)).collect();
-        if !matches!(shape, Shape::Any) {
-            terms.retain(|term| *term != Term::Null);
-        }
-        match <[Term; 1]>::try_from(terms) {
-            Ok([only]) if is_sparse => list_of_optional(only),
-            Ok(only) => Term::List(only.into()),
-            Err(terms) if is_sparse => Term::Present(terms),
-            Err(terms) => Term::List(terms),
-        }
-    }
-
     pub(super) fn map(&mut self, entries: impl IntoIterator<Item = &'a (String, Expr)>, shape: &Shape) -> Term {
-        Term::Object(entries.into_iter().map(|(key, value)| (key.clone(), self.value(value, shape))).collect())
+        let mut terms = Vec::new();
+        for (key, value) in entries {
+            let term = self.value(value, shape);
+            terms.push((key.clone(), if matches!(shape, Shape::Any) { term } else { self.optional(term) }));
+        }
+        Term::Object(terms)
     }
 
     /// Translates the properties of a resource or of a typed object.
@@ -96,7 +99,7 @@ impl<'a> Translator<'a> {
                 self.diagnostics.report(warning(&value.at, message, "check that CloudFormation did not ignore it"));
             }
             let term = self.value(value, &property.ty().into());
-            terms.extend((term != Term::Null).then(|| (property.name().to_owned(), term)));
+            terms.extend((term != Term::Null).then(|| (property.name().to_owned(), self.optional(term))));
         }
         for property in properties.iter().filter(|it| it.input() && it.required()) {
             if terms.iter().all(|(name, _)| name != property.name()) {
@@ -114,17 +117,5 @@ impl<'a> Translator<'a> {
         let placeholder = self.placeholder(&value.at, format!("the schema has no input `{key}` here"), &help);
         let name = self.names.add(&format!("unknown {key}"), "Property");
         self.body.push(Declaration { comments: Vec::new(), body: Body::Local(name, placeholder) });
-    }
-}
-
-/// Turns `c ? item : null` into `c ? [item] : []`.
-fn list_of_optional(item: Term) -> Term {
-    match item {
-        Term::Null => Term::List(Vec::new()),
-        Term::Choice(operands) => {
-            let [condition, then, otherwise] = *operands;
-            Term::choice(condition, list_of_optional(then), list_of_optional(otherwise))
-        }
-        item => Term::List(vec![item]),
     }
 }

@@ -26,7 +26,8 @@ pub(super) fn translate(template: &Node, region: Option<&str>, at: &Location) ->
     let unusable = |cause: &str| {
         error(at, format!("failed to read the output of the SAM translator: {cause}"), PROCESSED_TEMPLATE)
     };
-    let response = document::read(&at.file, &output.stdout).map_err(|cause| unusable(&cause.message))?;
+    let response =
+        document::read(&at.file, &output.stdout, &mut Default::default()).map_err(|cause| unusable(&cause.message))?;
     if let Some(cause) = response.get("missing") {
         return Err(missing(at, cause.text()?));
     }

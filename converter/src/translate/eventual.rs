@@ -1,0 +1,89 @@
+//! Finds the parameters of components that receive outputs.
+//!
+//! Pulumi's generators treat the inputs of a component as plain values, so `"${vpcId}-logs"` would print an output
+//! instead of waiting for it. The component therefore converts those inputs to outputs itself.
+
+use std::collections::HashMap;
+
+use crate::template::{DynamicReference, Expr, ExprKind, Resource, Stack};
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Eventual {
+    /// An output that cannot be secret.
+    Public,
+    MaybeSecret,
+}
+
+/// Returns such parameters by the file of their template. `stacks` lists each template before those that it nests.
+pub(super) fn parameters<'s>(stacks: impl Iterator<Item = &'s Stack>) -> HashMap<&'s str, HashMap<&'s str, Eventual>> {
+    let mut found: HashMap<&str, HashMap<&str, Eventual>> = HashMap::new();
+    for stack in stacks.filter(|stack| !stack.nested.is_empty()) {
+        let mut own = found.get(stack.template.file.as_str()).cloned().unwrap_or_default();
+        for parameter in &stack.template.parameters {
+            if parameter.is_secret || parameter.has_dynamic_default() {
+                own.insert(&parameter.name, Eventual::MaybeSecret);
+            } else if parameter.is_ssm_name {
+                own.entry(&parameter.name).or_insert(Eventual::Public);
+            }
+        }
+        let resources = stack.template.resources.iter().map(|it| (it.name.as_str(), it)).collect();
+        for instance in &stack.template.resources {
+            let Some(nested) = stack.nested.get(&instance.name) else { continue };
+            for (name, value) in instance.property("Parameters").map(Expr::entries).unwrap_or_default() {
+                if let Some(eventual) = classify(value, &own, &resources) {
+                    let known = found.entry(&nested.template.file).or_default().entry(name).or_insert(eventual);
+                    *known = eventual.max(*known);
+                }
+            }
+        }
+    }
+    found
+}
+
+fn classify(
+    value: &Expr,
+    parameters: &HashMap<&str, Eventual>,
+    resources: &HashMap<&str, &Resource>,
+) -> Option<Eventual> {
+    let mut result = None;
+    value.walk(&mut |expr| {
+        result = result.max(match &expr.kind {
+            ExprKind::Parameter(name) => parameters.get(name.as_str()).copied(),
+            // An id is never secret, but an attribute can repeat a secret input or a function's `NoEcho` response.
+            ExprKind::Attribute(name, _) | ExprKind::ComputedAttribute(name, _)
+                if resources.get(name.as_str()).is_none_or(|it| may_hold_secret(it, parameters)) =>
+            {
+                Some(Eventual::MaybeSecret)
+            }
+            ExprKind::Dynamic(reference) => Some(secrecy(reference)),
+            ExprKind::Ref(_)
+            | ExprKind::Attribute(..)
+            | ExprKind::ComputedAttribute(..)
+            | ExprKind::Cidr(_)
+            | ExprKind::GetAzs(_)
+            | ExprKind::ImportValue(_) => Some(Eventual::Public),
+            ExprKind::Pseudo(pseudo) => super::settings::function(*pseudo).map(|_| Eventual::Public),
+            _ => None,
+        });
+    });
+    result
+}
+
+fn may_hold_secret(resource: &Resource, parameters: &HashMap<&str, Eventual>) -> bool {
+    let mut found = resource.is_custom();
+    for (_, value) in &resource.properties {
+        value.walk(&mut |expr| match &expr.kind {
+            ExprKind::Parameter(name) => found |= parameters.get(name.as_str()) == Some(&Eventual::MaybeSecret),
+            ExprKind::Dynamic(reference) => found |= secrecy(reference) == Eventual::MaybeSecret,
+            _ => {}
+        });
+    }
+    found
+}
+
+fn secrecy(reference: &DynamicReference) -> Eventual {
+    match reference {
+        DynamicReference::Parameter { is_secure: false, .. } => Eventual::Public,
+        DynamicReference::Parameter { .. } | DynamicReference::Secret { .. } => Eventual::MaybeSecret,
+    }
+}

@@ -1,0 +1,110 @@
+//! Lists with items that `AWS::NoValue` can remove.
+//!
+//! | list | PCL | reason |
+//! |---|---|---|
+//! | of a typed property | `[a, c ? b : noValue]` | the provider drops null items, and a filter would lose the types |
+//! | with outputs as items | `c ? [a, b] : [a]` | Pulumi's generators cannot filter outputs |
+//! | any other | `[for item in [a, c ? b : null] : item if item != null]` | |
+
+use super::program::Translator;
+use super::shape::Shape;
+use crate::pcl::Term;
+use crate::template::{Expr, ExprKind};
+
+/// The most terms that writing a list once for each combination of conditions may produce.
+const MAX_EXPANDED_TERMS: usize = 2000;
+
+impl<'a> Translator<'a> {
+    pub(super) fn property_list(&mut self, items: &'a [Expr], shape: &Shape) -> Term {
+        if matches!(shape, Shape::Any) || items.len() == 1 {
+            return self.exact_items(items, shape);
+        }
+        let terms: Vec<_> = items.iter().map(|item| self.value(item, shape)).collect();
+        Term::List(terms.into_iter().filter(|it| *it != Term::Null).map(|it| self.optional(it)).collect())
+    }
+
+    /// Translates a list that the program itself uses, so that it must not have null items.
+    pub(super) fn exact_list(&mut self, list: &'a Expr, item: &Shape) -> Term {
+        match &list.kind {
+            ExprKind::List(items) => self.exact_items(items, item),
+            ExprKind::NoValue => Term::List(Vec::new()),
+            ExprKind::If { condition, then, otherwise } => {
+                self.choice(condition, [then, otherwise], |it, branch| it.exact_list(branch, item))
+            }
+            _ => self.value(list, &Shape::List(Box::new(item.clone()))),
+        }
+    }
+
+    fn exact_items(&mut self, items: &'a [Expr], shape: &Shape) -> Term {
+        let mut terms: Vec<_> = items.iter().map(|item| self.value(item, shape)).collect();
+        if !matches!(shape, Shape::Any) {
+            terms.retain(|term| *term != Term::Null);
+        }
+        if !items.iter().any(Expr::may_be_absent) {
+            return Term::List(terms);
+        }
+        let is_filterable = terms.len() > 1 && !terms.iter().any(|term| self.is_output(term));
+        if is_filterable { Term::Present(terms) } else { without_nulls(terms) }
+    }
+
+    fn is_output(&self, term: &Term) -> bool {
+        match term {
+            Term::Object(_) | Term::List(_) => false,
+            Term::Choice(operands) => operands.iter().any(|operand| self.is_output(operand)),
+            _ => self.has_output(term),
+        }
+    }
+
+    /// Replaces the null branches of an input. The TypeScript SDK accepts `any` there, but not `null`.
+    pub(super) fn optional(&mut self, term: Term) -> Term {
+        if !has_null_branch(&term) {
+            return term;
+        }
+        let lookup = Term::Call("lookup", vec![Term::Object(Vec::new()), Term::string(""), Term::Null]);
+        let no_value = self.share_constant("noValue", lookup);
+        term.in_branches(&|branch| if branch == Term::Null { no_value.clone() } else { branch })
+    }
+}
+
+/// Writes a list once for each combination of the conditions that decide whether an item is null.
+pub(super) fn without_nulls(items: Vec<Term>) -> Term {
+    let mut budget = MAX_EXPANDED_TERMS;
+    match items.as_slice() {
+        [only] => only.clone().in_branches(&|it| Term::List(Vec::from_iter(Some(it).filter(|it| *it != Term::Null)))),
+        _ => expand(&items, &mut budget).unwrap_or(Term::Present(items)),
+    }
+}
+
+fn expand(items: &[Term], budget: &mut usize) -> Option<Term> {
+    let mut size = 0;
+    for item in items {
+        item.any(&mut |_| {
+            size += 1;
+            false
+        });
+    }
+    *budget = budget.checked_sub(size)?;
+    let Some(Term::Choice(operands)) = items.iter().find(|it| matches!(it, Term::Choice(_)) && has_null_branch(it))
+    else {
+        return Some(Term::List(items.iter().filter(|item| **item != Term::Null).cloned().collect()));
+    };
+    let condition = &operands[0];
+    let then = expand(&assume(items, condition, 1), budget)?;
+    Some(Term::choice(condition.clone(), then, expand(&assume(items, condition, 2), budget)?))
+}
+
+/// Replaces each choice on `condition` with its operand at `branch`.
+fn assume(items: &[Term], condition: &Term, branch: usize) -> Vec<Term> {
+    let chosen = items.iter().map(|item| match item {
+        Term::Choice(operands) if operands[0] == *condition => &operands[branch],
+        _ => item,
+    });
+    chosen.cloned().collect()
+}
+
+fn has_null_branch(term: &Term) -> bool {
+    match term {
+        Term::Choice(operands) => operands[1..].iter().any(has_null_branch),
+        _ => *term == Term::Null,
+    }
+}
