@@ -6,6 +6,8 @@ pub(crate) mod worker;
 
 use std::path::Path;
 
+use clap::builder::NonEmptyStringValueParser;
+
 use crate::diagnostic::Diagnostics;
 use crate::translate::{self, Options, Project};
 use crate::{adopt, load};
@@ -14,7 +16,7 @@ use crate::{adopt, load};
 #[derive(Debug, Clone, Default, clap::Args)]
 pub(crate) struct Source {
     /// The template, in YAML or JSON [default: the only template in the current directory]
-    #[arg(conflicts_with = "stack")]
+    #[arg(conflicts_with = "stack", value_parser = NonEmptyStringValueParser::new())]
     pub template: Option<String>,
     /// Convert this running stack with its parameter values, instead of a file
     #[arg(long, value_name = "NAME")]

@@ -5,7 +5,7 @@
 use std::ffi::OsString;
 use std::io::{self, Write as _};
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::{env, fs};
 
 use crate::conversion::{self, Source, output};
@@ -102,12 +102,15 @@ fn generate(project: &Project, syntax: &Syntax) -> Result<Project, Diagnostic> {
     let mut command = Command::new("pulumi");
     command.args(["convert", "--from", "pcl", "--generate-only", "--language", syntax.runtime, "--out", "../out"]);
     command.current_dir(pcl).env("PULUMI_SKIP_UPDATE_CHECK", "true").envs(search_path().map(|path| ("PATH", path)));
-    // Its stdout has only progress messages.
-    let status = command.stdin(Stdio::null()).stdout(Stdio::null()).status().map_err(|cause| {
+    let result = command.output().map_err(|cause| {
         let help = "install the Pulumi CLI and put it on PATH, or choose the language `pcl`, which does not need it";
         error(None, format!("failed to run `pulumi`: {cause}"), help)
     })?;
-    if !status.success() {
+    // Omit progress messages, such as "Converting from pcl...".
+    for line in String::from_utf8_lossy(&result.stderr).lines().filter(|line| !line.starts_with("Converting ")) {
+        output::print(&line);
+    }
+    if !result.status.success() {
         let help = format!(
             "fix the error above; Pulumi needs `pulumi-language-{}` beside it or on PATH, and the provider, which \
              `pulumi-resource-aws-native install` installs",

@@ -37,6 +37,9 @@ fn write_files(project: &Project, directory: &Path) -> io::Result<()> {
         if !Path::new(file).components().all(|part| matches!(part, Component::Normal(_))) {
             return Err(io::Error::other(format!("{file} is outside the project")));
         }
+        if directory.join(file).is_dir() {
+            return Err(io::Error::other(format!("{file} is a directory")));
+        }
         fs::write(staging.path().join(index.to_string()), text)?;
         fs::create_dir_all(directory.join(file).parent().unwrap_or(directory))?;
     }
@@ -76,6 +79,15 @@ mod tests {
         assert!(write(&project, &directory).unwrap_err().message.ends_with("z/../../main.pp is outside the project"));
         assert_eq!(fs::read_dir(&directory).unwrap().count(), 0);
         assert_eq!(fs::read_dir(&parent).unwrap().count(), 1);
+    }
+
+    #[test]
+    fn directory_in_place_of_a_file_writes_nothing() {
+        let directory = tempfile::tempdir().unwrap();
+        fs::create_dir(directory.path().join("main.pp")).unwrap();
+        let project = ["Pulumi.yaml", "main.pp"].map(|file| (file.to_owned(), String::new())).into();
+        assert!(write(&project, directory.path()).unwrap_err().message.ends_with("main.pp is a directory"));
+        assert_eq!(fs::read_dir(&directory).unwrap().count(), 1);
     }
 
     #[test]

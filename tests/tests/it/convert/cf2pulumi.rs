@@ -24,6 +24,7 @@ fn link_prints_only_the_program_in_each_language() {
     ] {
         let output = templates.execute(&on_path.join("cf2pulumi"), &[language, "jobs.yaml"]);
         assert!(output.ok && output.out.starts_with(start) && output.out.contains(queue), "{}", output.all());
+        assert!(!output.err.contains("Converting"), "{}", output.err);
     }
     assert_eq!(std::fs::read_dir(templates.sandbox.program()).unwrap().count(), 1);
 }
