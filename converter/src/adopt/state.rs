@@ -56,12 +56,14 @@ pub(super) async fn prepare(resource: Resource, found: &Created, program: &Map) 
 /// Removes unknown values, and immutable ones that AWS does not return.
 ///
 /// The provider accepts any such immutable value after an import. If one were recorded, the least difference from the
-/// program's spelling would replace the resource.
+/// program's spelling would replace the resource. An updatable write-only value is the exception: it is sent whole if any
+/// part is missing, so it keeps its immutable parts, as a pipe's `sourceParameters` keep their `startingPosition`.
 fn recordable(value: &Value, place: Place) -> Option<Value> {
     if value.unsecret().is_unknown() || (place.hidden() && is_immutable(place)) {
         return None;
     }
     match (value, place.shape(value)) {
+        _ if place.hidden() && !value.contains_unknown() => Some(value.clone()),
         (Value::Secret(inner), _) => recordable(inner, place).map(Value::secret),
         (Value::Object(entries), Shape::Declared(object)) => Some(
             entries.iter().filter_map(|(key, it)| Some((key.clone(), recordable(it, object.member(key).1)?))).collect(),
@@ -146,6 +148,17 @@ mod tests {
         let id = "orders".to_owned();
         let request = DiffRequest { id, urn, olds, news, old_inputs: Some(inputs), ignore_changes: Vec::new() };
         assert_eq!(lifecycle::diff(function, &request).detailed, Default::default());
+    }
+
+    #[test]
+    fn immutable_write_only_value_is_recorded_only_inside_an_updatable_one() {
+        let source = json!({"dynamoDbStreamParameters": {"startingPosition": "LATEST", "maximumRetryAttempts": 3}});
+        let program = map(&json!({"sourceParameters": source}));
+        let pipe = prepared("AWS::Pipes::Pipe", json!({"Name": "orders"}), &program);
+        assert_eq!(pipe.inputs["sourceParameters"], program["sourceParameters"]);
+
+        let program = map(&json!({"ipv4IpamPoolId": "ipam-pool-1"}));
+        assert!(prepared("AWS::EC2::VPC", json!({"VpcId": "orders"}), &program).inputs.is_empty());
     }
 
     #[test]
