@@ -70,7 +70,7 @@ pub(crate) struct Resource {
     pub at: Location,
     /// The CloudFormation type name, after replacement by a native equivalent.
     pub type_name: String,
-    /// The logical id and the type in the template, if this resource is a native equivalent.
+    /// The declaration in the template, if this resource is a native equivalent.
     pub origin: Option<Origin>,
     pub condition: Option<Condition>,
     /// A computed list. There is one instance for each item, named `NAME-0`, `NAME-1`, …; see [`ExprKind::Item`].
@@ -89,13 +89,11 @@ pub(crate) struct Resource {
 #[derive(Debug, Clone)]
 pub(crate) struct Origin {
     pub logical_id: String,
-    pub type_name: String,
 }
 
 #[derive(Debug, Clone)]
 pub(crate) struct Output {
     pub name: String,
-    pub at: Location,
     pub description: Option<String>,
     pub condition: Option<Condition>,
     pub value: Expr,

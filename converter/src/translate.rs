@@ -17,6 +17,8 @@ mod resources;
 mod retention;
 mod settings;
 mod shape;
+#[cfg(test)]
+mod tests;
 mod values;
 
 use std::collections::{BTreeMap, HashMap};

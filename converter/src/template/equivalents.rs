@@ -95,7 +95,7 @@ fn split(resource: &Resource, taken: &mut HashSet<String>, budget: &mut Budget) 
     let equivalents: Vec<_> = EQUIVALENTS.iter().filter(|it| it.source == resource.type_name).collect();
     let mut shared = resource.clone();
     shared.properties.retain(|(name, _)| equivalents.iter().all(|it| it.list != name));
-    shared.origin = Some(Origin { logical_id: resource.name.clone(), type_name: resource.type_name.clone() });
+    shared.origin = Some(Origin { logical_id: resource.name.clone() });
     let mut size = 1 + shared.depends_on.len();
     for (_, value) in &shared.properties {
         value.walk(&mut |expr| size += 1 + expr.constant().map_or(0, str::len) / 64);

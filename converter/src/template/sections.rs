@@ -150,7 +150,6 @@ impl Parser<'_> {
         let missing = || error(&node.at, format!("the output `{name}` has no `Value`"), "add one");
         Ok(Output {
             name: name.to_owned(),
-            at: node.at.clone(),
             description: optional_text(node, "Description").ok().flatten(),
             condition: self.guard(node)?,
             value: self.expr(node.get("Value").ok_or_else(missing)?),

@@ -1,16 +1,21 @@
 //! Chooses the names of variables.
 
 use std::collections::{HashMap, HashSet};
+use std::ops::RangeInclusive;
 
-use heck::ToLowerCamelCase;
+use heck::{ToLowerCamelCase, ToUpperCamelCase};
 
 /// Names that PCL or the code from Pulumi's generators gives another meaning. The generators rename keywords themselves.
-const RESERVED: &str = "args awsnative base64 buffer config ctx element entries err false float for if in int invoke item \
-    join json len length lookup max min name notimplemented null opts project pulumi range secret self split stack str \
-    this tobase64 tojson true undefined";
+const RESERVED: &str = "awsnative base64 buffer config ctx element entries err false float for if in int invoke item join \
+    json len length lookup max min notimplemented null project pulumi range secret split stack str this tobase64 \
+    tojson true undefined";
 
-/// The length of the hash at the end of a logical id from the CDK.
-const HASH_LENGTH: usize = 8;
+/// The parameters of a component's constructor.
+pub(super) const RESERVED_IN_COMPONENTS: [&str; 4] = ["args", "name", "opts", "self"];
+
+/// Every logical id from the CDK ends in a hash of its path. Deployments and versions add one of their content.
+const PATH_HASH_LENGTH: usize = 8;
+const CONTENT_HASH_LENGTH: usize = 32;
 
 /// Returns the key of a parameter in the stack's config.
 pub(crate) fn config_key(parameter: &str) -> String {
@@ -34,13 +39,13 @@ impl Names {
         let words = name.replace(|it: char| !it.is_ascii_alphanumeric(), " ");
         let mut name = words.to_lower_camel_case();
         if !name.starts_with(|first: char| first.is_ascii_alphabetic()) {
-            name = format!("{kind} {words}").to_lower_camel_case();
+            name = format!("{}{}", kind.to_lower_camel_case(), words.to_upper_camel_case());
         }
         if self.taken.insert(name.to_lowercase()) {
             return name;
         }
         if !name.to_lowercase().ends_with(&kind.to_lowercase()) {
-            name = format!("{name} {kind}").to_lower_camel_case();
+            name = format!("{name}{kind}");
         } else if RESERVED.split_whitespace().any(|reserved| reserved == name) {
             name = format!("main {name}").to_lower_camel_case();
         }
@@ -54,11 +59,19 @@ impl Names {
     }
 }
 
-/// Removes the hash that the CDK appends to a logical id: `UploadsBucket4A1B2C3D` is `UploadsBucket`.
+/// Removes the hashes that the CDK appends to a logical id: `UploadsBucket4A1B2C3D` is `UploadsBucket`.
 pub(super) fn without_hash(logical_id: &str) -> &str {
-    match logical_id.split_at_checked(logical_id.len().saturating_sub(HASH_LENGTH)) {
-        Some((name, hash)) if !name.is_empty() && hash.chars().all(|it| matches!(it, '0'..='9' | 'A'..='F')) => name,
-        _ => logical_id,
+    without_hex(without_hex(logical_id, CONTENT_HASH_LENGTH, 'a'..='f'), PATH_HASH_LENGTH, 'A'..='F')
+}
+
+fn without_hex(text: &str, length: usize, letters: RangeInclusive<char>) -> &str {
+    match text.split_at_checked(text.len().saturating_sub(length)) {
+        Some((name, hash))
+            if !name.is_empty() && hash.chars().all(|it| it.is_ascii_digit() || letters.contains(&it)) =>
+        {
+            name
+        }
+        _ => text,
     }
 }
 
@@ -75,7 +88,7 @@ mod tests {
             ("vpc", "Vpc", "vpc2"),
             ("Secret", "Secret", "mainSecret"),
             ("Config", "Bucket", "configBucket"),
-            ("2Tier", "Subnet", "subnet2Tier"),
+            ("2Tier", "Subnet", "subnet2tier"),
             ("/app/é${x}", "Value", "appX"),
             ("", "Value", "value"),
             (without_hash("UploadsBucket4A1B2C3D"), "Bucket", "uploadsBucket"),

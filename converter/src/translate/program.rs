@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use super::catalog::{self, Target};
 use super::components::{Interface, Interfaces};
 use super::eventual::Eventual;
-use super::names::{Names, without_hash};
+use super::names::{Names, RESERVED_IN_COMPONENTS, without_hash};
 use super::settings::{Purpose, Setting};
 use super::shape::Shape;
 use super::{Options, RunningStack};
@@ -122,6 +122,9 @@ impl<'a> Translator<'a> {
     /// Names the template's declarations. Parameters choose first, because users type their names.
     fn declare(&mut self, interfaces: &'a Interfaces) {
         let template = &self.stack.template;
+        if self.is_component {
+            RESERVED_IN_COMPONENTS.iter().for_each(|name| _ = self.names.add(name, "Value"));
+        }
         for parameter in &template.parameters {
             let variable = self.variable(&parameter.name, "Parameter", parameter);
             if self.is_secret_config(parameter) {

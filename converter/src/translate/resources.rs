@@ -32,6 +32,8 @@ impl<'a> Translator<'a> {
                 let path = format!("{}/{}", if self.is_component { ".." } else { "." }, interface.directory);
                 ("component", path, self.component_inputs(resource, interface))
             }
+            // An unknown type has its error already.
+            Target::Unsupported(_) if self.diagnostics.has_errors() => return,
             Target::Unsupported(classic) => return self.unsupported(resource, name, classic),
         };
         if name != resource.name {

@@ -109,7 +109,7 @@ impl<'a> Translator<'a> {
 
     pub(super) fn setting(&mut self, setting: Setting) -> Term {
         let entry = self.settings.entry(setting.purpose.clone());
-        Term::name(&entry.or_insert_with(|| (self.names.add(&setting.name, "Setting"), setting)).0)
+        Term::name(&entry.or_insert_with(|| (self.names.add(&setting.name, "Value"), setting)).0)
     }
 
     pub(super) fn setting_declarations(&mut self) -> Vec<Declaration> {

@@ -51,7 +51,7 @@ impl<'a> Translator<'a> {
 
     fn is_string(&self, expr: &Expr) -> bool {
         match &expr.kind {
-            ExprKind::Ref(_) | ExprKind::Concat(_) | ExprKind::Join(..) => true,
+            ExprKind::Ref(_) | ExprKind::ImportValue(_) | ExprKind::Concat(_) | ExprKind::Join(..) => true,
             ExprKind::Parameter(name) => self.parameters.get(name.as_str()).is_some_and(|it| !it.source.is_list),
             _ => expr.constant().is_some_and(|text| !text.is_empty()),
         }
