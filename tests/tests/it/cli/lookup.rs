@@ -78,7 +78,9 @@ plugins: {providers: [{name: aws-native, path: declared, version: 1.80.0}]}";
     project.assert_loads("1.84.0", "packages: {aws-native: ./package}", Some(&package));
     project.assert_loads("1.84.0", "", Some(&ambient));
     project.sandbox.set_env("PULUMI_IGNORE_AMBIENT_PLUGINS", "TRUE");
-    project.assert_loads("1.84.0", "", Some(&cached));
+    // The switch also hides our YAML host, and a CLI that is built from source bundles none.
+    let host = built("pulumi-language-yaml").unwrap().with_file_name("");
+    project.assert_loads("1.84.0", &format!("plugins: {{languages: [{{name: yaml, path: {host:?}}}]}}"), Some(&cached));
     project.sandbox.set_env("PULUMI_IGNORE_AMBIENT_PLUGINS", "yes");
     project.prepend_to_path(Path::new("declared"));
     project.assert_loads("1.84.0", "", Some(&cached));
