@@ -37,6 +37,9 @@ class Facts:
         return str(model.get(self.types.get(type_name, {}).get("cfRef", {}).get("property"), UNKNOWN))
 
     def is_generated_name(self, type_name: str, key: str) -> bool:
+        # The Go provider does not name stacks, but ours does.
+        if type_name == "AWS::CloudFormation::Stack":
+            return key == "StackName"
         return bool(self.types.get(type_name, {}).get("autoNamingSpec", {}).get("sdkName", "").lower() == key.lower())
 
 

@@ -13,7 +13,7 @@ UUID = "{hex8}-1234-4234-8234-123456789012"
 # that a mix-up of two values shows.
 BY_NAME = [
     (r"email", "user{hex8}@example.com"),
-    (r"password", "Password{hex8}"),
+    (r"pass?word", "Password-{hex8}"),
     (r"parent\w*stack$", "parent-{hex8}"),
     (r"url$", "https://example.com/{hex8}"),
     (r"role_?arn|fnrole|executionrole", f"arn:aws:iam::{ACCOUNT}:role/role-{{hex8}}"),
@@ -28,6 +28,7 @@ BY_NAME = [
     (r"signerarn", f"arn:aws:signer:{REGION}:{ACCOUNT}:/signing-profiles/profile/{{hex8}}ab"),
     (r"listener$", f"arn:aws:elasticloadbalancing:{REGION}:{ACCOUNT}:listener/app/lb/{{hex8}}/{{hex8}}"),
     (r"webacl$", f"arn:aws:wafv2:{REGION}:{ACCOUNT}:regional/webacl/acl/{UUID}"),
+    (r"layer.*[0-9A-F]{8}$", f"arn:aws:lambda:{REGION}:{ACCOUNT}:layer:layer-{{hex8}}:1"),
     (r"arns?([0-9A-F]{8})?$", "arn:aws:s3:::bucket-{hex8}"),
     (r"accountid|ownerid", ACCOUNT),
     (r"region$", REGION),
