@@ -122,6 +122,9 @@ def _native(type_name: str, properties: dict[str, Any]) -> Iterator[tuple[str, d
     elif type_name == "AWS::SQS::QueuePolicy":
         for queue in properties["Queues"]:
             yield "AWS::SQS::QueueInlinePolicy", {"Queue": queue, "PolicyDocument": properties["PolicyDocument"]}
+    elif type_name == "AWS::SNS::TopicPolicy":
+        for topic in properties["Topics"]:
+            yield "AWS::SNS::TopicInlinePolicy", {"TopicArn": topic, "PolicyDocument": properties["PolicyDocument"]}
     elif type_name == "AWS::Route53::RecordSetGroup":
         shared = {key: value for key, value in properties.items() if key != "RecordSets"}
         for record_set in properties.get("RecordSets", []):

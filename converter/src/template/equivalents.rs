@@ -18,7 +18,7 @@ struct Equivalent {
     property: Option<&'static str>,
 }
 
-const EQUIVALENTS: [Equivalent; 5] = [
+const EQUIVALENTS: [Equivalent; 6] = [
     Equivalent {
         source: "AWS::IAM::Policy",
         list: "Roles",
@@ -42,6 +42,13 @@ const EQUIVALENTS: [Equivalent; 5] = [
         list: "Queues",
         target: "AWS::SQS::QueueInlinePolicy",
         property: Some("Queue"),
+    },
+    // Cloud Control can create this type but not read it, so it could not be imported or refreshed.
+    Equivalent {
+        source: "AWS::SNS::TopicPolicy",
+        list: "Topics",
+        target: "AWS::SNS::TopicInlinePolicy",
+        property: Some("TopicArn"),
     },
     Equivalent {
         source: "AWS::Route53::RecordSetGroup",

@@ -52,6 +52,7 @@ Resources:
       Roles: [a, !If [IsOn, b, !Ref 'AWS::NoValue']]
       Groups: !Ref Groups
   Access: {Type: 'AWS::SQS::QueuePolicy', Properties: {Queues: [url], PolicyDocument: {}}}
+  Publish: {Type: 'AWS::SNS::TopicPolicy', Properties: {Topics: [arn], PolicyDocument: {}}}
   Records:
     Type: AWS::Route53::RecordSetGroup
     Properties: {HostedZoneId: Z, RecordSets: [{Name: a., Type: A}, {Name: b., Type: A}]}
@@ -64,6 +65,7 @@ Resources:
         "range = groups",
         "dependsOn = logs2 != null ? [ logs, logsGroups, logs2, ] : [ logs, logsGroups, ]",
         r#""aws-native:sqs:QueueInlinePolicy" { __logicalName = "Access" queue = "url""#,
+        r#""aws-native:sns:TopicInlinePolicy" { __logicalName = "Publish" topicArn = "arn""#,
         r#""Records" hostedZoneId = "Z" name = "a.""#,
         r#""Records2" hostedZoneId = "Z" name = "b.""#,
     ];
