@@ -49,6 +49,7 @@ fn end_of(file: &Arc<str>, text: &str) -> Location {
 #[derive(Default)]
 pub(crate) struct Budget {
     pub used: usize,
+    exceeded_at: Option<Location>,
 }
 
 impl Budget {
@@ -64,7 +65,9 @@ impl Budget {
         }
         if self.used > MAX_NODES {
             let message = format!("the template has more than {MAX_NODES} values when aliases and loops are expanded");
-            return Err(error(at, message, "repeat less, or split the template"));
+            // Callers that continue after an error then repeat one diagnostic instead of adding more.
+            let at = self.exceeded_at.get_or_insert_with(|| at.clone());
+            return Err(error(&*at, message, "repeat less, or split the template"));
         }
         Ok(())
     }

@@ -123,10 +123,10 @@ impl<'a> Translator<'a> {
     fn find_in_map(&mut self, mapping: &'a str, keys: &'a [Expr; 2], default: Option<&'a Expr>, shape: &Shape) -> Term {
         let Some(variable) = self.mappings.get_mut(mapping) else { return Term::Null };
         if let [Some(first), Some(second)] = keys.each_ref().map(Expr::constant) {
-            let row = entry(variable.source, first);
-            if let Some(value) = row.and_then(|row| entry(row, second)).or(default) {
+            if let Some(value) = self.mapping_values.get(&[mapping, first, second]).copied().or(default) {
                 return self.value(value, shape);
             }
+            let row = variable.source.entries().iter().find(|(key, _)| key == first).map(|(_, row)| row);
             let (key, searched) = row.map_or((first, variable.source), |row| (second, row));
             let help =
                 suggest(key, searched.entries().iter().map(|(key, _)| key.as_str()), "add it, or correct the key");
@@ -142,10 +142,6 @@ impl<'a> Translator<'a> {
             None => value,
         }
     }
-}
-
-fn entry<'e>(object: &'e Expr, key: &str) -> Option<&'e Expr> {
-    object.entries().iter().find(|(name, _)| name == key).map(|(_, value)| value)
 }
 
 /// Derives the name of a variable from the end of a name: `/app/db/password` gives `app db password`.

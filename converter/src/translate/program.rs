@@ -10,6 +10,7 @@ use super::settings::{Purpose, Setting};
 use super::shape::Shape;
 use super::{Options, RunningStack};
 use crate::diagnostic::{Diagnostics, Location, warning};
+use crate::document::Budget;
 use crate::pcl::{self, Body, Declaration, Term};
 use crate::template::{Condition, Expr, Output, Parameter, Resource, Stack};
 
@@ -20,9 +21,13 @@ pub(super) struct Translator<'a> {
     /// The parameters of a component that an instance passes an output for.
     pub eventual: HashMap<&'a str, Eventual>,
     pub diagnostics: &'a mut Diagnostics,
+    /// A value of a mapping is copied for each use with constant keys.
+    pub budget: Budget,
     pub names: Names,
     pub parameters: HashMap<&'a str, Variable<&'a Parameter>>,
     pub mappings: HashMap<&'a str, Variable<&'a Expr>>,
+    /// The values of all mappings, by the mapping and both keys.
+    pub mapping_values: HashMap<[&'a str; 3], &'a Expr>,
     pub conditions: HashMap<&'a str, Variable<()>>,
     pub resources: HashMap<&'a str, Variable<(&'a Resource, Target<'a>)>>,
     /// Parameters that a condition compares.
@@ -100,9 +105,11 @@ impl<'a> Translator<'a> {
             is_component,
             eventual: HashMap::new(),
             diagnostics,
+            budget: Budget::default(),
             names: Names::new(),
             parameters: HashMap::new(),
             mappings: HashMap::new(),
+            mapping_values: HashMap::new(),
             conditions: HashMap::new(),
             resources: HashMap::new(),
             compared: super::conditions::compared_parameters(&stack.template),
@@ -133,6 +140,9 @@ impl<'a> Translator<'a> {
             self.parameters.insert(&parameter.name, variable);
         }
         for resource in &template.resources {
+            if self.diagnostics.is_full() {
+                return;
+            }
             let target = catalog::target(resource, self.stack, interfaces);
             let target = self.diagnostics.check(target).unwrap_or(Target::Unsupported(""));
             let kind =
@@ -145,6 +155,11 @@ impl<'a> Translator<'a> {
         for (name, mapping) in &template.mappings {
             let variable = self.variable(name, "Mapping", mapping);
             self.mappings.insert(name, variable);
+            for (first, row) in mapping.entries() {
+                let values =
+                    row.entries().iter().map(|(second, value)| ([name, first, second].map(String::as_str), value));
+                self.mapping_values.extend(values);
+            }
         }
         for (name, _) in &template.conditions {
             let variable = self.variable(name, "Condition", ());

@@ -10,6 +10,10 @@ use crate::template::{Condition, Expr, ExprKind};
 
 impl<'a> Translator<'a> {
     pub(super) fn value(&mut self, expr: &'a Expr, shape: &Shape) -> Term {
+        let counted = self.budget.count(expr.constant().unwrap_or_default(), 0, &expr.at);
+        if self.diagnostics.check(counted).is_none() || self.diagnostics.is_full() {
+            return Term::Null;
+        }
         match (&expr.kind, shape.arm(expr)) {
             (ExprKind::NoValue | ExprKind::Null, _) => Term::Null,
             (ExprKind::If { condition, then, otherwise }, _) => {

@@ -80,9 +80,11 @@ fn explosions_are_rejected() {
     let loops =
         (0..8).fold("{}".to_owned(), |body, _| format!("{{'Fn::ForEach::L': [X, [0,1,2,3,4,5,6,7,8,9], {body}]}}"));
     let copies = (0..12).fold("x".to_owned(), |value, _| format!("!Sub ['${{a}}${{a}}${{a}}${{a}}', {{a: {value}}}]"));
+    let (long, uses) = ("x".repeat(1 << 18), "!FindInMap [M, a, b], ".repeat(300));
     for template in [
         format!("Resources: {{}}\nMetadata:\n  a0: &a0 x\n{aliases}"),
         format!("Resources: {loops}"),
+        format!("Mappings: {{M: {{a: {{b: {long}}}}}}}\nResources: {{}}\nOutputs: {{A: {{Value: [{uses}]}}}}"),
         format!("Resources: {{}}\nOutputs: {{A: {{Value: {copies}}}}}"),
     ] {
         check_errors(template, &["more than 1000000 values"]);
