@@ -223,6 +223,12 @@ check-converter: pulumi generate $(GRPC_PYTHON) ## Convert, deploy and compile p
 	@scripts/converter/run.sh check_converter.py $(TARGET)/debug "$(FACTS)" --percent $(or $(PERCENT),100) --seed $(or $(SEED),1) \
 		--only '$(value ONLY)' $(if $(STEPS),--steps "$(STEPS)") $(if $(RESUME),--resume)
 
+.PHONY: check-adoption
+check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates as running stacks: FACTS=DIR [COUNT=50] [SEED=N] [ONLY=REGEX]
+	@test -n "$(FACTS)" || { echo "check-adoption: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(BUILD) --bins
+	@scripts/converter/run.sh adoption.py $(TARGET)/debug "$(FACTS)" --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
+
 .PHONY: interop
 interop: pulumi generate ## Switch stacks to the Go provider and back: PEER=DIR [RECORD=1]
 	@test -n "$(PEER)" || { echo "interop: set PEER=DIR with the Go provider's pulumi-resource-aws-native" >&2; exit 1; }
