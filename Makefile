@@ -1,4 +1,4 @@
-# Each target is a thin wrapper around cargo or a script. `make help` lists them.
+# Each target is a thin wrapper around cargo or a script. `make help-all` lists them.
 .DEFAULT_GOAL := help
 SHELL := bash
 MAKEFLAGS += --no-print-directory
@@ -21,12 +21,17 @@ BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
 STATIC_BUILD = $(CARGO) --config scripts/static.toml build --workspace
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
+# The targets that `make help` lists.
+EVERYDAY := help help-all demo build install sdk live test lint generate accept
 
 ##@ Users
 
-.PHONY: help
-help: ## List the targets
-	@awk -F ':.*## ' '/^##@/ {print "\n" substr($$0, 5)} /^[a-z-]+:.*## / {printf "  %-22s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+.PHONY: help help-all
+help: ## List the everyday targets
+help-all: ## List every target, including checks, stress tests and benchmarks
+help help-all:
+	@awk -F ':.*## ' -v only='$(if $(filter help,$@),$(EVERYDAY))' '/^##@/ {heading = "\n" substr($$0, 5) "\n"} \
+		/^[a-z-]+:.*## / && (only == "" || index(" " only " ", " " $$1 " ")) {printf "%s  %-22s %s\n", heading, $$1, $$2; heading = ""}' $(MAKEFILE_LIST)
 
 .PHONY: demo
 demo: ## Deploy, update and destroy a stack on the emulator [PROFILE=realistic|chaos|FILE] [SEED=N]
@@ -88,7 +93,7 @@ pulumi: ## Put the Pulumi CLI into bin/tools, from PATH or built from source
 tools: ## Do the same for the CLI and the reference YAML host
 	@scripts/tools.sh
 
-##@ Maintainers
+##@ Contributors
 
 .PHONY: test
 test: pulumi generate $(GRPC_PYTHON) ## Run the test suite [FACTS=DIR adds the tests of recordings]
@@ -106,18 +111,13 @@ lint: generate ## Check formatting and run the linters
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
 	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
 
-.PHONY: generate
+.PHONY: generate release-generate
 generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [ADD=PATH] [REGIONS=a,b] [STRICT=1]
-	@$(CARGO) fetch --quiet --target host-tuple
-	@$(BUILD) --bin pulumi-gen-aws-native
-	@$(TARGET)/debug/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
-
 # The release generator shares its dependencies with the release provider.
-.PHONY: release-generate
-release-generate:
+generate release-generate:
 	@$(CARGO) fetch --quiet --target host-tuple
-	@$(BUILD) --release --bin pulumi-gen-aws-native
-	@$(TARGET)/release/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
+	@$(BUILD) $(if $(filter release-%,$@),--release) --bin pulumi-gen-aws-native
+	@$(TARGET)/$(if $(filter release-%,$@),release,debug)/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
 
 .PHONY: accept
 accept: ## Make the current API the baseline for the change report and the name lock
