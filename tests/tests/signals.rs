@@ -3,7 +3,7 @@
 //!
 //! `provider/tests/it/wire/waiting.rs` checks the one-second limit on a virtual clock; these tests count calls instead.
 #![cfg(target_os = "linux")]
-#![allow(clippy::unwrap_used, reason = "tests panic on failure")]
+#![allow(clippy::unwrap_used, clippy::expect_used, reason = "tests panic on failure")]
 
 use std::sync::mpsc::{Receiver, channel};
 use std::sync::{Arc, Mutex};

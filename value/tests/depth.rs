@@ -1,4 +1,5 @@
 //! Values at the depth limit fit the stack that threads get by default.
+#![allow(clippy::expect_used, reason = "a test stops at its first failure")]
 
 use value::{MAX_DEPTH, Value, equality, json};
 

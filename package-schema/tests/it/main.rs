@@ -1,4 +1,5 @@
 //! Tests of indexing, token resolution and definitions.
+#![allow(clippy::expect_used, reason = "a test stops at its first failure")]
 
 use package_schema::{ExternalPackage, NamedType, Package, Returns, Type, TypeRef};
 use serde_json::json;

@@ -1,5 +1,4 @@
 //! Inspects the demo's plans, patches and secrets. The tests share one run.
-#![allow(clippy::unwrap_used, clippy::expect_used, reason = "tests panic on failure")]
 
 use std::sync::OnceLock;
 

@@ -1,5 +1,5 @@
 //! End-to-end tests with real processes: the provider, the emulator and the Pulumi engine.
-#![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test stops at its first failure")]
 
 mod architecture;
 mod assets;
