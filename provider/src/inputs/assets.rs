@@ -2,7 +2,7 @@
 //!
 //! Check does this, so the state records the content and an edited file shows up as a changed string.
 
-use std::io::Read;
+use std::io;
 
 use value::{AssetSource, Map, PropertyPath, Segment, Value};
 
@@ -12,15 +12,18 @@ use crate::model::requests::CheckFailure;
 const MAX_ASSET_BYTES: u64 = 1024 * 1024;
 const USE_S3: &str = "upload it to S3 and refer to the object, for example with code.s3Bucket and code.s3Key";
 
+/// Reads up to the given number of bytes from the start of the file at a path.
+type ReadFile = fn(&str, u64) -> io::Result<Vec<u8>>;
+
 /// Inlines every asset, and returns a failure for each asset or archive that cannot be inlined.
-pub(crate) fn inline(inputs: &mut Map) -> Vec<CheckFailure> {
-    let mut inliner = Inliner::default();
+pub(crate) fn inline(inputs: &mut Map, read_file: ReadFile) -> Vec<CheckFailure> {
+    let mut inliner = Inliner { read_file, path: PropertyPath::default(), failures: Vec::new() };
     inputs.iter_mut().for_each(|(name, value)| inliner.visit_child(name.as_str(), value));
     inliner.failures
 }
 
-#[derive(Default)]
 struct Inliner {
+    read_file: ReadFile,
     path: PropertyPath,
     failures: Vec<CheckFailure>,
 }
@@ -28,7 +31,7 @@ struct Inliner {
 impl Inliner {
     fn visit(&mut self, value: &mut Value) {
         match value {
-            Value::Asset(asset) => match content(&asset.source) {
+            Value::Asset(asset) => match content(&asset.source, self.read_file) {
                 Ok(content) => *value = content.into(),
                 Err(problem) => self.fail(&problem),
             },
@@ -52,21 +55,20 @@ impl Inliner {
     }
 }
 
-fn content(source: &AssetSource) -> Result<String, String> {
+fn content(source: &AssetSource, read_file: ReadFile) -> Result<String, String> {
     match source {
         AssetSource::Text(content) => Ok(content.clone()),
-        AssetSource::Path(path) => read_file(path),
+        AssetSource::Path(path) => file_content(path, read_file),
         AssetSource::Uri(_) | AssetSource::Elided => {
             Err("a remote asset cannot be sent inline; use a file asset or a string".to_owned())
         }
     }
 }
 
-fn read_file(path: &str) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    std::fs::File::open(path).and_then(|file| file.take(MAX_ASSET_BYTES + 1).read_to_end(&mut bytes)).map_err(
-        |error| format!("failed to read the asset: {error}; check its path, which is relative to the program"),
-    )?;
+fn file_content(path: &str, read_file: ReadFile) -> Result<String, String> {
+    let bytes = read_file(path, MAX_ASSET_BYTES + 1).map_err(|error| {
+        format!("failed to read the asset: {error}; check its path, which is relative to the program")
+    })?;
     if bytes.len() as u64 > MAX_ASSET_BYTES {
         return Err(format!("the asset is larger than 1 MiB; {USE_S3}"));
     }

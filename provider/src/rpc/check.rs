@@ -1,5 +1,8 @@
 //! Handles Check.
 
+use std::fs::File;
+use std::io::{self, Read as _};
+
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use protocol::pulumirpc::check_request::AutonamingOptions;
 use protocol::pulumirpc::check_request::autonaming_options::Mode;
@@ -37,8 +40,11 @@ impl Provider {
         };
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
-        let failures =
-            if has_assets && !matches!(kind, Kind::Object) { assets::inline(&mut check.news) } else { Vec::new() };
+        let failures = if has_assets && !matches!(kind, Kind::Object) {
+            assets::inline(&mut check.news, read_asset)
+        } else {
+            Vec::new()
+        };
         let checked = match kind {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
             Kind::Standard(resource_type) => self.check_against_schema(resource_type, check),
@@ -93,4 +99,10 @@ fn naming(options: AutonamingOptions) -> Result<EngineNaming, Status> {
         Err(_) => return Err(Status::invalid_argument(format!("unknown autonaming mode {}", options.mode))),
     };
     Ok(EngineNaming { proposed: options.proposed_name, mode })
+}
+
+fn read_asset(path: &str, max_bytes: u64) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    File::open(path)?.take(max_bytes).read_to_end(&mut bytes)?;
+    Ok(bytes)
 }
