@@ -1,6 +1,7 @@
 //! Compares our matcher with an independent engine on every pattern in the pinned schemas.
 
 #![allow(clippy::unwrap_used, clippy::print_stderr, reason = "the test panics on failure and prints counts")]
+#![allow(clippy::disallowed_methods, reason = "the test reads the downloaded schemas")]
 
 use cfn::java_pattern;
 use serde_json::Value;

@@ -92,6 +92,65 @@ fn protobuf_types_stay_in_the_wire_layer() {
     }
 }
 
+/// Clippy can ban a call only in a whole crate, so the pure layers of the programs are checked here.
+#[test]
+fn pure_layers_use_neither_files_nor_clocks() {
+    const LAYERS: &[&str] = &[
+        "codegen/src/emit",
+        "codegen/src/explain",
+        "emulator/src/api",
+        "emulator/src/faults",
+        "emulator/src/model",
+        "provider/src/change",
+        "provider/src/compare",
+        "provider/src/config",
+        "provider/src/diagnostics",
+        "provider/src/inputs",
+        "provider/src/model",
+        "provider/src/state",
+        "ubx/src/compile",
+        "ubx/src/emit",
+        "ubx/src/report",
+        "yaml/src/ast",
+        "yaml/src/check",
+        "yaml/src/eval",
+        "yaml/src/packages",
+        "yaml/src/parse",
+        "yaml/src/pcl",
+        "yaml/src/syntax",
+    ];
+    // The time limit behind the budget of work, for a transform that would never end.
+    const EXEMPT: (&str, &str) = ("provider/src/compare/transforms/budget.rs", "Instant::now");
+
+    let root = repository();
+    for layer in LAYERS {
+        let mut sources = Vec::new();
+        collect(&root.join(layer), &mut sources);
+        assert!(!sources.is_empty(), "{layer} has no sources");
+        sources.extend(Some(root.join(layer).with_extension("rs")).filter(|file| file.is_file()));
+        for source in sources.iter().filter(|source| !source.ends_with("tests.rs")) {
+            let text = std::fs::read_to_string(source).unwrap();
+            let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
+            for word in ["std::fs", " fs::", "Instant::now", "SystemTime::now", "clock::now"] {
+                let is_exempt = source.ends_with(EXEMPT.0) && word == EXEMPT.1;
+                assert!(is_exempt || !code.contains(word), "{} uses {word}; pass the result in", source.display());
+            }
+        }
+    }
+}
+
+#[test]
+fn pure_crates_have_the_lint_settings_of_the_workspace_and_more() {
+    let read = |folder: &str| std::fs::read_to_string(repository().join(folder).join("clippy.toml")).unwrap();
+    for name in PURE {
+        let settings = read(name);
+        assert!(settings.contains("std::fs::read"), "{name}/clippy.toml must link to scripts/clippy-pure.toml");
+        for line in read(".").lines().filter(|line| !line.starts_with('#')) {
+            assert!(settings.contains(line), "scripts/clippy-pure.toml lacks: {line}");
+        }
+    }
+}
+
 fn collect(folder: &Path, sources: &mut Vec<std::path::PathBuf>) {
     let Ok(entries) = std::fs::read_dir(folder) else { return };
     for entry in entries.map(Result::unwrap) {
