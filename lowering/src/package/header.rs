@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 pub(crate) fn package(regions: &[Region]) -> Package {
     Package {
         config: config::variables(),
-        description: "A native Pulumi package for creating and managing Amazon Web Services (AWS) resources.",
+        description: "Manages AWS resources through the Cloud Control API, with types generated from the CloudFormation schemas.",
         display_name: "AWS Cloud Control",
         functions: functions::all(),
         homepage: "https://pulumi.com",

@@ -64,7 +64,13 @@ async fn check_aws(settings: &BTreeMap<String, String>, report: &mut Report<impl
     let configuration = Configuration { max_attempts: Some(1), ..config::read(&no_args, settings, &variable)? };
     let connection = Connection::read(&no_args, settings)?;
     let mut warnings = Vec::new();
-    let session = identity::connect_with(&configuration, &connection, &variable, &mut warnings)?;
+    let session = match identity::connect_with(&configuration, &connection, &variable, &mut warnings) {
+        Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) => {
+            let cause = Resolver::load(&connection, &variable).missing_region_cause();
+            anyhow::bail!(config::ConfigError::missing_region_message(&cause))
+        }
+        result => result?,
+    };
     warnings.iter().for_each(|warning| report.line("warning", warning));
 
     report.line("region", &session.region);

@@ -1,14 +1,12 @@
 //! Configuration errors.
 
-/// An invalid configuration. Messages start like the Go provider's, because scripts may match on them.
+const SET_REGION: &str = "run `pulumi config set aws-native:region <region>`, or set AWS_REGION";
+
+/// An invalid configuration.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ConfigError {
     /// Neither configuration, environment nor profile names a region.
-    #[error(
-        "missing required configuration key \"aws-native:region\":{REGION_DESCRIPTION}\n\tSet a value using the command \
-         `pulumi config set aws-native:region <value>`, or by setting the environment variables `AWS_REGION` or \
-         `AWS_DEFAULT_REGION`."
-    )]
+    #[error("no AWS region is set; {SET_REGION}")]
     MissingRegion,
     /// Invalid JSON or a value of the wrong type.
     #[error("failed to unmarshal '{key}' config: {reason}")]
@@ -91,6 +89,12 @@ pub enum ConfigError {
     AccountNotAllowed(String),
 }
 
-/// The description of `region` in the package schema.
-pub const REGION_DESCRIPTION: &str =
-    "The region where AWS operations will take place. Examples are eu-east-1, eu-west-2, etc.";
+impl ConfigError {
+    /// The message of [`Self::MissingRegion`] with its cause, which the released variant has no field for.
+    pub(crate) fn missing_region_message(cause: &str) -> String {
+        format!("no AWS region is set: {cause}; {SET_REGION}")
+    }
+}
+
+/// A description of the `region` setting.
+pub const REGION_DESCRIPTION: &str = "The AWS region, for example `us-east-1`.";

@@ -11,10 +11,10 @@ use super::{Cloud, Provider, decode, diff, pb, status};
 use crate::aws::cloud_control::failure::Location;
 use crate::aws::cloud_control::sdk::SdkApi;
 use crate::aws::cloud_control::tap::Tapped;
-use crate::aws::identity;
+use crate::aws::identity::{self, IdentityError};
 use crate::aws::journal::{self, Journal, Place};
 use crate::aws::services::Services;
-use crate::config::{self, Configuration, Connection, region};
+use crate::config::{self, ConfigError, Configuration, Connection, region};
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -99,8 +99,14 @@ impl Provider {
         provider: Option<String>,
     ) -> Result<Configured, Status> {
         let mut warnings = Vec::new();
-        let session = identity::connect_with(&configuration, &connection, &self.variables, &mut warnings)
-            .map_err(|error| status::identity(&error))?;
+        let session = match identity::connect_with(&configuration, &connection, &self.variables, &mut warnings) {
+            Ok(session) => session,
+            Err(IdentityError::Config(ConfigError::MissingRegion)) => {
+                let cause = identity::Resolver::load(&connection, &self.variables).missing_region_cause();
+                return Err(status::missing_region(&cause));
+            }
+            Err(error) => return Err(status::identity(&error)),
+        };
         self.warn("", &warnings).await;
         // Account restrictions apply even when validation is skipped, which is the SDKs' default.
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {

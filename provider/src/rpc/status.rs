@@ -111,6 +111,11 @@ pub(super) fn configuration(error: &ConfigError) -> Status {
     }
 }
 
+/// The engine shows only the description of a missing key, so that has the cause too.
+pub(super) fn missing_region(cause: &str) -> Status {
+    missing_configuration_keys(ConfigError::missing_region_message(cause), [("aws-native:region", cause)])
+}
+
 pub(super) fn identity(error: &IdentityError) -> Status {
     match error {
         IdentityError::Config(error) => configuration(error),

@@ -28,14 +28,14 @@ const RANDOM_LENGTH: usize = 7;
 /// Caps `randomSuffixMinLength`.
 const MAX_RANDOM_LENGTH: usize = 256;
 
-/// A failure to generate a name. The messages match the Go provider's.
+/// A failure to generate a name.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NamingError {
     /// Both the engine and the provider configure autonaming.
-    #[error("pulumi:autonaming conflicts with provider autonaming configuration, please specify only one")]
+    #[error("both `pulumi:autonaming` and `aws-native:autoNaming` are set; remove one of them")]
     Conflict,
     /// The engine's proposal is too long.
-    #[error("proposed name {name:?} exceeds max length of {max}")]
+    #[error("`pulumi:autonaming` yields {name:?}, but the name may have at most {max} characters; shorten the pattern")]
     ProposalTooLong {
         /// The proposal, suffix included.
         name: String,
@@ -43,7 +43,7 @@ pub enum NamingError {
         max: usize,
     },
     /// The engine's proposal is too short.
-    #[error("proposed name {name:?} is shorter than min length of {min}")]
+    #[error("`pulumi:autonaming` yields {name:?}, but the name needs at least {min} characters; extend the pattern")]
     ProposalTooShort {
         /// The proposal, suffix included.
         name: String,
@@ -52,8 +52,8 @@ pub enum NamingError {
     },
     /// The logical name leaves no room for random characters.
     #[error(
-        "failed to auto-generate value for {property:?}. Prefix: {prefix:?} is too large to fix max length constraint \
-         of {max}{cause}. Please provide a value for {property:?}"
+        "a name with the prefix {prefix:?}{cause} would exceed {max} characters; shorten the resource's name, or set \
+         {property:?}"
     )]
     NoRoom {
         /// The property to set instead.
@@ -166,7 +166,7 @@ impl Naming<'_> {
             if room < min_random && settings.auto_trim {
                 match max.saturating_sub(suffix.len() + min_random) {
                     0 if room == 0 => {
-                        return Err(self.no_room(prefix, format!(" with required suffix length {min_random}")));
+                        return Err(self.no_room(prefix, format!(" and {min_random} random characters")));
                     }
                     // The requested suffix can never fit; use the remaining room.
                     0 => {}
@@ -180,7 +180,7 @@ impl Naming<'_> {
             if room == 0 {
                 let cause = match suffix {
                     "" => String::new(),
-                    suffix => format!(" with required suffix {suffix:?}"),
+                    suffix => format!(" and the suffix {suffix:?}"),
                 };
                 return Err(self.no_room(prefix, cause));
             }

@@ -55,7 +55,7 @@ fn suffix_length_is_capped() {
     let generated_name = apply(naming(spec(0, 0), "n", settings(false)), &Map::new(), &[]).unwrap().unwrap();
     assert_eq!(generated_name.as_str().unwrap().len(), "n-".len() + 256);
     let error = apply(naming(spec(0, 2), "n", settings(true)), &Map::new(), &[]).unwrap_err();
-    assert!(error.to_string().contains("with required suffix length 256"), "{error}");
+    assert!(error.to_string().contains("and 256 random characters"), "{error}");
 }
 
 #[test]
@@ -64,15 +64,14 @@ fn names_without_room_are_rejected() {
         6,
         "myName",
         None,
-        "failed to auto-generate value for \"name\". Prefix: \"myName-\" is too large to fix max length constraint of 6. \
-         Please provide a value for \"name\"",
+        "a name with the prefix \"myName-\" would exceed 6 characters; shorten the resource's name, or set \"name\"",
     );
     check(
         13,
         "myReallyLongName",
         trim(14),
-        "failed to auto-generate value for \"name\". Prefix: \"myReallyLongName-\" is too large to fix max length \
-         constraint of 13 with required suffix length 14. Please provide a value for \"name\"",
+        "a name with the prefix \"myReallyLongName-\" and 14 random characters would exceed 13 characters; shorten the \
+         resource's name, or set \"name\"",
     );
 
     #[track_caller]

@@ -165,7 +165,7 @@ fn tags(inputs: &Map) -> Result<Tags, CheckFailure> {
         "" | "none" | "untyped" => TagsStyle::Unknown,
         "stringMap" => TagsStyle::StringMap,
         style if style.starts_with("keyValueArray") => TagsStyle::KeyValueArray,
-        _ => return Err(invalid("tagsStyle", "tagsStyle is invalid, must be one of: stringMap, keyValueArray, none")),
+        _ => return Err(invalid("tagsStyle", "unknown tagsStyle; use stringMap, keyValueArray or none")),
     };
     Ok(Tags { property: if property.is_empty() { "Tags" } else { property }.to_owned(), style, updatable: true })
 }

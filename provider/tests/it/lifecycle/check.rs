@@ -194,7 +194,9 @@ fn resources_without_a_name_get_one() {
     match run(too_long, json!({}), json!({})) {
         Err(Failure::Refused { code: Code::InvalidArgument, message }) => {
             assert!(
-                message.starts_with("failed to apply auto-naming: failed to auto-generate value for \"bucketName\""),
+                message.starts_with("failed to apply auto-naming: a name with the prefix ")
+                    && message
+                        .ends_with("would exceed 5 characters; shorten the resource's name, or set \"bucketName\""),
                 "{message}"
             );
         }

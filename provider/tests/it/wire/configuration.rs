@@ -34,7 +34,7 @@ async fn accepts_valid_and_rejects_invalid_configurations() {
 
     let (code, text) = rejected(provider.configure(Request::new(Default::default())).await);
     assert_eq!(code, Code::InvalidArgument);
-    assert!(text.starts_with("missing required configuration key \"aws-native:region\":The region where"), "{text}");
+    assert!(text.starts_with("no AWS region is set: ") && text.contains("the AWS profile `default`"), "{text}");
 
     let same = || configure("http://127.0.0.1:9", json!({}));
     provider.configure(same()).await.unwrap();

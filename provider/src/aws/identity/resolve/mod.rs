@@ -67,6 +67,15 @@ impl<'a> Resolver<'a> {
         }
     }
 
+    /// Explains why [`Self::fallback_region`] finds nothing.
+    pub(crate) fn missing_region_cause(&self) -> String {
+        let profile = match self.profile() {
+            Some(profile) => format!("{} has no region", self.describe(profile)),
+            None => format!("the AWS profile `{}` does not exist", self.profile_name()),
+        };
+        format!("AWS_REGION and AWS_DEFAULT_REGION are unset, and {profile}")
+    }
+
     /// The path of the PEM file that replaces the system's root certificates.
     pub(super) fn ca_bundle(&self) -> Option<String> {
         let home = config::home_directory(self.environment);
@@ -88,7 +97,11 @@ impl<'a> Resolver<'a> {
     }
 
     fn profile(&self) -> Option<Profile<'_>> {
-        self.profiles.get(self.selection.as_ref().map_or("default", |(_, name)| name))
+        self.profiles.get(self.profile_name())
+    }
+
+    fn profile_name(&self) -> &str {
+        self.selection.as_ref().map_or("default", |(_, name)| name)
     }
 
     /// Names a profile in a message, with the setting that selected it.
