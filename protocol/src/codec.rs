@@ -2,9 +2,6 @@
 //!
 //! The codec converts directly between bytes and [`Value`](value::Value). Generated message types are slower and
 //! overflow the stack on deeply nested input. Depth is limited to [`value::MAX_DEPTH`].
-//!
-//! In `examples/measure_codec.rs`, a 3 KB struct takes 10 µs to decode and 2.5 µs to encode. Generated code takes 12 µs
-//! to decode it, before conversion to values.
 
 mod decode;
 mod encode;

@@ -2,13 +2,6 @@
 //!
 //! Buffering a 30 MB response is slow, and the allocator retains the memory. [`WithSchema`] sends the length first,
 //! then produces chunks as the peer reads them.
-//!
-//! Measured with `examples/measure_schema.rs` on two busy cores, over loopback, for 7.3 MB from one zstd frame:
-//!
-//! | | first call | per MB, client included | server CPU per MB | peak memory of the server |
-//! |---|---|---|---|---|
-//! | buffered | 39.9 ms | 2.58 ms | 2.14 ms | 19.2 MiB |
-//! | streamed | 14.6 ms | 1.31 ms | 0.95 ms | 10.0 MiB, most of it the decompressor's window |
 
 use std::convert::Infallible;
 use std::future::Future;
