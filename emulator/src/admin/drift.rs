@@ -143,10 +143,10 @@ impl Admin {
         let key = [&seed.to_string(), &found.account, &found.region, &found.type_name, &found.identifier];
         let entropy = Entropy::new(&["drift", key[0], key[1], key[2], key[3], key[4]]);
         let mut propose = |op: &'static str, path: String, before: Value, after: Value| {
-            let location = entropy.within(op).within(&path).hex(16);
+            let sort_key = entropy.within(op).within(&path).hex(16);
             let [account, region, type_name, identifier] =
                 [&found.account, &found.region, &found.type_name, &found.identifier].map(String::clone);
-            proposals.push((location, DriftChange { account, region, type_name, identifier, op, path, before, after }));
+            proposals.push((sort_key, DriftChange { account, region, type_name, identifier, op, path, before, after }));
         };
         let mut leaves = Vec::new();
         scalars(&visible, &mut String::new(), &mut leaves);
@@ -167,8 +167,9 @@ impl Admin {
         }
         let sample = self.generate(&found.type_name, Size::Maximal).unwrap_or_default();
         for (name, value) in sample.as_object().into_iter().flatten() {
-            let is_hidden = |path: &InstancePath| path.segments().first().and_then(cfn::Segment::name) == Some(name);
-            if !fields.contains_key(name) && !resource.write_only.iter().any(is_hidden) {
+            let starts_at_property =
+                |path: &InstancePath| path.segments().first().and_then(cfn::Segment::name) == Some(name);
+            if !fields.contains_key(name) && !resource.write_only.iter().any(starts_at_property) {
                 propose("add", format!("/{}", cfn::escape_token(name)), Value::Null, value.clone());
             }
         }
@@ -216,8 +217,8 @@ fn scalars(value: &Value, at: &mut String, found: &mut Vec<(String, Value)>) {
 /// Returns the `enum` values that the schema allows at a pointer.
 fn enum_values(resource: &ResourceType, pointer: &str) -> Vec<Value> {
     let step = |step: &str| if step.parse::<usize>().is_ok() { "*".to_owned() } else { step.to_owned() };
-    let general: Vec<String> = pointer.split('/').skip(1).map(step).collect();
-    let path = InstancePath::parse(&format!("/properties/{}", general.join("/")));
+    let segments: Vec<String> = pointer.split('/').skip(1).map(step).collect();
+    let path = InstancePath::parse(&format!("/properties/{}", segments.join("/")));
     let node = path.as_ref().and_then(|path| resource.node(path));
     let enum_values = node.and_then(|node| resource.keyword(node, "enum")).and_then(Value::as_array);
     enum_values.cloned().unwrap_or_default()
@@ -226,16 +227,16 @@ fn enum_values(resource: &ResourceType, pointer: &str) -> Vec<Value> {
 /// Returns different values of the same JSON type, those most likely to be valid first.
 fn alternative_values(value: &Value, entropy: &Entropy) -> Vec<Value> {
     match value {
-        Value::Bool(is) => vec![json!(!is)],
+        Value::Bool(boolean) => vec![json!(!boolean)],
         Value::Number(number) => match (number.as_i64(), number.as_f64()) {
-            (Some(unmasked), _) => vec![json!(unmasked.saturating_add(1)), json!(unmasked.saturating_sub(1))],
+            (Some(integer), _) => vec![json!(integer.saturating_add(1)), json!(integer.saturating_sub(1))],
             (None, Some(fraction)) => vec![json!(fraction / 2.0)],
             (None, None) => Vec::new(),
         },
         Value::String(text) => {
             let tail = entropy.within("tail").lower(4);
-            let prepare: String = text.chars().take(text.chars().count().saturating_sub(4)).collect();
-            vec![json!(format!("{text}-{tail}")), json!(format!("{prepare}{tail}"))]
+            let prefix: String = text.chars().take(text.chars().count().saturating_sub(4)).collect();
+            vec![json!(format!("{text}-{tail}")), json!(format!("{prefix}{tail}"))]
         }
         Value::Null | Value::Array(_) | Value::Object(_) => Vec::new(),
     }

@@ -25,7 +25,7 @@ enum Rule {
     Anyone,
     Owner { token_variable: &'static str },
     Token(Arc<str>),
-    Nobody(Status),
+    Reject(Status),
 }
 
 impl Access {
@@ -83,7 +83,7 @@ impl Access {
         if is_owner {
             return Self::ANYONE;
         }
-        Self(Rule::Nobody(Status::permission_denied(format!(
+        Self(Rule::Reject(Status::permission_denied(format!(
             "this server accepts only local calls from the user who started it; to accept others, start it with \
              {token_variable} and send that token"
         ))))
@@ -94,7 +94,7 @@ impl Access {
         match &self.0 {
             Rule::Anyone => Ok(()),
             Rule::Token(token) if bearer(headers).is_some_and(|sent| sent.ct_eq(token.as_bytes()).into()) => Ok(()),
-            Rule::Nobody(status) => Err(status.clone()),
+            Rule::Reject(status) => Err(status.clone()),
             Rule::Token(_) | Rule::Owner { .. } => Err(Status::unauthenticated(
                 "the token is missing or incorrect; send the server's token as `authorization: Bearer TOKEN`",
             )),

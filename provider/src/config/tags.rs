@@ -45,8 +45,8 @@ pub(super) fn ignored(reader: &Reader<'_>) -> Result<TagRules, ConfigError> {
         return Err(ConfigError::Tags { key: "ignoreTags", reason });
     }
     let fields = Reader::nested(&object, "ignoreTags");
-    let string_map = |member: &str| Ok(fields.strings(member)?.unwrap_or_default());
-    let (keys, prefixes) = (string_map(PROPERTIES[0])?, string_map(PROPERTIES[1])?);
+    let keys = fields.strings("keys")?.unwrap_or_default();
+    let prefixes = fields.strings("keyPrefixes")?.unwrap_or_default();
     if prefixes.iter().any(String::is_empty) {
         let reason = "an empty key prefix would match every tag; remove it".to_owned();
         return Err(ConfigError::Tags { key: "ignoreTags", reason });
@@ -130,7 +130,7 @@ mod tests {
     #[test]
     fn ignored_tags_in_every_shape() {
         let rules = |keys: &[&str], prefixes: &[&str]| {
-            let owned = |string_map: &[&str]| string_map.iter().map(|text| (*text).to_owned()).collect();
+            let owned = |strings: &[&str]| strings.iter().map(|text| (*text).to_owned()).collect();
             TagRules::new(owned(keys), owned(prefixes))
         };
         for (json, expected) in [

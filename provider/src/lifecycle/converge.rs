@@ -48,17 +48,17 @@ pub(super) async fn converge<E>(
     mut model: Model,
     patch: impl Fn(&Model) -> Result<Vec<Json>, E>,
 ) -> Result<UpdateOutcome, E> {
-    let mut first = true;
+    let mut is_first_attempt = true;
     loop {
         let operations = patch(&model)?;
         if operations.is_empty() {
             return Ok(UpdateOutcome::Nothing(model));
         }
         if let Err(patch_error) = verify::applied(&model, &operations) {
-            if !first {
+            if !is_first_attempt {
                 return Ok(UpdateOutcome::PatchError(patch_error));
             }
-            first = false;
+            is_first_attempt = false;
             model = match cloud.find_resource(&calls.read.since(calls.started), calls.identifier).await {
                 Ok(Some(found)) => found.model,
                 Ok(None) => return Ok(UpdateOutcome::Gone),
@@ -73,9 +73,9 @@ pub(super) async fn converge<E>(
         match cloud.update_tracked(&calls.update.since(calls.started), calls.identifier, &document).await {
             Ok(model) => return Ok(UpdateOutcome::Updated(model)),
             Err((UpdateFailure { model: Some(now), unsettled: false, error }, _))
-                if first && now != model && is_missing_path(&error) =>
+                if is_first_attempt && now != model && is_missing_path(&error) =>
             {
-                first = false;
+                is_first_attempt = false;
                 model = now;
             }
             Err((failure, open_request)) => return Ok(UpdateOutcome::Failed { before: model, failure, open_request }),

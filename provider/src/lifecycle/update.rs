@@ -59,8 +59,8 @@ pub(crate) async fn update_with(
     cloud: &impl Tracking,
 ) -> Result<UpdateResult, Failure> {
     let resource = resource_type.resource;
-    let state = (&request.olds, request.old_inputs.as_ref());
-    let sides = Sides::new(resource_type, &request.urn, state, &request.news, name, &request.ignore_changes);
+    let stored = (&request.olds, request.old_inputs.as_ref());
+    let sides = Sides::new(resource_type, &request.urn, stored, &request.news, name, &request.ignore_changes);
     for warning in advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news) {
         cloud.control().warn(request.urn.as_str(), &warning).await;
     }

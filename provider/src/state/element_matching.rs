@@ -121,8 +121,8 @@ fn pair_rest(
 ) {
     let owns: Vec<Item<'_>> = own.iter().map(|index| (*index, &user[*index])).collect();
     let others: Vec<Item<'_>> = other.iter().map(|index| (*index, &live[*index])).collect();
-    for (place, partner) in comparison.pair(&owns, &others, element, At::live(at)).into_iter().enumerate() {
-        found[own[place]] = partner.map(|partner| other[partner]);
+    for (position, partner) in comparison.pair(&owns, &others, element, At::live(at)).into_iter().enumerate() {
+        found[own[position]] = partner.map(|partner| other[partner]);
     }
 }
 

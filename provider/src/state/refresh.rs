@@ -107,8 +107,8 @@ fn absent(
             live: None,
             before: before.and_then(|before| present(before.get(name))),
         });
-        let readable_stays = remaining.len() == inner.values().filter(|member| !member.is_null()).count();
-        return (readable_stays && !remaining.is_empty()).then(|| input.clone());
+        let is_unchanged = remaining.len() == inner.values().filter(|member| !member.is_null()).count();
+        return (is_unchanged && !remaining.is_empty()).then(|| input.clone());
     }
     None
 }

@@ -19,18 +19,18 @@ impl TypeBuilder<'_> {
         let mut branches = self.number_branches(parent, flatten(node));
         branches.sort_by_key(|(number, _)| *number);
         let mut arms: Vec<Typed> = Vec::with_capacity(branches.len());
-        let mut known = HashSet::with_capacity(branches.len());
+        let mut seen = HashSet::with_capacity(branches.len());
         for (number, branch) in &branches {
             let arm = self.type_as(self.released_arm(branch), &format!("{parent}{number}"), branch)?;
-            if known.insert(arm.spec.clone()) {
+            if seen.insert(arm.spec.clone()) {
                 arms.push(arm);
             }
         }
-        let mut own = arms.iter().enumerate().filter(|(number, arm)| {
+        let mut named_arms = arms.iter().enumerate().filter(|(number, arm)| {
             let token = arm.spec.token();
             token.is_some_and(|token| token.ends_with("Properties") || token.ends_with(&format!("{parent}{number}")))
         });
-        if let (Some((number, _)), None) = (own.next(), own.next()) {
+        if let (Some((number, _)), None) = (named_arms.next(), named_arms.next()) {
             // The index counts distinct types but selects from all branches, so it is off after a duplicate branch.
             // Published types depend on this behavior.
             if let Some((_, branch)) = branches.get(number) {

@@ -15,7 +15,7 @@ const ESTABLISHED: &str = "01";
 struct Row {
     local: SocketAddr,
     remote: SocketAddr,
-    /// Only set for an open connection. A socket that its process has closed is listed with user 0, whoever owned it.
+    /// Only set for an open connection. A socket that its process has closed is listed with user 0, not its owner.
     user: Option<u32>,
 }
 

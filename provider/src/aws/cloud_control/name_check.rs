@@ -83,7 +83,7 @@ impl<A: Api> Client<A> {
         deadline: Instant,
     ) -> Result<NameCheck, CloudError> {
         let resource = (self.types)(operation.type_name).filter(|resource| resource.handler(Handler::Read).is_some());
-        let Some(identifier) = resource.and_then(|resource| identifier(resource, desired)) else {
+        let Some(identifier) = resource.and_then(|resource| explicit_identifier(resource, desired)) else {
             return Ok(NameCheck::Unknown);
         };
         if self.claim(operation, &ReportedResource::running(&identifier), desired, None) == Claim::Ours {
@@ -118,19 +118,20 @@ impl<A: Api> Client<A> {
 }
 
 /// The primary identifier, if the desired state has all of its parts.
-fn identifier(resource: Resource, desired: &Json) -> Option<String> {
-    let parts = resource.primary_identifier().iter().map(|path| match part(resource.properties(), desired, path)? {
-        Json::String(text) if !text.is_empty() => Some(text.clone()),
-        Json::Number(number) => Some(number.to_string()),
-        _ => None,
-    });
+fn explicit_identifier(resource: Resource, desired: &Json) -> Option<String> {
+    let parts =
+        resource.primary_identifier().iter().map(|path| match value_at(resource.properties(), desired, path)? {
+            Json::String(text) if !text.is_empty() => Some(text.clone()),
+            Json::Number(number) => Some(number.to_string()),
+            _ => None,
+        });
     parts.collect::<Option<Vec<_>>>().filter(|parts| !parts.is_empty()).map(|parts| parts.join("|"))
 }
 
 /// The value at a path of SDK names in a document with CloudFormation names.
-fn part<'a>(properties: Properties, document: &'a Json, path: &str) -> Option<&'a Json> {
+fn value_at<'a>(properties: Properties, document: &'a Json, path: &str) -> Option<&'a Json> {
     let Some((name, rest)) = path.split_once('/') else { return document.get(properties.get(path)?.cfn_name()) };
     let property = properties.get(name)?;
     let Type::Object(object) = property.ty() else { return None };
-    part(object.properties(), document.get(property.cfn_name())?, rest)
+    value_at(object.properties(), document.get(property.cfn_name())?, rest)
 }

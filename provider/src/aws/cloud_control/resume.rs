@@ -184,23 +184,23 @@ impl<A: Api> Client<A> {
         operation: &Operation<'_>,
         new: &mut NewResource<'_>,
         entry: Option<Entry>,
-        result: OperationFailure,
+        unsuccessful: OperationFailure,
     ) -> Result<CreateFailure, Restart> {
-        let (state, resumed) = (result.state, result.resumed);
+        let (state, resumed) = (unsuccessful.state, unsuccessful.resumed);
         if resumed
             && state == RequestState::Rejected
-            && result.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
+            && unsuccessful.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
         {
             if let Some(entry) = entry {
-                let event = self.event_of(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
+                let event = self.poll_once(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
                 self.warn_about_earlier_create(operation, &entry, event).await;
             }
             return Err(Restart);
         }
-        let is_over = self.cancellation.is_cancelled();
-        if resumed && state == RequestState::Canceled && !is_over {
+        let is_canceled = self.cancellation.is_cancelled();
+        if resumed && state == RequestState::Canceled && !is_canceled {
             // A canceled request whose resource does not exist created nothing.
-            let identifier = result.reported.as_ref().map(|reported| reported.identifier.as_str());
+            let identifier = unsuccessful.reported.as_ref().map(|reported| reported.identifier.as_str());
             let found = match identifier {
                 Some(identifier) => self.read_once(operation, identifier).await,
                 None => Ok(None),
@@ -209,8 +209,8 @@ impl<A: Api> Client<A> {
                 return Err(Restart);
             }
         }
-        new.receipt = Receipt { open_request: result.open_request.clone(), resumed, ..Receipt::default() };
-        let mut failure = self.failed_create(operation, new.desired, &new.name, result).await;
+        new.receipt = Receipt { open_request: unsuccessful.open_request.clone(), resumed, ..Receipt::default() };
+        let mut failure = self.failed_create(operation, new.desired, &new.name, unsuccessful).await;
         if let CreateFailure::Partial { identifier, .. } = &failure {
             self.journal.note(operation.urn, None, Some(identifier));
         }
@@ -219,7 +219,7 @@ impl<A: Api> Client<A> {
         let outcome = match (&failure, state) {
             (CreateFailure::Partial { .. }, RequestState::Unknown) if !is_in_state => Outcome::Open,
             (CreateFailure::Partial { .. }, _) => Outcome::Made { picked_up: resumed },
-            (CreateFailure::Nothing(_), RequestState::Failed) if resumed && !is_over => return Err(Restart),
+            (CreateFailure::Nothing(_), RequestState::Failed) if resumed && !is_canceled => return Err(Restart),
             (CreateFailure::Nothing(_), RequestState::Failed | RequestState::Canceled) => Outcome::Nothing,
             // Rejection of the resubmission reveals nothing about the original request.
             (CreateFailure::Nothing(_), RequestState::Rejected) if resumed => Outcome::Open,
@@ -258,7 +258,7 @@ impl<A: Api> Client<A> {
                 }
             }
             Resume::Other(entry) => {
-                let event = self.event_of(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
+                let event = self.poll_once(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
                 self.warn_about_earlier_create(operation, &entry, event).await;
                 EarlierCreate::Nothing
             }
@@ -273,7 +273,7 @@ impl<A: Api> Client<A> {
         deadline: Instant,
     ) -> Result<CreateFailure, Option<Event>> {
         let started = Instant::now();
-        let mut awaiter = Awaiter::new(self.event_of(entry, started + BEST_EFFORT_TIMEOUT).await.ok_or(None)?);
+        let mut awaiter = Awaiter::new(self.poll_once(entry, started + BEST_EFFORT_TIMEOUT).await.ok_or(None)?);
         let result = match End::of(&awaiter.last().status) {
             Some(_) => Ok(()),
             None => {
@@ -305,7 +305,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Polls a journaled request once, giving up at `until`.
-    async fn event_of(&self, entry: &Entry, until: Instant) -> Option<Event> {
+    async fn poll_once(&self, entry: &Entry, until: Instant) -> Option<Event> {
         let token = entry.request_token.as_deref()?;
         self.interruptible(until, self.api.status(token)).await.ok()?.ok()
     }
@@ -315,17 +315,17 @@ impl<A: Api> Client<A> {
         if event.as_ref().is_some_and(Event::is_collision) {
             return;
         }
-        let is_over = event
+        let has_ended = event
             .as_ref()
             .is_some_and(|event| matches!(event.status, Status::Success | Status::Failed | Status::CancelComplete));
         let identifier = event.and_then(|event| event.identifier).or_else(|| entry.identifier.clone());
         let exists = match &identifier {
             Some(identifier) => match self.read_once(operation, identifier).await {
                 Ok(Some(_)) => true,
-                Ok(None) if is_over => return,
+                Ok(None) if has_ended => return,
                 Ok(None) | Err(()) => false,
             },
-            None if is_over => return,
+            None if has_ended => return,
             None => false,
         };
         self.warn(operation.urn, &decide::unresumable_warning(entry, identifier.as_deref(), exists)).await;

@@ -123,8 +123,8 @@ impl Journal {
 
     /// The generated name that an unfinished creation of `urn` has for `property`.
     pub fn name(&self, urn: &str, property: &str) -> Option<String> {
-        let (named, name) = self.unfinished(urn)?.name?;
-        (named == property).then_some(name)
+        let (name_property, name) = self.unfinished(urn)?.name?;
+        (name_property == property).then_some(name)
     }
 
     /// Records or clears the generated name of a resource.
@@ -152,7 +152,7 @@ impl Journal {
         let Some(tracked) = cache.entries.get_mut(urn) else { return };
         let entry = &mut tracked.entry;
         let is_new =
-            |tracked: &Option<String>, reported: Option<&str>| reported.is_some() && tracked.as_deref() != reported;
+            |stored: &Option<String>, reported: Option<&str>| reported.is_some() && stored.as_deref() != reported;
         if !is_new(&entry.request_token, request_token) && !is_new(&entry.identifier, identifier) {
             return;
         }
@@ -240,9 +240,9 @@ impl Journal {
         let served = std::mem::take(&mut cache.served);
         drop(cache);
         self.settle_delivered();
-        let forsaken = if reported { Vec::new() } else { self.abandoned() };
+        let abandoned = if reported { Vec::new() } else { self.abandoned() };
         let mut warnings: Vec<_> = unrecorded.iter().map(decide::unrecorded_warning).collect();
-        for entry in &forsaken {
+        for entry in &abandoned {
             if !self.is_from_other_provider(entry) {
                 warnings.push(self.report_event(entry).unwrap_or_else(|| decide::abandoned_warning(entry)));
             } else if served.contains(events::resource(entry)) {
@@ -285,7 +285,7 @@ impl Journal {
 
     /// Whether this process obtained `identifier` by resuming an earlier process's create.
     pub fn was_resumed(&self, urn: &str, identifier: &str) -> bool {
-        self.cache().is_some_and(|cache| cache.resumed.get(urn).is_some_and(|tracked| tracked == identifier))
+        self.cache().is_some_and(|cache| cache.resumed.get(urn).is_some_and(|resumed| resumed == identifier))
     }
 
     fn remove(&self, cache: &mut Cache, urn: &str) {

@@ -54,7 +54,7 @@ pub struct Transforms<'a> {
 /// Omits the document, which contains unmarked secrets.
 impl fmt::Debug for Transforms<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Rewrites").field("constants", &self.constants).finish_non_exhaustive()
+        f.debug_struct("Transforms").field("constants", &self.constants).finish_non_exhaustive()
     }
 }
 
@@ -115,15 +115,15 @@ impl<'a> Transforms<'a> {
     }
 
     /// Whether the rule's first alternative maps two inputs to the same result.
-    pub(super) fn alike(&self, steps: &[Step<'_>], rule: Rule, other: &Self, others: &[Step<'_>]) -> bool {
-        let Some((leaf, other_leaf)) = self.leaf(steps).zip(other.leaf(others)) else { return false };
+    pub(super) fn alike(&self, steps: &[Step<'_>], rule: Rule, other: &Self, other_steps: &[Step<'_>]) -> bool {
+        let Some((leaf, other_leaf)) = self.leaf(steps).zip(other.leaf(other_steps)) else { return false };
         let alternatives = split::alternatives(rule.expression);
         let Some(first) = alternatives.first().filter(|first| first.reads(&leaf.name)) else { return false };
         let values = leaf.value(self.document()).zip(other_leaf.value(other.document()));
         let Some((one, two)) = values.filter(|(one, two)| may_be_equivalent(one, two)) else { return false };
         let (result, other_result) =
             (self.result(&leaf, rule, first, one), other.result(&other_leaf, rule, first, two));
-        result.as_ref().is_some_and(|tail| !is_shared_fragment(tail, one, two))
+        result.as_ref().is_some_and(|result| !is_shared_fragment(result, one, two))
             && result == other_result
             && self.depends(&leaf, rule, first, one)
     }
@@ -172,7 +172,7 @@ impl<'a> Transforms<'a> {
             // An unchanged input is a literal, not a pattern.
             (Json::String(pattern), Json::String(text)) if outcome != desired => {
                 let is_loose = pattern.starts_with(".*");
-                (self.constants == Constants::Allowed || !is_loose) && is_found(pattern, text)
+                (self.constants == Constants::Allowed || !is_loose) && matches_pattern(pattern, text)
             }
             _ => false,
         }
@@ -184,7 +184,7 @@ impl<'a> Transforms<'a> {
             && split::alternatives(rule.expression).iter().filter(|alternative| alternative.reads(&leaf.name)).any(
                 |alternative| {
                     let result = self.result(leaf, rule, alternative, desired);
-                    result.as_ref().is_some_and(|tail| !is_shared_fragment(tail, desired, live))
+                    result.as_ref().is_some_and(|result| !is_shared_fragment(result, desired, live))
                         && result == self.result(leaf, rule, alternative, live)
                         && self.depends(leaf, rule, alternative, desired)
                 },
@@ -266,7 +266,7 @@ fn is_same(one: &Json, other: &Json) -> bool {
 }
 
 /// Whether all of `text` matches `pattern`. A string whose only metacharacters are dots is not a pattern.
-fn is_found(pattern: &str, text: &str) -> bool {
+fn matches_pattern(pattern: &str, text: &str) -> bool {
     let pattern = pattern.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(pattern);
     pattern.contains(['*', '+', '?', '[', '{', '(', '|', '\\', '^', '$'])
         && text.len() <= evaluate::MAX_STRING_BYTES

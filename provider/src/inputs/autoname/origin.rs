@@ -81,10 +81,10 @@ impl CheckedNames {
 fn is_random(name: &str, urn: &str) -> bool {
     let Ok(urn) = Urn::parse(urn) else { return false };
     let separators = [(Separator::Dash, '-'), (Separator::Underscore, '_')];
-    separators.into_iter().any(|(separator, sign)| {
+    separators.into_iter().any(|(separator, character)| {
         let stems = variants(NameForm { lower_case: false, separator }, urn.name());
         name.split(['|', ':', '/']).any(|name| {
-            let random = stems.iter().filter_map(|stem| name.strip_prefix(stem.as_str())?.strip_prefix(sign));
+            let random = stems.iter().filter_map(|stem| name.strip_prefix(stem.as_str())?.strip_prefix(character));
             let mut random = random.map(|random| random.strip_suffix(".fifo").unwrap_or(random));
             random.any(|random| random.bytes().all(|byte| byte.is_ascii_hexdigit()) && looks_random(random))
         })

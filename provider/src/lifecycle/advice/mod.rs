@@ -78,7 +78,7 @@ fn general(resource: Resource, operation: Operation, error: &CloudError) -> Stri
 /// Formats the error message of a failed Create.
 pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -> String {
     // Prefer the inputs, because the reported identifier may not be importable.
-    let id = identifier(resource, inputs)
+    let id = printable_identifier(resource, inputs)
         .or_else(|| error.existing.as_deref().map(str::to_owned))
         .unwrap_or_else(|| id_format(resource));
     // An extension resource has no known primary identifier, and its import id includes the type name.
@@ -300,7 +300,7 @@ pub fn check_recorded_id(resource: Resource, id: &str) -> Result<(), Failure> {
 }
 
 /// The identifier that the inputs determine, if they determine all of it and none of it is secret.
-fn identifier(resource: Resource, inputs: &Map) -> Option<String> {
+fn printable_identifier(resource: Resource, inputs: &Map) -> Option<String> {
     let parts = resource.primary_identifier();
     let parts = parts.iter().map(|path| match lookup(inputs, path)? {
         Value::String(text) => Some(text.clone()),

@@ -41,7 +41,10 @@ impl LastWrite {
         let confirmed = news.iter().filter_map(|(name, input)| {
             let before =
                 Before { input: olds.get(name), live: before.get(name), recorded: self.forms(name), resent: false };
-            Some((name.clone(), value(Forms { input, output: after.get(name)? }, before, object.member(name).1)))
+            Some((
+                name.clone(),
+                confirmed_value(Forms { input, output: after.get(name)? }, before, object.member(name).1),
+            ))
         });
         let mut record = Self::capture(resource_type, news, &confirmed.collect());
         for (name, forms) in self.still_tentative(object, news, after).iter() {
@@ -73,7 +76,7 @@ impl LastWrite {
 }
 
 /// The value that a read is expected to return for `now.input`.
-fn value(now: Forms<'_>, before: Before<'_>, place: Place) -> Value {
+fn confirmed_value(now: Forms<'_>, before: Before<'_>, place: Place) -> Value {
     let same_input = before.input.is_some_and(|old| is_same(old, now.input, place));
     if same_input && before.resent {
         return now.output.clone();
@@ -83,16 +86,18 @@ fn value(now: Forms<'_>, before: Before<'_>, place: Place) -> Value {
     }
     let input = now.input.unsecret();
     let confirmed = match (input, now.output.unsecret(), place.shape(input)) {
-        (Value::Object(inputs), Value::Object(outputs), shape) => members(inputs, outputs, before, shape).into(),
+        (Value::Object(inputs), Value::Object(outputs), shape) => {
+            confirmed_members(inputs, outputs, before, shape).into()
+        }
         (Value::Array(inputs), Value::Array(outputs), Shape::Items(element)) => {
-            list(inputs, outputs, before, element).into()
+            confirmed_list(inputs, outputs, before, element).into()
         }
         _ => return now.output.clone(),
     };
     secret_if(now.output.is_secret(), confirmed)
 }
 
-fn members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Shape) -> Map {
+fn confirmed_members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Shape) -> Map {
     let mut confirmed = predicted_members(inputs, before.recorded, shape);
     // Entries that a map had before the program first set it are not drift, like those that a create returns.
     let is_first_write = before.input.is_none();
@@ -100,7 +105,7 @@ fn members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Shape) -> Map
         let (Some(place), before) = (shape.part(name), before.member(name)) else { continue };
         let is_new = || before.live.is_none_or(|old| !is_same(old, output, place));
         let member = match inputs.get(name) {
-            Some(input) => value(Forms { input, output }, before, place),
+            Some(input) => confirmed_value(Forms { input, output }, before, place),
             None if is_first_write || is_new() || (before.resent && before.input.is_none()) => output.clone(),
             None => continue,
         };
@@ -118,25 +123,25 @@ fn members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Shape) -> Map
 ///
 /// For example, `[a, b]` read as `[x, a, b]` and becomes `[a, c]`. If the read does not change, the result is `[x, a, c]`:
 /// `x` is the service's, `b` should have gone, and `c` should have appeared.
-fn list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
+fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
     let (old_inputs, old_live) = (items(before.input), items(before.live));
     let output_of_input = align(inputs, outputs, element);
-    let old_of_input = align(inputs, old_inputs, element);
-    let old_of_output = align(outputs, old_live, element);
-    let owner_of_old = inverse(&align(old_inputs, old_live, element), old_live.len());
-    let successor = inverse(&old_of_input, old_inputs.len());
+    let old_input_of_input = align(inputs, old_inputs, element);
+    let old_live_of_output = align(outputs, old_live, element);
+    let old_input_of_old_live = inverse(&align(old_inputs, old_live, element), old_live.len());
+    let input_of_old_input = inverse(&old_input_of_input, old_inputs.len());
     let mut confirmed = Vec::new();
     let mut new_extras = 0;
-    for ((output, input), old) in outputs.iter().zip(inverse(&output_of_input, outputs.len())).zip(old_of_output) {
+    for ((output, input), old) in outputs.iter().zip(inverse(&output_of_input, outputs.len())).zip(old_live_of_output) {
         if let Some(at) = input {
-            let (input, live) = (old_of_input[at].map(|old| &old_inputs[old]), old.map(|old| &old_live[old]));
+            let (input, live) = (old_input_of_input[at].map(|old| &old_inputs[old]), old.map(|old| &old_live[old]));
             let before = Before { input, live, recorded: None, resent: true };
-            confirmed.push(value(Forms { input: &inputs[at], output }, before, element));
+            confirmed.push(confirmed_value(Forms { input: &inputs[at], output }, before, element));
             continue;
         }
         let survivor = old.filter(|old| is_same(&old_live[*old], output, element));
-        let was_removed = survivor.and_then(|old| owner_of_old[old]).is_some_and(|owner| {
-            successor[owner].is_none_or(|next| !is_same(&old_inputs[owner], &inputs[next], element))
+        let was_removed = survivor.and_then(|old| old_input_of_old_live[old]).is_some_and(|owner| {
+            input_of_old_input[owner].is_none_or(|next| !is_same(&old_inputs[owner], &inputs[next], element))
         });
         new_extras += usize::from(survivor.is_none());
         if !was_removed {
@@ -144,7 +149,8 @@ fn list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place)
         }
     }
     // An added input that no new element accounts for has not been applied.
-    let is_added = |at: &usize| old_of_input[*at].is_none_or(|old| !is_same(&old_inputs[old], &inputs[*at], element));
+    let is_added =
+        |at: &usize| old_input_of_input[*at].is_none_or(|old| !is_same(&old_inputs[old], &inputs[*at], element));
     let missing: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].is_none()).filter(is_added).collect();
     if missing.len() > new_extras {
         for at in missing {

@@ -190,7 +190,7 @@ impl LastWrite {
     /// return to that value is drift. The knowledge that AWS reorders a list is preserved.
     pub(crate) fn without_resolved(mut self, resource_type: ResourceType, live: &Map) -> Self {
         let object = Object::of(resource_type);
-        resolve(&self.confirmed.inputs, &mut self.confirmed.outputs, live, Shape::Declared(object));
+        forget_resolved(&self.confirmed.inputs, &mut self.confirmed.outputs, live, Shape::Declared(object));
         Self {
             confirmed: self.confirmed.filtered(|_, forms| forms.input != forms.output),
             tentative: self.tentative.filtered(|name, forms| is_read_as(forms.output, live, name, object)),
@@ -203,7 +203,7 @@ fn is_read_as(value: &Value, live: &Map, name: &str, object: Object) -> bool {
     live.get(name).is_some_and(|actual| is_same(value, actual, object.member(name).1))
 }
 
-fn resolve(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {
+fn forget_resolved(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {
     for (name, input) in inputs {
         let (Some(live), Some(place)) = (live.get(name), shape.part(name)) else { continue };
         let reordered = || outputs.get(name).is_some_and(|output| has_reordered_list(Forms { input, output }, place));
@@ -212,7 +212,7 @@ fn resolve(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {
         } else if let (Value::Object(members), Some(Value::Object(output)), Value::Object(live)) =
             (input, outputs.get_mut(name), live)
         {
-            resolve(members, output, live, place.shape(input));
+            forget_resolved(members, output, live, place.shape(input));
         }
     }
 }

@@ -69,7 +69,8 @@ fn list(inputs: &[Value], outputs: &[Value], live: &[Value], element: Place) -> 
     // Inputs that AWS dropped or rewrote beyond recognition stand for the unmatched outputs as a group.
     let visible = partners(inputs, live, element, Guess::ByName, InputPath::NOWHERE);
     let lost: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].or(visible[*at]).is_none()).collect();
-    let group_holds = lost.is_empty() || unmatched(&output_of_input, outputs.len()).into_iter().all(is_unchanged);
+    let is_group_unchanged =
+        lost.is_empty() || unmatched(&output_of_input, outputs.len()).into_iter().all(is_unchanged);
 
     let mut merged: Vec<(Option<usize>, Value)> = Vec::new();
     for (current, output) in live.iter().zip(inverse(&live_of_output, live.len())) {
@@ -78,11 +79,11 @@ fn list(inputs: &[Value], outputs: &[Value], live: &[Value], element: Place) -> 
                 let forms = Forms { input: &inputs[input], output: &outputs[output] };
                 merged.push((Some(input), value(forms, current, element)));
             }
-            Some((added, None)) if group_holds && is_unchanged(added) => {}
+            Some((added, None)) if is_group_unchanged && is_unchanged(added) => {}
             _ => merged.push((None, current.clone())),
         }
     }
-    if group_holds {
+    if is_group_unchanged {
         for at in lost {
             merged.insert(at.min(merged.len()), (Some(at), inputs[at].clone()));
         }
