@@ -2,6 +2,12 @@
 //!
 //! Each declaration is a future that starts when its dependencies have finished, so independent resources register
 //! concurrently and expressions only see resolved values. The dependents of a failed declaration never start.
+//!
+//! Resolved does not mean known: in a preview, a resource that is yet to be created has unknown outputs. Every
+//! operation must also pass on whether its operands were secret and which resources they came from, because the engine
+//! learns both only from the request. For example, `"https://${db.host}"` starts after `db` has registered. In the
+//! first preview it is unknown, and in a deployment it is a string, secret if `host` is. Either way it depends on `db`,
+//! and so does a resource that uses it. [`Marks`] carries these facts.
 
 mod access;
 mod builtins;

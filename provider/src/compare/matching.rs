@@ -3,6 +3,10 @@
 //! Equal elements are paired by hash in linear time, and similar ones through an index of their scalars. The rest get a
 //! maximum bipartite matching within a budget, because a sparse element can match several others. If the greedy passes
 //! may have prevented a better result, all elements are matched again.
+//!
+//! For example, a live element may have extra properties, so the input `{port: 80}` matches both `{port: 80, cidr: a}`
+//! and `{port: 80, cidr: b}`. If it takes the first, the input `{cidr: a}` is left without a partner, although a
+//! pairing of both exists.
 
 use std::cell::Cell;
 use std::collections::HashMap;

@@ -159,6 +159,7 @@ impl<T: Tracking> Updater<'_, T> {
         let with_tags = state.last_write(before).with_unowned_tags(resource_type, (applied, news), before);
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
         let options = Options { resend, schema: self.schema, ignore_changes: &self.request.ignore_changes };
+        // Only this task uses the set, but a `RefCell` would keep the future from being `Send`.
         let unreadable = Mutex::new(BTreeSet::new());
         let patch = |model: &Model| {
             let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };

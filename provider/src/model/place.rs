@@ -197,7 +197,7 @@ impl Place {
         }
     }
 
-    /// Whether a value here is write-only.
+    /// Whether a value here is write-only, and so hidden from every read.
     pub fn hidden(self) -> bool {
         self.marks.covered(Mark::WriteOnly)
     }

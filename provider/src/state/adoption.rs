@@ -2,6 +2,11 @@
 //!
 //! An import records everything that AWS returned as inputs, defaults included. No program wrote those values, so omitting
 //! one must not remove it. Narrowing the imported inputs to what the program mentions lets the usual rules apply.
+//!
+//! For example, an import records `{queueName: q, delaySeconds: 0, visibilityTimeout: 30}`, and the program declares
+//! `{queueName: q, visibilityTimeout: 60}`. The narrowed inputs lack `delaySeconds`, so the plan changes the timeout
+//! and removes nothing. The omission is a [`Gap::Properties`], which makes Diff request an update even if nothing else
+//! differs, because only an update can store the narrowed inputs.
 
 use std::collections::BTreeSet;
 
@@ -71,6 +76,7 @@ impl Adoption {
     }
 }
 
+/// Returns the part of `imported` that `desired` mentions, and raises `gap` for the rest.
 fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, gap: &mut Gap) -> Value {
     let (actual, plain) = (imported.unsecret(), desired.unsecret());
     let is_document = place.may_hold_policy() || place.marks.hint() == Some(EqualityHint::JsonDocument);

@@ -1,6 +1,12 @@
 //! Pairs the elements of an input list with those of a live list.
 //!
 //! Services reorder lists and add properties to elements, so pairing relies on content rather than position.
+//! An element that has drifted matches nothing by content, and a wrong partner could receive its write-only values or
+//! secret marks. The passes therefore go from certain to speculative, and the caller's [`Guess`] decides where to stop.
+//!
+//! For example, take the inputs `[{key: a, value: 1}, {key: b, value: 2}]` and the live list `[{key: b, value: 2},
+//! {key: a, value: 9}]`. Content pairs only `b`, which gives `[None, Some(0)]`. [`Guess::ByKey`] also pairs `a`, which
+//! gives `[Some(1), Some(0)]`.
 
 use std::cmp::Reverse;
 use std::collections::{HashMap, HashSet};

@@ -2,6 +2,10 @@
 //!
 //! Declared objects never gain properties. Lists and free-form maps are owned as a whole, so entries added outside
 //! Pulumi appear as drift. An equivalent live value leaves the input's format and order unchanged.
+//!
+//! A read is not the inputs: it adds defaults and omits values that AWS never returns. An absent value is therefore
+//! drift only if an earlier read had it. For example, take the inputs `{size: 1, key: k}` and the read `{size: 2, arn:
+//! x}`. The result is `{size: 2}` if the stored outputs have `key`, and `{size: 2, key: k}` if they do not.
 
 use metadata::view::{Property, Type};
 use value::{Map, Value};

@@ -1,4 +1,8 @@
 //! Preserves the released type of a position when its schema is only restructured or constrained.
+//!
+//! The SDK types follow the shape of the schema, so an edit that changes nothing for AWS can stop programs from
+//! compiling. For example, a string property gains an `enum`. Lowering that afresh would introduce an enum type, so the
+//! property stays a string.
 
 use super::{TypeBuilder, Typed};
 use crate::compat::inventory::TypeFacts;

@@ -1,4 +1,11 @@
 //! Lowers unions.
+//!
+//! The branches of a union have no names, so their types are named by position: `Target0Properties`,
+//! `Target1Properties`. Programs use those names, but AWS may reorder the branches or insert one. Each object branch
+//! therefore takes the number of the released type with the same properties, or else with the most in common.
+//!
+//! For example, `oneOf: [{Arn}, {Name}]` was released and becomes `oneOf: [{Id}, {Arn}, {Name}]`. `{Arn}` and `{Name}`
+//! stay 0 and 1, and `{Id}` gets 2.
 
 use super::{TypeBuilder, Typed};
 use crate::compat::inventory::Members;

@@ -16,6 +16,10 @@
 //!
 //! An unproven resource is named in the error but not recorded. An unfinished request stays in the journal, so the next
 //! run can get the proof from its final status.
+//!
+//! For example, a create of the log group `app` times out, and its events name `app`. That proves nothing, because
+//! another stack may have had `app` all along. It is ours if a read before the create did not find it. A create of a
+//! VPC that reports `vpc-0a1b2c3d` needs no such read: that identifier cannot come from the desired state.
 
 use std::collections::HashSet;
 

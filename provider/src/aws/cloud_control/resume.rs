@@ -14,6 +14,10 @@
 //! A journaled create with a different desired state is awaited, and its resource is recorded as a partial create for
 //! the next run to update. If its outcome is unknown, or its type or account differs, the provider warns and sends a
 //! new request.
+//!
+//! For example, a run is killed while AWS creates a queue, and the user changes `delaySeconds` before the next run. The
+//! old client token is only valid for the old desired state, and a new token would create a second queue or collide
+//! with the first. So the provider waits for the old request and returns its queue as a partial create.
 
 use metadata::view::Operation as Handler;
 use serde_json::Value as Json;

@@ -3,6 +3,10 @@
 //! The next run would otherwise create a duplicate. With the journal it reuses the client token, and AWS returns the
 //! original request. Once the engine has an answer, the state carries the resource and any open request.
 //!
+//! For example, the provider writes an open entry, AWS starts to create the bucket `logs-1a2b3c4`, and the process is
+//! killed. The engine has stored nothing. In the next run, Check takes the name from the entry instead of generating
+//! another, so the desired state is the same, and Create sends it with the entry's client token.
+//!
 //! | entry state | entered | a create of its URN |
 //! |---|---|---|
 //! | open | before the first request | resumes the request |
@@ -121,7 +125,7 @@ impl Journal {
         self.cache().is_some_and(|cache| entry.is_from_other_provider(cache.provider.as_deref()))
     }
 
-    /// The generated name that an unfinished creation of `urn` has for `property`.
+    /// The generated name that an unfinished create of `urn` has for `property`.
     pub fn name(&self, urn: &str, property: &str) -> Option<String> {
         let (name_property, name) = self.unfinished(urn)?.name?;
         (name_property == property).then_some(name)
@@ -218,7 +222,7 @@ impl Journal {
         }
     }
 
-    /// Removes the answered creations of a resource that the engine is known to have.
+    /// Removes the answered creates of a resource that the engine is known to have.
     pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
         if let Some(mut cache) = self.cache() {
             self.remove_answered(&mut cache, urn, identifier);
@@ -248,7 +252,7 @@ impl Journal {
             } else if served.contains(events::resource(entry)) {
                 warnings.push(self.report_event(entry).unwrap_or_else(|| decide::other_provider_warning(entry)));
             } else {
-                // Another provider of this run may be resuming its own creations, so those are only logged.
+                // Another provider of this run may be resuming its own creates, so those are only logged.
                 tracing::warn!("{}", decide::other_provider_warning(entry));
             }
         }

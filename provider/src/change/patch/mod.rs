@@ -9,6 +9,11 @@
 //! - Create-only values are never changed. Read-only values are sent only if the program sets them, because schemas
 //!   mark some writable properties read-only.
 //! - Write-only values are resent with every change, unless that does harm.
+//!
+//! The old and new inputs decide what to change, and the model decides how. For example, the inputs change from
+//! `{logging: {level: info}}` to `{logging: {level: debug}}`. If the model has `Logging: {Level: info, Format: json}`,
+//! the patch replaces `/Logging/Level`, and the format that AWS filled in stays. If the model lacks `Logging`, that
+//! operation would fail, so the patch adds `/Logging` as a whole.
 
 mod derived;
 pub mod document;

@@ -77,6 +77,7 @@ fn value(
     }
 }
 
+/// Sets a value that is new or has changed, part by part where the live model has the object.
 fn set(
     patch: &mut Patch,
     place: Place,
@@ -221,6 +222,7 @@ fn remove(
     if let Json::Array(items) = model
         && items.iter().any(|item| !place.shows_json(item))
     {
+        // Ignored tags are not the program's, so they survive the removal of its list.
         let managed = items.iter().filter(|item| !place.shows_json(item)).cloned().collect();
         patch.replace(Json::Array(managed));
         return Ok(());

@@ -3,6 +3,11 @@
 //! A rule is a JSONata expression over the inputs. The service may store its result instead of the input: lowercased,
 //! expanded to an ARN, or completed to match a regular expression. Rules explain live values but never hide a change in
 //! the program.
+//!
+//! For example, with the rule `$lowercase(Name)`, the input `Web` explains the live value `web`, so a refresh reports
+//! no drift. Schemas also have rules that ignore the value, such as the constant `"default"`. That would explain the
+//! live value `default` for every input and hide each edit, so it counts only where the inputs are unchanged; see
+//! [`Constants`].
 
 pub mod budget;
 pub mod evaluate;
@@ -193,6 +198,7 @@ impl<'a> Transforms<'a> {
 
     /// Whether an alternative's result depends on the leaf's value.
     fn depends(&self, leaf: &Leaf, rule: Rule, alternative: &Alternative<'_>, value: &Json) -> bool {
+        // Reading a property is not enough, as in `Name ? "a" : "a"`, so the rule is probed with similar values.
         let others = match value {
             Json::String(text) => vec![Json::String(format!("~{text}")), Json::String(format!("{text}~"))],
             Json::Number(number) => vec![Json::from(number.as_f64().unwrap_or_default() + 1.0)],

@@ -2,6 +2,10 @@
 //!
 //! Only a path that the update wrote and that reads differently afterward qualifies. A path that was not written may
 //! contain drift. A path that reads as before is a stale read or a change that the service ignored.
+//!
+//! For example, an update changes the map `{a: "1"}` to `{a: "1", b: "ON"}`, and the read changes from `{a: "2"}` to
+//! `{a: "2", b: "on"}`. The record gets `on` as AWS's form of `b`. For `a` it keeps `1`, so the next refresh still
+//! reports that drift.
 
 use value::{Map, Value};
 
@@ -125,6 +129,8 @@ fn confirmed_members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Sha
 /// `x` is the service's, `b` should have gone, and `c` should have appeared.
 fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
     let (old_inputs, old_live) = (items(before.input), items(before.live));
+    // There are four lists: the inputs and the read, each before and after the update. `x_of_y[i]` is the index in `x`
+    // of the partner of element `i` of `y`.
     let output_of_input = align(inputs, outputs, element);
     let old_input_of_input = align(inputs, old_inputs, element);
     let old_live_of_output = align(outputs, old_live, element);
@@ -139,6 +145,8 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
             confirmed.push(confirmed_value(Forms { input: &inputs[at], output }, before, element));
             continue;
         }
+        // No input accounts for this element. If an input that the update removed did, the removal had no effect, and
+        // omitting the element here makes the next refresh report it.
         let survivor = old.filter(|old| is_same(&old_live[*old], output, element));
         let was_removed = survivor.and_then(|old| old_input_of_old_live[old]).is_some_and(|owner| {
             input_of_old_input[owner].is_none_or(|next| !is_same(&old_inputs[owner], &inputs[next], element))

@@ -1,4 +1,7 @@
 //! Converts a live model back to the program's form: a three-way merge whose base is the read after the last write.
+//!
+//! For example, the program wrote the list `[a]` and read back `[a, x]`. If the live list is now `[a, x, y]`, the
+//! result is `[a, y]`: `x` is the service's, and only `y` is drift.
 
 use std::borrow::Cow;
 

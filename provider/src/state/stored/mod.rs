@@ -117,7 +117,7 @@ impl StoredState {
         }
     }
 
-    /// Returns the outputs for the engine to store. A key is written only if it has something to say.
+    /// Returns the outputs for the engine to store. A reserved key is omitted if it has its default.
     pub(crate) fn serialize(self) -> Map {
         let Self {
             resource_type,
