@@ -186,7 +186,9 @@ impl<'a> Evaluator<'a> {
         let mut waiting_for: Vec<_> = graph.dependencies.iter().map(BTreeMap::len).collect();
         let mut dependents = vec![Vec::new(); waiting_for.len()];
         for &index in &graph.order {
-            graph.dependencies[index].keys().for_each(|dependency| dependents[*dependency].push(index));
+            for &dependency in graph.dependencies[index].keys() {
+                dependents[dependency].push(index);
+            }
         }
         let start = |index: usize| async move { (index, self.declaration(&graph.body.declarations[index]).await) };
         let ready = graph.order.iter().copied().filter(|index| waiting_for[*index] == 0);
@@ -197,7 +199,9 @@ impl<'a> Evaluator<'a> {
                     self.values[index].get_or_init(|| value);
                     for &dependent in &dependents[index] {
                         waiting_for[dependent] -= 1;
-                        running.extend((waiting_for[dependent] == 0).then(|| start(dependent)));
+                        if waiting_for[dependent] == 0 {
+                            running.push(start(dependent));
+                        }
                     }
                 }
                 Err(failure) => failure.report(self.ctx.diagnostics),

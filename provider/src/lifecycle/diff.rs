@@ -28,8 +28,16 @@ pub(crate) fn diff_with(resource_type: ResourceType, request: &DiffRequest, name
     if StoredState::is_current(&request.olds, &request.news) {
         return DiffResult::default();
     }
-    let state = (&request.olds, request.old_inputs.as_ref());
-    let sides = Sides::new(resource_type, &request.urn, state, &request.news, name, &request.ignore_changes);
+    let old_inputs = request.old_inputs.as_ref();
+    let sides = Sides::new(
+        resource_type,
+        &request.urn,
+        &request.olds,
+        old_inputs,
+        &request.news,
+        name,
+        &request.ignore_changes,
+    );
     let (olds, news, recorded) = (sides.state.outputs(), &*sides.news, sides.recorded());
     let plan = sides.plan();
     let before = recorded.inputs.unwrap_or(olds);

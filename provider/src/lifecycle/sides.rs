@@ -36,12 +36,14 @@ impl<'a> Sides<'a> {
     pub(super) fn new(
         resource_type: ResourceType,
         urn: &Urn,
-        (olds, old_inputs): (&Map, Option<&Map>),
+        olds: &Map,
+        old_inputs: Option<&Map>,
         news: &'a Map,
         name: Option<NameOrigin>,
         ignore_changes: &[String],
     ) -> Self {
-        let (state, is_edit) = (StoredState::parse(resource_type, olds, old_inputs), old_inputs != Some(news));
+        let state = StoredState::parse(resource_type, olds, old_inputs);
+        let is_edit = old_inputs != Some(news);
         let outputs = state.outputs();
         let applied = state.inputs().filter(|_| state.is_unsettled()).map(|inputs| {
             let mut applied = state.applied(outputs);

@@ -59,8 +59,16 @@ pub(crate) async fn update_with(
     cloud: &impl Tracking,
 ) -> Result<UpdateResult, Failure> {
     let resource = resource_type.resource;
-    let stored = (&request.olds, request.old_inputs.as_ref());
-    let sides = Sides::new(resource_type, &request.urn, stored, &request.news, name, &request.ignore_changes);
+    let old_inputs = request.old_inputs.as_ref();
+    let sides = Sides::new(
+        resource_type,
+        &request.urn,
+        &request.olds,
+        old_inputs,
+        &request.news,
+        name,
+        &request.ignore_changes,
+    );
     for warning in advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news) {
         cloud.control().warn(request.urn.as_str(), &warning).await;
     }
@@ -156,7 +164,7 @@ impl<T: Tracking> Updater<'_, T> {
     async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<UpdateOutcome, Failure> {
         let (resource_type, resource) = (self.resource_type, self.resource_type.resource);
         let Write { applied, news, before } = write;
-        let with_tags = state.last_write(before).with_unowned_tags(resource_type, (applied, news), before);
+        let with_tags = state.last_write(before).with_unowned_tags(resource_type, applied, news, before);
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
         let options = Options { resend, schema: self.schema, ignore_changes: &self.request.ignore_changes };
         // Only this task uses the set, but a `RefCell` would keep the future from being `Send`.

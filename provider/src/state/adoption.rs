@@ -69,7 +69,9 @@ impl Adoption {
                 }
                 None => gap = Gap::Properties,
             }
-            adoption.unmanaged.extend((gap != Gap::None).then(|| name.clone()));
+            if gap != Gap::None {
+                adoption.unmanaged.insert(name.clone());
+            }
             adoption.gap = adoption.gap.max(gap);
         }
         adoption
@@ -98,7 +100,7 @@ fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, 
             members.into()
         }
         (Value::Array(actual), Value::Array(desired), Shape::Items(element)) => {
-            list(actual, desired, (place, element), path, gap).into()
+            list(actual, desired, place, element, path, gap).into()
         }
         _ if Comparison::live(Hidden::Missing).matches_at(plain, actual, place, At::live(path)) => plain.clone(),
         // Letter case and surrounding white space are no reason to replace the resource that the user asked to import.
@@ -130,7 +132,8 @@ fn is_another_choice(actual: &Value, desired: &Value, place: Place) -> bool {
 fn list(
     actual: &[Value],
     desired: &[Value],
-    (place, element): (Place, Place),
+    place: Place,
+    element: Place,
     path: InputPath<'_>,
     gap: &mut Gap,
 ) -> Vec<Value> {

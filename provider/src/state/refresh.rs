@@ -166,7 +166,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
             Value::Object(refreshed)
         }
         (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
-            list(items, actual, before.and_then(Value::as_array).unwrap_or_default(), (place, element), at)
+            list(items, actual, before.and_then(Value::as_array).unwrap_or_default(), place, element, at)
         }
         _ => return replaced(input, live, place),
     })
@@ -181,13 +181,7 @@ fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
 }
 
 /// Refreshes a list. An unordered list keeps the order of the inputs.
-fn list(
-    items: &[Value],
-    actual: &[Value],
-    before: &[Value],
-    (place, element): (Place, Place),
-    at: InputPath<'_>,
-) -> Value {
+fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, element: Place, at: InputPath<'_>) -> Value {
     let mut actual = owned(actual, place);
     actual.retain(|item| !is_placeholder(item, element) || items.contains(item));
     let earlier = partners(items, before, element, Guess::ByIndex, at);

@@ -78,15 +78,19 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
 }
 
 /// Marks the former secrets that a read after an update still returns, although the new inputs no longer have them.
-pub(crate) fn mark_former((old_inputs, old_outputs): (&Map, &Map), news: &Map, live: &mut Map) {
+pub(crate) fn mark_former(old_inputs: &Map, old_outputs: &Map, news: &Map, live: &mut Map) {
     for (name, actual) in live.iter_mut().filter(|(_, actual)| !actual.is_secret()) {
         let (old, new) = (old_inputs.get(name), news.get(name));
         let is_declassified =
             old.zip(new).is_some_and(|(old, new)| old != new && value::equality::equal_ignoring_secrets(old, new));
         let (mut former, mut current) = (BTreeSet::new(), BTreeSet::new());
-        old.into_iter().chain(old_outputs.get(name)).for_each(|old| redact::collect(old, false, &mut former));
+        for old in old.into_iter().chain(old_outputs.get(name)) {
+            redact::collect(old, false, &mut former);
+        }
         if !former.is_empty() && !is_declassified {
-            new.into_iter().for_each(|new| redact::collect(new, true, &mut current));
+            if let Some(new) = new {
+                redact::collect(new, true, &mut current);
+            }
             mark_scalars(actual, &(&former - &current));
         }
     }

@@ -75,8 +75,14 @@ impl<A: Api> Client<A> {
         sent: Option<&Outline>,
     ) -> (Result<Created, CreateFailure>, Receipt) {
         let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
-        let (name, receipt) = Default::default();
-        let mut new = NewResource { desired, document: desired.to_string(), sent, deadline, name, receipt };
+        let mut new = NewResource {
+            desired,
+            document: desired.to_string(),
+            sent,
+            deadline,
+            name: NameCheck::Unknown,
+            receipt: Receipt::default(),
+        };
         let outcome = self.create_or_resume(operation, &mut new).await;
         if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
             self.new_roles.record(operation.type_name, identifier, desired);

@@ -93,7 +93,7 @@ pub(crate) fn patch_with(
     let at = At { first: InputPath::root(&of_old), second: InputPath::root(&of_new) };
     let actual = walk::LiveObject { model: update.model, live: &live };
     let mut patch = document::Patch::default();
-    walk::members(&mut patch, object, (old, update.new), actual, at)?;
+    walk::members(&mut patch, object, old, update.new, actual, at)?;
     if !patch.is_empty() || options.resend == Resend::Always {
         let verdicts = omit::Verdicts::of(resource_type.resource, update, options);
         resend::members(&mut patch, &verdicts, object, update.new, actual, at.second)?;

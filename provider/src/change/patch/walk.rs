@@ -36,7 +36,8 @@ impl<'a> LiveObject<'a> {
 pub(super) fn members(
     patch: &mut Patch,
     object: Object,
-    (old, new): (&Map, &Map),
+    old: &Map,
+    new: &Map,
     actual: LiveObject<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
@@ -47,7 +48,7 @@ pub(super) fn members(
             let place = object.place(property);
             let actual = actual.get(cfn_name, name);
             patch
-                .at(cfn_name, |patch| value(patch, place, Some(property), (old, new), actual, at.key(name)))
+                .at(cfn_name, |patch| value(patch, place, Some(property), old, new, actual, at.key(name)))
                 .map_err(|error| error.under(name))?;
         }
     }
@@ -60,7 +61,8 @@ fn value(
     patch: &mut Patch,
     place: Place,
     property: Option<Property>,
-    (old, new): (Option<&Value>, Option<&Value>),
+    old: Option<&Value>,
+    new: Option<&Value>,
     actual: Found<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
@@ -72,7 +74,7 @@ fn value(
         (Some(_), None) if place.marks.covered(Mark::ReadOnly) => Ok(()),
         (None, None) => Ok(()),
         (Some(old), Some(new)) if Comparison::desired(Secrecy::Ignored).matches_at(old, new, place, at) => Ok(()),
-        (old, Some(new)) => set(patch, place, (old, new), actual, at),
+        (old, Some(new)) => set(patch, place, old, new, actual, at),
         (Some(old), None) => remove(patch, place, property, old, actual, at),
     }
 }
@@ -81,7 +83,8 @@ fn value(
 fn set(
     patch: &mut Patch,
     place: Place,
-    (old, new): (Option<&Value>, &Value),
+    old: Option<&Value>,
+    new: &Value,
     actual: Found<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
@@ -97,7 +100,7 @@ fn set(
         return Ok(());
     };
     let (old, new) = (old.map(Value::unsecret), new.unsecret());
-    if is_applied(place, (old, new), live, at.second) {
+    if is_applied(place, old, new, live, at.second) {
         return Ok(());
     }
     // As in the plan, a newly set value may already be the service's default.
@@ -113,11 +116,11 @@ fn set(
         let none = Map::new();
         let old = old.and_then(Value::as_object).unwrap_or(&none);
         match place.shape(new) {
-            Shape::Declared(object) => return members(patch, object, (old, desired), below, at),
+            Shape::Declared(object) => return members(patch, object, old, desired, below, at),
             Shape::Entries(entries) => {
                 let keys = old.keys().chain(desired.keys().filter(|key| !old.contains_key(*key)));
                 for key in keys.filter(|key| place.shows(key)) {
-                    entry(patch, entries, key, (old, desired), below, at)?;
+                    entry(patch, entries, key, old, desired, below, at)?;
                 }
                 return Ok(());
             }
@@ -142,7 +145,8 @@ fn entry(
     patch: &mut Patch,
     entries: Entries,
     key: &str,
-    (old, new): (&Map, &Map),
+    old: &Map,
+    new: &Map,
     actual: LiveObject<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
@@ -152,7 +156,7 @@ fn entry(
     patch.at(key, |patch| {
         if !entries.admits_null() || !(is_null(new) || (is_null(old) && new.is_none())) {
             let found = actual.get(key, key);
-            return value(patch, place, None, (old, new), found, at.key(key)).map_err(|error| error.under(key));
+            return value(patch, place, None, old, new, found, at.key(key)).map_err(|error| error.under(key));
         }
         match (new, model) {
             _ if place.marks.covered(Mark::CreateOnly) => {}
@@ -172,7 +176,7 @@ fn is_new_document(place: Place, old: Option<&Value>, new: &Value) -> bool {
 }
 
 /// Whether the live value is already equivalent to a value that is sent as a whole.
-fn is_applied(place: Place, (old, new): (Option<&Value>, &Value), live: &Value, at: InputPath<'_>) -> bool {
+fn is_applied(place: Place, old: Option<&Value>, new: &Value, live: &Value, at: InputPath<'_>) -> bool {
     let comparison = match new {
         _ if place.is_document() => Comparison::exactly(),
         Value::Object(_) if live.as_object().is_some() => return false,
@@ -230,7 +234,7 @@ fn remove(
     if let (Value::Object(own), Some(below)) = (old, LiveObject::object(actual)) {
         match place.shape(old) {
             Shape::Declared(object) if !can_remove_object(own, object, below, live, place) => {
-                return members(patch, object, (own, &Map::new()), below, at);
+                return members(patch, object, own, &Map::new(), below, at);
             }
             Shape::Entries(entries)
                 if below
@@ -239,7 +243,7 @@ fn remove(
                     .any(|(key, live)| !(own.contains_key(key) || live.is_null()) || !place.shows(key)) =>
             {
                 for key in own.keys().filter(|key| place.shows(key)) {
-                    entry(patch, entries, key, (own, &Map::new()), below, at)?;
+                    entry(patch, entries, key, own, &Map::new(), below, at)?;
                 }
                 return Ok(());
             }

@@ -44,17 +44,13 @@ impl Budget {
     /// Calls `evaluate` with the remaining milliseconds, unless the budget is exhausted.
     pub(super) fn spend<T>(&self, members: &JsonMap<String, Json>, evaluate: impl FnOnce(usize) -> T) -> Option<T> {
         let work = members.values().map(weight).fold(1, usize::saturating_add);
-        let left = (self.evaluations.get().checked_sub(1), self.work.get().checked_sub(work));
-        let (Some(evaluations), Some(work), time) = (left.0, left.1, self.time.get()) else {
-            self.exhausted.set(true);
-            return None;
-        };
-        if time.is_zero() {
+        let time = self.time.get();
+        if self.evaluations.get() == 0 || self.work.get() < work || time.is_zero() {
             self.exhausted.set(true);
             return None;
         }
-        self.evaluations.set(evaluations);
-        self.work.set(work);
+        self.evaluations.set(self.evaluations.get() - 1);
+        self.work.set(self.work.get() - work);
         let start = Instant::now();
         let value = evaluate(usize::try_from(time.as_millis()).unwrap_or(usize::MAX).max(1));
         self.time.set(time.saturating_sub(start.elapsed()));

@@ -137,10 +137,9 @@ impl Leaf {
                 |(name, member): (&String, &Json)| Some((alternative.spelling(name)?.to_owned(), member.clone()));
             let members = members.iter().filter_map(read).collect();
             let mut steps = self.steps[enclosing.depth..].to_vec();
-            if let Some((first, spelling)) = steps.first_mut().and_then(|first| {
-                let spelling = alternative.spelling(first)?;
-                Some((first, spelling))
-            }) {
+            if let Some(first) = steps.first_mut()
+                && let Some(spelling) = alternative.spelling(first)
+            {
                 *first = spelling.to_owned();
             }
             contexts.push(Context { members, steps });

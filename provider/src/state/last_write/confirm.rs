@@ -38,8 +38,10 @@ impl LastWrite {
     pub(crate) fn updated(
         &self,
         resource_type: ResourceType,
-        (olds, news): (&Map, &Map),
-        (before, after): (&Map, &Map),
+        olds: &Map,
+        news: &Map,
+        before: &Map,
+        after: &Map,
     ) -> Self {
         let object = Object::of(resource_type);
         let confirmed = news.iter().filter_map(|(name, input)| {

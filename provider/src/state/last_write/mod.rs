@@ -101,7 +101,11 @@ impl FormTable {
 
     fn filtered(&self, keeps: impl Fn(&str, Forms<'_>) -> bool) -> Self {
         let mut table = Self::default();
-        self.iter().filter(|(name, forms)| keeps(name, *forms)).for_each(|(name, forms)| table.insert(name, forms));
+        for (name, forms) in self.iter() {
+            if keeps(name, forms) {
+                table.insert(name, forms);
+            }
+        }
         table
     }
 }
@@ -164,7 +168,8 @@ impl LastWrite {
     pub(crate) fn with_unowned_tags(
         &self,
         resource_type: ResourceType,
-        (olds, news): (&Map, &Map),
+        olds: &Map,
+        news: &Map,
         live: &Map,
     ) -> Option<Map> {
         let name = resource_type.tags()?.property;

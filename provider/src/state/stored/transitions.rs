@@ -167,7 +167,7 @@ impl StoredState {
     pub(crate) fn updated(&self, write: Write<'_>, after: Map) -> Self {
         let Write { applied, news, before } = write;
         let mut state = Self::new(self.resource_type, news.clone(), after.clone());
-        secrets::mark_former((applied, &self.outputs), news, &mut state.outputs);
+        secrets::mark_former(applied, &self.outputs, news, &mut state.outputs);
         let mut after = after;
         secrets::mark(&state.outputs, &mut after, self.object());
         // Changing a value that was removed in AWS adds it, so the read must return it.
@@ -176,7 +176,7 @@ impl StoredState {
             before.contains_key(name) || !returned.contains_key(name) || news.get(name) == Some(old)
         });
         Self {
-            last_write: Some(self.last_write(before).updated(self.resource_type, (applied, news), (before, &after))),
+            last_write: Some(self.last_write(before).updated(self.resource_type, applied, news, before, &after)),
             expected: expected::after_write(&olds, news, &returned, &after, self.object()),
             created_at: self.created_at,
             default_tags: self.default_tags.clone(),
@@ -192,7 +192,7 @@ impl StoredState {
         let sent = Outline::of(&changed, object);
         // The update may have applied values that are secret only in the new inputs.
         secrets::mark(news, &mut after, object);
-        secrets::mark_former((applied, &self.outputs), applied, &mut after);
+        secrets::mark_former(applied, &self.outputs, applied, &mut after);
         let mut inputs = applied.clone();
         sent.claim(&mut inputs, &after, before, self.resource_type);
         let mut rewritten = changed.clone();
