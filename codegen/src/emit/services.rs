@@ -49,7 +49,7 @@ fn emit_service(entries: &[Entry<'_>]) -> Result<OutputFile, EmitError> {
 /// Appends `pub static NAME: Record = Record::new("…", &[…]);`.
 ///
 /// The words are inserted after formatting, because a syntax tree of half a million numbers is slow to build and print.
-#[expect(clippy::expect_used, reason = "the text was printed by this function")]
+#[allow(clippy::expect_used, reason = "the text was printed by this function")]
 fn add_record(text: &mut String, entry: &Entry<'_>, Encoded { strings, words, .. }: &Encoded) {
     let doc = format!(" CloudFormation type `{}`, Pulumi token `{}`.", entry.resource.cfn_type, entry.resource.token);
     let name = format_ident!("{}", entry.name);

@@ -42,7 +42,7 @@ pub(crate) fn references() -> &'static BTreeMap<String, Value> {
     REFERENCES.get_or_init(|| read::<File>(include_str!("../../data/ref-returns.json")).types)
 }
 
-#[expect(clippy::expect_used, reason = "the tables are compiled in")]
+#[allow(clippy::expect_used, reason = "the tables are compiled in")]
 fn read<T: for<'de> Deserialize<'de>>(text: &'static str) -> T {
     serde_json::from_str(text).expect("the committed tables match their Rust types")
 }

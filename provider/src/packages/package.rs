@@ -66,7 +66,7 @@ impl Package {
             })
             .collect();
         let sources = documents.into_iter().map(|Document { origin, json }| Source::from_document(origin, json));
-        #[expect(clippy::expect_used, reason = "the semantics are compiled in")]
+        #[allow(clippy::expect_used, reason = "the semantics are compiled in")]
         let semantics = Semantics::parse(SEMANTICS).expect("the generator has validated the semantics");
         let (lowered, models) = Standalone::lower(&name, sources.collect(), semantics)?;
         let mut types = Vec::new();

@@ -21,7 +21,7 @@ impl ChildServer {
     pub(crate) async fn start(command: &mut Command) -> Result<Self, String> {
         let mut process = spawn(command.kill_on_drop(true)).map_err(|error| error.to_string())?;
         let stderr = tokio::spawn(read_all(process.stderr.take()));
-        #[expect(clippy::expect_used, reason = "`spawn` pipes every stream")]
+        #[allow(clippy::expect_used, reason = "`spawn` pipes every stream")]
         let stdout = process.stdout.as_mut().expect("stdout is piped");
         let line = BufReader::new(stdout).lines().next_line().await.ok().flatten();
         if let Some(port) = line.and_then(|line| line.trim().parse::<u16>().ok()) {

@@ -33,7 +33,7 @@ pub(crate) async fn serve(
     });
 }
 
-#[expect(clippy::expect_used, reason = "the descriptors are compiled in")]
+#[allow(clippy::expect_used, reason = "the descriptors are compiled in")]
 fn router(service: Service, package: &ProtoPackage) -> impl GrpcService + use<> {
     let reflection =
         || tonic_reflection::server::Builder::configure().register_file_descriptor_set(descriptors(package));
@@ -50,7 +50,7 @@ fn router(service: Service, package: &ProtoPackage) -> impl GrpcService + use<> 
 }
 
 /// Returns the service's descriptors, moved into `package`.
-#[expect(clippy::expect_used, reason = "the descriptors are compiled in")]
+#[allow(clippy::expect_used, reason = "the descriptors are compiled in")]
 fn descriptors(ProtoPackage(package): &ProtoPackage) -> FileDescriptorSet {
     let mut set = FileDescriptorSet::decode(protocol::ubx::FILE_DESCRIPTOR_SET).expect(VALID_DESCRIPTOR);
     for file in set.file.iter_mut().filter(|_| !package.is_empty()) {

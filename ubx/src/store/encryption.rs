@@ -18,7 +18,7 @@ pub(crate) fn random_salt() -> io::Result<Salt> {
     salt.map(rand::Random::expose).map_err(|_| io::Error::other("the system's random generator failed"))
 }
 
-#[expect(clippy::expect_used, reason = "sealing fails only above 64 GiB")]
+#[allow(clippy::expect_used, reason = "sealing fails only above 64 GiB")]
 pub(crate) fn encrypt(passphrase: &str, salt: &Salt, mut data: Vec<u8>) -> String {
     let (key, nonce_key) = derive_keys(passphrase, salt);
     let mut nonce = [0; NONCE_LEN];
@@ -37,7 +37,7 @@ pub(crate) fn decrypt(passphrase: &str, encrypted: &str) -> Option<Vec<u8>> {
     Some(key.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), data).ok()?.to_vec())
 }
 
-#[expect(clippy::expect_used, reason = "the key length is a constant")]
+#[allow(clippy::expect_used, reason = "the key length is a constant")]
 fn derive_keys(passphrase: &str, salt: &Salt) -> (LessSafeKey, hmac::Key) {
     let mut keys = [0; 64];
     pbkdf2::derive(pbkdf2::PBKDF2_HMAC_SHA512, ITERATIONS, salt, passphrase.as_bytes(), &mut keys);

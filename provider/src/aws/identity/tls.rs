@@ -53,7 +53,7 @@ impl Trust {
         if roots.store.is_empty() { Err(invalid("it contains no PEM certificate")) } else { Ok(Self::Bundle(roots)) }
     }
 
-    #[expect(clippy::expect_used, reason = "no setting changes the TLS versions")]
+    #[allow(clippy::expect_used, reason = "no setting changes the TLS versions")]
     pub(super) fn into_client_config(self) -> ClientConfig {
         let provider = ring::default_provider();
         let verifier = Verifier { trust: self, algorithms: provider.signature_verification_algorithms };
