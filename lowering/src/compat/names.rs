@@ -3,10 +3,9 @@
 //! A resource that wants a locked token gets the next free name instead. Removed names stay locked, so that they never
 //! change meaning. See `docs/dev/names.md`.
 //!
-//! The naming rules alone cannot promise that, because they resolve a collision in favor of the schema that comes
-//! first. For example, `AWS::Zoo::Cage` has a definition `Door`, published as the type `zoo:CageDoor`. If AWS later
-//! adds the resource `AWS::Zoo::CageDoor`, the two would collide in the Go SDK. The type keeps its name, and the
-//! resource becomes `CageDoor2`.
+//! The naming rules alone cannot promise that, because AWS keeps adding schemas that want the same names. For example,
+//! `AWS::Zoo::Cage` has a definition `Door`, published as the type `zoo:CageDoor`. A new resource `AWS::Zoo::CageDoor`
+//! would collide with it in the Go SDK, so the resource becomes `CageDoor2`.
 
 mod claims;
 mod consistency;

@@ -3,7 +3,7 @@
 //! A failed create can leave a resource behind. A plain error would make the engine forget it, and the next run would
 //! create a duplicate or collide with it. Once a resource is known to be ours, every failure therefore returns its
 //! identifier and state. For example, if AWS reports success but the read afterward is denied, the inputs stand in for
-//! the outputs and the state is marked [`Creation::Unread`], so the next run reads the resource instead of creating it.
+//! the outputs and the state is marked `Creation::Unread`, so the next run reads the resource instead of creating it.
 
 use metadata::view::Operation;
 use value::Map;

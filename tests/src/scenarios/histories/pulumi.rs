@@ -25,7 +25,7 @@ const QUIET: Duration = Duration::from_millis(200);
 /// A command that has been idle for this long with a stalled request is ready to be interrupted.
 const IDLE: Duration = Duration::from_secs(2);
 /// Requests stay stalled for this long after Ctrl-C.
-const EXIT_TIMEOUT: Duration = Duration::from_millis(1500);
+const STALL_AFTER_INTERRUPT: Duration = Duration::from_millis(1500);
 /// A command that has been idle for this long hangs.
 const HANG: Duration = Duration::from_secs(120);
 
@@ -172,7 +172,7 @@ impl<'a> Pulumi<'a> {
         // The engine may have exited already.
         let _ = signal("INT", &engine.id().to_string());
         let since = Instant::now();
-        while engine.progress()?.is_some() && since.elapsed() < EXIT_TIMEOUT {
+        while engine.progress()?.is_some() && since.elapsed() < STALL_AFTER_INTERRUPT {
             pause();
         }
         Ok(())
