@@ -104,8 +104,8 @@ fn mark_scalars(value: &mut Value, secrets: &BTreeSet<String>) {
     }
 }
 
-pub(super) fn secret_if(secret: bool, value: Value) -> Value {
-    if secret { Value::secret(value) } else { value }
+pub(crate) fn secret_if(is_secret: bool, value: Value) -> Value {
+    if is_secret { Value::secret(value) } else { value }
 }
 
 pub(super) fn wrap(value: &mut Value) {

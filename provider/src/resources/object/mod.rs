@@ -18,6 +18,7 @@ use crate::aws::cloud_control::AwsCloud;
 use crate::aws::journal::uploads::Uploads;
 use crate::aws::services::Services;
 use crate::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
+use crate::state::secrets::secret_if;
 
 use inputs::{DIGEST, Inputs, SOURCE};
 use state::State;
@@ -69,7 +70,7 @@ async fn digest(request: &CheckRequest) -> Result<Option<Value>, CheckFailure> {
         None if is_imported => return Ok(None),
         None => return Err(invalid(SOURCE, format!("missing required property {SOURCE}"))),
     };
-    Ok(Some(state::secret_if(inputs.secrecy.content, digest)))
+    Ok(Some(secret_if(inputs.secrecy.content, digest)))
 }
 
 pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {

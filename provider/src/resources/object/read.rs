@@ -10,6 +10,7 @@ use super::write::random_id;
 use crate::aws::services::{LiveObject, ObjectLocation};
 use crate::diagnostics::redact::Secrets;
 use crate::model::requests::{Failure, ReadFound, ReadRequest, ReadResult};
+use crate::state::secrets::secret_if;
 use crate::state_keys::OBJECT;
 
 impl BucketObject<'_> {
@@ -81,7 +82,7 @@ fn refresh(record: &mut Record, inputs: &mut Map, live: &LiveObject) {
             && let Some(input) = inputs.remove(name)
             && let Some(new) = new
         {
-            inputs.insert(name.to_owned(), state::secret_if(input.is_secret(), new.as_str().into()));
+            inputs.insert(name.to_owned(), secret_if(input.is_secret(), new.as_str().into()));
         }
     }
 }

@@ -8,6 +8,7 @@ use value::{Map, Unknown, Value};
 use super::inputs::{BUCKET, Inputs, KEY, Secrecy, Settings, UNKNOWN};
 use crate::aws::services::{LiveObject, ObjectLocation, Revision};
 use crate::model::requests::{Code, Failure};
+use crate::state::secrets::secret_if;
 use crate::state_keys::OBJECT;
 
 const SHA256: &str = "sha256";
@@ -147,10 +148,6 @@ pub(super) fn parse_id(id: &str) -> Result<ObjectLocation, Failure> {
         }
         _ => Err(Failure::invalid_argument(format!("{id:?} is not the ID of an object; use BUCKET/KEY"))),
     }
-}
-
-pub(super) fn secret_if(is_secret: bool, value: Value) -> Value {
-    if is_secret { Value::secret(value) } else { value }
 }
 
 fn location_outputs(bucket: &str, key: &str, secrecy: Secrecy) -> Map {
