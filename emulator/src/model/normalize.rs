@@ -32,18 +32,19 @@ pub(crate) struct Normalizer<'k> {
 pub(crate) fn apply(normalizer: &Normalizer<'_>, rules: &[Normalize], part: Part, model: &mut Value) {
     for rule in rules {
         let Some(path) = InstancePath::parse(&rule.path) else { continue };
-        let is_identifier = normalizer.resource.identifier_paths().any(|known| known.segments() == path.segments());
+        let is_identifier =
+            normalizer.resource.identifier_paths().any(|identifier| identifier.segments() == path.segments());
         if is_identifier != (part == Part::Identifiers) {
             continue;
         }
         let found: Vec<(String, Value)> =
             path.find(model).into_iter().map(|(pointer, value)| (pointer, value.clone())).collect();
         for (pointer, value) in found {
-            let Some(conversion) = convert(normalizer, &rule.to, &value, model) else { continue };
+            let Some(converted) = convert(normalizer, &rule.to, &value, model) else { continue };
             let is_valid =
-                normalizer.resource.node(&path).is_none_or(|node| normalizer.validator.accepts(node, &conversion));
-            if let (true, Some(slot)) = (is_valid, model.pointer_mut(&pointer)) {
-                *slot = conversion;
+                normalizer.resource.node(&path).is_none_or(|node| normalizer.validator.accepts(node, &converted));
+            if is_valid && let Some(slot) = model.pointer_mut(&pointer) {
+                *slot = converted;
             }
         }
     }
@@ -100,9 +101,9 @@ fn expand(normalizer: &Normalizer<'_>, template: &str, text: &str, model: &Value
     );
     let mut entropy = Entropy::new(&["form", &seed.to_string(), &scope.account, &scope.region, text]);
     // Expose the input as `{value}`.
-    let mut named = model.clone();
-    named.as_object_mut()?.insert("value".to_owned(), key.clone());
-    context.fill(template, &named, &mut entropy)
+    let mut with_value = model.clone();
+    with_value.as_object_mut()?.insert("value".to_owned(), key.clone());
+    context.fill(template, &with_value, &mut entropy)
 }
 
 #[cfg(test)]

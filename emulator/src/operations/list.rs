@@ -38,18 +38,18 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
         None => 0,
     };
     let switches = &core.options.switches;
-    let page = members.max_results().filter(|_| switches.honour_max_results).unwrap_or(switches.page_size).max(1);
+    let page_size = members.max_results().filter(|_| switches.honour_max_results).unwrap_or(switches.page_size).max(1);
     let is_full =
         core.options.switches.list_model.is_full(&resource.name, core.service_data.for_type(&resource.name).list, 2);
     let mut descriptions = Vec::new();
     // Sequence numbers of the last returned and the last scanned resource.
     let (mut last, mut scanned) = (after, after);
-    let has_more = 'paginator: loop {
+    let has_more = 'scan: loop {
         let (batch, is_last) = {
             let mut txn = call.txn();
-            let max = SCAN_BATCH_SIZE.min(page + 1);
-            let found: Vec<Resource> = txn.after(&table, scanned, list_key).take(max).cloned().collect();
-            let is_last = found.len() < max;
+            let batch_size = SCAN_BATCH_SIZE.min(page_size + 1);
+            let found: Vec<Resource> = txn.after(&table, scanned, list_key).take(batch_size).cloned().collect();
+            let is_last = found.len() < batch_size;
             let mut batch = Vec::with_capacity(found.len());
             for found in found {
                 let subject = call.subject(&resource.name, Some(&found.identifier), "");
@@ -65,8 +65,8 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
             else {
                 continue;
             };
-            if descriptions.len() == page {
-                break 'paginator true;
+            if descriptions.len() == page_size {
+                break 'scan true;
             }
             last = found.sequence;
             let shown = if is_full { visible } else { read::identifier_only(&resource, &visible) };
@@ -161,8 +161,8 @@ fn matches_filter(own: &Value, filter: &Value) -> bool {
 
 /// Whether all or part of a property is write-only.
 fn is_write_only(resource: &ResourceType, property: &str) -> bool {
-    let tops = resource.write_only.iter().filter_map(|path| path.segments().first()?.name());
-    tops.into_iter().any(|top| top == property)
+    let top_level_names = resource.write_only.iter().filter_map(|path| path.segments().first()?.name());
+    top_level_names.into_iter().any(|name| name == property)
 }
 
 #[cfg(test)]

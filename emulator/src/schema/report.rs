@@ -53,10 +53,10 @@ pub(crate) fn for_library(library: &Library) -> SchemaReport {
     let skipped = library.skipped().iter().map(|(file, reason)| format!("{file}: not a resource schema: {reason}"));
     let mut report = SchemaReport { warnings: skipped.collect(), ..SchemaReport::default() };
     for type_name in library.type_names() {
-        let for_type = for_type(library, type_name);
+        let type_report = for_type(library, type_name);
         report.types += 1;
-        report.provisionable += usize::from(for_type.handlers.contains(&Handler::Create.action()));
-        report.warnings.extend(for_type.warnings(type_name));
+        report.provisionable += usize::from(type_report.handlers.contains(&Handler::Create.action()));
+        report.warnings.extend(type_report.warnings(type_name));
     }
     report
 }

@@ -12,10 +12,10 @@ use super::library::SchemaSource;
 use crate::error::EmulatorError;
 
 /// The maximum size of a schema file, far above that of any published schema.
-const FILE_LIMIT: u64 = 16 << 20;
+const MAX_FILE_BYTES: u64 = 16 << 20;
 
 /// The maximum unpacked size of an archive.
-const ARCHIVE_LIMIT: usize = 512 << 20;
+const MAX_ARCHIVE_BYTES: usize = 512 << 20;
 
 /// Stops the traversal of symlink cycles.
 const MAX_DIRECTORY_DEPTH: usize = 16;
@@ -29,7 +29,7 @@ pub(super) struct Root {
     /// Types in the bundle.
     pub(super) bundled: Vec<String>,
     /// File name and content by type.
-    pub(super) strings: BTreeMap<String, (String, Box<str>)>,
+    pub(super) files: BTreeMap<String, (String, Box<str>)>,
     /// Files that are not resource schemas, with the reason.
     pub(super) skipped: Vec<(String, String)>,
 }
@@ -59,7 +59,7 @@ impl Root {
             // The caller has already expanded the outer layers.
             SchemaSource::Layers(_) => return Err(root.error("schema layers cannot be nested")),
         }
-        if root.bundled.is_empty() && root.strings.is_empty() {
+        if root.bundled.is_empty() && root.files.is_empty() {
             let first = root.skipped.first().map_or_else(String::new, |(file, reason)| format!("; {file}: {reason}"));
             return Err(root.error(format!("no resource type schema found{first}")));
         }
@@ -87,10 +87,10 @@ impl Root {
             if path.is_dir() {
                 self.add_folder(&path, depth + 1)?;
             } else if path.extension().is_some_and(|extension| extension == "json") {
-                let length = std::fs::metadata(&path).map_or(0, |about| about.len());
+                let length = std::fs::metadata(&path).map_or(0, |metadata| metadata.len());
                 let name = path.to_string_lossy().into_owned();
                 match std::fs::read(&path) {
-                    _ if length > FILE_LIMIT => self.skip(name, format!("the file exceeds {FILE_LIMIT} bytes")),
+                    _ if length > MAX_FILE_BYTES => self.skip(name, format!("the file exceeds {MAX_FILE_BYTES} bytes")),
                     Ok(bytes) => self.add_bytes(&name, bytes)?,
                     Err(error) => self.skip(name, error.to_string()),
                 }
@@ -109,15 +109,15 @@ impl Root {
                 continue;
             }
             let mut bytes = Vec::new();
-            file.take(FILE_LIMIT + 1)
+            file.take(MAX_FILE_BYTES + 1)
                 .read_to_end(&mut bytes)
                 .map_err(|error| self.error(format!("{name}: {error}")))?;
             unpacked += bytes.len();
-            if unpacked > ARCHIVE_LIMIT {
-                return Err(self.error(format!("it unpacks to more than {ARCHIVE_LIMIT} bytes")));
+            if unpacked > MAX_ARCHIVE_BYTES {
+                return Err(self.error(format!("it unpacks to more than {MAX_ARCHIVE_BYTES} bytes")));
             }
-            if bytes.len() as u64 > FILE_LIMIT {
-                self.skip(name, format!("the file exceeds {FILE_LIMIT} bytes"));
+            if bytes.len() as u64 > MAX_FILE_BYTES {
+                self.skip(name, format!("the file exceeds {MAX_FILE_BYTES} bytes"));
             } else {
                 self.add_bytes(&name, bytes)?;
             }
@@ -164,11 +164,11 @@ impl Root {
                 return Ok(());
             }
         };
-        if let Some((first, _)) = self.strings.get(&type_name) {
+        if let Some((first, _)) = self.files.get(&type_name) {
             let files = [first.clone(), file.to_owned()];
             return Err(EmulatorError::DuplicateType { type_name, path: self.name.clone(), files });
         }
-        self.strings.insert(type_name, (file.to_owned(), plain.into()));
+        self.files.insert(type_name, (file.to_owned(), plain.into()));
         Ok(())
     }
 }

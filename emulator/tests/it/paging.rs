@@ -42,26 +42,26 @@ fn page_tokens_are_bound_to_list_and_caller_and_expire() {
     assert_eq!(count, 2);
     let text = token.as_str().unwrap();
     assert!(text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte)), "{text}");
-    let rejected = "InvalidRequestException: NextToken is not valid for this list or has expired";
+    let expected = "InvalidRequestException: NextToken is not valid for this list or has expired";
     assert_eq!(
         client.rejected("ListResources", &json!({"TypeName": "Test::Page::Other", "NextToken": token})),
-        rejected
+        expected
     );
     let filtered = json!({"TypeName": THING, "NextToken": token, "ResourceModel": "{\"Name\":\"n1\"}"});
-    assert_eq!(client.rejected("ListResources", &filtered), rejected);
-    assert_eq!(client.rejected("ListResourceRequests", &json!({"NextToken": token})), rejected);
-    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": "AAAA"})), rejected);
+    assert_eq!(client.rejected("ListResources", &filtered), expected);
+    assert_eq!(client.rejected("ListResourceRequests", &json!({"NextToken": token})), expected);
+    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": "AAAA"})), expected);
     let forged = text.replacen(&text[6..7], if &text[6..7] == "A" { "B" } else { "A" }, 1);
-    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": forged})), rejected);
+    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": forged})), expected);
     let elsewhere = Client { region: "us-east-1", ..client };
-    assert_eq!(elsewhere.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), rejected);
+    assert_eq!(elsewhere.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), expected);
     let other = Client { region: "eu-west-1", account: "999999999999", ..elsewhere };
-    assert_eq!(other.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), rejected);
+    assert_eq!(other.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), expected);
     let client = Client { account: "123456789012", ..other };
     clock.advance(Duration::from_secs(24 * 3600));
     assert_eq!(page(&client, json!({"TypeName": THING, "NextToken": token})), (1, Value::Null));
     clock.advance(Duration::from_millis(1));
-    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), rejected);
+    assert_eq!(client.rejected("ListResources", &json!({"TypeName": THING, "NextToken": token})), expected);
 }
 
 #[test]

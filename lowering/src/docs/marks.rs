@@ -23,10 +23,10 @@ const MAX_VALUES_LENGTH: usize = 400;
 const MAX_SEARCHED_VALUES: usize = 1000;
 
 /// Longer patterns are omitted.
-const MAX_PATTERN: usize = 40;
+const MAX_PATTERN_CHARS: usize = 40;
 
 /// Larger length limits are omitted.
-const MAX_LENGTH: u64 = 512;
+const MAX_SHOWN_LENGTH_LIMIT: u64 = 512;
 
 /// The create-only and write-only properties of a schema, by node address, which is stable while the schema is
 /// borrowed.
@@ -156,7 +156,7 @@ fn limits(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
         return None;
     }
     let mut remarks = Vec::new();
-    let max = node.max_length().filter(|max| *max <= MAX_LENGTH && !text.to_lowercase().contains("length"));
+    let max = node.max_length().filter(|max| *max <= MAX_SHOWN_LENGTH_LIMIT && !text.to_lowercase().contains("length"));
     if let Some(max) = max {
         remarks.push(match node.min_length().unwrap_or(0) {
             0 => format!("At most {max} characters."),
@@ -166,7 +166,7 @@ fn limits(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
     }
     let pattern = node.constraints.as_ref().and_then(|constraints| constraints.pattern.as_deref());
     let is_helpful = |pattern: &&str| {
-        pattern.chars().count() <= MAX_PATTERN
+        pattern.chars().count() <= MAX_PATTERN_CHARS
             && pattern.chars().all(|character| (' '..='\u{7e}').contains(&character) && character != '`')
             && !pattern.contains("*/")
             && !text.to_lowercase().contains("pattern")

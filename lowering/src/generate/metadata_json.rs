@@ -86,15 +86,15 @@ pub fn metadata_json(output: &Output) -> serde_json::Result<Vec<u8>> {
     }
     for (token, definition) in &output.package.types {
         // Tags are the only hand-written types needed to convert values.
-        let shared = &**token == TAG || &**token == CREATE_ONLY_TAG;
-        if !shared && (token.starts_with("aws-native:index:") || token.starts_with("aws-native:config:")) {
+        let is_tag = &**token == TAG || &**token == CREATE_ONLY_TAG;
+        if !is_tag && (token.starts_with("aws-native:index:") || token.starts_with("aws-native:config:")) {
             continue;
         }
         let entry = match definition {
             TypeDefinition::Object(object) => TypeEntry {
                 irreversible_names: Some(&object.irreversible).filter(|names| !names.is_empty()),
                 properties: Some(&object.properties).filter(|properties| !properties.is_empty()).map(AsMap),
-                required: Some(&object.required).filter(|required| !required.is_empty() && !shared),
+                required: Some(&object.required).filter(|required| !required.is_empty() && !is_tag),
                 kind: "object",
             },
             TypeDefinition::Enum(_) => {

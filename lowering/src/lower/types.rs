@@ -131,7 +131,7 @@ pub(crate) struct TypeBuilder<'a> {
     /// Annotations for descriptions.
     pub(crate) marks: Marks,
     /// Types of the resources before this one.
-    published: &'a BTreeMap<Token, TypeDefinition>,
+    earlier_types: &'a BTreeMap<Token, TypeDefinition>,
     /// This resource's types, added to the package only if lowering succeeds.
     pub(crate) registered: BTreeMap<Token, Registered>,
     /// Object types by the definition that they come from.
@@ -161,7 +161,7 @@ impl<'a> TypeBuilder<'a> {
         names: &'a Names,
         resolver: &'a Resolver<'a>,
         baseline: &'a Baseline,
-        published: &'a BTreeMap<Token, TypeDefinition>,
+        earlier_types: &'a BTreeMap<Token, TypeDefinition>,
     ) -> TypeBuilder<'a> {
         TypeBuilder {
             schema,
@@ -172,7 +172,7 @@ impl<'a> TypeBuilder<'a> {
             restored: HashMap::new(),
             successors: HashMap::new(),
             marks: Marks::new(schema),
-            published,
+            earlier_types,
             registered: BTreeMap::new(),
             by_definition: HashMap::new(),
             by_token: HashMap::new(),
@@ -399,7 +399,7 @@ impl<'a> TypeBuilder<'a> {
     /// Finds a type registered by this or an earlier resource.
     pub(crate) fn lookup(&self, token: &str) -> Option<&TypeDefinition> {
         let own = self.registered.get(token).map(|registered| &registered.definition);
-        own.or_else(|| self.published.get(token))
+        own.or_else(|| self.earlier_types.get(token))
     }
 }
 

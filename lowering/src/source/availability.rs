@@ -57,15 +57,15 @@ impl Availability {
     #[must_use]
     pub fn describe(&self, cfn_type: &str) -> Option<String> {
         let offered = self.offered(cfn_type)?;
-        let of = |wanted: bool| {
+        let regions_where = |wanted: bool| {
             let regions = self.regions.iter().zip(offered).filter(|(_, offered)| **offered == wanted);
             regions.map(|(region, _)| region.as_str()).collect::<Vec<_>>()
         };
-        let (yes, no) = (of(true), of(false));
-        Some(match (no.len(), yes.len()) {
-            (0, _) => format!("everywhere ({} regions)", yes.len()),
-            (absent, present) if absent < present => format!("everywhere but {}", no.join(", ")),
-            _ => format!("only in {}", yes.join(", ")),
+        let (available, unavailable) = (regions_where(true), regions_where(false));
+        Some(match (unavailable.len(), available.len()) {
+            (0, _) => format!("everywhere ({} regions)", available.len()),
+            (absent, present) if absent < present => format!("everywhere but {}", unavailable.join(", ")),
+            _ => format!("only in {}", available.join(", ")),
         })
     }
 

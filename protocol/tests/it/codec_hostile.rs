@@ -130,10 +130,10 @@ fn last_duplicate_wins() {
 
 /// Builds a struct nested `levels` deep, back to front. `headers` lists each level's fields from the inside out.
 fn nested(levels: usize, headers: &[(u8, &[u8])]) -> Vec<u8> {
-    let struct_with: [(u8, &[u8]); 2] = [(2, &[1 << 3 | 2, 1, b'k']), (1, &[])];
+    let outermost: [(u8, &[u8]); 2] = [(2, &[1 << 3 | 2, 1, b'k']), (1, &[])];
     let mut reversed = vec![0, 8];
     for level in 0..levels {
-        let headers = if level + 1 == levels { &struct_with } else { headers };
+        let headers = if level + 1 == levels { &outermost } else { headers };
         for (number, before) in headers {
             let mut header = before.to_vec();
             header.push(number << 3 | 2);

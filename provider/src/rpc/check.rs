@@ -65,7 +65,7 @@ impl Provider {
         let configured = self.run().configured.get();
         let schema = self.validator(*resource_type);
         let region = configured.as_ref().map(|configured| configured.session.region.as_str());
-        let offered_in = self.knowledge.elsewhere(*resource_type, region);
+        let offered_in = self.knowledge.alternative_regions(*resource_type, region);
         let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
         self.check_with(resource_type, check, Facts { schema: schema.as_deref(), absent })
     }

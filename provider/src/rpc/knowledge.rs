@@ -21,7 +21,7 @@ impl Knowledge {
     pub const NONE: Self = Self { schema: |_| None, offered: |_, _| None, regions: |_| None };
 
     /// Adds the regions that offer the type to a failure that suggests another region.
-    pub(super) fn naming_regions(&self, failure: Failure, resource: Resource) -> Failure {
+    pub(super) fn with_offering_regions(&self, failure: Failure, resource: Resource) -> Failure {
         let named = |message: &str| regions::named(message, &(self.regions)(resource)?);
         match failure {
             Failure::Refused { code, message } => {
@@ -32,7 +32,7 @@ impl Knowledge {
     }
 
     /// The regions that offer the type, if the given one is known not to.
-    pub(super) fn elsewhere(&self, resource: Resource, region: Option<&str>) -> Option<Vec<&'static str>> {
+    pub(super) fn alternative_regions(&self, resource: Resource, region: Option<&str>) -> Option<Vec<&'static str>> {
         match (self.offered)(resource, region?) {
             Some(false) => Some((self.regions)(resource).unwrap_or_default()),
             Some(true) | None => None,

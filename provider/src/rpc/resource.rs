@@ -223,7 +223,7 @@ impl Provider {
     /// The status of a call to the cloud that failed; see [`status::failure`].
     fn failed(&self, failure: Failure, kind: Kind, request_inputs: &Field, request: &[&Field]) -> Status {
         let failure = match kind {
-            Kind::Standard(resource_type) => self.knowledge.naming_regions(failure, *resource_type),
+            Kind::Standard(resource_type) => self.knowledge.with_offering_regions(failure, *resource_type),
             Kind::Extension(_) | Kind::Custom | Kind::Object => failure,
         };
         status::failure(failure, request_inputs, request)

@@ -14,7 +14,7 @@ const START_TIMEOUT: Duration = Duration::from_secs(60);
 
 const STDERR_FILE: &str = "stderr";
 /// Lines of stderr to include in errors.
-const TAIL: usize = 20;
+const STDERR_TAIL_LINES: usize = 20;
 
 /// ministack reads only the account and region from this header.
 const AUTHORIZATION: &str = "AWS4-HMAC-SHA256 Credential=test/20300101/eu-west-1/cloudcontrolapi/aws4_request, \
@@ -111,7 +111,7 @@ impl Ministack {
         let stderr = std::fs::read(self.folder.path().join(STDERR_FILE)).unwrap_or_default();
         let stderr = String::from_utf8_lossy(&stderr);
         let lines: Vec<&str> = stderr.lines().collect();
-        let tail = lines.get(lines.len().saturating_sub(TAIL)..).unwrap_or_default();
+        let tail = lines.get(lines.len().saturating_sub(STDERR_TAIL_LINES)..).unwrap_or_default();
         format!("the end of its stderr:\n{}", tail.join("\n"))
     }
 }

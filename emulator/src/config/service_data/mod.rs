@@ -80,9 +80,9 @@ impl ServiceData {
             let mut facts: ServiceFacts = read(namespace, service.text);
             let forms: ServiceForms = read(namespace, service.forms);
             for (kind, forms) in forms.types {
-                let for_type = Arc::make_mut(facts.types.entry(kind).or_default());
-                for_type.defaults.extend(forms.defaults);
-                for_type.normalize.extend(forms.normalize);
+                let type_data = Arc::make_mut(facts.types.entry(kind).or_default());
+                type_data.defaults.extend(forms.defaults);
+                type_data.normalize.extend(forms.normalize);
             }
             Arc::new(facts)
         }))
@@ -152,8 +152,8 @@ impl ServiceData {
 
     /// Finds a value's template by type and path, or else by service and property name.
     pub(crate) fn value_rule(&self, type_name: &str, path: &InstancePath) -> Option<&ValueRule> {
-        let for_type = self.known_type(type_name).and_then(|facts| facts.values.get(path.pointer()));
-        for_type.or_else(|| self.known(parts(type_name)?.0)?.values.get(path.short_name()))
+        let type_rule = self.known_type(type_name).and_then(|facts| facts.values.get(path.pointer()));
+        type_rule.or_else(|| self.known(parts(type_name)?.0)?.values.get(path.short_name()))
     }
 
     /// Finds the template that all services use for a property name.

@@ -16,7 +16,7 @@ pub(crate) fn read_fault(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Re
         return read_fault;
     }
     let fired = evaluate(txn, Stage::Read, subject);
-    let forms = fired.into_iter().filter_map(|fired| match fired.then {
+    let variations = fired.into_iter().filter_map(|fired| match fired.then {
         Action::Sparse => Some(ReadVariation::Sparse),
         Action::Reorder => Some(ReadVariation::Reorder),
         Action::Recase(recase) => {
@@ -24,8 +24,8 @@ pub(crate) fn read_fault(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Re
         }
         _ => None,
     });
-    let forms: Vec<ReadVariation> = forms.collect();
-    if forms.is_empty() { ReadFault::AsIs } else { ReadFault::With(forms) }
+    let variations: Vec<ReadVariation> = variations.collect();
+    if variations.is_empty() { ReadFault::AsIs } else { ReadFault::With(variations) }
 }
 
 /// Applies the read lag that an earlier request left on the resource.
@@ -58,9 +58,9 @@ pub(crate) fn rejected_readback(txn: &mut Txn<'_>, subject: &Subject<'_>, patche
     (!path.find(patched).is_empty()).then_some(readback.path)
 }
 
-pub(crate) fn apply_variations(resource: &ResourceType, mut visible: Value, forms: &[ReadVariation]) -> Value {
-    for form in forms {
-        match form {
+pub(crate) fn apply_variations(resource: &ResourceType, mut visible: Value, variations: &[ReadVariation]) -> Value {
+    for variation in variations {
+        match variation {
             ReadVariation::Sparse => visible = read::identifier_only(resource, &visible),
             ReadVariation::Reorder => reorder(resource, &mut visible),
             ReadVariation::Recase { paths, to_upper } => recase(&mut visible, paths, *to_upper),

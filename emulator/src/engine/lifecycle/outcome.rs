@@ -108,8 +108,8 @@ fn edit_model(
 /// Whether a top-level property is read-only or part of an identifier.
 fn is_always_applied(schema: &ResourceType, name: &str) -> bool {
     let identifiers = schema.identifier_paths();
-    let stored = identifiers.chain(schema.read_only.iter().filter(|path| path.segments().len() == 1));
-    stored.into_iter().any(|path| path.segments().first().and_then(|segment| segment.name()) == Some(name))
+    let paths = identifiers.chain(schema.read_only.iter().filter(|path| path.segments().len() == 1));
+    paths.into_iter().any(|path| path.segments().first().and_then(|segment| segment.name()) == Some(name))
 }
 
 /// Selects a random fraction of the names, rounded up.

@@ -13,8 +13,8 @@ pub(super) fn count(name: &str, model: &Value) -> Option<u64> {
 fn list<'m>(counted: &str, fields: &'m Map<String, Value>) -> Option<&'m Vec<Value>> {
     let names =
         [counted.to_owned(), format!("{counted}s"), format!("{}ies", counted.strip_suffix('y').unwrap_or(counted))];
-    let named = |known: &str| names.iter().any(|name| name.eq_ignore_ascii_case(known));
-    fields.iter().find(|(known, _)| named(known)).and_then(|(_, value)| value.as_array())
+    let is_counted = |field: &str| names.iter().any(|name| name.eq_ignore_ascii_case(field));
+    fields.iter().find(|(field, _)| is_counted(field)).and_then(|(_, value)| value.as_array())
 }
 
 #[cfg(test)]

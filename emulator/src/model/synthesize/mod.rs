@@ -97,7 +97,7 @@ fn is_id(path: &InstancePath) -> bool {
 fn known(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Option<Value> {
     match by_rule(generator, path, model, |_| true) {
         RuleResult::Value(value) => Some(value),
-        RuleResult::Unknown | RuleResult::Absent | RuleResult::Invalid => None,
+        RuleResult::NoRule | RuleResult::Absent | RuleResult::Invalid => None,
     }
 }
 
@@ -185,7 +185,7 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
             // If no template applies, the property is omitted unless it is an identifier.
             RuleResult::Absent if !is_identifier => return,
             RuleResult::Absent if !is_last_round => return,
-            RuleResult::Absent | RuleResult::Invalid | RuleResult::Unknown => {}
+            RuleResult::Absent | RuleResult::Invalid | RuleResult::NoRule => {}
         }
         if let Some(arn) = arns::own(generator, path, model) {
             path.set(model, arn);

@@ -73,7 +73,7 @@ fn refreshed(
     }
     match by_rule(generator, path, model, is_fixed) {
         RuleResult::Value(value) => Some(value),
-        RuleResult::Unknown | RuleResult::Absent | RuleResult::Invalid => None,
+        RuleResult::NoRule | RuleResult::Absent | RuleResult::Invalid => None,
     }
 }
 

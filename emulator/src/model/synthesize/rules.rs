@@ -10,8 +10,7 @@ use crate::schema::InstancePath;
 
 /// The result of applying a value rule.
 pub(super) enum RuleResult {
-    /// There is no rule.
-    Unknown,
+    NoRule,
     Value(Value),
     /// No template applies to this model.
     Absent,
@@ -28,7 +27,7 @@ pub(super) fn by_rule(
 ) -> RuleResult {
     match generator.context.service_data.value_rule(&generator.resource.name, path) {
         Some(rule) => apply_rule(generator, rule, path, model, wanted),
-        None => RuleResult::Unknown,
+        None => RuleResult::NoRule,
     }
 }
 
@@ -37,7 +36,7 @@ pub(super) fn by_common_rule(generator: &Generator<'_>, path: &InstancePath, mod
     let rule = generator.context.service_data.common_rule(path.short_name())?;
     match apply_rule(generator, rule, path, model, |_| true) {
         RuleResult::Value(value) => Some(value),
-        RuleResult::Unknown | RuleResult::Absent | RuleResult::Invalid => None,
+        RuleResult::NoRule | RuleResult::Absent | RuleResult::Invalid => None,
     }
 }
 
@@ -69,6 +68,6 @@ fn apply_rule(
 /// Returns the string itself or its parsed JSON value, whichever the schema accepts.
 fn first_valid(generator: &Generator<'_>, path: &InstancePath, text: String) -> Option<Value> {
     let Some(node) = generator.resource.node(path) else { return Some(Value::String(text)) };
-    let written = serde_json::from_str(&text).ok().filter(|value: &Value| !value.is_null());
-    [Some(Value::String(text)), written].into_iter().flatten().find(|value| generator.validator.accepts(node, value))
+    let parsed = serde_json::from_str(&text).ok().filter(|value: &Value| !value.is_null());
+    [Some(Value::String(text)), parsed].into_iter().flatten().find(|value| generator.validator.accepts(node, value))
 }

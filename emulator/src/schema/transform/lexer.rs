@@ -21,7 +21,7 @@ const SYMBOLS: [&str; 31] = [
 
 /// Tokenizes an expression. Errors include the byte offset.
 pub(super) fn tokens(text: &str) -> Result<Vec<Token>, String> {
-    let mut lexer = Lexer { rest: text, whole: text.len() };
+    let mut lexer = Lexer { rest: text, total_bytes: text.len() };
     let mut tokens: Vec<Token> = Vec::new();
     while let Some(token) = lexer.next(tokens.last())? {
         tokens.push(token);
@@ -31,16 +31,16 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, String> {
 
 struct Lexer<'t> {
     rest: &'t str,
-    whole: usize,
+    total_bytes: usize,
 }
 
 impl Lexer<'_> {
-    fn next(&mut self, before: Option<&Token>) -> Result<Option<Token>, String> {
+    fn next(&mut self, previous: Option<&Token>) -> Result<Option<Token>, String> {
         self.rest = self.rest.trim_start();
         let Some(first) = self.rest.chars().next() else { return Ok(None) };
         let token = match first {
-            '"' | '\'' => self.text(first)?,
-            '/' if begins_operand(before) => self.regex()?,
+            '"' | '\'' => self.string(first)?,
+            '/' if begins_operand(previous) => self.regex()?,
             '`' => {
                 let (_, after) = self.rest.split_at(1);
                 let (name, rest) = after.split_once('`').ok_or_else(|| self.error("unterminated name"))?;
@@ -48,7 +48,7 @@ impl Lexer<'_> {
                 Token::Name(name.to_owned())
             }
             '$' => {
-                self.take("$");
+                self.skip("$");
                 Token::Variable(self.word().to_owned())
             }
             '0'..='9' => self.number()?,
@@ -56,7 +56,7 @@ impl Lexer<'_> {
             _ => {
                 let symbol = SYMBOLS.iter().find(|symbol| self.rest.starts_with(**symbol));
                 let symbol = symbol.ok_or_else(|| self.error("unexpected character"))?;
-                self.take(symbol);
+                self.skip(symbol);
                 Token::Symbol(symbol)
             }
         };
@@ -64,11 +64,11 @@ impl Lexer<'_> {
     }
 
     fn error(&self, message: &str) -> String {
-        format!("{message}, at byte {}", self.whole - self.rest.len())
+        format!("{message}, at byte {}", self.total_bytes - self.rest.len())
     }
 
-    fn take(&mut self, start: &str) {
-        self.rest = self.rest.strip_prefix(start).unwrap_or(self.rest);
+    fn skip(&mut self, prefix: &str) {
+        self.rest = self.rest.strip_prefix(prefix).unwrap_or(self.rest);
     }
 
     fn word(&mut self) -> &str {
@@ -92,7 +92,7 @@ impl Lexer<'_> {
         Ok(Token::Number(value))
     }
 
-    fn text(&mut self, quote: char) -> Result<Token, String> {
+    fn string(&mut self, quote: char) -> Result<Token, String> {
         let mut text = String::new();
         let mut characters = self.rest.char_indices().skip(1);
         while let Some((at, character)) = characters.next() {
@@ -152,8 +152,8 @@ fn is_word(character: char) -> bool {
 }
 
 /// Whether an operand is expected next, in which case a slash starts a regular expression.
-fn begins_operand(before: Option<&Token>) -> bool {
-    match before {
+fn begins_operand(previous: Option<&Token>) -> bool {
+    match previous {
         None => true,
         Some(Token::Symbol(symbol)) => !matches!(*symbol, ")" | "]" | "}"),
         Some(Token::Name(name)) => matches!(name.as_str(), "and" | "or" | "in"),

@@ -35,9 +35,9 @@ impl Parser {
 
     /// Consumes the symbol if it is next.
     fn eat(&mut self, symbol: &str) -> bool {
-        let eat = matches!(self.peek(), Some(Token::Symbol(next)) if *next == symbol);
-        self.at += usize::from(eat);
-        eat
+        let is_next = matches!(self.peek(), Some(Token::Symbol(next)) if *next == symbol);
+        self.at += usize::from(is_next);
+        is_next
     }
 
     fn require(&mut self, symbol: &str) -> Result<(), String> {

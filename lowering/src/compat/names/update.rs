@@ -55,14 +55,14 @@ impl NameLock {
     /// Drops the tokens and `TOKEN.NAME` members that match `pattern`, in which `*` is a wildcard.
     pub fn forget(&mut self, pattern: &str) -> Forgotten {
         let mut forgotten = Forgotten::default();
-        let mut retain = Filter { pattern, forgotten: &mut forgotten };
+        let mut filter = Filter { pattern, forgotten: &mut forgotten };
         for (module_name, module) in &mut self.modules {
             let token = |name: &str| format!("{PACKAGE}:{module_name}:{name}");
-            module.functions.retain(|name, gone| retain.name(&token(name), *gone));
+            module.functions.retain(|name, gone| filter.name(&token(name), *gone));
             module
                 .resources
-                .retain(|name, resource| retain.with_members(&token(name), resource.gone, &mut resource.properties));
-            module.types.retain(|name, locked| retain.with_members(&token(name), locked.gone, &mut locked.members));
+                .retain(|name, resource| filter.with_members(&token(name), resource.gone, &mut resource.properties));
+            module.types.retain(|name, locked| filter.with_members(&token(name), locked.gone, &mut locked.members));
         }
         forgotten
     }
@@ -169,25 +169,25 @@ struct Filter<'p> {
 
 impl Filter<'_> {
     fn name(&mut self, name: &str, gone: bool) -> bool {
-        let retain = !matches(self.pattern, name);
-        if !retain {
+        let is_retained = !matches(self.pattern, name);
+        if !is_retained {
             self.forget(name, gone);
         }
-        retain
+        is_retained
     }
 
     /// Whether to retain a token. Dropping it also drops its members.
     fn with_members(&mut self, token: &str, gone: bool, members: &mut LockedMembers) -> bool {
-        let retain = self.name(token, gone);
+        let is_retained = self.name(token, gone);
         members.retain(|name, member| {
             let name = format!("{token}.{name}");
-            if retain {
+            if is_retained {
                 return self.name(&name, member.gone);
             }
             self.forget(&name, member.gone);
             false
         });
-        retain
+        is_retained
     }
 
     fn forget(&mut self, name: &str, gone: bool) {

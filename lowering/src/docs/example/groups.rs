@@ -29,7 +29,7 @@ pub(crate) fn members<'n>(
     let always: Names<'n> = always.collect();
     let mut sets = groups.extended(vec![always.clone()], node, 0);
     sets.retain(|set| set.difference(&always).all(|name| is_available(name)));
-    let min = node.constraints.as_ref().and_then(|bounds| bounds.min_properties).unwrap_or(0);
+    let min = node.constraints.as_ref().and_then(|constraints| constraints.min_properties).unwrap_or(0);
     for set in &mut sets {
         let missing = usize::try_from(min).unwrap_or(0).saturating_sub(set.len());
         let others = node.properties.names().filter(|name| !set.contains(name) && is_available(name));
@@ -75,17 +75,18 @@ impl<'n> Groups<'n> {
                 .collect();
             sets = product(sets, &options);
         }
-        let Some(bounds) = &node.constraints else { return sets };
-        for group in [&bounds.required_xor, &bounds.required_or] {
+        let Some(constraints) = &node.constraints else { return sets };
+        for group in [&constraints.required_xor, &constraints.required_or] {
             let options: Vec<Names<'n>> = group.iter().map(|name| BTreeSet::from([name.as_str()])).collect();
             sets = product(sets, &options);
         }
         for set in &mut sets {
             // Terminates because each iteration adds a name.
-            while self.step(bounds.dependent_required.len())
-                && let Some((_, more)) = bounds.dependent_required.iter().find(|(name, more)| lacks(set, name, more))
+            while self.step(constraints.dependent_required.len())
+                && let Some((_, dependencies)) =
+                    constraints.dependent_required.iter().find(|(name, dependencies)| lacks(set, name, dependencies))
             {
-                set.extend(more.iter().map(String::as_str));
+                set.extend(dependencies.iter().map(String::as_str));
             }
         }
         sets
@@ -120,27 +121,27 @@ impl<'n> Groups<'n> {
         };
         let one_of = matching(&node.one_of);
         // Names cannot distinguish alternatives without required properties.
-        let is_one = one_of.iter().filter(|branch| !branch.required.is_empty()).count() <= 1;
+        let is_at_most_one = one_of.iter().filter(|branch| !branch.required.is_empty()).count() <= 1;
         let is_any = |branches: &[Node], matching: &[&Node]| branches.is_empty() || !matching.is_empty();
-        is_one
+        is_at_most_one
             && is_any(&node.one_of, &one_of)
             && is_any(&node.any_of, &matching(&node.any_of))
             && matching(&node.all_of).len() == node.all_of.len()
-            && node.constraints.as_ref().is_none_or(|bounds| {
-                let excluded = bounds.not.as_ref().is_some_and(|not| {
+            && node.constraints.as_ref().is_none_or(|constraints| {
+                let excluded = constraints.not.as_ref().is_some_and(|not| {
                     not.properties.is_empty() && !not.required.is_empty() && not.required.iter().all(has)
                 });
                 let of_group = |group: &[String]| group.iter().filter(|name| has(name)).count();
                 !excluded
-                    && (bounds.required_xor.is_empty() || of_group(&bounds.required_xor) == 1)
-                    && (bounds.required_or.is_empty() || of_group(&bounds.required_or) > 0)
-                    && !bounds.dependent_required.iter().any(|(name, more)| lacks(set, name, more))
+                    && (constraints.required_xor.is_empty() || of_group(&constraints.required_xor) == 1)
+                    && (constraints.required_or.is_empty() || of_group(&constraints.required_or) > 0)
+                    && !constraints.dependent_required.iter().any(|(name, dependencies)| lacks(set, name, dependencies))
             })
     }
 }
 
-fn lacks(set: &Names<'_>, name: &str, more: &[String]) -> bool {
-    set.contains(name) && more.iter().any(|more| !set.contains(more.as_str()))
+fn lacks(set: &Names<'_>, name: &str, dependencies: &[String]) -> bool {
+    set.contains(name) && dependencies.iter().any(|dependencies| !set.contains(dependencies.as_str()))
 }
 
 fn may_be_object(node: &Node) -> bool {

@@ -115,13 +115,13 @@ fn element(tag: &str, link: &mut Option<String>, out: &mut String) {
     let is_end = tag.starts_with('/');
     let name = tag.trim_start_matches('/').trim_end_matches('/').split_whitespace().next().unwrap_or_default();
     let name = name.to_ascii_lowercase();
-    let of = |table: &'static [(&str, &str)]| table.iter().find(|(tag, _)| *tag == name).map(|(_, text)| *text);
-    if let Some(mark) = of(EMPHASIS) {
+    let look_up = |table: &'static [(&str, &str)]| table.iter().find(|(tag, _)| *tag == name).map(|(_, text)| *text);
+    if let Some(mark) = look_up(EMPHASIS) {
         out.push_str(mark);
-    } else if let Some(word) = of(ADMONITIONS) {
+    } else if let Some(label) = look_up(ADMONITIONS) {
         out.push_str("\n\n");
         if !is_end {
-            out.push_str(&format!("**{word}:** "));
+            out.push_str(&format!("**{label}:** "));
         }
     } else if name == "li" {
         if !is_end {

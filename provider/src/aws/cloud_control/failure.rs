@@ -42,7 +42,7 @@ impl Context<'_> {
     /// Returns the error for a FAILED event.
     pub fn event(&self, event: &Event) -> CloudError {
         let code = event.code.as_deref().unwrap_or("Unknown");
-        let message = event.message.as_deref().filter(|summary| !summary.trim().is_empty()).unwrap_or(NO_REASON);
+        let message = event.message.as_deref().filter(|message| !message.trim().is_empty()).unwrap_or(NO_REASON);
         let mut text = format!("operation {} failed with {code:?}: {message}", self.operation);
         let clauses: Vec<String> = event.hooks.iter().filter(|hook| hook.failed()).map(hook_clause).collect();
         if !clauses.is_empty() {

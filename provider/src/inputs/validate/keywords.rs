@@ -76,7 +76,7 @@ fn check_enum<'v>(node: Node<'v>, value: DisplayValue<'v>, instance: &Instance<'
         DisplayValue::Bool(boolean) => json.as_bool() == Some(boolean),
         DisplayValue::Secret => true,
     };
-    let folded = |json: &&Json| match (value, json.as_str()) {
+    let equals_ignoring_case = |json: &&Json| match (value, json.as_str()) {
         (DisplayValue::String(text), Some(allowed)) => text.eq_ignore_ascii_case(allowed),
         _ => equals(json),
     };
@@ -88,7 +88,7 @@ fn check_enum<'v>(node: Node<'v>, value: DisplayValue<'v>, instance: &Instance<'
     let case_insensitive = listed("enumCaseInsensitive");
     for (allowed, met) in [
         (&allowed, allowed.is_empty() || allowed.iter().any(equals)),
-        (&case_insensitive, case_insensitive.is_empty() || case_insensitive.iter().any(folded)),
+        (&case_insensitive, case_insensitive.is_empty() || case_insensitive.iter().any(equals_ignoring_case)),
     ] {
         if !met {
             found.push(Violation::NotInEnum { value: display_value(value, instance), allowed: allowed.clone() });
@@ -99,9 +99,9 @@ fn check_enum<'v>(node: Node<'v>, value: DisplayValue<'v>, instance: &Instance<'
 
 fn check_bounds<'v>(node: Node<'v>, number: f64, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) {
     // Depending on the schema draft, an exclusive bound is a number or a boolean.
-    let bound = |keyword: &str, exclusively: &str| match node.number(exclusively) {
+    let bound = |keyword: &str, exclusive_keyword: &str| match node.number(exclusive_keyword) {
         Some(value) => Some(Bound { value, exclusive: true }),
-        None => node.number(keyword).map(|value| Bound { value, exclusive: node.boolean(exclusively) }),
+        None => node.number(keyword).map(|value| Bound { value, exclusive: node.boolean(exclusive_keyword) }),
     };
     let range = Range::new(bound("minimum", "exclusiveMinimum"), bound("maximum", "exclusiveMaximum"));
     if !range.contains(number) {

@@ -30,7 +30,7 @@ pub(super) fn plausible(resource_type: ResourceType, input: &Value, output: &Val
             for (input, partner) in inputs.iter().zip(align(inputs, outputs, element)) {
                 match partner {
                     Some(at) => items[at] = plausible(resource_type, input, &outputs[at], element),
-                    // A service may merge the elements of other lists.
+                    // A missing tag was not applied. In other lists, the service may have merged elements.
                     None if place.tags.is_some() => items.push(input.clone()),
                     None => {}
                 }

@@ -75,9 +75,9 @@ pub async fn play(lines: &[Json]) {
             () = arrived(&line["drop"]) => {}
             () = cancel => {}
         }
-        let to_transcript: Vec<Json> = server.seen()[before.0..].iter().map(to_transcript).collect();
+        let requests: Vec<Json> = server.seen()[before.0..].iter().map(to_transcript).collect();
         let expected: Vec<Json> = calls.iter().map(without_response).collect();
-        let mut differences = wire.differences(&json!({ "http": expected }), &json!({ "http": to_transcript }));
+        let mut differences = wire.differences(&json!({ "http": expected }), &json!({ "http": requests }));
         let logged = log(&file)[before.1..].iter().find(|line| line["rpc"] == method).cloned().unwrap_or_default();
         // Only Cloud Control calls are logged.
         let calls: Vec<&Json> = calls.iter().filter(|call| call.get("agent").is_none()).collect();

@@ -54,7 +54,7 @@ impl Snapshot {
     /// The tokens of `step`'s requests whose outcome is not reflected in the state.
     pub fn unrecorded_requests(cloud: &Cloud, sandbox: &Sandbox, step: Step) -> Result<BTreeSet<String>> {
         let state = sandbox.state()?;
-        let is_unknown = |request: &Request| {
+        let is_unrecorded = |request: &Request| {
             let known = state.iter().find(|resource| resource["id"] == request.identifier.as_str());
             match step {
                 Step::Create => known.is_none(),
@@ -66,14 +66,14 @@ impl Snapshot {
         let begun = requests.iter().filter(|request| request["event"]["OperationStatus"] != "FAILED");
         let begun =
             begun.map(Request::from_json).filter(|request| request.operation.eq_ignore_ascii_case(&step.to_string()));
-        Ok(begun.filter(is_unknown).map(|request| request.token).collect())
+        Ok(begun.filter(is_unrecorded).map(|request| request.token).collect())
     }
 
     /// Counts the requests whose resource is now in the state.
     #[must_use]
     pub fn resumed(&self, tokens: &BTreeSet<String>) -> usize {
-        let creates = self.requests.iter().filter(|request| tokens.contains(&request.token));
-        creates.filter(|request| self.state.contains(&(request.type_name.clone(), request.identifier.clone()))).count()
+        let requests = self.requests.iter().filter(|request| tokens.contains(&request.token));
+        requests.filter(|request| self.state.contains(&(request.type_name.clone(), request.identifier.clone()))).count()
     }
 
     /// Live resources missing from the state.

@@ -38,9 +38,9 @@ impl Reader<'_> {
     }
 
     fn eat(&mut self, text: &str) -> bool {
-        let eat = self.characters.iter().skip(self.at).take(text.len()).copied().eq(text.chars());
-        self.at += if eat { text.len() } else { 0 };
-        eat
+        let is_next = self.characters.iter().skip(self.at).take(text.len()).copied().eq(text.chars());
+        self.at += if is_next { text.len() } else { 0 };
+        is_next
     }
 
     fn alternatives(&mut self) -> Result<Vec<Step>, String> {
@@ -203,7 +203,7 @@ impl Reader<'_> {
         self.at += 1;
         let one = |character: char| vec![(character, character)];
         let digits = vec![('0', '9')];
-        let words = vec![('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')];
+        let word_characters = vec![('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')];
         let spaces = vec![
             ('\t', '\r'),
             (' ', ' '),
@@ -215,10 +215,10 @@ impl Reader<'_> {
         ];
         Ok(match character {
             'd' => digits,
-            'w' => words,
+            'w' => word_characters,
             's' => spaces,
             'D' => complement(&digits),
-            'W' => complement(&words),
+            'W' => complement(&word_characters),
             'S' => complement(&spaces),
             'n' => one('\n'),
             'r' => one('\r'),
