@@ -79,7 +79,7 @@ impl Clock {
         !matches!(self.0.lock().unwrap_or_else(PoisonError::into_inner).source, Source::Manual(_))
     }
 
-    pub(crate) fn offset(&self) -> ClockState {
+    pub(crate) fn state(&self) -> ClockState {
         let now = unix_millis(self.now());
         let inner = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         ClockState { offset: inner.offset, now }
@@ -145,7 +145,7 @@ mod tests {
         let first = Clock::manual(start);
         first.advance(Duration::from_secs(5));
         let second = Clock::manual(start);
-        second.resume(first.offset());
+        second.resume(first.state());
         assert_eq!(second.now(), first.now());
     }
 }

@@ -151,7 +151,7 @@ impl Admin {
         self.core.options.clock.advance(by);
         // Opening a transaction processes the requests that are now due, which notifies subscribers.
         let mut txn = self.core.txn();
-        let offset = self.core.options.clock.offset().offset;
+        let offset = self.core.options.clock.state().offset;
         txn.put_meta(CLOCK, crate::clock::millis(offset).to_string());
     }
 

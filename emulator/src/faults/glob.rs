@@ -23,28 +23,28 @@ impl Glob {
     pub fn matches(&self, text: &str) -> bool {
         let pattern: Vec<char> = self.0.chars().collect();
         let text: Vec<char> = text.chars().collect();
-        let (mut at, mut seen) = (0, 0);
+        let (mut in_pattern, mut in_text) = (0, 0);
         // The backtracking point: the position of the last `*` and the end of its match.
         let mut star: Option<(usize, usize)> = None;
-        while seen < text.len() {
-            match pattern.get(at) {
+        while in_text < text.len() {
+            match pattern.get(in_pattern) {
                 Some('*') => {
-                    star = Some((at, seen));
-                    at += 1;
+                    star = Some((in_pattern, in_text));
+                    in_pattern += 1;
                 }
-                Some(expected) if *expected == '?' || text.get(seen) == Some(expected) => {
-                    at += 1;
-                    seen += 1;
+                Some(expected) if *expected == '?' || text.get(in_text) == Some(expected) => {
+                    in_pattern += 1;
+                    in_text += 1;
                 }
                 Some(_) | None => {
                     let Some((position, taken)) = star else { return false };
                     star = Some((position, taken + 1));
-                    at = position + 1;
-                    seen = taken + 1;
+                    in_pattern = position + 1;
+                    in_text = taken + 1;
                 }
             }
         }
-        pattern.iter().skip(at).all(|character| *character == '*')
+        pattern.iter().skip(in_pattern).all(|character| *character == '*')
     }
 }
 

@@ -190,8 +190,8 @@ mod tests {
             (json!({"Id": "i", "Device": {"Name": ""}}), Err(rejected.to_owned())),
             (json!({"Other": ""}), Ok(json!({"Other": ""}))),
         ] {
-            let mut ready_state = desired.clone();
-            assert_eq!(remove_empty_parts(&resource, &mut ready_state).map(|()| ready_state), expected, "{desired}");
+            let mut model = desired.clone();
+            assert_eq!(remove_empty_parts(&resource, &mut model).map(|()| model), expected, "{desired}");
         }
     }
 

@@ -77,8 +77,8 @@ pub(super) fn resolve(
 ) -> Result<Box<str>, ApiError> {
     // Not-found messages quote the identifier, so mask any secrets in it.
     let is_known = txn.resource(table, given).is_some();
-    let hidden = if is_known { Cow::Borrowed(given) } else { mask::request::identifier(resource, given) };
-    let given = &*hidden;
+    let masked = if is_known { Cow::Borrowed(given) } else { mask::request::identifier(resource, given) };
+    let given = &*masked;
     // Called only for identifiers with extra separators.
     let model_of = |text: &str| txn.resource(table, text).map(|found| json::stored(&found.model));
     match identifier::parse(resource, given, model_of).map_err(ApiError::validation)? {

@@ -97,7 +97,7 @@ fn patched(
     let stored = json::stored(&found.model);
     let current = rules.read(resource, &stored);
     let mut patched = patch::apply(members.text("PatchDocument"), &current).map_err(ApiError::validation)?;
-    protection::check(resource, &current, &patched).map_err(|rejection| match rejection {
+    protection::check(resource, &current, &patched).map_err(|violation| match violation {
         Violation::ReadOnly(text) => ApiError::validation(text),
         Violation::CreateOnly(text) => ApiError::new(Code::NotUpdatable, text),
     })?;
@@ -142,10 +142,10 @@ fn patched(
 /// identity.
 fn restore_write_only(resource: &ResourceType, stored: &Value, patched: &mut Value) {
     for path in resource.write_only.iter().filter(|path| !path.has_wildcard()) {
-        if let Some(hidden) = path.get(stored)
+        if let Some(write_only_value) = path.get(stored)
             && path.get(patched).is_none()
         {
-            path.set(patched, hidden.clone());
+            path.set(patched, write_only_value.clone());
         }
     }
 }
@@ -178,7 +178,12 @@ mod tests {
     use super::*;
 
     /// Returns the handler's error for a change, given the type's service data.
-    fn response(facts: &str, mode: Conditional, before: &Value, after: &Value) -> Option<(HandlerErrorCode, String)> {
+    fn handler_error(
+        facts: &str,
+        mode: Conditional,
+        before: &Value,
+        after: &Value,
+    ) -> Option<(HandlerErrorCode, String)> {
         let facts: TypeFacts = crate::codec::yaml::read("facts", facts).unwrap();
         let schema = json!({
             "properties": {"Tags": {"type": "array"}, "Version": {"type": "string"}},
@@ -196,14 +201,14 @@ mod tests {
         let known = "refuses-empty-tags: true";
         let text = "Invalid request provided: the list of tags must not be empty".to_owned();
         let rejected = Some((HandlerErrorCode::InvalidRequest, text));
-        assert_eq!(response("reason: nothing", Conditional::Accept, &tagged, &empty), None);
-        assert_eq!(response(known, Conditional::Accept, &tagged, &empty), rejected);
+        assert_eq!(handler_error("reason: nothing", Conditional::Accept, &tagged, &empty), None);
+        assert_eq!(handler_error(known, Conditional::Accept, &tagged, &empty), rejected);
         assert_eq!(
-            response(known, Conditional::Accept, &tagged, &none),
+            handler_error(known, Conditional::Accept, &tagged, &none),
             None,
-            "leaving the member out is the safe form"
+            "omitting the property is accepted"
         );
-        assert_eq!(response(known, Conditional::Accept, &none, &tagged), None);
+        assert_eq!(handler_error(known, Conditional::Accept, &none, &tagged), None);
     }
 
     #[test]
@@ -218,7 +223,7 @@ mod tests {
             (known, Conditional::Reject, &old, &new, rejected),
             ("reason: nothing", Conditional::Rule, &new, &old, None),
         ] {
-            assert_eq!(response(facts, mode, before, after), expected, "{facts} {mode:?} {before} {after}");
+            assert_eq!(handler_error(facts, mode, before, after), expected, "{facts} {mode:?} {before} {after}");
         }
     }
 }

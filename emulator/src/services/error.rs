@@ -86,7 +86,7 @@ impl Protocol {
                 Response::new(*status, "application/x-amz-json-1.1", body.to_string())
                     .with_header("x-amzn-errortype", code)
             }
-            Protocol::Rest => Response::json(*status, &json!({"Message": message, "Type": side(*status)}))
+            Protocol::Rest => Response::json(*status, &json!({"Message": message, "Type": error_type(*status)}))
                 .with_header("x-amzn-errortype", code),
         }
     }
@@ -108,7 +108,7 @@ impl Protocol {
     }
 }
 
-fn side(status: u16) -> &'static str {
+fn error_type(status: u16) -> &'static str {
     if status < 500 { "User" } else { "Service" }
 }
 

@@ -22,7 +22,7 @@ pub enum Failure {
         id: String,
         /// Outputs to persist, `__inputs` included.
         properties: Map,
-        /// Inputs to record: the new inputs after a Create, the old inputs after an Update.
+        /// Inputs to record: the new inputs after a Create, and those known to be applied after an Update.
         inputs: Map,
         /// The error message.
         message: String,
@@ -249,7 +249,7 @@ pub type ReadResult = Option<ReadFound>;
 /// A resource that was found.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ReadFound {
-    /// The identifier, unchanged.
+    /// The identifier of the request or, after an import, the primary identifier.
     pub id: String,
     /// Outputs with `__inputs`.
     pub properties: Map,

@@ -80,7 +80,7 @@ async fn rates(arguments: &Arguments, name: &str, durability: Option<&str>, fold
     row(name, "GetResource", &load.read(Arc::clone(&identifiers), reads).await?);
     row(name, "ListResources", &load.list(100).await?);
     load.finish(more).await?;
-    let (ready, per) =
+    let (ready, bytes_per_resource) =
         (emulator.ready.as_secs_f64(), (held.saturating_sub(idle) * 1024) as f64 / arguments.held as f64);
     emulator.stop()?;
     Ok(format!(
@@ -89,7 +89,7 @@ async fn rates(arguments: &Arguments, name: &str, durability: Option<&str>, fold
         idle as f64 / 1024.0,
         held as f64 / 1024.0,
         arguments.held,
-        per / 1000.0
+        bytes_per_resource / 1000.0
     ))
 }
 
@@ -135,9 +135,9 @@ async fn restart(arguments: &Arguments, folder: &Path) -> Result<()> {
     let alone = Load { connections: 1, ..load };
     row("folder, os", "GetResource, one connection", &alone.read(identifiers, reads / 10).await?);
     row("folder, os", "ListResources", &load.list(arguments.kept / 50).await?);
-    let each = (memory - idle) * f64::from(1 << 20) / 1000.0 / arguments.kept as f64;
+    let kb_per_resource = (memory - idle) * f64::from(1 << 20) / 1000.0 / arguments.kept as f64;
     println!(
-        "\n- ready after {:.2} s with {memory:.1} MiB ({before:.1} MiB before, with the call log): {each:.1} kB for each \
+        "\n- ready after {:.2} s with {memory:.1} MiB ({before:.1} MiB before, with the call log): {kb_per_resource:.1} kB for each \
          resource with its request; the file has {size:.0} MiB.",
         ready.as_secs_f64()
     );

@@ -19,8 +19,8 @@ impl Buckets {
     /// Takes a token. Returns false if the bucket is empty.
     pub(super) fn take(&mut self, slot: Digest, (rate, burst): (f64, f64), now: u64) -> bool {
         let bucket = self.0.entry(slot).or_insert(Bucket { tokens: burst, at: now });
-        let passed = now.saturating_sub(bucket.at) as f64 / 1000.0;
-        bucket.tokens = (bucket.tokens + passed * rate).min(burst);
+        let elapsed_seconds = now.saturating_sub(bucket.at) as f64 / 1000.0;
+        bucket.tokens = (bucket.tokens + elapsed_seconds * rate).min(burst);
         bucket.at = now.max(bucket.at);
         let has_token = bucket.tokens >= 1.0;
         if has_token {

@@ -42,7 +42,7 @@ pub(super) fn encode(key: &Key, state: &State) -> Write {
     let (table, key, value) = match key {
         Key::Meta(name) => (Table::Meta, name.as_bytes().to_vec(), meta(state, name)),
         Key::Resource(table_key, sequence) => {
-            let value = state.tables.get(table_key).and_then(|table_key| table_key.at(*sequence)).map(json);
+            let value = state.tables.get(table_key).and_then(|table| table.at(*sequence)).map(json);
             (Table::Resources, resource_key(table_key, *sequence), value)
         }
         Key::Request(token) => (Table::Requests, token.to_string().into_bytes(), state.requests.get(token).map(json)),
@@ -115,7 +115,7 @@ impl State {
         match table {
             Table::Meta if key == COUNTERS.as_bytes() => {
                 let (sequence, version, time) = read(value)?;
-                self.seen(sequence, version);
+                self.raise_counters(sequence, version);
                 self.time = time;
             }
             Table::Meta => {
@@ -124,12 +124,12 @@ impl State {
             Table::Resources => {
                 let table_key = parse_table_key(key)?;
                 let resource: Resource = read(value)?;
-                self.seen(resource.sequence, resource.version);
+                self.raise_counters(resource.sequence, resource.version);
                 self.insert_resource(&table_key, resource, is_globally_unique(&table_key.type_name));
             }
             Table::Requests => {
                 let request: Request = read(value)?;
-                self.seen(request.sequence, request.version);
+                self.raise_counters(request.sequence, request.version);
                 self.insert_request(request);
             }
             Table::ClientTokens => {
@@ -171,7 +171,7 @@ impl State {
     }
 
     /// Raises the sequence number and version to those of a restored record.
-    fn seen(&mut self, sequence: u64, version: u64) {
+    fn raise_counters(&mut self, sequence: u64, version: u64) {
         self.sequence = self.sequence.max(sequence);
         self.version = self.version.max(version);
         self.loaded = self.version;

@@ -77,17 +77,17 @@ fn record(core: &Core, entry: Entry, type_name: &str, outcome: &Result<Value, Ap
     let (operation, account, region) = (&*entry.operation, &*entry.account, &*entry.region);
     tracing::debug!(operation, account, region, status = entry.status, code, "handled call");
     let known = crate::api::NAMES.iter().find(|name| **name == operation);
-    let of = [("service", "cloudcontrol"), ("operation", known.copied().unwrap_or("unknown"))];
+    let labels = [("service", "cloudcontrol"), ("operation", known.copied().unwrap_or("unknown"))];
     // Only known types become labels, which bounds their cardinality.
     let is_known = !type_name.is_empty() && core.library().get(type_name).is_some();
     let namespace = type_name.rsplit_once("::").filter(|_| is_known).map_or("", |(namespace, _)| namespace);
-    core.metrics.count("emulator_calls_total", &[of[0], of[1], ("namespace", namespace), ("code", code)]);
+    core.metrics.count("emulator_calls_total", &[labels[0], labels[1], ("namespace", namespace), ("code", code)]);
     if let Err(error) = outcome {
         for keyword in violations::keywords(&error.message) {
             core.metrics.count("emulator_validation_failures_total", &[("keyword", keyword)]);
         }
     }
-    core.metrics.observe("emulator_call_seconds", &of, began.elapsed());
+    core.metrics.observe("emulator_call_seconds", &labels, began.elapsed());
     if entry.is_retry {
         core.metrics.count("emulator_retries_total", &[]);
     }

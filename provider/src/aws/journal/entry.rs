@@ -90,19 +90,19 @@ pub(super) struct Line {
     /// The client token of entries to remove, regardless of their file and time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) gone: Option<String>,
-    /// A creation whose result the engine received. Its token is also in `gone`, so that versions without this field do not
+    /// A create whose result the engine received. Its token is also in `gone`, so that versions without this field do not
     /// resume it either. A `gone` line without this field removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) answered: Option<Entry>,
 }
 
 impl Line {
-    /// The line that removes the creation with this client token.
+    /// The line that removes the create with this client token.
     pub(super) fn gone(time: u64, client_token: String) -> Self {
         Self { time, gone: Some(client_token), ..Self::default() }
     }
 
-    /// The line that marks a creation as answered.
+    /// The line that marks a create as answered.
     pub(super) fn answered(time: u64, entry: &Entry) -> Self {
         Self { answered: Some(entry.clone()), ..Self::gone(time, entry.client_token.clone()) }
     }

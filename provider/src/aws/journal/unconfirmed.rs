@@ -23,7 +23,7 @@ impl Unconfirmed {
         }
     }
 
-    /// Removes the creations of a resource that the state has. An alias may have changed its name or parent since.
+    /// Removes the creates of a resource that the state has. An alias may have changed its name or parent since.
     pub(super) fn remove(&mut self, urn: &str, identifier: &str) -> Vec<Tracked> {
         let Some(list) = self.by_identifier.get_mut(identifier) else { return Vec::new() };
         let removed =
@@ -44,7 +44,7 @@ impl Unconfirmed {
         self.by_identifier.values_mut().flatten().for_each(|tracked| tracked.inherited = true);
     }
 
-    /// Ends the run, and returns the earlier creations that it repeated without referring to their resources.
+    /// Ends the run, and returns the earlier creates that it repeated without referring to their resources.
     pub(super) fn take_unrecorded(&mut self) -> Vec<Entry> {
         let recreated = std::mem::take(&mut self.recreated);
         let earlier = self.iter().filter(|tracked| tracked.inherited).map(|tracked| &tracked.entry);

@@ -21,21 +21,22 @@ pub struct Stable {
     resource: Resource,
     /// The type's name in camel case, computed lazily.
     name_prefix: OnceCell<String>,
-    by_type: &'static [&'static str],
+    /// Outputs that no update changes.
+    fixed: &'static [&'static str],
     /// Outputs whose determining inputs are unchanged.
-    bound: &'static [&'static str],
+    dependent: &'static [&'static str],
 }
 
 impl Stable {
     /// The outputs of a type that are stable in an update from `old` inputs, if they are recorded, to `new` ones.
     pub fn of(resource: Resource, old: Option<&Map>, new: &Map) -> Self {
         let cfn_type = resource.cfn_type();
-        let by_type = FIXED.iter().find(|(name, _)| *name == cfn_type).map_or(&[][..], |(_, names)| names);
+        let fixed = FIXED.iter().find(|(name, _)| *name == cfn_type).map_or(&[][..], |(_, names)| names);
         let is_unchanged = |input: &&str| old.is_some_and(|old| present(old.get(*input)) == present(new.get(*input)));
-        let bound = DEPENDENT.iter().find(|(name, ..)| *name == cfn_type);
-        let bound =
-            bound.filter(|(_, _, inputs)| inputs.iter().all(is_unchanged)).map_or(&[][..], |(_, names, _)| names);
-        Self { resource, name_prefix: OnceCell::new(), by_type, bound }
+        let dependent = DEPENDENT.iter().find(|(name, ..)| *name == cfn_type);
+        let dependent =
+            dependent.filter(|(_, _, inputs)| inputs.iter().all(is_unchanged)).map_or(&[][..], |(_, names, _)| names);
+        Self { resource, name_prefix: OnceCell::new(), fixed, dependent }
     }
 
     /// Whether `name` is the type's name followed by `Name`, `Id` or `Arn`.
@@ -51,7 +52,7 @@ impl Stable {
     pub fn contains(&self, path: &str, name: &str) -> bool {
         let by_path = match path {
             "" => {
-                [ALWAYS, self.by_type, self.bound].iter().any(|names| names.contains(&name))
+                [ALWAYS, self.fixed, self.dependent].iter().any(|names| names.contains(&name))
                     || self.identifiers().any(|part| part == name)
             }
             path => self
@@ -70,8 +71,8 @@ impl Stable {
         recorded.filter_map(move |(property, output)| {
             let name = property.name();
             let is_unchanged = !output.is_null() && present(old.get(name)) == present(new.get(name));
-            let fixed = || self.contains("", name) || object.place(property).marks.covered(Mark::CreateOnly);
-            (is_unchanged && fixed() && !output.contains_unknown()).then_some(name)
+            let is_fixed = || self.contains("", name) || object.place(property).marks.covered(Mark::CreateOnly);
+            (is_unchanged && is_fixed() && !output.contains_unknown()).then_some(name)
         })
     }
 

@@ -128,7 +128,7 @@ impl<'a> Validator<'a> {
         }
         let value = if self.secret { DisplayValue::Secret } else { DisplayValue::String(text) };
         let allowed = allowed.iter().map(|value| format!("{value:?}"));
-        let reason = messages::not_in_enum(&self.path.reason(), value, allowed);
+        let reason = messages::not_in_enum(&self.path.for_message(), value, allowed);
         self.found.doubts.push(CheckFailure { property: self.path.property(), reason });
     }
 
@@ -139,7 +139,7 @@ impl<'a> Validator<'a> {
     }
 
     fn fail(&mut self, reason: impl FnOnce(&str) -> String) {
-        let reason = reason(&self.path.reason());
+        let reason = reason(&self.path.for_message());
         self.found.failures.push(CheckFailure { property: self.path.property(), reason });
     }
 }

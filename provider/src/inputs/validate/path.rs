@@ -25,16 +25,16 @@ impl<'a> Path<'a> {
     }
 
     /// Formats the path for a message: `/` before a declared property, `.` before a key.
-    pub(super) fn reason(&self) -> String {
+    pub(super) fn for_message(&self) -> String {
         let mut path = String::new();
         for step in &self.0 {
-            let between = match step {
+            let separator = match step {
                 _ if path.is_empty() => "",
                 Step::Member(_) => "/",
                 Step::Key(_) => ".",
                 Step::Index(_) => "",
             };
-            path.push_str(between);
+            path.push_str(separator);
             match step {
                 Step::Member(name) | Step::Key(name) => path.push_str(name),
                 Step::Index(index) => path.push_str(&format!("[{index}]")),

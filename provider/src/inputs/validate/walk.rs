@@ -157,7 +157,7 @@ impl<'a> Walker<'a> {
 
     fn report(&mut self, violations: &[Violation<'_>]) {
         for violation in violations {
-            let reason = violation.text(&self.path.reason());
+            let reason = violation.text(&self.path.for_message());
             if self.seen.insert(reason.clone()) {
                 self.found.push(CheckFailure { property: self.path.property(), reason });
             }

@@ -55,20 +55,20 @@ impl Turn<'_> {
         self.seen.entries.iter().find(|entry| entry.is_current())
     }
 
-    fn looks_afresh(&self) -> bool {
+    fn refreshes(&self) -> bool {
         let command = self.command;
         self.is_included && (command.verb == Verb::Refresh || command.has(Flag::Refresh) || command.has(Flag::Peer))
     }
 
     /// Whether the engine may have died before it saved the resource's step.
-    fn was_cut_off(&self) -> bool {
+    fn was_killed_before_saving(&self) -> bool {
         self.command.has(Flag::Killed) && !self.seen.has_succeeded
     }
 }
 
 impl Oracle {
     pub(super) fn check(&mut self, turn: &Turn<'_>, ledger: &mut Ledger) -> Result<(), Violation> {
-        self.account(turn, ledger);
+        self.update_ledger(turn, ledger);
         requests(turn, ledger)?;
         deletions(turn, ledger)?;
         self.secrets(turn, ledger)?;
@@ -82,7 +82,7 @@ impl Oracle {
     }
 
     /// Notes what the messages reported, and what the provider cannot know.
-    fn account(&mut self, turn: &Turn<'_>, ledger: &mut Ledger) {
+    fn update_ledger(&mut self, turn: &Turn<'_>, ledger: &mut Ledger) {
         let (kind, name) = (ledger.subject.kind, ledger.subject.name());
         let is_unanswered = ledger.fired == Some(Fault::StallUnanswered)
             || kind.is_custom() && ledger.fired.is_some_and(|fault| fault == Fault::Late || fault.is_stall());
@@ -104,11 +104,11 @@ impl Oracle {
         for object in &mut ledger.objects {
             // A refresh or an import is the user's way to accept a resource as it is.
             object.has_failed &=
-                !turn.looks_afresh() && !turn.seen.operations.iter().any(|operation| operation == "import");
+                !turn.refreshes() && !turn.seen.operations.iter().any(|operation| operation == "import");
             for write in ledger.writes.iter().filter(|write| write.id == object.id && object.exists) {
-                object.is_unconfirmed |= write.changed_existence && (is_unanswered || turn.was_cut_off());
+                object.is_unconfirmed |= write.changed_existence && (is_unanswered || turn.was_killed_before_saving());
                 // Nothing records a killed update, nor a killed create that overwrote the state's resource.
-                if turn.was_cut_off() && !write.changed_existence {
+                if turn.was_killed_before_saving() && !write.changed_existence {
                     object.excused.extend(&write.changed);
                     self.has_lost_secrecy |= write.changed.contains(&Field::Secret);
                 }
@@ -165,7 +165,7 @@ impl Oracle {
     }
 
     fn plans(&mut self, turn: &Turn<'_>, ledger: &Ledger) -> Result<(), Violation> {
-        if turn.looks_afresh() {
+        if turn.refreshes() {
             self.denied = None;
         }
         if ledger.patches.is_empty() && ledger.writes.is_empty() {

@@ -23,7 +23,7 @@ pub struct Load {
 
 impl Load {
     /// Sends `count` requests built by `body`, and collects what `read` extracts from the responses.
-    async fn all<T: Send + 'static>(
+    async fn send_all<T: Send + 'static>(
         self,
         count: usize,
         operation: &'static str,
@@ -70,7 +70,7 @@ impl Load {
             let desired = json!({"QueueName": format!("{prefix}-{number}"), "DelaySeconds": number % 900});
             json!({"TypeName": TYPE, "DesiredState": desired.to_string()})
         };
-        self.all(count, "CreateResource", body, token).await
+        self.send_all(count, "CreateResource", body, token).await
     }
 
     /// Polls each request twice, which completes it in the `test` profile, and returns the identifiers.
@@ -87,12 +87,13 @@ impl Load {
         let (count, tokens) = (tokens.len() * times, Arc::new(tokens));
         // Poll round-robin.
         let body = move |number: usize| json!({"RequestToken": tokens.get(number % tokens.len().max(1))});
-        let ended = |response: &Json| {
+        let identifier_if_created = |response: &Json| {
             let event = &response["ProgressEvent"];
             let succeeded = event["OperationStatus"] == "SUCCESS";
             Some(event["Identifier"].as_str().filter(|_| succeeded).map(str::to_owned))
         };
-        let (latencies, mut found) = self.all(count, "GetResourceRequestStatus", body, ended).await?;
+        let (latencies, mut found) =
+            self.send_all(count, "GetResourceRequestStatus", body, identifier_if_created).await?;
         found.sort();
         found.dedup();
         Ok((latencies, found))
@@ -104,7 +105,7 @@ impl Load {
             let at = number.wrapping_mul(2_654_435_761) % identifiers.len().max(1);
             json!({"TypeName": TYPE, "Identifier": identifiers.get(at)})
         };
-        Ok(self.all(count, "GetResource", body, |_| None::<()>).await?.0)
+        Ok(self.send_all(count, "GetResource", body, |_| None::<()>).await?.0)
     }
 
     /// Lists up to `pages` pages.

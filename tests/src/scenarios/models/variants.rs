@@ -54,7 +54,7 @@ pub struct Rewrites {
 impl Rewrites {
     pub fn load() -> Result<Self> {
         let transforms: Vec<Transform> = read(&repository().join("tests/vectors/transforms.yaml"))?;
-        let inputs = |row: Transform| (plain(&row.expression), row.cases.into_iter().map(|case| case.on).collect());
+        let inputs = |row: Transform| (unescaped(&row.expression), row.cases.into_iter().map(|case| case.on).collect());
         let mut forms = BTreeMap::new();
         for file in std::fs::read_dir(repository().join("emulator/data/forms"))? {
             let Forms { namespace, types } = read(&file?.path())?;
@@ -70,7 +70,7 @@ fn read<T: serde::de::DeserializeOwned>(path: &Path) -> Result<T> {
         .with_context(|| format!("reading {}", path.display()))
 }
 
-fn plain(expression: &str) -> String {
+fn unescaped(expression: &str) -> String {
     expression.replace("\\/", "/")
 }
 
@@ -79,7 +79,7 @@ pub fn variants_of(rewrites: &Rewrites, resource: Resource, program: &Map) -> Ve
     let mut found: Vec<(Vec<String>, Vec<Value>)> = Vec::new();
     for (path, expression) in resource.property_transforms() {
         let cases = provider::compare::transforms::split::alternatives(expression);
-        let cases = cases.iter().filter_map(|alternative| rewrites.cases.get(&plain(&alternative.text))).flatten();
+        let cases = cases.iter().filter_map(|alternative| rewrites.cases.get(&unescaped(&alternative.text))).flatten();
         let steps: Vec<String> = path.split('/').map(str::to_owned).collect();
         let name = steps.iter().rfind(|step| *step != "*").cloned().unwrap_or_default();
         let values = cases.filter_map(|object| field(object, &name.to_lowercase())).map(value::json::from_json);
@@ -89,10 +89,10 @@ pub fn variants_of(rewrites: &Rewrites, resource: Resource, program: &Map) -> Ve
         let mut steps = path.trim_start_matches("/properties/").split('/').map(str::to_owned).collect::<Vec<_>>();
         let Some(property) = resource.properties().get_cfn(&steps[0]) else { continue };
         steps[0] = property.name().to_owned();
-        found.push((steps, forms(to)));
+        found.push((steps, affected_values(to)));
     }
-    let most = found.iter().map(|(_, values)| values.len() + 1).max().unwrap_or_default().min(MAX_VARIANTS);
-    let programs = (0..most).map(|index| {
+    let count = found.iter().map(|(_, values)| values.len() + 1).max().unwrap_or_default().min(MAX_VARIANTS);
+    let programs = (0..count).map(|index| {
         let mut program = Value::Object(program.clone());
         for (steps, values) in &found {
             let other = |value: &Value| match index.checked_rem(values.len() + 1)?.checked_sub(1) {
@@ -107,7 +107,7 @@ pub fn variants_of(rewrites: &Rewrites, resource: Resource, program: &Map) -> Ve
 }
 
 /// Values that this normalization affects.
-fn forms(to: &Json) -> Vec<Value> {
+fn affected_values(to: &Json) -> Vec<Value> {
     let strings: &[&str] = match to.as_str() {
         Some("key-arn") => &["1234abcd-12ab-34cd-56ef-1234567890ab", "alias/mine"],
         Some("json-object") => &[r#"{"a":[1,"b"],"c":{"d":true}}"#],
@@ -128,22 +128,22 @@ fn field<'j>(json: &'j Json, name: &str) -> Option<&'j Json> {
 }
 
 /// Replaces the value at this path, in every list element.
-fn put(value: &mut Value, steps: &[String], other: &impl Fn(&Value) -> Option<Value>) {
+fn put(value: &mut Value, steps: &[String], replacement: &impl Fn(&Value) -> Option<Value>) {
     match (steps.split_first(), value) {
         (None, value) => {
-            if let Some(other) = other(value) {
-                *value = other;
+            if let Some(replacement) = replacement(value) {
+                *value = replacement;
             }
         }
         (Some((step, rest)), Value::Array(items)) if step == "*" => {
-            items.iter_mut().for_each(|item| put(item, rest, other));
+            items.iter_mut().for_each(|item| put(item, rest, replacement));
         }
         (Some((step, rest)), Value::Object(fields)) if step == "*" => {
-            fields.values_mut().for_each(|field| put(field, rest, other));
+            fields.values_mut().for_each(|field| put(field, rest, replacement));
         }
         (Some((step, rest)), Value::Object(fields)) => {
             if let Some(field) = fields.get_mut(step) {
-                put(field, rest, other);
+                put(field, rest, replacement);
             }
         }
         _ => {}
