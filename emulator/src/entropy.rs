@@ -140,7 +140,7 @@ impl<'de> Deserialize<'de> for Digest {
 
 /// Returns the first half of the SHA-256 of the length-prefixed parts.
 pub(crate) fn digest(parts: &[&str]) -> Digest {
-    Digest(sha256(parts).iter().take(16).fold(0, |first, byte| first << 8 | u128::from(*byte)))
+    Digest(sha256(parts).iter().take(16).fold(0, |value, byte| value << 8 | u128::from(*byte)))
 }
 
 /// Returns the SHA-256 of the length-prefixed parts in hexadecimal.

@@ -19,7 +19,7 @@ pub(crate) enum Error {
     Locked(String),
     #[error("stack {0:?} is locked by the engine of a server that was killed; wait for it to stop, then retry")]
     EngineRunning(String),
-    /// `locks` has one line for each.
+    /// `locks` is the engine's description of the locks, one per line.
     #[error(
         "stack {stack:?} is locked by a process that may be running; wait for it, or run `pulumi cancel` if it is gone: {locks}"
     )]

@@ -53,7 +53,7 @@ impl Location {
         }
     }
 
-    /// Rejects a `current` location that contradicts this one. `source` is what selects it.
+    /// Rejects a `current` location that contradicts this one. `source` names the origin of `current`.
     pub(crate) fn check(&self, current: &Self, provider: &str, source: &str, advice: &str) -> Result<()> {
         let differs = |old: &Option<String>, new: &Option<String>| old.is_some() && new.is_some() && old != new;
         if !differs(&self.account, &current.account) && !differs(&self.region, &current.region) {

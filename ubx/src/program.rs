@@ -72,7 +72,7 @@ impl Expr {
         *self = wrapper(Box::new(self.take()));
     }
 
-    /// Leaves null in its place.
+    /// Returns this expression and leaves null in its place.
     pub(crate) fn take(&mut self) -> Self {
         std::mem::replace(self, Self::Scalar(Json::Null))
     }

@@ -115,25 +115,25 @@ impl Admin {
             self.propose(&found, seed, &mut proposals);
         }
         proposals.sort_by(|(a, _), (b, _)| a.cmp(b));
-        let mut done: Vec<DriftChange> = Vec::new();
+        let mut applied: Vec<DriftChange> = Vec::new();
         for (_, proposal) in proposals {
-            if done.len() >= count {
+            if applied.len() >= count {
                 break;
             }
             // One change must not hide another.
             let overlaps = |other: &DriftChange| {
-                let above =
+                let is_at_or_above =
                     |a: &str, b: &str| b.strip_prefix(a).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
                 other.identifier == proposal.identifier
                     && other.type_name == proposal.type_name
                     && (other.account == proposal.account && other.region == proposal.region)
-                    && (above(&other.path, &proposal.path) || above(&proposal.path, &other.path))
+                    && (is_at_or_above(&other.path, &proposal.path) || is_at_or_above(&proposal.path, &other.path))
             };
-            if !done.iter().any(overlaps) && self.try_drift(&proposal) {
-                done.push(proposal);
+            if !applied.iter().any(overlaps) && self.try_drift(&proposal) {
+                applied.push(proposal);
             }
         }
-        done
+        applied
     }
 
     /// Collects the possible changes to a resource, each with a seeded sort key.
@@ -230,7 +230,7 @@ fn alternative_values(value: &Value, entropy: &Entropy) -> Vec<Value> {
         Value::Bool(boolean) => vec![json!(!boolean)],
         Value::Number(number) => match (number.as_i64(), number.as_f64()) {
             (Some(integer), _) => vec![json!(integer.saturating_add(1)), json!(integer.saturating_sub(1))],
-            (None, Some(fraction)) => vec![json!(fraction / 2.0)],
+            (None, Some(float)) => vec![json!(float / 2.0)],
             (None, None) => Vec::new(),
         },
         Value::String(text) => {

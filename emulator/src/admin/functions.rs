@@ -16,10 +16,10 @@ impl Admin {
     ///
     /// [`AdminError::Invalid`] for an invalid rule; nothing is changed in that case.
     pub fn set_functions(&self, rules: &[FunctionRule]) -> Result<(), AdminError> {
-        for (number, rule) in rules.iter().enumerate() {
-            let own = self.core.port();
-            rule.check_for(own)
-                .map_err(|reason| AdminError::Invalid { reason: format!("rule {}: {reason}", number + 1) })?;
+        for (index, rule) in rules.iter().enumerate() {
+            let own_port = self.core.port();
+            rule.check_for(own_port)
+                .map_err(|reason| AdminError::Invalid { reason: format!("rule {}: {reason}", index + 1) })?;
         }
         execution::set(&mut self.core.txn(), rules);
         Ok(())

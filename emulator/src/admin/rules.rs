@@ -81,7 +81,7 @@ impl Admin {
     /// operations. A rule without an id is identified by its 1-based position.
     pub fn unreachable_rules(&self, rules: &[Rule]) -> Vec<String> {
         let names: Vec<String> =
-            (1..).zip(rules).map(|(location, rule)| rule.id.clone().unwrap_or_else(|| format!("{location}"))).collect();
+            (1..).zip(rules).map(|(position, rule)| rule.id.clone().unwrap_or_else(|| format!("{position}"))).collect();
         let named = names.iter().map(String::as_str).zip(rules);
         unreachable_rules::warnings(&self.core.library(), named)
     }
@@ -138,13 +138,15 @@ impl Admin {
             let reason = format!("request {token} is being cancelled; it can be completed but not failed");
             return Err(AdminError::Impossible { reason });
         }
-        let at = request.token;
+        let parsed_token = request.token;
         match action {
-            RequestAction::Release => lifecycle::release(&mut txn, at),
-            RequestAction::Complete => lifecycle::complete(&mut txn, at, None),
-            RequestAction::Fail(code, message) => lifecycle::complete(&mut txn, at, Some((*code, message.clone()))),
+            RequestAction::Release => lifecycle::release(&mut txn, parsed_token),
+            RequestAction::Complete => lifecycle::complete(&mut txn, parsed_token, None),
+            RequestAction::Fail(code, message) => {
+                lifecycle::complete(&mut txn, parsed_token, Some((*code, message.clone())))
+            }
         }
-        let request = txn.request_at(at).ok_or_else(missing)?;
+        let request = txn.request_at(parsed_token).ok_or_else(missing)?;
         Ok(self.request_view(request, txn.now()))
     }
 }

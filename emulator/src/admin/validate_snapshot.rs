@@ -20,8 +20,8 @@ pub(super) fn check(core: &Core, snapshot: &mut Snapshot) -> Result<(), String> 
         check_table_key(core, location).map_err(with_context)?;
         let record = record(core, location, &resource.identifier, &resource.model).map_err(with_context)?;
         check_read_lag(resource.read_lag.as_deref()).map_err(with_context)?;
-        for name in unique_keys(core, location, &record) {
-            if !taken.insert(name) {
+        for key in unique_keys(core, location, &record) {
+            if !taken.insert(key) {
                 return Err(with_context("another resource has the same identifier".to_owned()));
             }
         }
@@ -83,8 +83,8 @@ fn unique_keys(core: &Core, location: &TableKey, record: &NewResource) -> Vec<(O
     let declared = core.library().get(&location.type_name).map_or(0, |schema| schema.additional_identifiers.len());
     let additional = record.additional.iter().take(declared).enumerate();
     let additional = additional.filter_map(|(index, digest)| Some(format!("{index} {}", (*digest)?)));
-    let here = std::iter::once(format!("primary {}", record.identifier)).chain(additional);
-    here.map(|name| (Some(location.clone()), name)).chain(type_wide).collect()
+    let in_table = std::iter::once(format!("primary {}", record.identifier)).chain(additional);
+    in_table.map(|name| (Some(location.clone()), name)).chain(type_wide).collect()
 }
 
 fn check_read_lag(read_lag: Option<&ReadLag>) -> Result<(), String> {

@@ -119,9 +119,10 @@ fn entries(text: &str) -> Result<Vec<(String, Vec<String>, String)>, String> {
 
 /// Returns the source token at a position.
 fn source_token(text: &str, line: u64, column: u64) -> String {
-    let before = |position: u64| usize::try_from(position.saturating_sub(1)).unwrap_or(usize::MAX);
-    let line = text.lines().nth(before(line)).unwrap_or_default();
-    let word: String = line.chars().skip(before(column)).take_while(|character| !character.is_whitespace()).collect();
+    let zero_based = |position: u64| usize::try_from(position.saturating_sub(1)).unwrap_or(usize::MAX);
+    let line = text.lines().nth(zero_based(line)).unwrap_or_default();
+    let word: String =
+        line.chars().skip(zero_based(column)).take_while(|character| !character.is_whitespace()).collect();
     word.trim_end_matches([',', '}']).to_owned()
 }
 

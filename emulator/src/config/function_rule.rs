@@ -111,10 +111,10 @@ impl FunctionRule {
     }
 
     /// Like [`FunctionRule::check`], but also rejects forwarding to the emulator's own functions.
-    pub(crate) fn check_for(&self, own: Option<u16>) -> Result<(), String> {
+    pub(crate) fn check_for(&self, own_port: Option<u16>) -> Result<(), String> {
         self.check()?;
         match &self.then {
-            FunctionAction::Forward(url) if LoopbackUrl::parse(url)?.is_function_of(own) => {
+            FunctionAction::Forward(url) if LoopbackUrl::parse(url)?.is_function_of(own_port) => {
                 Err(FORWARD_LOOP_MESSAGE.to_owned())
             }
             _ => Ok(()),

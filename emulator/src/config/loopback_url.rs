@@ -40,9 +40,9 @@ impl LoopbackUrl {
         Ok(LoopbackUrl { port, address, uri })
     }
 
-    /// Whether the URL points to a function of the emulator on port `own`.
-    pub(crate) fn is_function_of(&self, own: Option<u16>) -> bool {
-        own == Some(self.port) && self.uri.path().starts_with(FUNCTIONS_PATH)
+    /// Whether the URL points to a function of the emulator on `own_port`.
+    pub(crate) fn is_function_of(&self, own_port: Option<u16>) -> bool {
+        own_port == Some(self.port) && self.uri.path().starts_with(FUNCTIONS_PATH)
     }
 }
 

@@ -98,16 +98,16 @@ impl Options {
 
     /// Returns the initial fault rules from the profile, the options and the `throttle` switch.
     pub(crate) fn rules(&self) -> Vec<(RuleId, Rule)> {
-        let name = |(index, rule): (usize, &Rule)| {
+        let with_id = |(index, rule): (usize, &Rule)| {
             let id = rule.id.clone().unwrap_or_else(|| format!("{}-{}", self.profile.name, index + 1));
             (RuleId::new(&id), rule.clone())
         };
-        let mut rules: Vec<(RuleId, Rule)> = self.profile.rules.iter().enumerate().map(name).collect();
-        let own = self.rules.iter().enumerate().map(|(index, rule)| {
+        let mut rules: Vec<(RuleId, Rule)> = self.profile.rules.iter().enumerate().map(with_id).collect();
+        let from_options = self.rules.iter().enumerate().map(|(index, rule)| {
             let id = rule.id.clone().unwrap_or_else(|| format!("option-{}", index + 1));
             (RuleId::new(&id), rule.clone())
         });
-        rules.extend(own);
+        rules.extend(from_options);
         if let Some(Throttle { rate, burst }) = self.switches.throttle {
             let throttling = Throttling { rate: Some(rate), burst: Some(burst), ..Throttling::default() };
             rules.push((RuleId::new("throttle"), Rule::new(Action::Throttle(throttling))));

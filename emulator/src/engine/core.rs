@@ -121,21 +121,22 @@ impl Core {
 
     /// Installs the configured fault rules. Rules that were persisted unchanged keep their counters.
     fn install_rules(&self) {
-        let wanted = self.options.rules();
+        let configured = self.options.rules();
         let mut txn = self.txn();
         let now = txn.now_ms();
         let before = txn.rules().clone();
-        for warning in unreachable_rules::warnings(&self.library(), wanted.iter().map(|(id, rule)| (id.as_str(), rule)))
+        for warning in
+            unreachable_rules::warnings(&self.library(), configured.iter().map(|(id, rule)| (id.as_str(), rule)))
         {
             tracing::warn!("{warning}");
         }
-        txn.rules().set_profile_rules(wanted, now);
+        txn.rules().set_profile_rules(configured, now);
         if *txn.rules() != before {
             txn.persist_rules();
             // Delete the counters of removed rules and initialize those of new ones.
             let ids = |rules: &Rules| rules.all().iter().map(|active| active.id.clone()).collect::<Vec<_>>();
-            let matching = [ids(&before), ids(txn.rules())].concat();
-            matching.iter().for_each(|id| txn.persist_rule_counters(id));
+            let affected = [ids(&before), ids(txn.rules())].concat();
+            affected.iter().for_each(|id| txn.persist_rule_counters(id));
         }
     }
 

@@ -54,31 +54,31 @@ fn with<V: Default>(series: &Series<V>, key: (&'static str, String), change: imp
 
 impl Metrics {
     /// Increments a counter.
-    pub(crate) fn count(&self, name: &'static str, of: &[(&str, &str)]) {
-        with(&self.counters, (name, labels(of)), |counter| {
+    pub(crate) fn count(&self, name: &'static str, label_pairs: &[(&str, &str)]) {
+        with(&self.counters, (name, labels(label_pairs)), |counter| {
             counter.fetch_add(1, Ordering::Relaxed);
         });
     }
 
     /// Increments a counter with caller-controlled labels. Beyond the limits, their values become `other`.
-    pub(crate) fn count_untrusted(&self, name: &'static str, of: &[(&str, &str)]) {
-        let key = (name, labels(of));
-        let others = of.iter().map(|(label, _)| (*label, "other")).collect::<Vec<_>>();
+    pub(crate) fn count_untrusted(&self, name: &'static str, label_pairs: &[(&str, &str)]) {
+        let key = (name, labels(label_pairs));
+        let others = label_pairs.iter().map(|(label, _)| (*label, "other")).collect::<Vec<_>>();
         let has_capacity = || {
             let counters = self.counters.read().unwrap_or_else(PoisonError::into_inner);
             let own = counters.range((name, String::new())..).take_while(|((other, _), _)| *other == name);
             counters.contains_key(&key) || own.take(MAX_UNTRUSTED_SERIES).count() < MAX_UNTRUSTED_SERIES
         };
-        let is_short = of.iter().all(|(_, value)| value.len() <= MAX_UNTRUSTED_LABEL_BYTES);
-        self.count(name, if is_short && has_capacity() { of } else { &others });
+        let is_short = label_pairs.iter().all(|(_, value)| value.len() <= MAX_UNTRUSTED_LABEL_BYTES);
+        self.count(name, if is_short && has_capacity() { label_pairs } else { &others });
     }
 
     /// Adds a duration to a histogram.
-    pub(crate) fn observe(&self, name: &'static str, of: &[(&str, &str)], duration: Duration) {
-        with(&self.durations, (name, labels(of)), |histogram: &Histogram| {
-            for (class, max) in histogram.buckets.iter().zip(BUCKETS) {
+    pub(crate) fn observe(&self, name: &'static str, label_pairs: &[(&str, &str)], duration: Duration) {
+        with(&self.durations, (name, labels(label_pairs)), |histogram: &Histogram| {
+            for (bucket_count, max) in histogram.buckets.iter().zip(BUCKETS) {
                 if duration.as_secs_f64() <= max {
-                    class.fetch_add(1, Ordering::Relaxed);
+                    bucket_count.fetch_add(1, Ordering::Relaxed);
                 }
             }
             histogram.count.fetch_add(1, Ordering::Relaxed);
@@ -92,9 +92,9 @@ impl Metrics {
         let mut text = String::new();
         let mut last = "";
         for (kind, values) in [("gauge", gauges), ("counter", counters)] {
-            for (name, of, value) in values {
+            for (name, label_pairs, value) in values {
                 begin(&mut text, &mut last, name, kind);
-                line(&mut text, name, &labels(of), value);
+                line(&mut text, name, &labels(label_pairs), value);
             }
         }
         for ((name, labels), counter) in self.counters.read().unwrap_or_else(PoisonError::into_inner).iter() {
@@ -103,16 +103,16 @@ impl Metrics {
         }
         for ((name, labels), histogram) in self.durations.read().unwrap_or_else(PoisonError::into_inner).iter() {
             begin(&mut text, &mut last, name, "histogram");
-            let with_end = |end: &str| match labels.is_empty() {
-                true => format!("le=\"{end}\""),
-                false => format!("{labels},le=\"{end}\""),
+            let with_upper_bound = |bound: &str| match labels.is_empty() {
+                true => format!("le=\"{bound}\""),
+                false => format!("{labels},le=\"{bound}\""),
             };
             let count = histogram.count.load(Ordering::Relaxed);
-            for (class, max) in histogram.buckets.iter().zip(BUCKETS) {
+            for (bucket_count, max) in histogram.buckets.iter().zip(BUCKETS) {
                 let bucket = format!("{name}_bucket");
-                line(&mut text, &bucket, &with_end(&max.to_string()), class.load(Ordering::Relaxed));
+                line(&mut text, &bucket, &with_upper_bound(&max.to_string()), bucket_count.load(Ordering::Relaxed));
             }
-            line(&mut text, &format!("{name}_bucket"), &with_end("+Inf"), count);
+            line(&mut text, &format!("{name}_bucket"), &with_upper_bound("+Inf"), count);
             let seconds = histogram.micros.load(Ordering::Relaxed) as f64 / 1_000_000.0;
             line(&mut text, &format!("{name}_sum"), labels, seconds);
             line(&mut text, &format!("{name}_count"), labels, count);
@@ -121,6 +121,7 @@ impl Metrics {
     }
 }
 
+/// Writes the `# TYPE` line before the first sample of each metric. `last` is the name of the previous sample.
 fn begin<'n>(text: &mut String, last: &mut &'n str, name: &'n str, kind: &str) {
     if *last != name {
         // Writing to a string cannot fail.

@@ -179,7 +179,7 @@ impl Operations {
     }
 
     pub(crate) fn contains(&self, name: &str) -> bool {
-        self.0.iter().any(|expected| expected.matches(name))
+        self.0.iter().any(|glob| glob.matches(name))
     }
 }
 

@@ -22,16 +22,16 @@ impl Span {
     }
 
     fn parse(text: &str) -> Option<Span> {
-        let digits = text.find(|character: char| !character.is_ascii_digit() && character != '.')?;
-        let (number, unit) = text.split_at(digits);
-        let seconds = match unit {
+        let unit_start = text.find(|character: char| !character.is_ascii_digit() && character != '.')?;
+        let (number, unit) = text.split_at(unit_start);
+        let seconds_per_unit = match unit {
             "ms" => 0.001,
             "s" => 1.0,
             "m" => 60.0,
             "h" => 3_600.0,
             _ => return None,
         };
-        Duration::try_from_secs_f64(number.parse::<f64>().ok()? * seconds).ok().map(Span)
+        Duration::try_from_secs_f64(number.parse::<f64>().ok()? * seconds_per_unit).ok().map(Span)
     }
 }
 

@@ -33,6 +33,7 @@ impl Stage {
         }
     }
 
+    /// The stage's part of a subject digest. Changing a name changes seeded faults and breaks the replay of old logs.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Stage::Connection => "wire",

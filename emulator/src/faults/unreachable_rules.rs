@@ -16,14 +16,14 @@ fn reason(library: &Library, rule: &Rule) -> Option<String> {
     {
         return Some(format!("no resource type matches {}", glob.as_str()));
     }
-    let acts = |operation: &&str| {
+    let is_applicable = |operation: &&str| {
         Stage::ALL.into_iter().any(|stage| stage.applies_to(operation) && rule.then.applies_at(stage, operation))
     };
-    let useful: Vec<&str> = NAMES.into_iter().filter(acts).collect();
-    if useful.iter().any(|operation| rule.when.operation.contains(operation)) {
+    let applicable: Vec<&str> = NAMES.into_iter().filter(is_applicable).collect();
+    if applicable.iter().any(|operation| rule.when.operation.contains(operation)) {
         return None;
     }
-    Some(format!("its action applies only to {}", useful.join(", ")))
+    Some(format!("its action applies only to {}", applicable.join(", ")))
 }
 
 #[cfg(test)]

@@ -77,8 +77,8 @@ fn scalar(types: &Value, value: &Value) -> Option<Value> {
             Some(Value::from(float as i64))
         }
         ("number", Value::String(text)) => {
-            let whole = text.parse::<i64>().ok().map(Value::from);
-            whole.or_else(|| text.parse::<f64>().ok().and_then(Number::from_f64).map(Value::Number))
+            let integer = text.parse::<i64>().ok().map(Value::from);
+            integer.or_else(|| text.parse::<f64>().ok().and_then(Number::from_f64).map(Value::Number))
         }
         _ => None,
     })

@@ -53,11 +53,11 @@ fn apply_to_members(
         match fields.get_mut(name) {
             Some(field) => apply_at(resource, node, field, location),
             None => {
-                let is_hidden =
+                let is_read_or_write_only =
                     || resource.read_only.iter().chain(&resource.write_only).any(|path| path.matches(location));
                 if let Some(default) = resource.keyword(node, "default")
                     && !default.is_null()
-                    && !is_hidden()
+                    && !is_read_or_write_only()
                 {
                     fields.insert(name.clone(), default.clone());
                 }
@@ -83,10 +83,10 @@ pub(crate) fn apply_rules<'r>(
     }
     // Some default conflicts with the caller's input, so apply them one at a time.
     for rule in rules {
-        let mut with = model.clone();
-        apply_rule(resource, rule, &mut with);
-        if validator.model(&with).is_ok() {
-            *model = with;
+        let mut candidate = model.clone();
+        apply_rule(resource, rule, &mut candidate);
+        if validator.model(&candidate).is_ok() {
+            *model = candidate;
         }
     }
 }
@@ -94,10 +94,10 @@ pub(crate) fn apply_rules<'r>(
 fn apply_rule(resource: &ResourceType, rule: &DefaultRule, model: &mut Value) {
     let Some(path) = InstancePath::parse(&rule.path) else { return };
     let identifiers = resource.identifier_paths();
-    let mut others = identifiers.chain(&resource.read_only).chain(&resource.write_only);
-    let is_other = others
+    let mut excluded = identifiers.chain(&resource.read_only).chain(&resource.write_only);
+    let overlaps_excluded = excluded
         .any(|other| other.segments().starts_with(path.segments()) || path.segments().starts_with(other.segments()));
-    if is_other || rule.when.as_ref().is_some_and(|when| !holds(when, model)) {
+    if overlaps_excluded || rule.when.as_ref().is_some_and(|when| !holds(when, model)) {
         return;
     }
     let locations: Vec<String> = path

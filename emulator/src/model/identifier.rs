@@ -85,10 +85,12 @@ pub(crate) fn parse(
             let parts: Option<Vec<String>> = values.iter().map(text).collect();
             if let Some(parts) = parts {
                 let joined = parts.join("|");
+                // The parts `a|b`, `c` and `a`, `b|c` join to the same string. If the stored resource has the other
+                // split, the JSON itself is returned, so that the lookup misses it.
                 let is_ambiguous = joined.split('|').count() > parts.len();
-                let is_other =
+                let names_other_resource =
                     is_ambiguous && model_of(&joined).is_some_and(|model| parts_of(resource, &model) != Some(parts));
-                return Ok(ParsedIdentifier::Primary(if is_other { given.to_owned() } else { joined }));
+                return Ok(ParsedIdentifier::Primary(if names_other_resource { given.to_owned() } else { joined }));
             }
         }
         for (index, paths) in resource.additional_identifiers.iter().enumerate() {

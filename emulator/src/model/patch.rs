@@ -27,8 +27,12 @@ pub(crate) fn apply(document: &str, model: &Value) -> Result<Value, String> {
     for (index, operation) in operations.iter_mut().enumerate() {
         add_leading_slashes(operation);
         patched.apply(operation).map_err(|reason| {
-            let word = |field: &str| operation.get(field).and_then(Value::as_str).unwrap_or("?").to_owned();
-            format!("Invalid patch update: operation {index} ({} {}) {reason}", word("op"), word("path"))
+            let string_field = |field: &str| operation.get(field).and_then(Value::as_str).unwrap_or("?").to_owned();
+            format!(
+                "Invalid patch update: operation {index} ({} {}) {reason}",
+                string_field("op"),
+                string_field("path")
+            )
         })?;
     }
     Ok(patched.model)
@@ -82,8 +86,8 @@ impl Patched {
                 self.credit_removal(remove.path.as_str());
             }
             PatchOperation::Copy(copy) => self.charge_copy(copy.from.as_str(), copy.path.as_str())?,
-            PatchOperation::Move(refreshed) => {
-                let (from, path) = (refreshed.from.as_str(), refreshed.path.as_str());
+            PatchOperation::Move(moved) => {
+                let (from, path) = (moved.from.as_str(), moved.path.as_str());
                 if path.starts_with(&format!("{from}/")) {
                     return Err("cannot move a value into itself".to_owned());
                 }

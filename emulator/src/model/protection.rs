@@ -15,17 +15,17 @@ pub(crate) enum Violation {
 
 /// Compares a model with its patched version, reporting read-only violations first.
 pub(crate) fn check(resource: &ResourceType, current: &Value, patched: &Value) -> Result<(), Violation> {
-    let text = |list: &str, paths: Vec<&InstancePath>| {
+    let message = |list: &str, paths: Vec<&InstancePath>| {
         let pointers: Vec<&str> = paths.iter().map(|path| path.pointer()).collect();
         format!("Invalid patch update: {list} [{}] cannot be updated", pointers.join(", "))
     };
     let read_only = touched(&resource.read_only, current, patched);
     if !read_only.is_empty() {
-        return Err(Violation::ReadOnly(text("readOnlyProperties", read_only)));
+        return Err(Violation::ReadOnly(message("readOnlyProperties", read_only)));
     }
     let create_only = touched(&resource.create_only, current, patched);
     if !create_only.is_empty() {
-        return Err(Violation::CreateOnly(text("createOnlyProperties", create_only)));
+        return Err(Violation::CreateOnly(message("createOnlyProperties", create_only)));
     }
     Ok(())
 }

@@ -27,7 +27,11 @@ pub(crate) fn apply(facts: &ModelFacts, generator: &Generator<'_>, before: Optio
     additions.retain(|(path, _)| {
         let property = path.segments().first().and_then(|segment| segment.name()).unwrap_or_default();
         before.is_none_or(|before| before.get(property) != model.get(property))
-            && !generator.resource.write_only.iter().any(|hidden| path.segments().starts_with(hidden.segments()))
+            && !generator
+                .resource
+                .write_only
+                .iter()
+                .any(|write_only| path.segments().starts_with(write_only.segments()))
     });
     let mut try_add = |additions: &[(InstancePath, Addition)]| {
         let mut candidate = model.clone();

@@ -14,8 +14,8 @@ pub(crate) const RESERVED_TAG_MESSAGE: &str =
 
 pub(crate) fn location(resource: &ResourceType) -> Option<InstancePath> {
     let tagging = resource.schema.get("tagging");
-    let named = tagging.and_then(|tagging| tagging.get("tagProperty")?.as_str()).unwrap_or("/properties/Tags");
-    let path = InstancePath::parse(named)?;
+    let pointer = tagging.and_then(|tagging| tagging.get("tagProperty")?.as_str()).unwrap_or("/properties/Tags");
+    let path = InstancePath::parse(pointer)?;
     resource.node(&path).is_some().then_some(path)
 }
 
@@ -48,9 +48,9 @@ fn reserved(tags: &Value) -> Map<String, Value> {
 /// Whether `model` adds or changes a system tag relative to `known`.
 pub(crate) fn sets_reserved(resource: &ResourceType, known: &Value, model: &Value) -> bool {
     let Some(path) = location(resource) else { return false };
-    let of = |model: &Value| path.get(model).map(reserved).unwrap_or_default();
-    let known = of(known);
-    of(model).iter().any(|(name, value)| known.get(name) != Some(value))
+    let reserved_in = |model: &Value| path.get(model).map(reserved).unwrap_or_default();
+    let known = reserved_in(known);
+    reserved_in(model).iter().any(|(name, value)| known.get(name) != Some(value))
 }
 
 /// Adds the emulator's system tag, if the type supports system tags.
@@ -82,8 +82,8 @@ fn has_keys(resource: &ResourceType, path: &InstancePath) -> bool {
 pub(crate) fn restore_reserved(resource: &ResourceType, current: &Value, updated: &mut Value) {
     let Some(path) = location(resource) else { return };
     let known = path.get(current).map(reserved).unwrap_or_default();
-    let there = path.get(updated).map(reserved).unwrap_or_default();
-    let missing: Vec<(String, Value)> = known.into_iter().filter(|(name, _)| !there.contains_key(name)).collect();
+    let remaining = path.get(updated).map(reserved).unwrap_or_default();
+    let missing: Vec<(String, Value)> = known.into_iter().filter(|(name, _)| !remaining.contains_key(name)).collect();
     if missing.is_empty() {
         return;
     }

@@ -32,13 +32,13 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     let Desired { model: desired, rejection } = desired_state(core, &resource, members.text("DesiredState"))?;
     let rejection = authorization::rejection(call, members, &resource, Handler::Create).or(rejection);
     let is_named_by_caller = resource.primary_identifier.iter().all(|path| path.get(&desired).is_some());
-    let prepare = prepare(core, call.scope, &resource, None, &desired);
+    let prepared = prepare(core, call.scope, &resource, None, &desired);
     let digest = content_digest(call, Operation::Create, &resource.name, "", &desired.to_string());
     loop {
         let occurrence = call.txn().occurrence(digest);
         let key = (core.options.seed, &desired, occurrence);
         let context = Context::new(&core.service_data, call.scope, &resource.name, key, core.now());
-        let mut model = prepare.clone();
+        let mut model = prepared.clone();
         if core.options.switches.system_tags {
             let token = plan::token(core.options.seed, call.scope, digest, occurrence);
             tags::add_system_tag(&resource, &mut model, &token.to_string());

@@ -45,7 +45,7 @@ pub(super) fn visible_model(
 ) -> Option<Value> {
     let (stored, variations) = match read_fault {
         ReadFault::Missing => return None,
-        ReadFault::Text(model) => (model, &[][..]),
+        ReadFault::Stale(model) => (model, &[][..]),
         ReadFault::AsIs => (&found.model, &[][..]),
         ReadFault::With(variations) => (&found.model, variations.as_slice()),
     };

@@ -34,12 +34,12 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
         Some(token) => paginator.read(call, token, txn.now_ms())?,
         None => u64::MAX,
     };
-    let page = members.max_results().unwrap_or(DEFAULT_PAGE_SIZE);
+    let page_size = members.max_results().unwrap_or(DEFAULT_PAGE_SIZE);
     let allows = |filter: &[&str], name: &str| filter.is_empty() || filter.contains(&name);
     let mut wanted = txn
         .newest_before(call.scope, before)
         .filter(|request| allows(&operations, request.operation.name()) && allows(&statuses, request.status.name()));
-    let shown: Vec<&Request> = wanted.by_ref().take(page).collect();
+    let shown: Vec<&Request> = wanted.by_ref().take(page_size).collect();
     let next = wanted.next().and(shown.last()).map(|last| paginator.token(call, last.sequence, txn.now_ms()));
     let switches = &call.core.options.switches;
     let events: Vec<Value> = shown.iter().map(|request| event(request, txn.now(), switches)).collect();
@@ -60,8 +60,8 @@ pub(super) fn cancel_request(call: &Call<'_>, members: &Members<'_>) -> Result<V
             format!("Request {token} has already ended with status {}", request.status.name()),
         ));
     }
-    let at = request.token;
-    cancel(&mut txn, at);
+    let parsed_token = request.token;
+    cancel(&mut txn, parsed_token);
     let request = find_request(call, &txn, token)?;
     Ok(json!({"ProgressEvent": event(request, txn.now(), &call.core.options.switches)}))
 }

@@ -115,9 +115,9 @@ fn patched(
     tags::restore_reserved(resource, &stored, &mut patched);
     let subject = call.subject(&resource.name, Some(&found.identifier), members.text("PatchDocument"));
     if let Some(pointer) = injection::rejected_readback(&mut call.txn(), &subject, &patched) {
-        let place = pointer.strip_prefix("/properties").unwrap_or(&pointer);
+        let path = pointer.strip_prefix("/properties").unwrap_or(&pointer);
         return Err(ApiError::validation(format!(
-            "Model validation failed (#{place}: failed validation constraint for keyword [pattern])"
+            "Model validation failed (#{path}: failed validation constraint for keyword [pattern])"
         )));
     }
     let mut model = prepare(core, call.scope, resource, Some(&stored), &patched);

@@ -94,8 +94,9 @@ impl Library {
         let bundle = self.bundles.len();
         self.bundles.extend(root.bundle.map(|bytes| (root.name.clone(), bytes)));
         let bundled = root.bundled.into_iter().map(|type_name| (type_name, Origin::Bundle(bundle)));
-        let strings = root.files.into_iter().map(|(type_name, (file, text))| (type_name, Origin::Text { file, text }));
-        for (type_name, origin) in bundled.chain(strings) {
+        let from_files =
+            root.files.into_iter().map(|(type_name, (file, text))| (type_name, Origin::Text { file, text }));
+        for (type_name, origin) in bundled.chain(from_files) {
             let entry = Entry { origin, parsed: OnceLock::new() };
             if self.entries.insert(type_name.clone(), entry).is_some() {
                 self.replaced.push(type_name);

@@ -152,14 +152,14 @@ impl EmulatorBuilder {
             .build()
             .map_err(|source| EmulatorError::Runtime { source })?;
         let (listener, admin_listener) = {
-            let _within = runtime.enter();
-            let within = |listener, address| -> Result<Listener, EmulatorError> {
+            let _runtime_context = runtime.enter();
+            let into_async = |listener, address| -> Result<Listener, EmulatorError> {
                 let listener = tokio::net::TcpListener::from_std(listener)
                     .map_err(|source| EmulatorError::Bind { address, source })?;
                 Ok(Listener { listener, tls: tls.clone() })
             };
-            let admin = admin_listener.map(|(listener, address)| within(listener, address)).transpose()?;
-            (within(listener, address)?, admin)
+            let admin = admin_listener.map(|(listener, address)| into_async(listener, address)).transpose()?;
+            (into_async(listener, address)?, admin)
         };
         let (stop, stopped) = oneshot::channel();
         let server = std::thread::Builder::new()

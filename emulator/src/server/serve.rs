@@ -26,18 +26,18 @@ const TICK_INTERVAL: Duration = Duration::from_millis(100);
 pub(super) fn run(
     runtime: Runtime,
     listener: Listener,
-    admin_router: Option<Listener>,
+    admin_listener: Option<Listener>,
     core: &Arc<Core>,
     stopped: oneshot::Receiver<()>,
 ) {
-    if let Some(listener) = admin_router {
+    if let Some(listener) = admin_listener {
         runtime.spawn(serve(listener, http::admin_router(Arc::clone(core)), Arc::clone(core)));
     }
     let (end, ended) = channel();
-    let (router, supported) = (http::router(Arc::clone(core)), Arc::clone(core));
+    let (router, server_core) = (http::router(Arc::clone(core)), Arc::clone(core));
     runtime.spawn(async move {
-        let ticker = tokio::spawn(tick(Arc::clone(&supported)));
-        serve(listener, router, supported).await;
+        let ticker = tokio::spawn(tick(Arc::clone(&server_core)));
+        serve(listener, router, server_core).await;
         ticker.abort();
         // The receiver is gone after the timeout.
         let _ = end.send(());

@@ -105,14 +105,14 @@ fn attributes(call: &ServiceCall<'_>) -> String {
         ("vpc-max-security-groups-per-interface", "5"),
     ];
     let names = form::list(&call.form(), "AttributeName");
-    let expected = ALL.iter().filter(|(name, _)| names.is_empty() || names.iter().any(|expected| expected == name));
+    let selected = ALL.iter().filter(|(name, _)| names.is_empty() || names.iter().any(|wanted| wanted == name));
     let item = |(name, value): &(&str, &str)| {
         format!(
             "<item><attributeName>{name}</attributeName><attributeValueSet><item>\
              <attributeValue>{value}</attributeValue></item></attributeValueSet></item>"
         )
     };
-    format!("<accountAttributeSet>{}</accountAttributeSet>", expected.map(item).collect::<String>())
+    format!("<accountAttributeSet>{}</accountAttributeSet>", selected.map(item).collect::<String>())
 }
 
 /// `Filter.N.Name` and `Filter.N.Value.M`. Every filter must match at least one of its values.

@@ -70,7 +70,7 @@ fn assume_role_with_web_identity(call: &ServiceCall<'_>) -> Result<String, Servi
         let text = "The ID Token provided is not a valid JWT. (You may see this error if you sent an Access Token)";
         ServiceError::new(400, "InvalidIdentityToken", text)
     })?;
-    let idempotency_key = |name: &str| {
+    let claim = |name: &str| {
         let value = claims.get(name).map(|value| value.as_array().and_then(|list| list.first()).unwrap_or(value));
         xml::escape(value.and_then(Value::as_str).unwrap_or_default())
     };
@@ -80,9 +80,9 @@ fn assume_role_with_web_identity(call: &ServiceCall<'_>) -> Result<String, Servi
         "{}{}<SubjectFromWebIdentityToken>{}</SubjectFromWebIdentityToken><Audience>{}</Audience><Provider>{}</Provider>",
         assumed(&principal, &role_id),
         credentials(&key, &session),
-        idempotency_key("sub"),
-        idempotency_key("aud"),
-        idempotency_key("iss").trim_start_matches("https://"),
+        claim("sub"),
+        claim("aud"),
+        claim("iss").trim_start_matches("https://"),
     ))
 }
 

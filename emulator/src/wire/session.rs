@@ -100,22 +100,22 @@ fn key_of(account: &str, number: u32, seed: u64) -> String {
     let head = (account & 0xff_ffff_ffff) << 7 | u64::from(number >> 16 & 0x7f);
     let mut bytes = head.to_be_bytes().get(2..).unwrap_or_default().to_vec();
     bytes.extend(((number & 0xffff) as u16).to_be_bytes());
-    bytes.extend(check(&bytes, seed));
+    bytes.extend(checksum(&bytes, seed));
     format!("ASIA{}", base32(&bytes))
 }
 
 /// Extracts the account from a key ID that [`key_of`] built with this seed.
 fn account_of(key: &str, seed: u64) -> Option<String> {
     let bytes = from_base32(key.strip_prefix("ASIA")?)?;
-    let (body, last) = bytes.split_at_checked(8)?;
-    if check(body, seed) != last {
+    let (body, given_checksum) = bytes.split_at_checked(8)?;
+    if checksum(body, seed) != given_checksum {
         return None;
     }
     let head = body.iter().take(6).fold(0u64, |head, byte| head << 8 | u64::from(*byte));
     Some(format!("{:012}", head >> 7 & 0xff_ffff_ffff))
 }
 
-fn check(bytes: &[u8], seed: u64) -> [u8; 2] {
+fn checksum(bytes: &[u8], seed: u64) -> [u8; 2] {
     let text = digest_hex(&["key", &seed.to_string(), &format!("{bytes:?}")]);
     let byte = |at: usize| text.get(at..at + 2).and_then(|digits| u8::from_str_radix(digits, 16).ok());
     [byte(0).unwrap_or_default(), byte(2).unwrap_or_default()]

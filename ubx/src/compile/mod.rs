@@ -20,7 +20,7 @@ use crate::program::Program;
 /// Schemas by package name.
 pub(crate) type Packages = BTreeMap<String, Arc<Package>>;
 
-/// `packages` has the installed ones among [`package_names`].
+/// Compiles the IR. `packages` holds the schemas of those [`package_names`] that are installed.
 pub(crate) fn compile(ir: &Ir, packages: &Packages) -> Result<Program> {
     let scope = scope::Scope::new(ir, packages)?;
     let mut program = lower::lower(ir, &scope)?;

@@ -17,13 +17,13 @@ use crate::error::{Error, Result};
 use crate::ir::{MAX_DEPTH, ValueType};
 use crate::program::{Expr, NodeId, Program};
 
-/// Variables can nest without limit. Below this depth, their contents are left to the provider.
+/// Variables can nest without limit. Beyond this depth, their contents are left to the provider.
 const MAX_VARIABLE_DEPTH: usize = 2 * MAX_DEPTH;
 
 struct Checker<'a> {
     scope: &'a Scope<'a>,
     variables: Variables<'a>,
-    /// The variable to use in place of another, by expected type.
+    /// The results of [`Self::conform`], by variable and expected type.
     conformed: HashMap<(NodeId, String), NodeId>,
     depth: usize,
 }
@@ -139,6 +139,7 @@ impl Checker<'_> {
         self.value(&mut copy, ty, package, &at)?;
         let mut conformed = id;
         if copy != *self.variables.value(id) {
+            // Redo the check after the literals have moved out, so that the copy refers to them instead of repeating them.
             self.variables.share_literals(id);
             copy = self.variables.value(id).clone();
             self.value(&mut copy, ty, package, &at)?;

@@ -1,7 +1,7 @@
 //! Copies inputs and locals whose value depends on the property that uses them.
 //!
 //! One map of tags can be a list in one resource and a map in another, so each expected type gets a copy. The copies
-//! share their literals: if one of them becomes secret, none keeps the literal in clear.
+//! share their literals: if one of them becomes secret, none keeps the literal in plaintext.
 
 use serde_json::Value as Json;
 
@@ -14,7 +14,7 @@ pub(super) struct Variables<'a> {
     types: Vec<ValueType>,
     /// By node, the end of its chain of plain references.
     definitions: Vec<NodeId>,
-    /// They depend on nothing, and so come first in the order.
+    /// The variables that [`Self::share_literals`] created. They depend on nothing, and so come first in the order.
     literals: Vec<NodeId>,
 }
 

@@ -55,7 +55,8 @@ impl Engine<'_> {
         Some(PathBuf::from(self.workspace.backend.strip_prefix("file://")?).join(".pulumi"))
     }
 
-    /// Saves two engine processes. Anything unexpected, such as a compressed state, is left to the engine.
+    /// Reads the state and tags from a local backend, which saves two engine processes. Returns `None` for anything
+    /// unexpected, such as a compressed state, so that the engine reads it instead.
     fn read_files(&self) -> Option<(Option<State>, Tags)> {
         let folder = self.local_backend()?.join("stacks").join(PROJECT);
         let read = |extension: &str| fs::read(folder.join(format!("{}.{extension}", self.artifact.manifest.stack)));

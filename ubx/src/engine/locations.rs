@@ -54,6 +54,8 @@ impl Engine<'_> {
             let known = probe.location.clone().or(&recorded);
             let expected = known.clone().or(&expected);
             merge(&mut tags, tag, known.clone());
+            // A provider of the IR that takes over the old one's name or resources must select the same location,
+            // unless its configured region differs, which may replace the resources instead.
             for (new, probe) in declared.iter().zip(declared_probes) {
                 let inherits = new.name == old.name || old.resource_names().any(|name| new.resources.contains(name));
                 if inherits && !location::may_replace(&old.settings, &new.settings) {

@@ -1,10 +1,10 @@
-//! The locks that the engine reports in a backend, and the records that prove whose they are.
+//! The locks that the engine reports in a backend, and the records that identify their holders.
 
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
-/// The longest time from an engine's start to its lock. It tells our engine from a later process with the same id.
+/// The longest time from an engine's start to its lock. It rules out a later process with the same id.
 const MAX_STARTUP_SECONDS: i64 = 120;
 
 /// An engine that this store started, or the holder of a lock.

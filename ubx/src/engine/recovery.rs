@@ -1,4 +1,4 @@
-//! Removes what a killed engine leaves in the backend: its lock and partly written files.
+//! Removes the lock and the partly written files that a killed engine leaves in the backend.
 //!
 //! This runs under the workspace's engine lock, so no engine that this store started for the stack is alive.
 
@@ -45,7 +45,7 @@ impl Engine<'_> {
     }
 
     /// The engine writes `.attrs` files in place, and then cannot open a stack whose optional attributes are cut off.
-    /// It also takes its own temporary files for locks. Neither kind of file holds state or excludes another process.
+    /// It also mistakes its temporary files for locks. Neither kind of file holds state or excludes another process.
     pub(super) fn remove_partial_files(&self) {
         let Some(root) = self.local_backend().filter(|_| self.started_file().exists()) else { return };
         let folders = [root.join("stacks").join(PROJECT), root];

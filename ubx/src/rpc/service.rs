@@ -27,7 +27,7 @@ pub(super) struct Service {
     store: Arc<Store>,
     schemas: Arc<SchemaCache>,
     shutdown: CancellationToken,
-    /// Every such task holds a receiver.
+    /// Each running task holds a receiver, so that [`Self::drained`] can wait until none is left.
     runs: watch::Sender<()>,
 }
 

@@ -121,7 +121,7 @@ pub(crate) fn drift(subcommand: Drift) -> Result<String, String> {
         Drift::Set { remote, scope, type_name, identifier, set, remove, check } => {
             let patch = patch(&set, &remove)?;
             let endpoint = if check { "drift?check=on" } else { "drift" };
-            let body = named(&scope, &type_name, &identifier, json!({"patch": patch}));
+            let body = with_resource_filter(&scope, &type_name, &identifier, json!({"patch": patch}));
             (remote, (Method::POST, endpoint.to_owned(), body))
         }
         Drift::Remove { remote, scope, type_name, identifier } => {
@@ -199,7 +199,7 @@ fn patch(set: &[String], remove: &[String]) -> Result<Vec<Value>, String> {
 }
 
 /// Adds the fields that select a resource to a request body.
-fn named(scope: &Scope, type_name: &str, identifier: &str, mut body: Value) -> String {
+fn with_resource_filter(scope: &Scope, type_name: &str, identifier: &str, mut body: Value) -> String {
     if let Some(fields) = body.as_object_mut() {
         let given = [
             ("account", scope.account.as_deref()),

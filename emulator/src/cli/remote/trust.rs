@@ -25,8 +25,8 @@ pub(super) fn connector(file: &Path) -> Result<TlsConnector, String> {
         roots.add(certificate.clone()).map_err(|error| invalid(&error))?;
     }
     let provider = Arc::new(ring::default_provider());
-    let signed = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
-    let verifier = PinningVerifier { certificates, signed: signed.map_err(|error| invalid(&error))? };
+    let webpki_verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
+    let verifier = PinningVerifier { certificates, webpki_verifier: webpki_verifier.map_err(|error| invalid(&error))? };
     let config = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
         .map_err(|error| invalid(&error))?
@@ -49,14 +49,14 @@ pub(super) fn server_name(authority: &str) -> Option<ServerName<'static>> {
 #[derive(Debug)]
 struct PinningVerifier {
     certificates: Vec<CertificateDer<'static>>,
-    signed: Arc<WebPkiServerVerifier>,
+    webpki_verifier: Arc<WebPkiServerVerifier>,
 }
 
 impl ServerCertVerifier for PinningVerifier {
     fn verify_server_cert(
         &self,
         certificate: &CertificateDer<'_>,
-        others: &[CertificateDer<'_>],
+        intermediates: &[CertificateDer<'_>],
         name: &ServerName<'_>,
         ocsp: &[u8],
         now: UnixTime,
@@ -64,7 +64,7 @@ impl ServerCertVerifier for PinningVerifier {
         if self.certificates.iter().any(|known| known.as_ref() == certificate.as_ref()) {
             return Ok(ServerCertVerified::assertion());
         }
-        self.signed.verify_server_cert(certificate, others, name, ocsp, now)
+        self.webpki_verifier.verify_server_cert(certificate, intermediates, name, ocsp, now)
     }
 
     fn verify_tls12_signature(
@@ -73,7 +73,7 @@ impl ServerCertVerifier for PinningVerifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.signed.verify_tls12_signature(message, certificate, signature)
+        self.webpki_verifier.verify_tls12_signature(message, certificate, signature)
     }
 
     fn verify_tls13_signature(
@@ -82,11 +82,11 @@ impl ServerCertVerifier for PinningVerifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.signed.verify_tls13_signature(message, certificate, signature)
+        self.webpki_verifier.verify_tls13_signature(message, certificate, signature)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.signed.supported_verify_schemes()
+        self.webpki_verifier.supported_verify_schemes()
     }
 }
 

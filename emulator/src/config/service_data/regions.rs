@@ -84,13 +84,13 @@ impl Regions {
 pub(crate) fn code(region: &str) -> String {
     let mut words = region.split('-');
     let mut code = words.next().unwrap_or_default().to_owned();
-    for function in words {
-        let second = ["north", "south"].iter().find_map(|first| function.strip_prefix(first)?.chars().next());
-        if function.bytes().all(|byte| byte.is_ascii_digit()) {
-            code.push_str(function);
+    for word in words {
+        let second_direction = ["north", "south"].iter().find_map(|first| word.strip_prefix(first)?.chars().next());
+        if word.bytes().all(|byte| byte.is_ascii_digit()) {
+            code.push_str(word);
         } else {
-            code.extend(function.chars().next());
-            code.extend(second);
+            code.extend(word.chars().next());
+            code.extend(second_direction);
         }
     }
     code

@@ -45,8 +45,10 @@ fn check(placeholder: &str) -> Result<(), String> {
     let is_known = match name.split_once(':') {
         None => is_name(name),
         Some(("shared" | "same", spec)) => is_random(spec),
-        Some(("after", of)) => of.rsplit_once(':').is_some_and(|(mark, path)| !mark.is_empty() && is_name(path)),
-        Some((function, of)) if FUNCTIONS.contains(&function) => is_name(of),
+        Some(("after", argument)) => {
+            argument.rsplit_once(':').is_some_and(|(separator, path)| !separator.is_empty() && is_name(path))
+        }
+        Some((function, argument)) if FUNCTIONS.contains(&function) => is_name(argument),
         Some(_) => is_random(name),
     };
     if is_known { Ok(()) } else { Err(format!("unknown placeholder {{{placeholder}}}")) }

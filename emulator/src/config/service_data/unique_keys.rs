@@ -50,7 +50,7 @@ fn create_only_name(resource: &ResourceType) -> Option<Vec<&str>> {
     let is_parent = |input: &&str| {
         *input != name
             && SCOPE_SUFFIXES.iter().any(|suffix| input.ends_with(suffix))
-            && !["Role", "Key"].iter().any(|function| input.contains(function))
+            && !["Role", "Key"].iter().any(|word| input.contains(word))
     };
     Some(std::iter::once(name).chain(inputs.filter(is_parent)).collect())
 }

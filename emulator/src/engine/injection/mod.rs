@@ -63,8 +63,8 @@ pub(crate) enum Admission {
 pub(crate) enum ReadFault {
     AsIs,
     Missing,
-    /// A model to return instead of the stored one.
-    Text(Box<str>),
+    /// The previous model, returned instead of the stored one.
+    Stale(Box<str>),
     With(Vec<ReadVariation>),
 }
 

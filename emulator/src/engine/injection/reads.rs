@@ -37,7 +37,7 @@ fn apply_read_lag(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource)
         if is_get { now < read_lag.missing_until || read_lag.missing_reads > 0 } else { now < read_lag.unlisted_until };
     let read_fault = match is_hidden {
         true => ReadFault::Missing,
-        false if now < read_lag.stale_until => ReadFault::Text(read_lag.stale.clone()?),
+        false if now < read_lag.stale_until => ReadFault::Stale(read_lag.stale.clone()?),
         false => return None,
     };
     if let Some(rule) = &read_lag.rule {

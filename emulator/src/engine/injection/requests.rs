@@ -30,13 +30,15 @@ fn apply(subject: &Subject<'_>, plan: &mut Plan, fired: Fired, scale: f64) {
     match then {
         Action::Fail(failure) => {
             let code = failure.code;
+            // Only some default messages have a placeholder for a reason.
             let has_detail =
                 code.text(&subject.message_context(), "").len() != code.text(&subject.message_context(), "x").len();
-            let named = failure.message.or_else(|| has_detail.then(|| code.text(&subject.message_context(), INJECTED)));
+            let base_message =
+                failure.message.or_else(|| has_detail.then(|| code.text(&subject.message_context(), INJECTED)));
             let message = match failure.service {
-                false => named,
+                false => base_message,
                 true => {
-                    let text = named.unwrap_or_else(|| code.text(&subject.message_context(), ""));
+                    let text = base_message.unwrap_or_else(|| code.text(&subject.message_context(), ""));
                     Some(text + &trailer(subject.type_name, code, &mut entropy))
                 }
             };
@@ -76,7 +78,7 @@ fn apply(subject: &Subject<'_>, plan: &mut Plan, fired: Fired, scale: f64) {
                 plan.stuck = true;
             }
         }
-        Action::Hook(hook) => run(subject, plan, hook),
+        Action::Hook(hook) => add_hook(subject, plan, hook),
         Action::Slow(Slow { factor, class }) => {
             if let Some(class) = class {
                 plan.duration = random(class, scale, entropy.within("duration"));
@@ -101,7 +103,7 @@ fn apply(subject: &Subject<'_>, plan: &mut Plan, fired: Fired, scale: f64) {
 }
 
 /// Adds a hook to the plan. A failing hook ends the request before its handler starts.
-fn run(subject: &Subject<'_>, plan: &mut Plan, hook: Hook) {
+fn add_hook(subject: &Subject<'_>, plan: &mut Plan, hook: Hook) {
     let action = subject.message_context().action;
     if hook.fails() {
         plan.outcome = Outcome::Failed {

@@ -154,8 +154,8 @@ pub(super) fn evaluate(txn: &mut Txn<'_>, stage: Stage, subject: &Subject<'_>) -
     if !matching.is_empty() {
         let occurrence = txn.count_subject(key);
         for active in matching {
-            let is_decided = |fired: &Fired| fired.then.ends_request();
-            if active.rule.then.ends_request() && fired.iter().any(is_decided) {
+            let decides_outcome = |fired: &Fired| fired.then.ends_request();
+            if active.rule.then.ends_request() && fired.iter().any(decides_outcome) {
                 continue;
             }
             let Some(one) = try_fire(txn, subject, active, (key, occurrence)) else { continue };
@@ -195,8 +195,9 @@ fn try_fire(
     (key, occurrence): (Digest, u64),
 ) -> Option<Fired> {
     let when = &active.rule.when;
-    let passed = unix_millis(subject.now).saturating_sub(active.since);
-    if when.from.is_some_and(|from| passed < from.millis()) || when.until.is_some_and(|until| passed >= until.millis())
+    let elapsed_ms = unix_millis(subject.now).saturating_sub(active.since);
+    if when.from.is_some_and(|from| elapsed_ms < from.millis())
+        || when.until.is_some_and(|until| elapsed_ms >= until.millis())
     {
         return None;
     }

@@ -101,7 +101,7 @@ const CANCEL_SECONDS: f64 = 1.0;
 /// Starts cancelling a request.
 pub(crate) fn cancel(txn: &mut Txn<'_>, token: Token) {
     let now = txn.now_ms();
-    let pause = millis(latency::seconds(CANCEL_SECONDS * txn.core().options.time_scale()));
+    let delay_ms = millis(latency::seconds(CANCEL_SECONDS * txn.core().options.time_scale()));
     txn.change_at(token, |request| match request.status {
         Status::Pending => {
             request.status = Status::CancelComplete;
@@ -109,8 +109,8 @@ pub(crate) fn cancel(txn: &mut Txn<'_>, token: Token) {
             request.event_time = now;
         }
         Status::InProgress => {
-            let work = request.ready_at().filter(|_| !request.plan.stuck).unwrap_or(u64::MAX);
-            request.cancel_at = Some(work.min(now.saturating_add(pause)).max(now));
+            let work_done_at = request.ready_at().filter(|_| !request.plan.stuck).unwrap_or(u64::MAX);
+            request.cancel_at = Some(work_done_at.min(now.saturating_add(delay_ms)).max(now));
             request.status = Status::CancelInProgress;
             request.event_time = now;
         }

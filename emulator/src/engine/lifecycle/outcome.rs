@@ -55,6 +55,7 @@ pub(super) fn part(
                 let Some(fields) = model.as_object_mut() else { return };
                 let optional: Vec<String> =
                     fields.keys().filter(|name| !is_always_applied(schema, name)).cloned().collect();
+                // `fraction` is the share that is applied, so the rest is selected for removal.
                 for name in selected(&optional, 1.0 - fraction, &entropy) {
                     fields.remove(&name);
                 }
@@ -115,9 +116,9 @@ fn is_always_applied(schema: &ResourceType, name: &str) -> bool {
 /// Selects a random fraction of the names, rounded up.
 fn selected(names: &[String], fraction: f64, entropy: &Entropy) -> Vec<String> {
     let count = (names.len() as f64 * fraction.clamp(0.0, 1.0)).ceil() as usize;
-    let mut random: Vec<(String, &String)> = names.iter().map(|name| (entropy.within(name).hex(8), name)).collect();
-    random.sort();
-    random.into_iter().take(count).map(|(_, name)| name.clone()).collect()
+    let mut ranked: Vec<(String, &String)> = names.iter().map(|name| (entropy.within(name).hex(8), name)).collect();
+    ranked.sort();
+    ranked.into_iter().take(count).map(|(_, name)| name.clone()).collect()
 }
 
 /// Sets the type's read-only status property, if it has one.

@@ -17,8 +17,8 @@ pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(),
     let names = names(&request.identifier, model);
     let facts = core.service_data.for_type(&request.table.type_name);
     for (table, resources) in txn.tables() {
-        let goes_with_it = facts.deletes_with.iter().any(|type_name| **type_name == *table.type_name);
-        if table.account != request.table.account || goes_with_it {
+        let is_deleted_with_it = facts.deletes_with.iter().any(|type_name| **type_name == *table.type_name);
+        if table.account != request.table.account || is_deleted_with_it {
             continue;
         }
         for other in resources {

@@ -169,8 +169,8 @@ const OWNER_ONLY: u32 = 0o600;
 #[cfg(unix)]
 fn restrict_to_owner(path: &Path, file: &File) {
     use std::os::unix::fs::PermissionsExt;
-    let is_open = file.metadata().is_ok_and(|found| found.permissions().mode() & 0o077 != 0);
-    if is_open && let Err(error) = file.set_permissions(std::fs::Permissions::from_mode(OWNER_ONLY)) {
+    let is_open_to_others = file.metadata().is_ok_and(|found| found.permissions().mode() & 0o077 != 0);
+    if is_open_to_others && let Err(error) = file.set_permissions(std::fs::Permissions::from_mode(OWNER_ONLY)) {
         tracing::warn!(path = %path.display(), %error, "failed to restrict the permissions of the state file");
     }
 }

@@ -88,25 +88,25 @@ impl Writer {
     }
 
     fn commit(&mut self, writes: Records, is_flush: bool) -> Result<(), String> {
-        let text = |error: &dyn std::fmt::Display| error.to_string();
-        let mut transaction = self.directory.database.begin_write().map_err(|error| text(&error))?;
+        let describe = |error: &dyn std::fmt::Display| error.to_string();
+        let mut transaction = self.directory.database.begin_write().map_err(|error| describe(&error))?;
         self.has_unflushed = self.durability == Durability::None && !is_flush;
         if self.has_unflushed {
-            transaction.set_durability(redb::Durability::None).map_err(|error| text(&error))?;
+            transaction.set_durability(redb::Durability::None).map_err(|error| describe(&error))?;
         } else {
             // Avoids a full scan when the database is opened after a crash.
             transaction.set_quick_repair(true);
         }
         for (kind, records) in writes {
-            let mut table = transaction.open_table(definition(kind)).map_err(|error| text(&error))?;
+            let mut table = transaction.open_table(definition(kind)).map_err(|error| describe(&error))?;
             for (key, value) in records {
                 match value {
-                    Some(value) => drop(table.insert(&*key, &*value).map_err(|error| text(&error))?),
-                    None => drop(table.remove(&*key).map_err(|error| text(&error))?),
+                    Some(value) => drop(table.insert(&*key, &*value).map_err(|error| describe(&error))?),
+                    None => drop(table.remove(&*key).map_err(|error| describe(&error))?),
                 }
             }
         }
-        transaction.commit().map_err(|error| text(&error))
+        transaction.commit().map_err(|error| describe(&error))
     }
 }
 

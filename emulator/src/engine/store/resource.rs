@@ -12,7 +12,8 @@ pub(crate) struct Resource {
     pub(crate) identifier: Box<str>,
     /// The whole model as compact JSON, write-only values included.
     pub(crate) model: Box<str>,
-    /// A digest of the values of each additional identifier, `None` where the model lacks one.
+    /// A digest of the values of each additional identifier, `None` where the model lacks one. `Core::record` may
+    /// append the digest of the unique key.
     pub(crate) additional: Box<[Option<Digest>]>,
     /// A digest of the list handler's required inputs, if the model has all of them.
     pub(crate) list_key: Option<Digest>,

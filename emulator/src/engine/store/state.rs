@@ -34,7 +34,7 @@ pub(crate) struct State {
     pub(super) client_tokens: HashMap<(Scope, Box<str>), ClientToken>,
     /// Client tokens by first use, for expiry.
     pub(super) client_token_ages: BTreeSet<(u64, Scope, Box<str>)>,
-    /// The number of accepted requests per content digest.
+    /// Counters by content digest: of accepted requests, drift creates, STS sessions and `blocks` references.
     pub(super) occurrences: HashMap<Digest, u64>,
     pub(super) rules: Rules,
     /// The data of companion services.

@@ -43,8 +43,8 @@ pub(crate) fn client_model(resource: Option<&ResourceType>, document: &mut Value
 }
 
 /// Masks unknown properties along the path to a write-only value. `node` is the schema of `value`.
-fn mask_unknown(resource: &ResourceType, node: Option<&Value>, prefix: &[Segment], value: &mut Value) {
-    let Some((segment, rest)) = prefix.split_first() else { return };
+fn mask_unknown(resource: &ResourceType, node: Option<&Value>, segments: &[Segment], value: &mut Value) {
+    let Some((segment, rest)) = segments.split_first() else { return };
     match (value, segment) {
         (Value::Object(fields), Segment::Each) => {
             let each = node.and_then(|node| resource.child(node, None));
@@ -71,7 +71,7 @@ fn mask_unknown(resource: &ResourceType, node: Option<&Value>, prefix: &[Segment
         }
         (Value::Array(items), _) => {
             let each = node.and_then(|node| resource.child(node, None));
-            let rest = if *segment == Segment::Each { rest } else { prefix };
+            let rest = if *segment == Segment::Each { rest } else { segments };
             items.iter_mut().for_each(|item| mask_unknown(resource, each, rest, item));
         }
         // A scalar where a container is expected could be a misplaced secret.

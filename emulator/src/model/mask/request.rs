@@ -29,9 +29,9 @@ impl CallContext<'_> {
         let is_safe = has_member(self.operation, name)
             && match (name, &mut member) {
                 ("Identifier", Value::String(text)) => {
-                    let hidden = self.resource.map(|resource| identifier(resource, text).into_owned());
-                    match hidden {
-                        Some(hidden) => *text = hidden,
+                    let masked = self.resource.map(|resource| identifier(resource, text).into_owned());
+                    match masked {
+                        Some(masked) => *text = masked,
                         None if text.trim_start().starts_with('{') => MASK.clone_into(text),
                         None => {}
                     }
@@ -66,14 +66,14 @@ pub(crate) fn identifier<'t>(resource: &ResourceType, given: &'t str) -> Cow<'t,
     let Ok(Value::Object(mut fields)) = json::parse(given) else { return Cow::Borrowed(MASK) };
     let paths = || resource.identifier_paths();
     let is_part = |name: &str| paths().any(|path: &InstancePath| path.short_name() == name || path.pointer() == name);
-    let mut is_hidden = false;
+    let mut is_masked = false;
     for (name, member) in &mut fields {
         if !is_part(name) || member.is_object() || member.is_array() {
             *member = Value::from(MASK);
-            is_hidden = true;
+            is_masked = true;
         }
     }
-    if is_hidden { Cow::Owned(Value::Object(fields).to_string()) } else { Cow::Borrowed(given) }
+    if is_masked { Cow::Owned(Value::Object(fields).to_string()) } else { Cow::Borrowed(given) }
 }
 
 #[cfg(test)]

@@ -123,7 +123,8 @@ fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: 
         // An ARN in the identifier is the value being generated.
         property(part.short_name()).filter(|_| !part.short_name().to_ascii_lowercase().ends_with("arn"))
     };
-    let is_own = placeholder.index + 1 == placeholder.count;
+    // The last placeholder stands for the resource itself, and earlier ones for its parents.
+    let is_last = placeholder.index + 1 == placeholder.count;
     let own = || {
         let endings: &[&str] = if word.ends_with("Name") { &["Name"] } else { &["Id", "Identifier"] };
         let typed_names = endings.iter().flat_map(|ending| [format!("{kind}{ending}"), (*ending).to_owned()]);
@@ -133,16 +134,16 @@ fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: 
     if stem.is_empty() || word == "ResourceId" || word == "ResourcePath" {
         return own().or_else(by_position).or_else(|| named(generator, word));
     }
-    by_word().or_else(by_position).or_else(|| is_own.then(|| own().or_else(|| named(generator, word))).flatten())
+    by_word().or_else(by_position).or_else(|| is_last.then(|| own().or_else(|| named(generator, word))).flatten())
 }
 
 /// Falls back to the resource's name for name placeholders, and for IDs unless only an ARN identifies the resource.
 fn named(generator: &Generator<'_>, word: &str) -> Option<String> {
-    let is_identifying = generator.resource.primary_identifier.iter().any(|part| {
+    let has_non_arn_identifier = generator.resource.primary_identifier.iter().any(|part| {
         let name = part.short_name().to_ascii_lowercase();
         !name.ends_with("arn")
     });
-    (word.ends_with("Name") || is_identifying).then(|| generator.own_name.clone())
+    (word.ends_with("Name") || has_non_arn_identifier).then(|| generator.own_name.clone())
 }
 
 #[cfg(test)]

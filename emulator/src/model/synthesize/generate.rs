@@ -130,7 +130,7 @@ impl Generator<'_> {
     fn number(&self, node: &Value, name: &str, is_integer: bool) -> Option<Value> {
         let bound = |keyword: &str| self.resource.keyword(node, keyword).and_then(Value::as_f64);
         let name = name.to_ascii_lowercase();
-        let named = if name.ends_with("time") || name.ends_with("edat") || name.ends_with("date") {
+        let by_name = if name.ends_with("time") || name.ends_with("edat") || name.ends_with("date") {
             self.context.epoch() as f64
         } else if name.ends_with("port") {
             443.0
@@ -141,8 +141,8 @@ impl Generator<'_> {
         };
         let min = bound("minimum").or_else(|| bound("exclusiveMinimum").map(|min| min + 1.0));
         let unit = bound("multipleOf");
-        let tries = [
-            Some(named),
+        let proposals = [
+            Some(by_name),
             min,
             min.zip(unit).map(|(min, unit)| (min / unit).ceil() * unit),
             unit,
@@ -157,13 +157,13 @@ impl Generator<'_> {
                 Value::from(number)
             }
         };
-        tries.into_iter().flatten().map(as_value).find(|value| self.validator.accepts(node, value))
+        proposals.into_iter().flatten().map(as_value).find(|value| self.validator.accepts(node, value))
     }
 
     fn array(&self, node: &Value, name: &str, entropy: &Entropy, depth: usize) -> Option<Value> {
         let mut min = self.resource.keyword(node, "minItems").and_then(Value::as_u64).unwrap_or(0).min(64);
-        let is_full = min == 0 && depth < self.optional_depth;
-        if is_full && self.resource.keyword(node, "maxItems").and_then(Value::as_u64) != Some(0) {
+        let adds_optional_element = min == 0 && depth < self.optional_depth;
+        if adds_optional_element && self.resource.keyword(node, "maxItems").and_then(Value::as_u64) != Some(0) {
             min = 1;
         }
         let each = self.resource.keyword(node, "items");
@@ -176,7 +176,7 @@ impl Generator<'_> {
                     match self.distinct(each, singular, &entropy, depth, &items) {
                         Some(item) => item,
                         // Omit an optional element that cannot be generated.
-                        None if is_full => break,
+                        None if adds_optional_element => break,
                         None => return None,
                     }
                 }

@@ -39,7 +39,7 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
     for path in &resource.primary_identifier {
         if !resource.is_read_only(path) && path.get(model).is_none() {
             let entropy = context.entropy.within(path.pointer());
-            let value = known(&generator, path, model)
+            let value = from_service_data(&generator, path, model)
                 .or_else(|| generator.name(resource.node(path)?, &entropy))
                 .or_else(|| generator.value(resource.node(path)?, path.short_name(), &entropy))
                 .unwrap_or_else(|| Value::String(entropy.clone().lower(20)));
@@ -94,7 +94,7 @@ fn is_id(path: &InstancePath) -> bool {
 }
 
 /// Returns the value that service data defines for a path, if any.
-fn known(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Option<Value> {
+fn from_service_data(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Option<Value> {
     match by_rule(generator, path, model, |_| true) {
         RuleResult::Value(value) => Some(value),
         RuleResult::NoRule | RuleResult::Absent | RuleResult::Invalid => None,
@@ -108,7 +108,7 @@ fn name_by_template(generator: &Generator<'_>, model: &mut Value) {
     for path in paths.filter(|path| path.segments().len() == 1 && !path.has_wildcard()) {
         if path.get(model).is_none()
             && !generator.resource.is_read_only(&path)
-            && let Some(value) = known(generator, &path, model)
+            && let Some(value) = from_service_data(generator, &path, model)
         {
             path.set(model, value);
         }
@@ -127,9 +127,9 @@ fn name_by_arn(generator: &Generator<'_>, model: &mut Value) {
     let Some(path) = property.and_then(|property| InstancePath::parse(&format!("/properties/{property}"))) else {
         return;
     };
-    let is_hidden = resource.write_only.iter().any(|hidden| hidden.segments() == path.segments());
+    let is_write_only = resource.write_only.iter().any(|write_only| write_only.segments() == path.segments());
     if path.get(model).is_none()
-        && !is_hidden
+        && !is_write_only
         && !resource.is_read_only(&path)
         && let Some(node) = resource.node(&path)
         && resource.keyword(node, "type").and_then(Value::as_str) == Some("string")
@@ -146,7 +146,7 @@ fn add_templated_fields(generator: &Generator<'_>, model: &mut Value) {
         let is_generated = generator.resource.read_only.iter().any(|known| path.below(known.segments()).is_some());
         if is_generated
             && path.get(model).is_none()
-            && let Some(value) = known(generator, &path, model)
+            && let Some(value) = from_service_data(generator, &path, model)
         {
             path.set(model, value);
         }
@@ -236,8 +236,8 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
     });
 }
 
-/// Returns the generator for a path. List elements are keyed by identifier, so they stay stable when an update resends
-/// them.
+/// Returns the random generator for a path. Inside lists it is keyed by the resource's identifier, so generated values
+/// stay stable when an update resends the elements.
 fn base_entropy(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Entropy {
     let context = generator.context;
     let identifier = identifier::from_model(generator.resource, model).filter(|_| path.has_wildcard());

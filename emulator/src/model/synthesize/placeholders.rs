@@ -31,26 +31,26 @@ impl Context<'_> {
         if let Some((name, substitute)) = placeholder.split_once('|') {
             return Some(self.placeholder(name, model, entropy).unwrap_or_else(|| substitute.to_owned()));
         }
-        if let Some((what, of)) = placeholder.split_once(':') {
-            return match what {
-                "ref" => scalar_string(at(model, of)?),
-                "last" => scalar_string(at(model, of)?).map(|text| last(&text).to_owned()),
+        if let Some((function, argument)) = placeholder.split_once(':') {
+            return match function {
+                "ref" => scalar_string(at(model, argument)?),
+                "last" => scalar_string(at(model, argument)?).map(|text| last(&text).to_owned()),
                 "after" => {
-                    let (mark, path) = of.rsplit_once(':')?;
-                    scalar_string(at(model, path)?)?.split_once(mark).map(|(_, text)| text.to_owned())
+                    let (separator, path) = argument.rsplit_once(':')?;
+                    scalar_string(at(model, path)?)?.split_once(separator).map(|(_, text)| text.to_owned())
                 }
-                "dashed" => scalar_string(at(model, of)?).map(|text| text.replace('.', "-")),
-                "lowered" => scalar_string(at(model, of)?).map(|text| text.to_lowercase()),
-                "count" => Some(at(model, of)?.as_array()?.len().to_string()),
-                "table" => self.service_data.regional_value(of, &self.scope.region).map(str::to_owned),
-                "zone-id" => self.zone_id(&scalar_string(at(model, of)?)?),
+                "dashed" => scalar_string(at(model, argument)?).map(|text| text.replace('.', "-")),
+                "lowered" => scalar_string(at(model, argument)?).map(|text| text.to_lowercase()),
+                "count" => Some(at(model, argument)?.as_array()?.len().to_string()),
+                "table" => self.service_data.regional_value(argument, &self.scope.region).map(str::to_owned),
+                "zone-id" => self.zone_id(&scalar_string(at(model, argument)?)?),
                 "same" | "shared" => {
-                    let (alphabet, length) = of.split_once(':')?;
-                    let own = || self.entropy.within("same").within(of);
-                    let mut entropy = if what == "same" { own() } else { self.shared(self.namespace) };
+                    let (alphabet, length) = argument.split_once(':')?;
+                    let own = || self.entropy.within("same").within(argument);
+                    let mut entropy = if function == "same" { own() } else { self.shared(self.namespace) };
                     random(&mut entropy, alphabet, length)
                 }
-                _ => random(entropy, what, of),
+                _ => random(entropy, function, argument),
             };
         }
         match placeholder {

@@ -17,7 +17,7 @@ pub enum Size {
     /// Required properties only.
     #[default]
     Minimal,
-    /// Every writable, non-deprecated property down to four levels, with one element in each list.
+    /// Every writable, non-deprecated property down to six levels of objects and lists, with one element in each list.
     Maximal,
 }
 

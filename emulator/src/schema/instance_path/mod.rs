@@ -62,12 +62,12 @@ impl InstancePath {
 
     /// Sets the value at a path without `*`, creating parent objects. Returns false if a parent is not an object.
     pub(crate) fn set(&self, document: &mut Value, value: Value) -> bool {
-        let mut location = document;
+        let mut slot = document;
         for segment in &self.segments {
-            let (Some(name), Value::Object(fields)) = (segment.name(), location) else { return false };
-            location = fields.entry(name).or_insert_with(|| Value::Object(serde_json::Map::new()));
+            let (Some(name), Value::Object(fields)) = (segment.name(), slot) else { return false };
+            slot = fields.entry(name).or_insert_with(|| Value::Object(serde_json::Map::new()));
         }
-        *location = value;
+        *slot = value;
         true
     }
 
@@ -105,18 +105,19 @@ impl InstancePath {
 
     /// Whether the path matches a concrete location. Array indexes match `*`.
     pub(crate) fn matches(&self, location: &[String]) -> bool {
-        let mut locations = location.iter();
+        let mut steps = location.iter();
         for segment in &self.segments {
-            let Some(mut location) = locations.next() else { return false };
-            if segment.name().is_some() && location.parse::<usize>().is_ok() {
-                let Some(next) = locations.next() else { return false };
-                location = next;
+            let Some(mut step) = steps.next() else { return false };
+            // An index where the path has a name means that the path omits the `*`.
+            if segment.name().is_some() && step.parse::<usize>().is_ok() {
+                let Some(next) = steps.next() else { return false };
+                step = next;
             }
-            if segment.name().is_some_and(|name| name != location) {
+            if segment.name().is_some_and(|name| name != step) {
                 return false;
             }
         }
-        locations.next().is_none()
+        steps.next().is_none()
     }
 }
 

@@ -206,7 +206,7 @@ impl Leaf<'_> {
         Ok(candidates.into_iter().nth(selected).filter(|candidate| Some(candidate) != self.value))
     }
 
-    /// Avoids adding a prefix or suffix that the input already has.
+    /// Avoids adding a prefix or suffix that the input already has, and unwraps the result of an object transform.
     fn without_repeated_affix(&self, candidate: Value) -> Value {
         match (&candidate, self.value) {
             (Value::String(text), Some(Value::String(given))) => {

@@ -40,16 +40,16 @@ pub(super) fn at_path(
     let steps: Vec<String> = endpoint.split('/').skip(1).map(form::decode_percent).collect();
     let to_json = |view: ResourceView| view.to_json();
     match (method, steps.as_slice()) {
-        ("POST", [account, at, type_name]) => {
+        ("POST", [account, region, type_name]) => {
             let model = if body.is_empty() { None } else { Some(read_body(body)?) };
             let location =
-                ResourceLocation { account: account.clone(), region: at.clone(), type_name: type_name.clone() };
+                ResourceLocation { account: account.clone(), region: region.clone(), type_name: type_name.clone() };
             admin.create(&location, model).map(to_json)
         }
-        (_, [account, at, type_name, identifier]) => {
+        (_, [account, region, type_name, identifier]) => {
             let filter = ResourceFilter {
                 account: Some(account.clone()),
-                region: Some(at.clone()),
+                region: Some(region.clone()),
                 type_name: Some(type_name.clone()),
                 identifier: Some(identifier.clone()),
             };

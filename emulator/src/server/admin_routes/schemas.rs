@@ -10,16 +10,16 @@ pub(super) fn list(admin: &Admin, core: &Core, details: bool) -> Value {
     let library = core.library();
     let skipped: Vec<Value> =
         library.skipped().iter().map(|(file, reason)| json!({"file": file, "reason": reason})).collect();
-    let supported: Vec<&str> = library.type_names().collect();
+    let type_names: Vec<&str> = library.type_names().collect();
     let mut response = json!({
-        "types": supported,
+        "types": type_names,
         "skippedFiles": skipped,
         "replacedTypes": library.replaced(),
         "skippedPatterns": core.patterns.skipped(),
         "patternsGivenUp": core.patterns.aborted(),
     });
     if details {
-        let details: serde_json::Map<String, Value> = supported
+        let details: serde_json::Map<String, Value> = type_names
             .iter()
             .filter_map(|name| Some(((*name).to_owned(), serde_json::to_value(admin.type_report(name)?).ok()?)))
             .collect();

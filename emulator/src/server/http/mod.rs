@@ -129,7 +129,7 @@ fn endpoint(core: &Arc<Core>, parts: &Parts, body: &[u8], target: &Target) -> Re
 fn reply(core: &Arc<Core>, parts: &Parts, body: &[u8], id: &str) -> Reply {
     let caller = caller::of(core, parts);
     let target = route::route(parts, &caller, body);
-    if is_signed(&target, parts, body)
+    if needs_signature(&target, parts, body)
         && let Err(rejection) = signature::check(core, parts, body)
     {
         return Reply::Now(signature_error(&target, &rejection, id));
@@ -163,7 +163,7 @@ fn reply(core: &Arc<Core>, parts: &Parts, body: &[u8], id: &str) -> Reply {
 }
 
 /// Whether the call needs a signature. A caller of AssumeRoleWithWebIdentity has no key yet.
-fn is_signed(target: &Target, parts: &Parts, body: &[u8]) -> bool {
+fn needs_signature(target: &Target, parts: &Parts, body: &[u8]) -> bool {
     match target {
         Target::Admin(_) | Target::Metrics => false,
         Target::Service(service) if service.name() == "sts" => {

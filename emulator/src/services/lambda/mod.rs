@@ -150,8 +150,8 @@ struct Function {
 impl Function {
     fn find(call: &ServiceCall<'_>) -> Result<Function, ServiceError> {
         let rest = call.request.parts.uri.path().strip_prefix(FUNCTIONS_PATH).unwrap_or_default();
-        let request = form::decode_percent(rest.split('/').next().unwrap_or_default());
-        let name = function_name(&request);
+        let name_or_arn = form::decode_percent(rest.split('/').next().unwrap_or_default());
+        let name = function_name(&name_or_arn);
         let scope = &call.request.caller.scope;
         let arn = format!("arn:{}:lambda:{}:{}:function:{name}", scope.partition(), scope.region, scope.account);
         let txn = call.txn();
@@ -183,7 +183,7 @@ impl Function {
             "Architectures",
             "Layers",
         ];
-        let mut summary = json!({
+        let mut configuration = json!({
             "FunctionName": self.name,
             "FunctionArn": self.arn,
             "Version": "$LATEST",
@@ -191,17 +191,17 @@ impl Function {
             "LastUpdateStatus": "Successful",
             "LastModified": date::iso(self.modified).replace('Z', ".000+0000"),
         });
-        if let Some(summary) = summary.as_object_mut() {
+        if let Some(configuration) = configuration.as_object_mut() {
             let given = MEMBERS.iter().filter_map(|name| Some(((*name).to_owned(), self.model.get(*name)?.clone())));
-            summary.extend(given);
+            configuration.extend(given);
         }
-        summary
+        configuration
     }
 }
 
 /// Extracts the function name from a name or a full or partial ARN, dropping any qualifier.
-fn function_name(request: &str) -> &str {
-    let after = request.split_once("function:").map_or(request, |(_, after)| after);
+fn function_name(name_or_arn: &str) -> &str {
+    let after = name_or_arn.split_once("function:").map_or(name_or_arn, |(_, after)| after);
     after.split(':').next().unwrap_or_default()
 }
 

@@ -72,13 +72,13 @@ pub(super) async fn call(
 /// Sends a PUT. URLs of S3 or of the emulator are handled in process; any other must be on the loopback interface.
 pub(super) async fn put(core: &Arc<Core>, dispatch: Dispatch, url: &str, body: Vec<u8>) -> Result<(), String> {
     let uri: Uri = url.parse().map_err(|_| "invalid URL".to_owned())?;
-    let summary = redacted(&uri);
+    let redacted_url = redacted(&uri);
     let authority = uri.authority().map_or("", |authority| authority.as_str());
     let is_own = loopback(uri.host().unwrap_or_default()).is_some() && uri.port_u16() == core.port();
     let (status, text) = if is_own || host::parse(authority).service.as_deref() == Some("s3") {
         let path = uri.path_and_query().map_or("/", |path| path.as_str());
         let request = Request::builder().method(Method::PUT).uri(path).header("host", authority).body(());
-        let (parts, ()) = request.map_err(|error| format!("{summary}: {error}"))?.into_parts();
+        let (parts, ()) = request.map_err(|error| format!("{redacted_url}: {error}"))?.into_parts();
         let response = dispatch(Arc::clone(core), parts, body).await;
         (response.status, response.body)
     } else {
@@ -88,7 +88,7 @@ pub(super) async fn put(core: &Arc<Core>, dispatch: Dispatch, url: &str, body: V
     if (200..300).contains(&status) {
         return Ok(());
     }
-    Err(format!("PUT {summary} returned HTTP {status}: {}", String::from_utf8_lossy(&text)))
+    Err(format!("PUT {redacted_url} returned HTTP {status}: {}", String::from_utf8_lossy(&text)))
 }
 
 #[cfg(test)]

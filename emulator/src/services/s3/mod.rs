@@ -97,8 +97,8 @@ impl Service for S3 {
             "GetBucketLocation" => {
                 // S3 reports us-east-1 as an empty constraint.
                 let region = if bucket.region == "us-east-1" { "" } else { &bucket.region };
-                let name = "LocationConstraint xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\"";
-                xml::document(200, format!("<{name}>{region}</LocationConstraint>"))
+                let start_tag = "LocationConstraint xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\"";
+                xml::document(200, format!("<{start_tag}>{region}</LocationConstraint>"))
             }
             _ => Response::new(200, "application/xml", Vec::new()).with_header("x-amz-bucket-region", &bucket.region),
         };
@@ -220,9 +220,9 @@ fn get(call: &ServiceCall<'_>, location: &ObjectLocation, bucket: &Bucket) -> Re
     if header("if-match").is_some_and(|tags| !is_same(tags)) {
         return Err(precondition_failed());
     }
-    let is_known = header("if-none-match").is_some_and(is_same);
+    let is_not_modified = header("if-none-match").is_some_and(is_same);
     let (status, content, range) = match header("range").map(|range| parse_range(range, content.len())) {
-        _ if is_known => (304, Vec::new(), None),
+        _ if is_not_modified => (304, Vec::new(), None),
         None | Some(ByteRange::All) => (200, content, None),
         Some(ByteRange::Unsatisfiable) => {
             return Err(ServiceError::new(416, "InvalidRange", "The requested range is not satisfiable"));

@@ -80,10 +80,10 @@ pub(super) fn remove(txn: &mut Txn<'_>, location: &ObjectLocation) {
 /// Returns the sorted keys that start with `prefix`, with their metadata.
 pub(super) fn list(txn: &Txn<'_>, bucket: &str, prefix: &str, since: u64) -> Vec<(String, Metadata)> {
     let start = format!("{bucket}\0{prefix}");
-    let cut = bucket.len() + 1;
+    let key_start = bucket.len() + 1;
     let all = txn.blobs(Table::Objects, &start).filter_map(|(key, record)| {
         let (metadata, _) = Object::split(record)?;
-        (metadata.modified >= since).then(|| Some((key.get(cut..)?.to_owned(), metadata)))?
+        (metadata.modified >= since).then(|| Some((key.get(key_start..)?.to_owned(), metadata)))?
     });
     all.collect()
 }

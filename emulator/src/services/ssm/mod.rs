@@ -120,13 +120,13 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
 fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     let name = member(request, "Name").ok_or_else(|| missing("name"))?;
     let value = member(request, "Value").ok_or_else(|| missing("value"))?;
-    let first = name.trim_start_matches('/').to_ascii_lowercase();
-    if first.starts_with("aws") || first.starts_with("ssm") {
+    let normalized = name.trim_start_matches('/').to_ascii_lowercase();
+    if normalized.starts_with("aws") || normalized.starts_with("ssm") {
         let text = "Parameter name: can't be prefixed with \"aws\" or \"ssm\" (case-insensitive).";
         return Err(ServiceError::validation(text));
     }
-    let is_part = |byte: u8| byte.is_ascii_alphanumeric() || b"_.-/".contains(&byte);
-    if name.is_empty() || name.len() > 2_048 || !name.bytes().all(is_part) {
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"_.-/".contains(&byte);
+    if name.is_empty() || name.len() > 2_048 || !name.bytes().all(is_allowed) {
         return Err(ServiceError::validation("Parameter name must be made of letters, digits, and the signs _.-/"));
     }
     let is_advanced = member(request, "Tier") == Some("Advanced");
@@ -185,24 +185,24 @@ struct Named {
 }
 
 /// Resolves a name or ARN with an optional `:version` suffix.
-fn resolve(call: &ServiceCall<'_>, txn: &Txn<'_>, request: &str) -> Result<Named, ServiceError> {
+fn resolve(call: &ServiceCall<'_>, txn: &Txn<'_>, name_or_arn: &str) -> Result<Named, ServiceError> {
     let scope = &call.request.caller.scope;
     let table = call.core.table_key(scope, TYPE);
-    let (name, selector) = match request.splitn(6, ':').collect::<Vec<_>>().as_slice() {
+    let (name, selector) = match name_or_arn.splitn(6, ':').collect::<Vec<_>>().as_slice() {
         ["arn", _, "ssm", _, _, rest] => {
             let (name, selector) = rest.split_once(':').map_or((*rest, None), |(name, rest)| (name, Some(rest)));
             (name.strip_prefix("parameter").unwrap_or(name).to_owned(), selector)
         }
-        _ => match request.split_once(':') {
+        _ => match name_or_arn.split_once(':') {
             Some((name, selector)) => (name.to_owned(), Some(selector)),
-            None => (request.to_owned(), None),
+            None => (name_or_arn.to_owned(), None),
         },
     };
     // The slash before a bare name in an ARN is not part of the name.
-    let bare = name.strip_prefix('/').filter(|_| request.starts_with("arn:"));
+    let bare = name.strip_prefix('/').filter(|_| name_or_arn.starts_with("arn:"));
     let found = lookup::find(txn, scope, &table, &name).map(|found| (name.clone(), found));
     let found = found.or_else(|| Some((bare?.to_owned(), lookup::find(txn, scope, &table, bare?)?)));
-    let (name, parameter) = found.ok_or_else(|| not_found(request))?;
+    let (name, parameter) = found.ok_or_else(|| not_found(name_or_arn))?;
     if selector.is_some_and(|selector| selector != parameter.version.to_string()) {
         let text = format!("Systems Manager could not find version {} of {name}.", selector.unwrap_or_default());
         return Err(ServiceError::new(400, "ParameterVersionNotFound", text));
@@ -216,8 +216,8 @@ fn describe(call: &ServiceCall<'_>, named: &Named, is_decrypted: bool) -> Value 
     // Public parameters belong to no account.
     let account = if name.starts_with("/aws/service/") { "" } else { &*scope.account };
     let slash = if name.starts_with('/') { "" } else { "/" };
-    let is_hidden = parameter.kind == "SecureString" && !is_decrypted;
-    let value = if is_hidden {
+    let is_encrypted = parameter.kind == "SecureString" && !is_decrypted;
+    let value = if is_encrypted {
         let digest = crate::entropy::digest_hex(&["secure", name, &parameter.value]);
         STANDARD.encode(digest)
     } else {

@@ -83,12 +83,17 @@ fn verify(core: &Core, parts: &Parts, body: &[u8], signed: &Signature) -> Result
             known.ok_or(SignatureError::Unrecognized)?
         }
     };
-    is_current(signed, now)?;
+    check_time(signed, now)?;
     let service = signed.scope.split('/').nth(2).unwrap_or_default();
-    let payload = CanonicalOptions { is_s3: service == "s3", is_presigned: signed.expires.is_some() };
-    let canonical = canonical::request(parts, &signed.headers, body, &payload).ok_or(SignatureError::Mismatch)?;
-    let text = format!("{ALGORITHM}\n{}\n{}\n{}", signed.time, signed.scope, digest_bytes(canonical.as_bytes()));
-    if is_valid(&secret, &signed.scope, &text, &signed.signature) { Ok(()) } else { Err(SignatureError::Mismatch) }
+    let options = CanonicalOptions { is_s3: service == "s3", is_presigned: signed.expires.is_some() };
+    let canonical = canonical::request(parts, &signed.headers, body, &options).ok_or(SignatureError::Mismatch)?;
+    let string_to_sign =
+        format!("{ALGORITHM}\n{}\n{}\n{}", signed.time, signed.scope, digest_bytes(canonical.as_bytes()));
+    if is_valid(&secret, &signed.scope, &string_to_sign, &signed.signature) {
+        Ok(())
+    } else {
+        Err(SignatureError::Mismatch)
+    }
 }
 
 /// Verifies a hexadecimal signature in constant time.
@@ -115,14 +120,14 @@ fn is_version_2(parts: &Parts) -> bool {
 }
 
 /// Checks clock skew and the expiry of presigned URLs.
-fn is_current(signed: &Signature, now: u64) -> Result<(), SignatureError> {
+fn check_time(signed: &Signature, now: u64) -> Result<(), SignatureError> {
     let Some(signed_at) = date::parse_basic(&signed.time) else {
         return Err(SignatureError::Incomplete(format!("the date {} is not like 20150830T123600Z", signed.time)));
     };
-    let (time, at) = (&signed.time, date::basic(now));
+    let (time, current_time) = (&signed.time, date::basic(now));
     if signed_at > now + MAX_CLOCK_SKEW_SECONDS {
         let limit = date::basic(now + MAX_CLOCK_SKEW_SECONDS);
-        let text = format!("Signature not yet current: {time} is still later than {limit} ({at} + 5 min.)");
+        let text = format!("Signature not yet current: {time} is still later than {limit} ({current_time} + 5 min.)");
         return Err(SignatureError::Skewed(text));
     }
     match signed.expires {
@@ -131,7 +136,7 @@ fn is_current(signed: &Signature, now: u64) -> Result<(), SignatureError> {
         }
         None if signed_at + MAX_CLOCK_SKEW_SECONDS < now => {
             let limit = date::basic(now.saturating_sub(MAX_CLOCK_SKEW_SECONDS));
-            let text = format!("Signature expired: {time} is now earlier than {limit} ({at} - 5 min.)");
+            let text = format!("Signature expired: {time} is now earlier than {limit} ({current_time} - 5 min.)");
             Err(SignatureError::Skewed(text))
         }
         _ => Ok(()),
@@ -155,10 +160,17 @@ fn read_header(parts: &Parts, header: &str) -> Result<Signature, SignatureError>
         let found = fields.split(',').find_map(|field| field.trim().strip_prefix(name)?.strip_prefix('='));
         found.map(str::to_owned).ok_or_else(|| missing(name, "Authorization header"))
     };
-    let other = |name: &str| parts.headers.get(name).and_then(|value| value.to_str().ok()).map(str::to_owned);
-    let time = other("x-amz-date").ok_or_else(|| missing("X-Amz-Date", "Authorization header"))?;
+    let header_value = |name: &str| parts.headers.get(name).and_then(|value| value.to_str().ok()).map(str::to_owned);
+    let time = header_value("x-amz-date").ok_or_else(|| missing("X-Amz-Date", "Authorization header"))?;
     let (credential, headers, signature) = (field("Credential")?, field("SignedHeaders")?, field("Signature")?);
-    complete(RawSignature { credential, headers, signature, time, token: other("x-amz-security-token"), expires: None })
+    complete(RawSignature {
+        credential,
+        headers,
+        signature,
+        time,
+        token: header_value("x-amz-security-token"),
+        expires: None,
+    })
 }
 
 fn read_query(query: &str) -> Result<Signature, SignatureError> {

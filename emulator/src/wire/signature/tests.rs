@@ -104,15 +104,15 @@ fn signatures_and_presigned_urls_expire() {
     let signed_at = 1_440_938_160;
     let text = "AWS4-HMAC-SHA256 Credential=K/20150830/r/s/aws4_request, SignedHeaders=host, Signature=f0";
     let signed = read(&parts("/", &[("x-amz-date", "20150830T123600Z"), ("authorization", text)])).unwrap();
-    assert_eq!(is_current(&signed, signed_at), Ok(()));
-    assert_eq!(is_current(&signed, signed_at + 300), Ok(()));
-    assert_eq!(is_current(&signed, signed_at - 300), Ok(()));
+    assert_eq!(check_time(&signed, signed_at), Ok(()));
+    assert_eq!(check_time(&signed, signed_at + 300), Ok(()));
+    assert_eq!(check_time(&signed, signed_at - 300), Ok(()));
     let late = "Signature expired: 20150830T123600Z is now earlier than 20150830T123601Z (20150830T124101Z - 5 min.)";
-    assert_eq!(is_current(&signed, signed_at + 301), Err(SignatureError::Skewed(late.to_owned())));
+    assert_eq!(check_time(&signed, signed_at + 301), Err(SignatureError::Skewed(late.to_owned())));
     let early =
         "Signature not yet current: 20150830T123600Z is still later than 20150830T123559Z (20150830T123059Z + 5 min.)";
-    assert_eq!(is_current(&signed, signed_at - 301), Err(SignatureError::Skewed(early.to_owned())));
+    assert_eq!(check_time(&signed, signed_at - 301), Err(SignatureError::Skewed(early.to_owned())));
     let url = Signature { expires: Some(3_600), ..signed };
-    assert_eq!(is_current(&url, signed_at + 3_600), Ok(()));
-    assert_eq!(is_current(&url, signed_at + 3_601), Err(SignatureError::Expired("Request has expired".to_owned())));
+    assert_eq!(check_time(&url, signed_at + 3_600), Ok(()));
+    assert_eq!(check_time(&url, signed_at + 3_601), Err(SignatureError::Expired("Request has expired".to_owned())));
 }

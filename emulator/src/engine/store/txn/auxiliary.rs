@@ -22,12 +22,12 @@ impl Txn<'_> {
         self.touch(|| Key::ClientToken(scope.clone(), token.into()));
     }
 
-    /// Returns the number of accepted requests with this content digest.
+    /// Returns how often this content digest was counted, usually once per accepted request.
     pub(crate) fn occurrence(&self, key: Digest) -> u64 {
         self.state.occurrences.get(&key).copied().unwrap_or_default()
     }
 
-    /// Counts an accepted request.
+    /// Increments the count of a content digest.
     pub(crate) fn count_occurrence(&mut self, key: Digest) {
         self.write();
         *self.state.occurrences.entry(key).or_default() += 1;

@@ -56,7 +56,7 @@ pub(super) fn call<'e>(
     input: &Operand<'e>,
 ) -> Evaluated<'e> {
     let takes = BUILT_INS.iter().find(|(known, _)| *known == name).map_or(Input::Never, |(_, takes)| *takes);
-    let is_text = |stored: &Operand<'e>| stored.data().is_none_or(Value::is_string);
+    let is_text = |argument: &Operand<'e>| argument.data().is_none_or(Value::is_string);
     let mut pattern = pattern;
     let uses_context = match takes {
         Input::Never => false,
@@ -70,7 +70,7 @@ pub(super) fn call<'e>(
         given.insert(0, input.clone());
         pattern = pattern.map(|(at, regex)| (at + 1, regex));
     }
-    let regex = |at: usize| pattern.filter(|(place, _)| *place == at).map(|(_, regex)| regex);
+    let regex = |at: usize| pattern.filter(|(position, _)| *position == at).map(|(_, regex)| regex);
     let arguments = Arguments { evaluation, name, given };
     match name {
         "exists" => Ok(Value::Bool(!matches!(arguments.get(0), Operand::Undefined)).into()),

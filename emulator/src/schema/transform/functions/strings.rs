@@ -116,9 +116,9 @@ fn replace<'e>(arguments: &Arguments<'_, 'e>, text: &str, regex: Option<&Regex>)
     let (mut replaced, mut from) = (String::new(), 0);
     for found in find_all(regex, &characters, limit)? {
         replaced.push_str(&part(&characters, from, found.start));
-        let expand_groups = expand_groups(&new, &characters, &found);
-        arguments.evaluation.charge(expand_groups.len())?;
-        replaced.push_str(&expand_groups);
+        let replacement = expand_groups(&new, &characters, &found);
+        arguments.evaluation.charge(replacement.len())?;
+        replaced.push_str(&replacement);
         from = found.end;
     }
     replaced.push_str(&part(&characters, from, characters.len()));
@@ -150,8 +150,8 @@ fn expand_groups(new: &str, characters: &[char], found: &Match) -> String {
                 rest = after;
             }
             Some((number, after)) => {
-                let place = found.groups.get(number - 1).copied().flatten();
-                text.push_str(&place.map_or_else(String::new, |(start, end)| part(characters, start, end)));
+                let range = found.groups.get(number - 1).copied().flatten();
+                text.push_str(&range.map_or_else(String::new, |(start, end)| part(characters, start, end)));
                 rest = after;
             }
             None => text.push('$'),

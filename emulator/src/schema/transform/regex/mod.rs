@@ -35,7 +35,7 @@ enum Step {
     Save(usize),
     Ahead {
         program: Vec<Step>,
-        is_wanted: bool,
+        is_positive: bool,
     },
     Done,
 }
@@ -75,8 +75,8 @@ fn run(
     saved: &mut Vec<Option<usize>>,
     steps: &mut usize,
 ) -> Result<Option<usize>, String> {
-    let mut waiting = vec![(0, start, saved.clone())];
-    while let Some((mut at, mut position, mut groups)) = waiting.pop() {
+    let mut backtrack_stack = vec![(0, start, saved.clone())];
+    while let Some((mut at, mut position, mut groups)) = backtrack_stack.pop() {
         loop {
             *steps = steps.checked_sub(1).ok_or("a regular expression exceeds the step limit")?;
             match program.get(at) {
@@ -92,7 +92,7 @@ fn run(
                 Some(Step::End) if position == text.len() => {}
                 Some(Step::One(_) | Step::Start | Step::End) => break,
                 Some(Step::Either(first, second)) => {
-                    waiting.push((*second, position, groups.clone()));
+                    backtrack_stack.push((*second, position, groups.clone()));
                     at = *first;
                     continue;
                 }
@@ -105,9 +105,9 @@ fn run(
                         *saved = Some(position);
                     }
                 }
-                Some(Step::Ahead { program, is_wanted }) => {
+                Some(Step::Ahead { program, is_positive }) => {
                     let is_present = run(program, text, position, &mut groups.clone(), steps)?.is_some();
-                    if is_present != *is_wanted {
+                    if is_present != *is_positive {
                         break;
                     }
                 }

@@ -99,10 +99,10 @@ impl Reader<'_> {
         } else {
             None
         };
-        let program = if let Some(is_wanted) = ahead {
+        let program = if let Some(is_positive) = ahead {
             let mut program = self.alternatives()?;
             program.push(Step::Done);
-            vec![Step::Ahead { program, is_wanted }]
+            vec![Step::Ahead { program, is_positive }]
         } else if self.eat("?:") {
             self.alternatives()?
         } else if self.peek() == Some('?') {
