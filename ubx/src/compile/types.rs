@@ -139,7 +139,7 @@ impl Checker<'_> {
         self.value(&mut copy, ty, package, &at)?;
         let mut conformed = id;
         if copy != *self.variables.value(id) {
-            // Redo the check after the literals have moved out, so that the copy refers to them instead of repeating them.
+            // Copy again now that the literals have moved out, so that the copy refers to them.
             self.variables.share_literals(id);
             copy = self.variables.value(id).clone();
             self.value(&mut copy, ty, package, &at)?;
