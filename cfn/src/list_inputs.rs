@@ -51,6 +51,7 @@ impl ListHandlerSchema {
                 let node = reference.map_or_else(|| schema.properties.get(name), |reference| target(schema, reference));
                 property = node.map(|node| from_node(schema, node, clean)).unwrap_or_default();
             }
+            // `required` may list the input under the name of the property that it refers to. That name wins.
             let key = reference
                 .and_then(|reference| reference.strip_prefix("resource-schema.json#/properties/"))
                 .filter(|target| *target != name && required.iter().any(|name| name == target))

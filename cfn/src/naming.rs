@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 /// Digits count as capitals: `S3Bucket` starts with the run `S3B`.
-fn upperish(byte: u8) -> bool {
+fn is_capital_or_digit(byte: u8) -> bool {
     byte.is_ascii_uppercase() || byte.is_ascii_digit()
 }
 
@@ -15,7 +15,7 @@ fn upperish(byte: u8) -> bool {
 fn first_run(text: &[u8]) -> Option<Range<usize>> {
     let mut start = None;
     for (at, &byte) in text.iter().enumerate() {
-        match (upperish(byte), start) {
+        match (is_capital_or_digit(byte), start) {
             (true, None) => start = Some(at),
             (false, Some(from)) if at - from >= 2 => return Some(from..at),
             (false, Some(_)) => start = None,
@@ -26,10 +26,10 @@ fn first_run(text: &[u8]) -> Option<Range<usize>> {
 }
 
 /// A plural `s` after an acronym belongs to it: `ARNs`, `ARNsList`.
-fn isolated_s(rest: &[u8]) -> bool {
+fn starts_with_plural_s(rest: &[u8]) -> bool {
     match rest {
         [b's'] => true,
-        [b's', next, ..] => upperish(*next),
+        [b's', next, ..] => is_capital_or_digit(*next),
         _ => false,
     }
 }
@@ -38,7 +38,7 @@ fn isolated_s(rest: &[u8]) -> bool {
 fn first_acronym(text: &[u8]) -> Option<Range<usize>> {
     let run = first_run(text)?;
     let rest = text.get(run.end..).unwrap_or_default();
-    if rest.is_empty() || isolated_s(rest) { Some(run) } else { Some(run.start..run.end - 1) }
+    if rest.is_empty() || starts_with_plural_s(rest) { Some(run) } else { Some(run.start..run.end - 1) }
 }
 
 /// Lowercases all but the first letter of each acronym: `VPCId` becomes `VpcId`.
@@ -99,15 +99,15 @@ pub fn upper_camel(value: &str) -> String {
         value
     };
     let mut name = String::with_capacity(value.len());
-    let mut capital = true;
+    let mut capitalize_next = true;
     for character in value.trim_matches(' ').chars() {
         match character {
             'A'..='Z' | '0'..='9' => name.push(character),
-            'a'..='z' if capital => name.push(character.to_ascii_uppercase()),
+            'a'..='z' if capitalize_next => name.push(character.to_ascii_uppercase()),
             'a'..='z' => name.push(character),
             _ => {}
         }
-        capital = matches!(character, '_' | ' ' | '-' | '.');
+        capitalize_next = matches!(character, '_' | ' ' | '-' | '.');
     }
     name
 }

@@ -36,6 +36,7 @@ pub fn samples<D: FnMut(usize) -> usize>(pattern: &str, min: usize, random: impl
         return Vec::new();
     }
     // Vary the length and the alternative, since other constraints may reject some candidates.
+    // Each pair is the number of repetitions beyond the minimum, and the index of the alternative.
     let attempts = [
         (0, 0),
         (1, 0),
@@ -79,7 +80,7 @@ impl<D: FnMut(usize) -> usize> Writer<D> {
         self.characters += 1;
     }
 
-    /// Appends a match for `node`, truncating at the limits.
+    /// Appends a match for `node`, truncating at the limits. Outermost repetitions run up to `extra` more times.
     fn write(&mut self, node: &Node, extra: usize) {
         if self.is_full() {
             return;
@@ -190,19 +191,19 @@ impl Parser<'_> {
                 }
                 let (min, max) = text.split_once(',').unwrap_or((&text, &text));
                 let min = min.trim().parse().unwrap_or(0);
-                self.skip_mode();
+                self.skip_modifiers();
                 let max = max.trim().parse().unwrap_or(usize::MAX);
                 return Some(Node::Repeat { node: Box::new(node), min, max });
             }
             _ => return Some(node),
         };
         self.rest.next();
-        self.skip_mode();
+        self.skip_modifiers();
         Some(Node::Repeat { node: Box::new(node), min, max })
     }
 
     /// Skips lazy and possessive modifiers.
-    fn skip_mode(&mut self) {
+    fn skip_modifiers(&mut self) {
         while self.rest.next_if(|c| *c == '?' || *c == '+').is_some() {}
     }
 

@@ -184,9 +184,10 @@ fn resource(output: &Output, trace: &ResourceTrace) -> Explanation {
     if output.package.types.contains_key(trace.token.as_str()) {
         explanation.remarks.push(format!("a nested type has the same token: #/types/{}", trace.token));
     }
-    let lost = trace.paths.iter().filter(|path| path.place.is_none());
+    let unresolved = trace.paths.iter().filter(|path| path.place.is_none());
     explanation.remarks.extend(
-        lost.map(|path| format!("{} ({}) leads to no property that the package can mark", path.pointer, path.text)),
+        unresolved
+            .map(|path| format!("{} ({}) leads to no property that the package can mark", path.pointer, path.text)),
     );
     explanation
 }
@@ -232,14 +233,15 @@ fn property(output: &Output, trace: Option<&ResourceTrace>, owner: Option<&str>,
     explanation.cfn_name = cfn_name;
     explanation.ty = Some(type_text(&step.result));
     explanation.marks = marks::of(output, trace, owner, step);
-    explanation.shared_with = owner.map(|owner| others(output, trace, owner)).unwrap_or_default();
+    explanation.shared_with = owner.map(|owner| other_owners(output, trace, owner)).unwrap_or_default();
     explanation
 }
 
 /// The other resource types that registered a token.
-fn others(output: &Output, trace: &ResourceTrace, token: &str) -> Vec<String> {
-    let has = |other: &&ResourceTrace| other.cfn_type != trace.cfn_type && other.step_of_type(token).is_some();
-    subject::of_module(output, token).filter(has).map(|other| other.cfn_type.clone()).collect()
+fn other_owners(output: &Output, trace: &ResourceTrace, token: &str) -> Vec<String> {
+    let is_other_owner =
+        |other: &&ResourceTrace| other.cfn_type != trace.cfn_type && other.step_of_type(token).is_some();
+    subject::of_module(output, token).filter(is_other_owner).map(|other| other.cfn_type.clone()).collect()
 }
 
 /// Returns the naming rules of the step that registered a type and of the reference to it.
@@ -261,7 +263,7 @@ fn nested(output: &Output, token: &str, kind: &'static str) -> Explanation {
     let pointer = step.target.as_deref().unwrap_or(&step.pointer);
     let mut explanation =
         Explanation::new(token, kind, &names_of_type(trace, step)).at(trace, pointer).with_steps(trace, index);
-    explanation.shared_with = others(output, trace, token);
+    explanation.shared_with = other_owners(output, trace, token);
     let used = trace.steps.iter().filter(|step| step.result.token().is_some_and(|used| &**used == token));
     let mut used: Vec<&str> = used.map(|step| step.pointer.as_str()).filter(|used| *used != pointer).collect();
     used.sort_unstable();
@@ -287,9 +289,9 @@ fn enum_type(output: &Output, token: &str, definition: &EnumType) -> Explanation
 }
 
 fn member(output: &Output, token: &str, definition: &EnumType, index: usize) -> Explanation {
-    let whole = nested(output, token, "enum member");
-    let Some(value) = definition.values.get(index) else { return whole };
-    let rule = match &whole.cfn_type {
+    let enumeration = nested(output, token, "enum member");
+    let Some(value) = definition.values.get(index) else { return enumeration };
+    let rule = match &enumeration.cfn_type {
         Some(_) => rule_of_value(output, token, &value.value),
         None => Some(Rule::HandWritten),
     };
@@ -297,29 +299,29 @@ fn member(output: &Output, token: &str, definition: &EnumType, index: usize) -> 
     Explanation {
         subject: format!("{token}.{name}"),
         cfn_name: Some(value.value.clone()),
-        pointer: whole.steps.last().map(|step| format!("{}/enum", step.pointer)).or(whole.pointer),
+        pointer: enumeration.steps.last().map(|step| format!("{}/enum", step.pointer)).or(enumeration.pointer),
         name: rule.into_iter().map(Rule::describe).collect(),
         ty: Some("string".to_owned()),
         steps: Vec::new(),
         remarks: Vec::new(),
-        ..whole
+        ..enumeration
     }
 }
 
 /// Returns the rule that named an enum value, searching all resources that share the enum.
 fn rule_of_value(output: &Output, token: &str, value: &str) -> Option<Rule> {
     let steps = subject::of_module(output, token).rev().filter_map(|trace| trace.steps.get(trace.step_of_type(token)?));
-    steps.flat_map(|step| &step.values).find(|(of, _)| of == value).map(|(_, rule)| *rule)
+    steps.flat_map(|step| &step.values).find(|(known, _)| known == value).map(|(_, rule)| *rule)
 }
 
 fn node(trace: &ResourceTrace, index: usize) -> Explanation {
     let Some(step) = trace.steps.get(index) else {
         return Explanation::new(&trace.cfn_type, "schema node", &[]);
     };
-    let names: Vec<Rule> = step.rules.iter().copied().filter(|rule| rule.is_about_names()).collect();
+    let naming_rules: Vec<Rule> = step.rules.iter().copied().filter(|rule| rule.is_about_names()).collect();
     let subject = format!("{}{}", trace.cfn_type, step.pointer.trim_start_matches('#'));
     let mut explanation =
-        Explanation::new(subject, "schema node", &names).at(trace, &step.pointer).with_steps(trace, index);
+        Explanation::new(subject, "schema node", &naming_rules).at(trace, &step.pointer).with_steps(trace, index);
     explanation.ty = Some(type_text(&step.result));
     explanation
 }

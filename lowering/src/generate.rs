@@ -32,7 +32,7 @@ use metadata::model;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// How far descriptions may run ahead of lowering, which frees them.
+/// Limits the schemas that have their descriptions and wait to be lowered, which bounds memory use.
 const MAX_QUEUED_SCHEMAS: usize = 128;
 
 /// A parsed schema file.
@@ -56,7 +56,7 @@ impl Source {
     /// Parses a schema from JSON bytes.
     pub fn from_slice(file: impl Into<String>, text: &[u8]) -> Source {
         match document(text) {
-            Ok((document, repeated)) => Source::from_document(file, document).with_faults(repeated),
+            Ok((document, duplicate_keys)) => Source::from_document(file, document).with_faults(duplicate_keys),
             Err(error) => Source::unusable(file, error.into()),
         }
     }
@@ -191,7 +191,7 @@ fn lower_in_order(
 ) -> Run {
     let mut run = Run::new(input);
     let mut resolver = Resolver::new(input.names.as_ref());
-    let mut last: Option<(String, String)> = None;
+    let mut previous: Option<(String, String)> = None;
     for Source { file, schema, faults } in sources {
         let mut schema = match schema {
             Ok(schema) => schema,
@@ -201,11 +201,11 @@ fn lower_in_order(
             }
         };
         let name = schema.type_name.to_string();
-        if let Some((_, first)) = last.as_ref().filter(|(last, _)| *last == name) {
+        if let Some((_, first)) = previous.as_ref().filter(|(previous, _)| *previous == name) {
             run.skip(Some(name), file, SkipReason::Duplicate { first: first.clone() });
             continue;
         }
-        last = Some((name.clone(), file.clone()));
+        previous = Some((name.clone(), file.clone()));
         if let Some(reason) = input.supported.skip_reason(&schema) {
             run.skip(Some(name), file, reason);
             continue;
@@ -220,8 +220,8 @@ fn lower_in_order(
         match resource::assemble(&schema, names, &resolver, baseline, &run.package.types, &input.semantics, traced_file)
         {
             Ok(mut resource) => {
-                let at = |fault: Fault| format!("{name} ({file}) at {}: {}", fault.pointer, fault.what);
-                resource.findings.warnings.extend(faults.into_iter().map(at));
+                let to_warning = |fault: Fault| format!("{name} ({file}) at {}: {}", fault.pointer, fault.what);
+                resource.findings.warnings.extend(faults.into_iter().map(to_warning));
                 resolver.add_substitutes(std::mem::take(&mut resource.substitutes));
                 if !shares_types(&schema.type_name) {
                     resolver.add_substitutes(resource.types.keys().cloned());
@@ -293,9 +293,9 @@ impl Run {
     /// Returns the built-in token or earlier type that already uses one of `names`.
     fn owner_of_name(&self, names: &Names) -> Option<String> {
         let rust_owner = rust_names(&names.token).and_then(|rust_names| self.rust_names.get(&rust_names));
-        let is_resource = self.package.resources.contains_key(&names.token).then_some(&names.token);
-        let is_function = self.package.functions.contains_key(&names.getter).then_some(&names.getter);
-        rust_owner.or(is_resource).or(is_function).cloned()
+        let resource_owner = self.package.resources.contains_key(&names.token).then_some(&names.token);
+        let function_owner = self.package.functions.contains_key(&names.getter).then_some(&names.getter);
+        rust_owner.or(resource_owner).or(function_owner).cloned()
     }
 
     fn skip(&mut self, type_name: Option<String>, file: String, reason: SkipReason) {

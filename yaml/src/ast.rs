@@ -123,8 +123,8 @@ impl Resource {
 impl Body {
     pub fn add_default_provider(&mut self, package: String, provider: DefaultProvider, span: Span) -> Result<()> {
         if self.default_providers.contains_key(&package) {
-            let repeated = error(span, format!("package `{package}` already has a default provider"));
-            return Err(repeated.help("set `defaultProvider` on only one of them"));
+            let duplicate = error(span, format!("package `{package}` already has a default provider"));
+            return Err(duplicate.help("set `defaultProvider` on only one of them"));
         }
         self.default_providers.insert(package, provider);
         Ok(())

@@ -52,6 +52,7 @@ enum Inferred<'a> {
     Typed(Ty),
     /// One of several values, such as the branches of a conditional. None of them is an `Either`.
     Either(Rc<[Inferred<'a>]>),
+    /// The built-in variable `pulumi`.
     Pulumi,
 }
 
@@ -138,8 +139,8 @@ impl<'a> Checker<'a> {
         None
     }
 
-    fn warn_if_required(&self, object: &ObjectType, user: &Name) {
-        if let Some(missing) = assign::missing_properties(object, |_| false, user.span) {
+    fn warn_if_required(&self, object: &ObjectType, name: &Name) {
+        if let Some(missing) = assign::missing_properties(object, |_| false, name.span) {
             self.diagnostics.report(missing.with_severity(Severity::Warning));
         }
     }

@@ -21,7 +21,8 @@ pub(crate) struct Inputs {
     pub project: String,
     /// The values by [`Inputs::local_name`].
     pub values: Map,
-    /// For a value that is a guess, its text; for a string, the value that the reference host would guess.
+    /// The second meaning of each ambiguous value. If `8443` is read as a number, this has the string; if it is declared
+    /// as a string, this has the number that the reference host would infer.
     pub other_readings: Map,
 }
 

@@ -121,7 +121,7 @@ impl Diagnostics {
         Rc::clone(&self.sources.borrow()[span.source])
     }
 
-    /// Records a diagnostic, unless it is a repetition or the limit is reached.
+    /// Records a diagnostic, unless it is a duplicate or the limit is reached.
     pub fn report(&self, diagnostic: Diagnostic) {
         let count = self.count(diagnostic.severity);
         if count > MAX_REPORTED || self.reported.borrow().contains(&diagnostic) {

@@ -90,7 +90,7 @@ impl<'a> Packages<'a> {
         Ok(Self { local: has_components.then(|| Rc::new(LoadedPackage { descriptor, schema })), ..self })
     }
 
-    /// Whether `target` is one of the program's own components, or a misspelling of one.
+    /// Returns the package of the program's own components if `target` is one of them, or a misspelling of one.
     fn local_package(&self, target: &Target) -> Option<&Rc<LoadedPackage>> {
         self.local.as_ref().filter(|_| target.component.is_some() || target.package() == LOCAL_PACKAGE)
     }

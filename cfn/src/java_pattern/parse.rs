@@ -17,6 +17,7 @@ pub(super) enum Node {
     /// The end, or before a final line break.
     End,
     AbsoluteEnd,
+    /// `\b` if true, `\B` if false.
     WordBoundary(bool),
     Sequence(Vec<Node>),
     Choice(Vec<Node>),
@@ -35,7 +36,7 @@ pub(super) enum Node {
     },
 }
 
-/// Returns `None` for invalid or unsupported syntax.
+/// Returns `None` for invalid or unsupported syntax. Without `nests_classes`, `[` and `&&` in a class are literals.
 pub(super) fn parse(pattern: &str, nests_classes: bool) -> Option<Node> {
     let characters: Vec<char> = pattern.chars().collect();
     let mut parser = Parser { characters: &characters, at: 0, nests_classes, flags: Flags::default() };
@@ -46,7 +47,7 @@ pub(super) fn parse(pattern: &str, nests_classes: bool) -> Option<Node> {
 #[derive(Debug, Clone, Copy, Default)]
 struct Flags {
     ignores_case: bool,
-    dot_is_all: bool,
+    dot_matches_newline: bool,
 }
 
 struct Parser<'p> {
@@ -106,7 +107,7 @@ impl Parser<'_> {
             let node = match next {
                 '^' => Node::Start,
                 '$' => Node::End,
-                '.' => Node::Any(self.flags.dot_is_all),
+                '.' => Node::Any(self.flags.dot_matches_newline),
                 '(' => match self.group(depth)? {
                     Some(node) => node,
                     None => continue,
@@ -173,7 +174,7 @@ impl Parser<'_> {
         loop {
             match self.next()? {
                 'i' => self.flags.ignores_case = is_on,
-                's' => self.flags.dot_is_all = is_on,
+                's' => self.flags.dot_matches_newline = is_on,
                 'u' => {}
                 '-' => is_on = false,
                 end @ (')' | ':') => return Some(end),

@@ -99,6 +99,9 @@ impl Program {
     }
 
     /// Compiles `node` to continue at `next`, and returns its entry point.
+    ///
+    /// Compilation runs back to front, so `next` already exists. Instruction 0 is `Match`, which also ends the body of
+    /// a lookaround or atomic group.
     fn add(&mut self, node: &Node, next: usize) -> Option<usize> {
         let emit = |program: &mut Program, inst: Inst| {
             // An instruction without a target falls through to the preceding index.
@@ -220,13 +223,13 @@ impl Matcher<'_> {
             if !visited.add(inst * (self.text.len() + 1) + at) {
                 continue;
             }
-            let one = |one: &CharMatcher| self.text.get(at).is_some_and(|point| one.contains(*point));
+            let matches_next = |one: &CharMatcher| self.text.get(at).is_some_and(|point| one.contains(*point));
             match self.insts.get(inst)? {
                 Inst::Match if end.is_none_or(|end| end == at) => return Some(Some(at)),
                 Inst::Match => {}
                 Inst::Jump(next) => branches.push((*next, at)),
                 Inst::Split(first, second) => branches.extend([(*second, at), (*first, at)]),
-                Inst::One(single) if one(single) => branches.push((inst - 1, at + 1)),
+                Inst::One(one) if matches_next(one) => branches.push((inst - 1, at + 1)),
                 Inst::One(_) => {}
                 Inst::Many { one, min, max, is_lazy } => {
                     let rest = self.text.get(at..).unwrap_or_default().iter().take(*max);
@@ -278,6 +281,7 @@ impl Matcher<'_> {
         Some(false)
     }
 
+    /// Whether `$` matches: at the end or before a final line break, but not between `\r` and `\n`.
     fn is_end(&self, at: usize) -> bool {
         match self.text.get(at..) {
             Some([]) => true,

@@ -20,7 +20,7 @@ pub struct Fault {
 const META_SCHEMA: &str = "provider.definition.schema";
 
 /// Keywords valid only at the root.
-#[rustfmt::skip] // A list.
+#[rustfmt::skip] // Several keywords per line.
 const ROOT: &[&str] = &[
     "$schema", "additionalIdentifiers", "conditionalCreateOnlyProperties", "createOnlyProperties", "definitions",
     "deprecatedProperties", "documentationUrl", "handlers", "lifecycle", "nonPublicDefinitions", "nonPublicProperties",
@@ -29,7 +29,7 @@ const ROOT: &[&str] = &[
 ];
 
 /// Keywords valid in any subschema, including extensions from CloudFormation and the pinned source.
-#[rustfmt::skip] // A list.
+#[rustfmt::skip] // Several keywords per line.
 const SCHEMA: &[&str] = &[
     "$comment", "$id", "$ref", "additionalItems", "additionalProperties", "allOf", "anyOf", "arrayType", "const", "contains",
     "contentEncoding", "contentMediaType", "default", "dependencies", "dependentExcluded", "dependentRequired", "description",
@@ -72,11 +72,11 @@ impl Linter<'_> {
         self.faults.push(Fault { pointer: format!("{}/{}", self.pointer, escape_token(key)), what });
     }
 
-    fn within(&mut self, key: &str, linter: impl FnOnce(&mut Self)) {
+    fn within(&mut self, key: &str, visit: impl FnOnce(&mut Self)) {
         let length = self.pointer.len();
         self.pointer.push('/');
         self.pointer.push_str(&escape_token(key));
-        linter(self);
+        visit(self);
         self.pointer.truncate(length);
     }
 

@@ -78,7 +78,7 @@ fn keyword(
         // These extensions do not affect types, so malformed values are ignored.
         "requiredXor" => node.constraints_mut().required_xor = strings(at, value).unwrap_or_default(),
         "requiredOr" => node.constraints_mut().required_or = strings(at, value).unwrap_or_default(),
-        "dependentRequired" => node.constraints_mut().dependent_required = dependents(at, value),
+        "dependentRequired" => node.constraints_mut().dependent_required = dependent_required(at, value),
         "not" => node.constraints_mut().not = Some(Box::new(self::node(at, value)?)),
         "minimum" => bounds.minimum = Some(number(at, value)?),
         "maximum" => bounds.maximum = Some(number(at, value)?),
@@ -89,9 +89,11 @@ fn keyword(
     Ok(())
 }
 
-fn dependents(at: &Location<'_>, value: Value) -> Vec<(String, Vec<String>)> {
-    let members = object(at, value).unwrap_or_default().into_iter();
-    members.filter_map(|(name, more)| strings(&at.key(&name), more).ok().map(|more| (name, more))).collect()
+fn dependent_required(at: &Location<'_>, value: Value) -> Vec<(String, Vec<String>)> {
+    let entries = object(at, value).unwrap_or_default().into_iter();
+    entries
+        .filter_map(|(name, required)| strings(&at.key(&name), required).ok().map(|required| (name, required)))
+        .collect()
 }
 
 fn types(at: &Location<'_>, value: Value) -> Result<TypeList, SchemaError> {

@@ -277,12 +277,16 @@ fn tagging(at: &Location<'_>, block: Option<Value>, taggable: Option<Value>) -> 
     }
     let mut block = block.map_or_else(|| Ok(Map::new()), |value| object(&at.key("tagging"), value))?;
     let at = at.key("tagging");
-    let switch = |key: &str, value: Option<Value>| value.map_or(Ok(true), |value| boolean(&at.key(key), &value));
+    let boolean_or_true =
+        |key: &str, value: Option<Value>| value.map_or(Ok(true), |value| boolean(&at.key(key), &value));
     Ok(Some(Tagging {
-        taggable: switch("taggable", block.remove("taggable").or(taggable))?,
-        tag_on_create: switch("tagOnCreate", block.remove("tagOnCreate"))?,
-        tag_updatable: switch("tagUpdatable", block.remove("tagUpdatable"))?,
-        cloudformation_system_tags: switch("cloudFormationSystemTags", block.remove("cloudFormationSystemTags"))?,
+        taggable: boolean_or_true("taggable", block.remove("taggable").or(taggable))?,
+        tag_on_create: boolean_or_true("tagOnCreate", block.remove("tagOnCreate"))?,
+        tag_updatable: boolean_or_true("tagUpdatable", block.remove("tagUpdatable"))?,
+        cloudformation_system_tags: boolean_or_true(
+            "cloudFormationSystemTags",
+            block.remove("cloudFormationSystemTags"),
+        )?,
         tag_property: match block.remove("tagProperty") {
             Some(Value::String(pointer)) => Some(pointer),
             _ => None,

@@ -45,13 +45,13 @@ impl<'a> Cache<'a> {
         let Some(inputs) = &self.inputs else { return Ok(None) };
         let Destination { folder, checkout } = self.dest;
         let is_match = |last: &Stamp| last.options == self.options && stamp::is_same(&last.inputs, inputs);
-        let last = || Stamp::read(folder).filter(is_match);
-        if last().is_none() {
+        let matching_stamp = || Stamp::read(folder).filter(is_match);
+        if matching_stamp().is_none() {
             return Ok(None);
         }
         let _lock = ownership::lock(folder, console)?;
         // Another run may have held the lock and changed the outputs.
-        let Some(last) = last().filter(|_| !folder.join(JOURNAL).exists()) else { return Ok(None) };
+        let Some(last) = matching_stamp().filter(|_| !folder.join(JOURNAL).exists()) else { return Ok(None) };
         let path = |key: &str| key.strip_prefix(CHECKOUT).map_or_else(|| folder.join(key), |path| checkout.join(path));
         let paths: Paths = last.outputs.keys().map(|key| (key.clone(), path(key))).collect();
         let outputs = stamp::scan(&paths, &last.outputs);

@@ -69,7 +69,7 @@ pub fn report_error(error: &anyhow::Error) {
 }
 
 fn hint(error: &anyhow::Error) -> &'static str {
-    let kind = error.chain().find_map(|reason| reason.downcast_ref::<io::Error>()).map(io::Error::kind);
+    let kind = error.chain().find_map(|cause| cause.downcast_ref::<io::Error>()).map(io::Error::kind);
     match kind {
         Some(ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem) => {
             "; check the permissions, or choose another location"
@@ -91,11 +91,11 @@ pub fn counted(count: usize, what: &str) -> String {
 /// Formats an error and its causes on one line, omitting causes that the message already includes.
 pub fn error_chain(error: &anyhow::Error) -> String {
     let mut text = error.to_string();
-    for reason in error.chain().skip(1) {
-        let reason = reason.to_string();
-        if !text.contains(&reason) {
+    for cause in error.chain().skip(1) {
+        let cause = cause.to_string();
+        if !text.contains(&cause) {
             text.push_str(": ");
-            text.push_str(&reason);
+            text.push_str(&cause);
         }
     }
     text

@@ -14,9 +14,9 @@ pub struct Documentation {
     pub docs: Docs,
     /// The name of the source, or the reason that there is none.
     pub source: String,
-    pub ready: Download,
+    pub download: Download,
     /// A warning that the download failed.
-    pub remark: Option<String>,
+    pub warning: Option<String>,
 }
 
 impl Documentation {
@@ -24,8 +24,8 @@ impl Documentation {
         Self {
             docs: Docs::default(),
             source: format!("the schemas alone: {reason}"),
-            ready: Download::Cached,
-            remark: None,
+            download: Download::Cached,
+            warning: None,
         }
     }
 }
@@ -40,28 +40,28 @@ pub fn load(workspace: &Workspace, console: &Console, input: &InputArgs) -> Resu
     let Some(package) = NpmPackage::read(&workspace.lock())? else {
         return Ok(Documentation::none("cf-schemas/lock.json names no documentation"));
     };
-    let mut ready = Download::Cached;
+    let mut download = Download::Cached;
     let mut spinner = None;
-    let file = npm::ensure(&package, &workspace.download(), || {
-        ready = Download::Fetched;
+    let contents = npm::ensure(&package, &workspace.download(), || {
+        download = Download::Fetched;
         spinner = Some(console.spinner(format!("fetching {} with npm", package.specifier())));
     });
     if let Some(spinner) = spinner {
         spinner.finish_and_clear();
     }
-    match file {
+    match contents {
         Ok(bytes) => {
             let docs = Docs::from_gzip(&package.file, &bytes)?;
             Ok(Documentation {
                 docs,
                 source: format!("{}, then the schemas, then property names", package.specifier()),
-                ready,
-                remark: None,
+                download,
+                warning: None,
             })
         }
         Err(error) if error.is_unavailable() => {
-            let remark = Some(format!("descriptions come from the schemas alone: {error}"));
-            Ok(Documentation { remark, ..Documentation::none("the documentation could not be downloaded") })
+            let warning = Some(format!("descriptions come from the schemas alone: {error}"));
+            Ok(Documentation { warning, ..Documentation::none("the documentation could not be downloaded") })
         }
         Err(error) => Err(error.into()),
     }

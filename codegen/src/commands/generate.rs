@@ -67,8 +67,8 @@ pub fn fetch(workspace: &Workspace, console: &Console, input: &InputArgs) -> Res
         false => console.summary(&format!("the pinned schemas are in {} already", folder.display())),
     }
     let documentation = documentation::load(workspace, console, input)?;
-    if let Some(remark) = documentation.remark {
-        console.summary(&remark);
+    if let Some(warning) = documentation.warning {
+        console.summary(&warning);
     }
     Ok(())
 }
@@ -139,12 +139,14 @@ impl Job<'_> {
         let schemas = stages.stage("verify the pinned schemas", ensure, |_| 0)?;
         let load = || documentation::load(workspace, console, input);
         let documentation = stages.stage("read the documentation", load, |_| 0)?;
-        if schemas == Download::Fetched || documentation.ready == Download::Fetched {
+        if schemas == Download::Fetched || documentation.download == Download::Fetched {
             cache.rescan(workspace, input)?;
         }
-        if let Some(remark) = &documentation.remark {
+        if let Some(warning) = &documentation.warning {
             if self.options.strict {
-                bail!("{remark}; --strict forbids that, nothing was written. Make it available, or use --without-docs");
+                bail!(
+                    "{warning}; --strict forbids that, nothing was written. Make it available, or use --without-docs"
+                );
             }
             // Retry the download on the next run.
             cache.disable();

@@ -11,11 +11,11 @@ use super::workspace::{MANIFEST, Workspace};
 pub fn manifest(workspace: &Workspace, resources: &[model::Resource]) -> Result<Option<OutputFile>> {
     let path = workspace.root().join(MANIFEST);
     let Some(current) = read_optional(&path)? else { return Ok(None) };
-    let wanted = typed::features::update(&current, &names::entries(resources)?).with_context(|| {
+    let updated = typed::features::update(&current, &names::entries(resources)?).with_context(|| {
         format!(
             "{}: the marker comments around the service features are missing; restore them from version control",
             path.display()
         )
     })?;
-    Ok(Some(OutputFile::new(MANIFEST, wanted)))
+    Ok(Some(OutputFile::new(MANIFEST, updated)))
 }

@@ -27,13 +27,13 @@ const FOLDERS: [&str; 4] = ["src", "src/services", "src/types", "report"];
 
 /// Rejects the checkout's root, `cf-schemas`, crates other than `generated`, and symbolic links out of the folder.
 pub fn validate_output_folder(folder: &Path, root: &Path) -> Result<()> {
-    let (real, checkout) = (real(folder), real(root));
+    let (real, checkout) = (real_path(folder), real_path(root));
     let hint = "choose a dedicated folder with --out, or omit it to use `generated`";
     if let Ok(within) = real.strip_prefix(&checkout) {
         let is_crate = |folder: &Path| folder != checkout && folder.join("Cargo.toml").is_file();
-        let of_crate =
+        let enclosing_crate =
             real.ancestors().take_while(|folder| folder.starts_with(&checkout)).find(|folder| is_crate(folder));
-        let what = match of_crate {
+        let what = match enclosing_crate {
             _ if within.as_os_str().is_empty() => Some("is the checkout itself"),
             _ if within.starts_with("cf-schemas") => Some("contains the generator's inputs"),
             Some(folder) if folder != checkout.join("generated") || folder != real => {
@@ -60,7 +60,7 @@ pub fn validate_output_folder(folder: &Path, root: &Path) -> Result<()> {
 }
 
 /// Canonicalizes the longest existing prefix of a path.
-fn real(path: &Path) -> PathBuf {
+fn real_path(path: &Path) -> PathBuf {
     // The checkout's path is empty if it is the current folder.
     let path = if path.as_os_str().is_empty() { Path::new(".") } else { path };
     let path = std::path::absolute(path).unwrap_or_else(|_| path.to_owned());

@@ -173,7 +173,7 @@ fn run_stages(
         let (types, differing, partial) = (merge.types, merge.differing.len(), merge.partial.len());
         format!("{types} types in {} sources: {differing} differ, {partial} are not in all", merge.sources.len())
     }));
-    remarks.extend(documentation.remark);
+    remarks.extend(documentation.warning);
     let (docs, docs_source) = (documentation.docs, documentation.source);
     let Keep { traces: trace, runtime } = keep;
     let mut input = Input {

@@ -15,7 +15,7 @@ use sha2::{Digest, Sha256};
 
 #[derive(Debug, Default)]
 pub struct Schemas {
-    /// The parsed schemas, sorted by file name.
+    /// The parsed schemas, in order of source and then of file name.
     pub sources: Vec<Source>,
     /// The patched documents, by type name.
     pub documents: BTreeMap<String, Document>,
@@ -74,8 +74,8 @@ impl Schemas {
         if is_type_configuration(&file.name, &bytes) {
             return Ok(());
         }
-        let (mut document, repeated) = match document(&bytes) {
-            Ok(read) => read,
+        let (mut document, duplicate_keys) = match document(&bytes) {
+            Ok(parsed) => parsed,
             Err(error) => {
                 self.sources.push(Source::unusable(name, error.into()));
                 return Ok(());
@@ -89,8 +89,8 @@ impl Schemas {
                 bundle::compact(document).with_context(|| format!("{name}: cannot be written as JSON"))
             };
             // Compare sources before patching, ignoring descriptions.
-            let contents = if self.merge.is_of_several() { hash(&text(&document)?) } else { String::new() };
-            if !self.merge.add(source, &type_name, contents) {
+            let fingerprint = if self.merge.is_of_several() { hash(&text(&document)?) } else { String::new() };
+            if !self.merge.add(source, &type_name, fingerprint) {
                 return Ok(());
             }
             self.stale_overlays.extend(overlays.apply(&type_name, &mut document).err());
@@ -98,7 +98,7 @@ impl Schemas {
             // The generator uses the first file of a type and reports the others.
             self.documents.entry(type_name).or_insert(Document { text });
         }
-        self.sources.push(Source::from_document(name, document).with_faults(repeated));
+        self.sources.push(Source::from_document(name, document).with_faults(duplicate_keys));
         Ok(())
     }
 }

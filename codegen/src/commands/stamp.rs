@@ -70,16 +70,16 @@ impl Stamp {
 
 /// Fingerprints files, reusing the hashes in `known` where the metadata matches.
 pub fn scan(paths: &Paths, known: &Files) -> Files {
-    let fingerprint_file = |(name, path): (&String, &PathBuf)| (name.clone(), fingerprint_file(path, known.get(name)));
-    paths.iter().map(fingerprint_file).collect()
+    let entry = |(name, path): (&String, &PathBuf)| (name.clone(), fingerprint_file(path, known.get(name)));
+    paths.iter().map(entry).collect()
 }
 
 /// Whether both sets have the same files and contents.
 pub fn is_same(one: &Files, other: &Files) -> bool {
-    let hashes = |files: &Files| {
+    let has_same_hashes = |files: &Files| {
         files.values().map(|fingerprint| &fingerprint.hash).eq(other.values().map(|fingerprint| &fingerprint.hash))
     };
-    one.keys().eq(other.keys()) && hashes(one)
+    one.keys().eq(other.keys()) && has_same_hashes(one)
 }
 
 /// Fingerprints a file that was just written.
@@ -89,10 +89,10 @@ pub fn of_contents(contents: &[u8]) -> Fingerprint {
 
 fn fingerprint_file(path: &Path, known: Option<&Fingerprint>) -> Fingerprint {
     let now = SystemTime::now();
-    let absent = |error: io::Error| Fingerprint { hash: error.kind().to_string(), state: None };
+    let unreadable = |error: io::Error| Fingerprint { hash: error.kind().to_string(), state: None };
     let metadata = match fs::metadata(path) {
         Ok(metadata) => metadata,
-        Err(error) => return absent(error),
+        Err(error) => return unreadable(error),
     };
     let state = state(&metadata, now);
     if let Some(known) = known.filter(|known| known.state.is_some() && known.state == state) {
@@ -100,7 +100,7 @@ fn fingerprint_file(path: &Path, known: Option<&Fingerprint>) -> Fingerprint {
     }
     match hash(path) {
         Ok(hash) => Fingerprint { hash, state },
-        Err(error) => absent(error),
+        Err(error) => unreadable(error),
     }
 }
 

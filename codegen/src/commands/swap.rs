@@ -94,14 +94,15 @@ impl Journal {
         self.replace.len() + self.remove.len() + self.commit.len() + self.withdraw.len()
     }
 
+    /// Orders the operations so that [`SEAL`] is removed first and put in place last.
     fn steps(&self) -> Vec<Step<'_>> {
         let is_seal = |path: &&String| *path == SEAL;
         let replaces_seal = self.replace.iter().any(|path| path == SEAL);
         let keeps_seal = !replaces_seal && !self.remove.iter().any(|path| path == SEAL);
         let is_report = |path: &String| path.starts_with("report/");
-        let is_compiled = !self.replace.iter().chain(&self.remove).all(is_report);
+        let affects_build = !self.replace.iter().chain(&self.remove).all(is_report);
         let mut steps = Vec::new();
-        if is_compiled {
+        if affects_build {
             steps.push(Step::Unseal { keep: keeps_seal });
         }
         steps.extend(self.remove.iter().map(|path| Step::Remove(path)));
@@ -109,7 +110,7 @@ impl Journal {
         steps.extend(self.commit.iter().map(|path| Step::Commit(path)));
         steps.extend(self.withdraw.iter().map(|path| Step::Withdraw(path)));
         steps.extend(self.replace.iter().filter(is_seal).map(|path| Step::Replace(path)));
-        if is_compiled && keeps_seal {
+        if affects_build && keeps_seal {
             steps.push(Step::Seal);
         }
         steps
@@ -181,11 +182,11 @@ fn is_same_folder(one: &Path, other: &Path) -> bool {
 
 fn write_journal(dest: Destination<'_>, journal: &Journal) -> Result<()> {
     let path = dest.folder.join(JOURNAL);
-    let staging = dest.folder.join(STAGING).join(".journal");
-    create_parent(&staging)?;
+    let temporary = dest.folder.join(STAGING).join(".journal");
+    create_parent(&temporary)?;
     let text = serde_json::to_vec(journal).context("failed to serialize the journal")?;
-    fs::write(&staging, text)
-        .and_then(|()| fs::rename(&staging, &path))
+    fs::write(&temporary, text)
+        .and_then(|()| fs::rename(&temporary, &path))
         .with_context(|| format!("{}: cannot write", path.display()))
 }
 
@@ -233,9 +234,9 @@ pub fn write_file(path: &Path, contents: &[u8]) -> Result<()> {
     if fs::read(path).is_ok_and(|bytes| bytes == contents) {
         return Ok(());
     }
-    let staging = temp_path(path);
-    fs::write(&staging, contents)
-        .and_then(|()| fs::rename(&staging, path))
+    let temporary = temp_path(path);
+    fs::write(&temporary, contents)
+        .and_then(|()| fs::rename(&temporary, path))
         .with_context(|| format!("{}: cannot write", path.display()))
 }
 

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 #[derive(Debug)]
 pub struct Stages {
     start: Instant,
-    ended: Mutex<Vec<Stage>>,
+    completed: Mutex<Vec<Stage>>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -23,7 +23,7 @@ struct Stage {
 
 impl Stages {
     pub fn start() -> Self {
-        Self { start: Instant::now(), ended: Mutex::default() }
+        Self { start: Instant::now(), completed: Mutex::default() }
     }
 
     /// Runs a stage. `bytes` computes the size of its result.
@@ -31,7 +31,7 @@ impl Stages {
         let start = Instant::now();
         let result = work();
         let stage = Stage { name, time: start.elapsed(), bytes: bytes(&result), peak: peak_kib() };
-        self.ended.lock().unwrap_or_else(std::sync::PoisonError::into_inner).push(stage);
+        self.completed.lock().unwrap_or_else(std::sync::PoisonError::into_inner).push(stage);
         result
     }
 
@@ -42,8 +42,8 @@ impl Stages {
 
     /// The table that `--timings` prints.
     pub fn table(&self) -> String {
-        let ended = self.ended.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
-        table(&ended, self.start.elapsed())
+        let completed = self.completed.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        table(&completed, self.start.elapsed())
     }
 }
 

@@ -16,9 +16,9 @@ use super::{EmitError, OutputFile};
 /// [`EmitError::TooManyResources`].
 pub fn emit(entries: &[Entry<'_>]) -> Result<OutputFile, EmitError> {
     let count = entries.len();
-    let slots = |slots: Option<Vec<u16>>| slots.ok_or(EmitError::TooManyResources { count });
-    let by_token = slots(index::slots(entries.iter().map(|entry| entry.resource.token.as_str())))?;
-    let by_cfn_type = slots(index::slots(entries.iter().map(|entry| entry.resource.cfn_type.as_str())))?;
+    let or_overflow = |slots: Option<Vec<u16>>| slots.ok_or(EmitError::TooManyResources { count });
+    let by_token = or_overflow(index::slots(entries.iter().map(|entry| entry.resource.token.as_str())))?;
+    let by_cfn_type = or_overflow(index::slots(entries.iter().map(|entry| entry.resource.cfn_type.as_str())))?;
 
     let records = entries.iter().map(|entry| {
         let (module, name) = (format_ident!("{}", entry.module), format_ident!("{}", entry.name));

@@ -11,11 +11,11 @@ pub(super) fn of(explanation: &Explanation, overlays: &Overlays) -> Vec<Explaine
         explanation.steps.iter().map(|step| step.pointer.as_str()).chain(explanation.pointer.as_deref()).collect();
     let listed: Vec<&str> = explanation.marks.iter().filter_map(|mark| mark.pointer.as_deref()).collect();
     let cfn_name = explanation.cfn_name.as_deref();
-    let whole = explanation.kind == "resource";
+    let is_resource = explanation.kind == "resource";
     let operations: Vec<Correction<'_>> = overlays.operations(cfn_type).collect();
     let is_relevant = |index: usize, correction: &Correction<'_>| {
         let path = correction.operation.path().to_string();
-        whole
+        is_resource
             || nodes.iter().any(|node| touches(&path, node))
             || listed.iter().any(|entry| touches(&path, entry))
             || cfn_name.is_some_and(|name| mentions(name, values(&operations, index)))
@@ -52,12 +52,12 @@ fn values<'o>(operations: &[Correction<'o>], index: usize) -> Vec<&'o Value> {
         Some(PatchOperation::Test(test)) if test.path.as_str() == path => Some(&test.value),
         _ => None,
     };
-    let put = match operation {
+    let written = match operation {
         PatchOperation::Add(add) => Some(&add.value),
         PatchOperation::Replace(replace) => Some(&replace.value),
         _ => None,
     };
-    tested.into_iter().chain(put).collect()
+    tested.into_iter().chain(written).collect()
 }
 
 /// Whether a value of a list, or a whole list, names the property.

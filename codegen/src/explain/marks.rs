@@ -60,6 +60,7 @@ pub(super) fn of(output: &Output, trace: &ResourceTrace, owner: Option<&str>, st
     marks
 }
 
+/// Looks up one property in the schema's path lists. `owner` is its nested type, or `None` for the resource.
 struct Lists<'t> {
     trace: &'t ResourceTrace,
     owner: Option<&'t str>,
@@ -70,14 +71,14 @@ struct Lists<'t> {
 impl Lists<'_> {
     /// Returns the text and pointer of the list's entry for this property.
     fn entry(&self, list: PathList) -> Option<(&str, String)> {
-        let leads_here = |place: &(Option<_>, String)| {
+        let is_this_property = |place: &(Option<_>, String)| {
             let (token, name): &(Option<lowering::package::Token>, String) = place;
             token.as_deref() == self.owner && name == self.name
         };
         let mut entries = self.trace.paths.iter().filter(|path| path.list == list);
         let found = entries.find(|path| {
             let by_text = self.owner.is_none() && cfn::path::strip(&path.text) == self.cfn_name;
-            by_text || path.place.as_ref().is_some_and(leads_here)
+            by_text || path.place.as_ref().is_some_and(is_this_property)
         })?;
         Some((&found.text, found.pointer.clone()))
     }
@@ -98,8 +99,8 @@ fn top_level(output: &Output, trace: &ResourceTrace, lists: &Lists<'_>) -> Vec<M
         (true, ..) => ("not in readOnlyProperties", None),
         (false, ..) => ("in readOnlyProperties and not in createOnlyProperties", read_only.clone()),
     };
-    let listed = trace.required.iter().position(|required| required == lists.cfn_name);
-    let at = listed.map(|index| format!("#/required/{index}"));
+    let position = trace.required.iter().position(|required| required == lists.cfn_name);
+    let at = position.map(|index| format!("#/required/{index}"));
     let is_required = spec.required_inputs.iter().any(|required| required == lists.name);
     let required = match (is_required, &at, is_input) {
         (true, ..) => "listed in required",

@@ -129,11 +129,11 @@ pub(super) fn find<'o>(output: &'o Output, query: &str) -> Result<Subject<'o>, E
 fn find_head<'o>(output: &'o Output, head: &str) -> Result<Subject<'o>, ExplainError> {
     // Prefer an exact match to a case-insensitive one.
     let exact = |one: &str| one == head;
-    let similar = |one: &str| one.eq_ignore_ascii_case(head);
-    if let Some(found) = find_by(output, &exact).or_else(|| find_by(output, &similar)) {
+    let ignoring_case = |one: &str| one.eq_ignore_ascii_case(head);
+    if let Some(found) = find_by(output, &exact).or_else(|| find_by(output, &ignoring_case)) {
         return Ok(found);
     }
-    match output.skips.iter().find(|skip| similar(name(skip))) {
+    match output.skips.iter().find(|skip| ignoring_case(name(skip))) {
         Some(skip) => Err(ExplainError::LeftOut { name: name(skip).to_owned(), reason: skip.reason.to_string() }),
         None => Err(ExplainError::Unknown { name: head.to_owned() }),
     }
@@ -162,8 +162,8 @@ fn find_by<'o>(output: &'o Output, same: &dyn Fn(&str) -> bool) -> Option<Subjec
     if let Some(trace) = output.traces.iter().find(|trace| same(&trace.getter)) {
         return Some(Subject::Getter(trace));
     }
-    let mut own = output.package.resources.keys().chain(output.package.functions.keys());
-    own.find(|token| same(token)).map(|token| Subject::HandWritten(token))
+    let mut hand_written = output.package.resources.keys().chain(output.package.functions.keys());
+    hand_written.find(|token| same(token)).map(|token| Subject::HandWritten(token))
 }
 
 /// Resolves a path within a subject.
@@ -184,9 +184,10 @@ fn resolve_path<'o>(
         Subject::Object { token, .. } => walk(output, None, Some(token), path, separator),
         Subject::Enum { token, definition } | Subject::Member { token, definition, .. } => {
             let exact = definition.values.iter().position(|value| value.name == path || value.value == path);
-            let similar = |name: &str| name.eq_ignore_ascii_case(path);
-            let index = exact
-                .or_else(|| definition.values.iter().position(|value| similar(&value.name) || similar(&value.value)));
+            let ignoring_case = |name: &str| name.eq_ignore_ascii_case(path);
+            let index = exact.or_else(|| {
+                definition.values.iter().position(|value| ignoring_case(&value.name) || ignoring_case(&value.value))
+            });
             match index {
                 Some(index) => Ok(Subject::Member { token, definition, index }),
                 None => Err(unknown(path, definition.values.iter().map(|value| value.name.clone()).collect())),
@@ -206,22 +207,22 @@ fn walk<'o>(
 ) -> Result<Subject<'o>, ExplainError> {
     let mut owner = owner.map(str::to_owned);
     let mut names = path.split(separator).filter(|name| !matches!(*name, "" | "*")).peekable();
-    let of = |owner: &Option<String>| match (owner, resource) {
+    let token_of = |owner: &Option<String>| match (owner, resource) {
         (Some(owner), _) => owner.clone(),
         (None, Some(trace)) => trace.token.clone(),
         (None, None) => String::new(),
     };
     while let Some(wanted) = names.next() {
         let known = members(output, resource, owner.as_deref());
-        let name = |known: &[(String, String, TypeSpec)]| {
+        let find_wanted = |known: &[(String, String, TypeSpec)]| {
             let exact = known.iter().find(|(sdk, cfn, _)| sdk == wanted || cfn == wanted);
-            let similar =
+            let ignoring_case =
                 || known.iter().find(|(sdk, cfn, _)| [sdk, cfn].iter().any(|one| one.eq_ignore_ascii_case(wanted)));
-            exact.or_else(similar).cloned()
+            exact.or_else(ignoring_case).cloned()
         };
-        let Some((name, _, ty)) = name(&known) else {
+        let Some((name, _, ty)) = find_wanted(&known) else {
             let known = known.into_iter().map(|(sdk, ..)| sdk).collect();
-            return Err(ExplainError::UnknownMember { of: of(&owner), name: wanted.to_owned(), known });
+            return Err(ExplainError::UnknownMember { of: token_of(&owner), name: wanted.to_owned(), known });
         };
         let Some(next) = names.peek() else {
             let trace = match &owner {
@@ -236,21 +237,21 @@ fn walk<'o>(
             members(output, None, Some(token)).iter().any(|(sdk, cfn, _)| [sdk, cfn].iter().any(|one| one == next))
         };
         let Some(token) = tokens.iter().find(has_next).or(tokens.first()) else {
-            let of = format!("{}.{name}", of(&owner));
+            let of = format!("{}.{name}", token_of(&owner));
             return Err(ExplainError::UnknownMember { of, name: (*next).to_owned(), known: Vec::new() });
         };
         owner = Some(token.clone());
     }
-    Err(ExplainError::UnknownMember { of: of(&owner), name: path.to_owned(), known: Vec::new() })
+    Err(ExplainError::UnknownMember { of: token_of(&owner), name: path.to_owned(), known: Vec::new() })
 }
 
 /// SDK name, CloudFormation name and type of every property of a nested type or of a resource.
 fn members(output: &Output, resource: Option<&ResourceTrace>, owner: Option<&str>) -> Vec<(String, String, TypeSpec)> {
     let collect = |properties: &Properties, cfn_name: &dyn Fn(&str) -> Option<String>| {
-        let one = |(name, spec): (&String, &lowering::package::PropertySpec)| {
+        let member = |(name, spec): (&String, &lowering::package::PropertySpec)| {
             (name.clone(), cfn_name(name).unwrap_or_else(|| to_cfn(name)), spec.ty.clone())
         };
-        properties.iter().map(one).collect()
+        properties.iter().map(member).collect()
     };
     match (owner.map(|owner| definition(output, owner)), resource) {
         (Some(Some(TypeDefinition::Object(object))), _) => {
@@ -297,11 +298,11 @@ fn at_pointer<'o>(output: &'o Output, trace: &'o ResourceTrace, pointer: &str) -
     let full = format!("#{pointer}");
     let is_target = |pointer: &str| pointer == full;
     // A definition resolves to the type that it was lowered to.
-    let of_type = trace.registered.iter().rev().find(|(_, step)| {
+    let registered = trace.registered.iter().rev().find(|(_, step)| {
         let target = trace.steps.get(*step).and_then(|step| step.target.as_deref());
         target.is_some_and(is_target)
     });
-    if let Some((token, _)) = of_type
+    if let Some((token, _)) = registered
         && let Some((token, TypeDefinition::Object(object))) = output.package.types.get_key_value(token)
     {
         return Ok(Subject::Object { token, object });
@@ -312,11 +313,13 @@ fn at_pointer<'o>(output: &'o Output, trace: &'o ResourceTrace, pointer: &str) -
             Some(parent) => trace.steps.get(parent).and_then(|parent| parent.registered.as_deref()).map(str::to_owned),
             None => None,
         };
-        let decides = owner
+        let defines_owner = owner
             .as_deref()
             .is_none_or(|owner| decided_by(output, owner).is_some_and(|other| other.cfn_type == trace.cfn_type));
         return Ok(match &step.member {
-            Some(member) if decides => Subject::Property { trace: Some(trace), owner, name: member.sdk_name.clone() },
+            Some(member) if defines_owner => {
+                Subject::Property { trace: Some(trace), owner, name: member.sdk_name.clone() }
+            }
             Some(_) | None => Subject::Node { trace, step: index },
         });
     }

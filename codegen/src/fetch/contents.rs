@@ -37,7 +37,7 @@ pub enum Need {
 pub(super) fn check(lock: &Lock, folder: &Path) -> Result<Option<Need>, FetchError> {
     let Ok(text) = fs::read_to_string(folder.join(MANIFEST)) else { return Ok(Some(Need::Absent)) };
     let mut lines = text.lines();
-    let is_same_package = lines.next() == Some(package(lock).as_str());
+    let is_same_package = lines.next() == Some(first_line(lock).as_str());
     let listed: BTreeMap<&str, &str> =
         lines.filter_map(|line| line.split_once("  ")).map(|(hash, file)| (file, hash)).collect();
     if !is_same_package || listed.len() != lock.schemas + lock.providers {
@@ -66,7 +66,7 @@ pub(super) fn check(lock: &Lock, folder: &Path) -> Result<Option<Need>, FetchErr
 }
 
 /// Returns the manifest's first line.
-fn package(lock: &Lock) -> String {
+fn first_line(lock: &Lock) -> String {
     format!("{}  {}  {}  {}", lock.sha256.to_ascii_lowercase(), lock.package, lock.version, lock.file)
 }
 
@@ -74,7 +74,7 @@ fn package(lock: &Lock) -> String {
 pub(super) fn is_mislabeled(lock: &Lock, folder: &Path) -> bool {
     let Ok(text) = fs::read_to_string(folder.join(MANIFEST)) else { return false };
     let found = text.lines().next().unwrap_or_default();
-    let expected = package(lock);
+    let expected = first_line(lock);
     let hash = |line: &str| line.split("  ").next().map(str::to_owned);
     // A bare hash does not identify a package.
     found != expected && found.contains("  ") && hash(found) == hash(&expected)
@@ -103,7 +103,7 @@ impl Contents {
 
     pub(super) fn write(self, lock: &Lock, folder: &Path) -> Result<(), FetchError> {
         let path = folder.join(MANIFEST);
-        let text = format!("{}\n{}", package(lock), self.lines);
+        let text = format!("{}\n{}", first_line(lock), self.lines);
         fs::write(&path, text).map_err(FetchError::file("write", path))
     }
 }

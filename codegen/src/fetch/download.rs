@@ -67,13 +67,13 @@ pub fn lock_folder(folder: &Path) -> Result<File, FetchError> {
 
 /// Runs `work` in an empty folder and removes the folder afterwards.
 pub(super) fn with_scratch_folder<T>(
-    partial: &Path,
+    scratch: &Path,
     work: impl FnOnce(&Path) -> Result<T, FetchError>,
 ) -> Result<T, FetchError> {
-    remove(partial)?;
-    fs::create_dir_all(partial).map_err(FetchError::file("create", partial))?;
-    let result = work(partial);
-    remove(partial)?;
+    remove(scratch)?;
+    fs::create_dir_all(scratch).map_err(FetchError::file("create", scratch))?;
+    let result = work(scratch);
+    remove(scratch)?;
     result
 }
 

@@ -113,11 +113,11 @@ impl NpmPackage {
 pub fn ensure(package: &NpmPackage, folder: &Path, starting: impl FnOnce()) -> Result<Vec<u8>, FetchError> {
     let path = folder.join(ARCHIVE);
     if let Some(tar) = read_cached(package, &path)? {
-        return find(package, &tar, &path);
+        return pinned_file(package, &tar, &path);
     }
     let _guard = lock_folder(folder)?;
     if let Some(tar) = read_cached(package, &path)? {
-        return find(package, &tar, &path);
+        return pinned_file(package, &tar, &path);
     }
     starting();
     let archive = with_scratch_folder(&folder.join("partial-documentation"), |partial| {
@@ -127,7 +127,7 @@ pub fn ensure(package: &NpmPackage, folder: &Path, starting: impl FnOnce()) -> R
         fs::rename(&downloaded, &path).map_err(FetchError::file("replace", &path))?;
         Ok(archive)
     })?;
-    find(package, &unpack(&archive, &path)?, &path)
+    pinned_file(package, &unpack(&archive, &path)?, &path)
 }
 
 /// Downloads the newest version of the package into the cache `folder` and returns its pin.
@@ -158,7 +158,8 @@ fn read_cached(package: &NpmPackage, path: &Path) -> Result<Option<Vec<u8>>, Fet
         return Ok(None);
     }
     let tar = unpack(&archive, path)?;
-    let is_other = manifest(&tar).is_some_and(|own| own.name != package.package || own.version != package.version);
+    let is_other =
+        manifest(&tar).is_some_and(|found| found.name != package.package || found.version != package.version);
     Ok((!is_other).then_some(tar))
 }
 
@@ -206,7 +207,7 @@ fn unpack(archive: &[u8], path: &Path) -> Result<Vec<u8>, FetchError> {
     Ok(tar)
 }
 
-fn find(package: &NpmPackage, tar: &[u8], path: &Path) -> Result<Vec<u8>, FetchError> {
+fn pinned_file(package: &NpmPackage, tar: &[u8], path: &Path) -> Result<Vec<u8>, FetchError> {
     // npm puts everything into a folder `package`.
     let name = format!("package/{}", package.file);
     match tar_entry(tar, &name) {

@@ -121,6 +121,7 @@ pub(crate) fn property_type(owner: &str, name: &str, facts: &PropertyFacts) -> O
             arms.retain(|arm| *arm != widening.extra);
             if arms.len() > 1 { Some(TypeSpec::Union(arms)) } else { arms.pop() }
         }
+        // The property was released with only the extra type, so there is no lowered type to preserve.
         (Some(widening), _) if widening.released => None,
         (_, ty) => Some(ty),
     }

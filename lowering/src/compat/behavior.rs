@@ -14,6 +14,7 @@ const FORMAT: u32 = 1;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Behavior {
     format: u32,
+    /// The version of the schema package.
     schemas: String,
     /// By token. Resources with the default behavior are omitted.
     resources: BTreeMap<String, ResourceBehavior>,

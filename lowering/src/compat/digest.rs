@@ -43,8 +43,8 @@ impl Line {
 
     /// Whether the subject is generated from a schema rather than hand-written.
     pub fn is_generated(&self) -> bool {
-        let own = ["aws-native:index:", "aws-native:config:", "aws-native:cloudcontrol:"];
-        !own.iter().any(|prefix| self.subject.starts_with(prefix))
+        let hand_written = ["aws-native:index:", "aws-native:config:", "aws-native:cloudcontrol:"];
+        !hand_written.iter().any(|prefix| self.subject.starts_with(prefix))
             && !crate::package::header::IN_SERVICE_MODULES.contains(&self.subject.as_str())
     }
 }
@@ -89,14 +89,14 @@ fn properties(
     subject: &str,
     parent: &Value,
     (list, required): (&str, &str),
-    marked: bool,
+    with_mark: bool,
 ) {
     let required: BTreeSet<&str> = strings(parent, required).collect();
     for (name, property) in members(parent, list) {
-        let need = if required.contains(name.as_str()) { "req" } else { "opt" };
+        let presence = if required.contains(name.as_str()) { "req" } else { "opt" };
         let mark = if property.get("replaceOnChanges") == Some(&Value::Bool(true)) { "roc" } else { "-" };
         let ty = type_text(property);
-        let fields: &[&str] = if marked { &[name, &ty, need, mark] } else { &[name, &ty, need] };
+        let fields: &[&str] = if with_mark { &[name, &ty, presence, mark] } else { &[name, &ty, presence] };
         lines.push(Line::new(kind, subject, fields));
     }
 }

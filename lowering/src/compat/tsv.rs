@@ -23,7 +23,7 @@ pub(crate) fn escape(field: &str) -> Cow<'_, str> {
     Cow::Owned(text)
 }
 
-/// Reverses [`escape`]. Returns `None` for unknown escape sequence sequence.
+/// Reverses [`escape`]. Returns `None` for an unknown escape sequence.
 pub(crate) fn unescape(field: &str) -> Option<Cow<'_, str>> {
     if field == "\\e" {
         return Some(Cow::Borrowed(""));

@@ -8,7 +8,8 @@ use std::sync::LazyLock;
 /// An additional type of one property.
 #[derive(Debug)]
 pub struct Widening {
-    /// `String`, `Any`, or a map of `Any`, which stands for a map of the elements of a list in the metadata only.
+    /// `String`, `Any` or a map of `Any`. The map means that a list may also be given as a map of its elements, which
+    /// changes only the runtime metadata.
     pub extra: TypeSpec,
     /// Whether this provider released the property with only that type. It is then the first arm of the union.
     pub released: bool,

@@ -100,21 +100,21 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
     };
     let docs = all_docs.of(schema.type_name.as_str());
     schema.description = best(docs.and_then(TypeDocs::resource), schema.description.take());
-    let mut writer = Writer { docs, elsewhere, of_definitions: BTreeMap::new(), of_references: BTreeMap::new() };
+    let mut describer = Describer { docs, elsewhere, of_definitions: BTreeMap::new(), of_references: BTreeMap::new() };
     for (name, node) in schema.definitions.iter_mut() {
         node.description = best(docs.and_then(|docs| docs.definition(name)), node.description.take());
         if let Some(text) = &node.description {
-            writer.of_definitions.insert(name.to_owned(), text.clone());
+            describer.of_definitions.insert(name.to_owned(), text.clone());
         }
     }
     for (name, node) in schema.properties.iter_mut() {
-        writer.property("", name, docs.and_then(|docs| docs.property(name)), node);
+        describer.property("", name, docs.and_then(|docs| docs.property(name)), node);
     }
     for (name, node) in schema.definitions.iter_mut() {
-        writer.children(name, node);
+        describer.children(name, node);
     }
     // Revisit properties that were seen before their type had a description.
-    let (definitions, references) = (&writer.of_definitions, &writer.of_references);
+    let (definitions, references) = (&describer.of_definitions, &describer.of_references);
     let described = |name: &str| definitions.get(name).or_else(|| references.get(name)).cloned();
     let members = schema.definitions.iter_mut().flat_map(|(_, node)| node.properties.iter_mut());
     for (name, node) in schema.properties.iter_mut().chain(members) {
@@ -125,7 +125,7 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
     // An undescribed definition inherits from the first property that refers to it.
     for (name, node) in schema.definitions.iter_mut() {
         if node.description.is_none() {
-            node.description = writer.of_references.remove(name);
+            node.description = describer.of_references.remove(name);
         }
     }
 }
@@ -152,7 +152,7 @@ impl ServiceDocs<'_> {
     }
 }
 
-struct Writer<'d> {
+struct Describer<'d> {
     docs: Option<&'d TypeDocs>,
     elsewhere: ServiceDocs<'d>,
     /// Descriptions by definition.
@@ -161,7 +161,7 @@ struct Writer<'d> {
     of_references: BTreeMap<String, String>,
 }
 
-impl Writer<'_> {
+impl Describer<'_> {
     /// Describes a property and its children.
     fn property(&mut self, owner: &str, name: &str, source: Option<&str>, node: &mut Node) {
         let target = target(node).map(str::to_owned);
@@ -213,12 +213,13 @@ fn target(node: &Node) -> Option<&str> {
 pub(crate) fn first_sentence(text: &str) -> Cow<'_, str> {
     let paragraph = text.split("\n\n").next().unwrap_or(text);
     let mut ends = paragraph.match_indices(". ").map(|(at, _)| at);
-    let (mut counted, mut is_code) = (0, false);
+    // A period in a code span ends no sentence. Backticks are counted incrementally, to stay linear.
+    let (mut scanned, mut is_code) = (0, false);
     let is_end = |at: &usize| {
         let before = paragraph.get(..*at).unwrap_or_default();
-        let new = before.get(counted..).unwrap_or_default();
-        (counted, is_code) = (*at, is_code ^ (new.matches('`').count() % 2 == 1));
-        !is_code && !["e.g", "i.e", "etc", "vs"].iter().any(|short| before.ends_with(short))
+        let unscanned = before.get(scanned..).unwrap_or_default();
+        (scanned, is_code) = (*at, is_code ^ (unscanned.matches('`').count() % 2 == 1));
+        !is_code && !["e.g", "i.e", "etc", "vs"].iter().any(|abbreviation| before.ends_with(abbreviation))
     };
     let sentence = match ends.find(is_end) {
         Some(at) => paragraph.get(..=at).unwrap_or(paragraph),

@@ -54,8 +54,8 @@ impl Examples {
             let messages = rules.iter().map(|violation| format!("{}: {}", violation.path, violation.rule));
             self.break_rules.insert(token, messages.collect());
         } else if !patterns.is_empty() {
-            let places = patterns.iter().map(|violation| violation.path.clone());
-            self.break_patterns.insert(token, places.collect());
+            let paths = patterns.iter().map(|violation| violation.path.clone());
+            self.break_patterns.insert(token, paths.collect());
         } else {
             self.valid += 1;
         }

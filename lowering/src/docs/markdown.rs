@@ -14,7 +14,7 @@ const MAX_ROUNDS: usize = 8;
 
 /// Returns the description as trimmed Markdown.
 pub fn clean(text: &str) -> String {
-    let mut text = characters(text).into_owned();
+    let mut text = normalize_characters(text).into_owned();
     for _ in 0..MAX_ROUNDS {
         let next = round(&text);
         if next == text {
@@ -26,16 +26,16 @@ pub fn clean(text: &str) -> String {
 }
 
 /// Normalizes quotes and whitespace, and drops invisible characters.
-fn characters(text: &str) -> Cow<'_, str> {
+fn normalize_characters(text: &str) -> Cow<'_, str> {
     let is_plain = |character: char| character == '\n' || (' '..='\u{7e}').contains(&character);
     if text.chars().all(is_plain) {
         return Cow::Borrowed(text);
     }
-    let replaced = text.replace("\r\n", "\n").chars().filter_map(character).collect();
+    let replaced = text.replace("\r\n", "\n").chars().filter_map(normalize_character).collect();
     Cow::Owned(replaced)
 }
 
-fn character(character: char) -> Option<char> {
+fn normalize_character(character: char) -> Option<char> {
     match character {
         '\u{201c}' | '\u{201d}' | '\u{201e}' | '\u{201f}' => Some('"'),
         '\u{2018}' | '\u{2019}' | '\u{201a}' | '\u{201b}' => Some('\''),

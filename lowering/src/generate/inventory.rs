@@ -41,10 +41,10 @@ fn resource(spec: &ResourceSpec, model: Option<&model::Resource>) -> ResourceFac
     let required: HashSet<&String> = spec.required_inputs.iter().collect();
     let always: HashSet<&String> = spec.required.iter().collect();
     let property = |name: &String| {
-        let shown = spec.properties.get(name).or_else(|| spec.inputs.get(name));
+        let declared = spec.properties.get(name).or_else(|| spec.inputs.get(name));
         let facts = PropertyFacts {
             cfn_name: cfn_names.get(name.as_str()).map_or_else(|| to_cfn(name), |cfn_name| (*cfn_name).to_owned()),
-            ty: shown.map(|property| type_notation(&property.ty)).unwrap_or_default(),
+            ty: declared.map(|property| type_notation(&property.ty)).unwrap_or_default(),
             input: spec.inputs.contains_key(name),
             required: required.contains(name),
             always: always.contains(name),

@@ -78,17 +78,17 @@ fn declared(schema: &ResourceSchema, candidate: &Candidate<'_>) -> AutoName {
         form: NameForm::default(),
     };
     let pattern = pattern_of(candidate.node).or_else(|| definition.and_then(pattern_of));
-    if let Some(names) = pattern.and_then(name_pattern::constraints) {
-        name.min_length = name.min_length.max(length(Some(names.shortest)));
-        if let Some(longest) = names.longest.filter(|longest| *longest > 0) {
+    if let Some(lengths) = pattern.and_then(name_pattern::constraints) {
+        name.min_length = name.min_length.max(length(Some(lengths.shortest)));
+        if let Some(longest) = lengths.longest.filter(|longest| *longest > 0) {
             let longest = length(Some(longest));
             name.max_length = if name.max_length == 0 { longest } else { name.max_length.min(longest) };
         }
     }
-    if let Some(names) = pattern.and_then(name_pattern::alphabet) {
+    if let Some(alphabet) = pattern.and_then(name_pattern::alphabet) {
         name.form = NameForm {
-            lower_case: !names.uppercase,
-            separator: match (names.dash, names.underscore) {
+            lower_case: !alphabet.uppercase,
+            separator: match (alphabet.dash, alphabet.underscore) {
                 (true, _) => Separator::Dash,
                 (false, true) => Separator::Underscore,
                 (false, false) => Separator::Nothing,

@@ -123,7 +123,7 @@ fn analyze(hir: &Hir) -> NameConstraints {
             |sum, part| NameConstraints {
                 shortest: sum.shortest.saturating_add(part.shortest),
                 longest: sum.longest.zip(part.longest).map(|(one, other)| one.saturating_add(other)),
-                ..characters(sum, part)
+                ..merge_alphabets(sum, part)
             },
         ),
         HirKind::Alternation(arms) => {
@@ -131,14 +131,14 @@ fn analyze(hir: &Hir) -> NameConstraints {
             arms.reduce(|one, other| NameConstraints {
                 shortest: one.shortest.min(other.shortest),
                 longest: one.longest.zip(other.longest).map(|(one, other)| one.max(other)),
-                ..characters(one, other)
+                ..merge_alphabets(one, other)
             })
             .unwrap_or_default()
         }
     }
 }
 
-fn characters(one: NameConstraints, other: NameConstraints) -> NameConstraints {
+fn merge_alphabets(one: NameConstraints, other: NameConstraints) -> NameConstraints {
     NameConstraints {
         uppercase: one.uppercase || other.uppercase,
         dash: one.dash || other.dash,

@@ -65,25 +65,25 @@ pub(crate) struct Findings {
     pub effects: Effects,
 }
 
-/// Lowers `schema`. `published` holds the types of earlier resources. Records a trace if `traced_file` is set.
+/// Lowers `schema`. `earlier_types` holds the types of earlier resources. Records a trace if `traced_file` is set.
 pub(crate) fn assemble(
     schema: &ResourceSchema,
     names: Names,
     resolver: &Resolver<'_>,
     baseline: &Baseline,
-    published: &BTreeMap<Token, TypeDefinition>,
+    earlier_types: &BTreeMap<Token, TypeDefinition>,
     semantics: &Semantics,
     traced_file: Option<&str>,
 ) -> Result<Resource, LowerError> {
     let (paths, listed) = (Paths::new(schema), Listed::new(schema));
-    let mut builder = TypeBuilder::new(schema, &names, resolver, baseline, published);
+    let mut builder = TypeBuilder::new(schema, &names, resolver, baseline, earlier_types);
     builder.trace = traced_file.map(|_| Recorder::new(schema));
     let (properties, tags) = top_level(schema, &names, &paths, &listed, &mut builder)?;
     builder.restore_unreferenced_types()?;
     let TypeBuilder { registered: mut types, view: view_types, renamed, claims, substitutes, trace, .. } = builder;
 
     let mut found = unordered::find(schema, semantics)?;
-    let name = auto_name(schema, &properties, semantics, &mut found.effects);
+    let naming = auto_name(schema, &properties, semantics, &mut found.effects);
     let list_schema = list_inputs::ListHandlerSchema::of(schema, |description| text::clean(description).into_owned());
     let mut spec = ResourceSpec {
         description: text::shared(schema.description.as_deref()),
@@ -91,7 +91,7 @@ pub(crate) fn assemble(
         typed: true,
         ..ResourceSpec::default()
     };
-    let named = name.as_ref().map(|name| name.published.property.clone());
+    let auto_named = naming.as_ref().map(|rules| rules.published.property.clone());
     for property in &properties {
         spec.properties.insert(property.sdk_name.clone(), property.spec.clone());
         if property.required_output {
@@ -99,7 +99,7 @@ pub(crate) fn assemble(
         }
         if property.input {
             spec.inputs.insert(property.sdk_name.clone(), input_spec(property, &paths, &listed));
-            if property.required_input && named.as_deref() != Some(property.sdk_name.as_str()) {
+            if property.required_input && auto_named.as_deref() != Some(property.sdk_name.as_str()) {
                 spec.required_inputs.push(property.sdk_name.clone());
             }
         }
@@ -123,7 +123,7 @@ pub(crate) fn assemble(
             sets: &found.sets,
             equality: found.equality,
             tags: tags.as_ref(),
-            auto_name: name.as_ref().map(|name| &name.complete),
+            auto_name: naming.as_ref().map(|rules| &rules.complete),
             getter_ids: getter_ids.clone(),
         },
     );
@@ -135,7 +135,7 @@ pub(crate) fn assemble(
             irreversible: irreversible(&properties),
             unordered: &found.unordered,
             tags: tags.as_ref(),
-            auto_name: name.map(|name| name.published),
+            auto_name: naming.map(|rules| rules.published),
             list_schema,
             getter_ids,
         },
@@ -147,7 +147,7 @@ pub(crate) fn assemble(
         file: traced_file.unwrap_or_default().to_owned(),
         names: Names::rules(&schema.type_name),
         required: schema.required.clone(),
-        generated_name: named,
+        generated_name: auto_named,
         no_getter: getter.as_ref().err().cloned(),
         steps: recorder.steps,
         registered: recorder.registered,
@@ -156,7 +156,7 @@ pub(crate) fn assemble(
     let findings =
         Findings { unmarked, renamed_types: renamed, warnings: warnings(schema, &names), effects: found.effects };
     let import = docs::import::section(schema, &names.token);
-    let example = example(schema, &spec, &properties, &types, published);
+    let example = example(schema, &spec, &properties, &types, earlier_types);
     let claims = own_claims(&names, claims);
     let substitutes = substitutes.into_values().collect();
     Ok(Resource {
@@ -208,9 +208,9 @@ fn example(
     spec: &ResourceSpec,
     properties: &[TopLevel<'_>],
     types: &BTreeMap<Token, Registered>,
-    published: &BTreeMap<Token, TypeDefinition>,
+    earlier_types: &BTreeMap<Token, TypeDefinition>,
 ) -> Result<Example, TooLarge> {
-    let lookup = |token: &Token| types.get(token).map(|own| &own.definition).or_else(|| published.get(token));
+    let lookup = |token: &Token| types.get(token).map(|own| &own.definition).or_else(|| earlier_types.get(token));
     let generator = ValueGenerator::new(Some(schema), &lookup);
     let required = properties
         .iter()
@@ -226,10 +226,10 @@ fn example(
 
 /// Warns about a renamed resource, and about a missing identifier, without which a created resource cannot be read.
 fn warnings(schema: &ResourceSchema, names: &Names) -> Vec<String> {
-    let published = Names::new(&schema.type_name);
-    let other_name = (published.token != names.token)
-        .then(|| format!("the name {} is reserved for a type other than {}", published.token, schema.type_name));
-    let mut warnings: Vec<String> = other_name.into_iter().collect();
+    let preferred = Names::new(&schema.type_name);
+    let renamed = (preferred.token != names.token)
+        .then(|| format!("the name {} is reserved for a type other than {}", preferred.token, schema.type_name));
+    let mut warnings: Vec<String> = renamed.into_iter().collect();
     if schema.primary_identifier.is_empty() {
         warnings.push("there is no primaryIdentifier".to_owned());
     }
@@ -288,6 +288,7 @@ fn top_level<'a>(
         }
         let input = !is_output_only(cfn_name, paths, listed) || released.is_some_and(|facts| facts.input);
         let required = listed.required.contains(cfn_name);
+        // `always`, not `required`: an auto-named property that AWS requires is not a required input.
         let was_optional = released.is_some_and(|facts| !facts.always);
         let always = required || listed.read_only.contains(cfn_name) || retired::is_placeholder(node);
         properties.push(TopLevel {

@@ -262,8 +262,8 @@ impl<'a> TypeBuilder<'a> {
                 Some(mut merged) => {
                     self.note(Rule::MergedAlternatives);
                     // Add the properties of alternatives that are references.
-                    let whole = with_members_of_alternatives(definition, schema);
-                    for (name, node) in whole.properties.iter() {
+                    let with_alternatives = with_members_of_alternatives(definition, schema);
+                    for (name, node) in with_alternatives.properties.iter() {
                         if merged.properties.contains(name) {
                             continue;
                         }
@@ -328,10 +328,10 @@ impl<'a> TypeBuilder<'a> {
     /// Names a definition's type. The resource name is prepended unless it is already there or would cause a collision.
     fn definition_type_name(&self, parent: &str, definition: &str) -> (String, Rule) {
         let type_name = self.schema.type_name.as_str();
-        let exception = DEFINITION_NAMES.iter().find(|(in_type, under, name, ..)| {
+        let exception = DEFINITION_NAMES.iter().find(|(in_type, prefix, name, ..)| {
             *name == definition
                 && (in_type.is_empty() || *in_type == type_name)
-                && (under.is_empty() || *under == parent)
+                && (prefix.is_empty() || *prefix == parent)
         });
         if let Some((.., name, _)) = exception {
             return (cfn::naming::lower_acronyms(name).into_owned(), Rule::DefinitionException);

@@ -138,8 +138,9 @@ impl<'a> Walk<'a> {
     fn look_up_equality(&mut self, branches: &[Branch<'_, 'a>]) {
         let rules = &self.semantics.equality.entries;
         let Some((rule, position, hint)) = equality::rule(rules, self.schema.type_name.as_str(), &self.path) else {
-            let listed = |branch: &Branch<'_, 'a>| branch.node.ignores_case && Hint::CaseInsensitive.fits(&branch.node);
-            if self.is_input && branches.iter().any(listed) {
+            let ignores_case =
+                |branch: &Branch<'_, 'a>| branch.node.ignores_case && Hint::CaseInsensitive.fits(&branch.node);
+            if self.is_input && branches.iter().any(ignores_case) {
                 let path = PropertyPath::parse(&self.path).to_sdk_path();
                 self.found.equality.insert(path, Hint::CaseInsensitive.model());
             }

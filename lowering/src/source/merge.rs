@@ -17,7 +17,7 @@ pub struct Merge {
 #[derive(Debug, Clone)]
 struct Occurrence {
     /// Fingerprint of the first source's schema.
-    contents: String,
+    fingerprint: String,
     sources: BTreeSet<usize>,
     differing: BTreeSet<usize>,
 }
@@ -72,16 +72,16 @@ impl Merge {
     }
 
     /// Records a type and its schema's fingerprint. Sources must be added in order. Returns whether this schema wins.
-    pub fn add(&mut self, source: usize, type_name: &str, contents: impl Into<String>) -> bool {
-        let contents = contents.into();
+    pub fn add(&mut self, source: usize, type_name: &str, fingerprint: impl Into<String>) -> bool {
+        let fingerprint = fingerprint.into();
         let occurrence = self.types.entry(type_name.to_owned()).or_insert_with(|| Occurrence {
-            contents: contents.clone(),
+            fingerprint: fingerprint.clone(),
             sources: BTreeSet::new(),
             differing: BTreeSet::new(),
         });
         occurrence.sources.insert(source);
         let is_used = occurrence.sources.first() == Some(&source);
-        if !is_used && occurrence.contents != contents {
+        if !is_used && occurrence.fingerprint != fingerprint {
             occurrence.differing.insert(source);
         }
         is_used

@@ -76,7 +76,8 @@ enum Operation {
 /// A parsed overlay with source locations.
 #[derive(Debug)]
 struct Loaded {
-    type_name: Place,
+    /// The location of the `type` field.
+    place: Place,
     reason: String,
     link: String,
     patch: Vec<(Place, PatchOperation)>,
@@ -199,12 +200,12 @@ impl Overlays {
             }
             let place = overlay.type_name.place(file);
             if let Some(loaded) = by_type.get(&type_name) {
-                return Err(OverlayError::Repeated { place, other: loaded.type_name.file.clone(), type_name });
+                return Err(OverlayError::Repeated { place, other: loaded.place.file.clone(), type_name });
             }
             let operation = |operation: &Located<Operation>| operation.value.to_patch(operation.place(file));
             let patch = overlay.patch.value.iter().map(operation).collect::<Result<_, _>>()?;
             let (reason, link) = (overlay.reason.value, overlay.link.value);
-            by_type.insert(type_name, Loaded { type_name: place, reason, link, patch });
+            by_type.insert(type_name, Loaded { place, reason, link, patch });
         }
         Ok(Self { by_type })
     }
@@ -268,7 +269,7 @@ impl Overlays {
         match self.by_type.iter().find(|(type_name, _)| !known(type_name)) {
             None => Ok(()),
             Some((type_name, loaded)) => {
-                Err(OverlayError::UnknownType { place: loaded.type_name.clone(), type_name: type_name.clone() })
+                Err(OverlayError::UnknownType { place: loaded.place.clone(), type_name: type_name.clone() })
             }
         }
     }
@@ -276,8 +277,8 @@ impl Overlays {
 
 impl Operation {
     fn to_patch(&self, place: Place) -> Result<(Place, PatchOperation), OverlayError> {
-        let prepared = serde_json::to_value(self).and_then(serde_json::from_value);
-        match prepared {
+        let converted = serde_json::to_value(self).and_then(serde_json::from_value);
+        match converted {
             Ok(operation) => Ok((place, operation)),
             Err(error) => Err(OverlayError::Pointer { place, message: error.to_string() }),
         }

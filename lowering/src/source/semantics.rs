@@ -128,10 +128,10 @@ impl Semantics {
             }
         }
         for (index, rule) in self.sets.rules.iter().enumerate() {
-            for (name, located) in rule.value.names.iter().enumerate() {
-                if !effects.sets.contains(&(index, name)) {
-                    let what = format!("no schema has an ordered list named {}", located.value);
-                    unused.insert(Unused { place: located.place(&self.sets_file), what });
+            for (position, name) in rule.value.names.iter().enumerate() {
+                if !effects.sets.contains(&(index, position)) {
+                    let what = format!("no schema has an ordered list named {}", name.value);
+                    unused.insert(Unused { place: name.place(&self.sets_file), what });
                 }
             }
         }

@@ -103,8 +103,8 @@ impl<'c, 'a> Assignment<'c, 'a> {
             }
             (Some(ExprKind::Object(object)), Ty::Object(ty)) => self.object(object, ty, site),
             (Some(ExprKind::Literal(Value::Number(number))), Ty::String) if number.fract() != 0.0 => {
-                let sent = warning(site.span, format!("expected string, but this is the number {number}"));
-                self.problems.push(sent.help("put it in quotes"));
+                let fractional = warning(site.span, format!("expected string, but this is the number {number}"));
+                self.problems.push(fractional.help("put it in quotes"));
             }
             _ => return self.types(&found.widen(), expected, site),
         }

@@ -29,9 +29,9 @@ fn record_arguments(expr: &Expr, diagnostics: &Diagnostics) {
             }
         }
         ExprKind::Call(Builtin::AssetArchive, arguments) => {
-            let is_written = |it: &Expr| matches!(it.kind, ExprKind::Call(..));
+            let is_call = |it: &Expr| matches!(it.kind, ExprKind::Call(..));
             for members in arguments {
-                if !matches!(members.kind, ExprKind::Object(_)) || !members.children().into_iter().all(is_written) {
+                if !matches!(members.kind, ExprKind::Object(_)) || !members.children().into_iter().all(is_call) {
                     diagnostics.extension(members.span, "a reference in `fn::assetArchive`");
                 }
             }
@@ -53,8 +53,9 @@ fn option_extension(graph: &Graph<'_>, option: OptionName, expr: &Expr) -> Optio
         OptionName::DeleteBeforeReplace | OptionName::Import | OptionName::RetainOnDelete => is_literal(expr),
         OptionName::DependsOn | OptionName::Providers | OptionName::ReplaceWith => {
             let is_name = matches!(&expr.kind, ExprKind::Reference(access) if access.steps.is_empty());
-            let is_one = is_name && refers_to_resource(graph, expr);
-            return (is_one || matches!(expr.kind, ExprKind::Object(_))).then_some("a value other than a list here");
+            let is_single_resource = is_name && refers_to_resource(graph, expr);
+            return (is_single_resource || matches!(expr.kind, ExprKind::Object(_)))
+                .then_some("a value other than a list here");
         }
         OptionName::EnvVarMappings | OptionName::Protect => !refers_to_resource(graph, expr),
         OptionName::DeletedWith | OptionName::Parent | OptionName::Provider | OptionName::ReplacementTrigger => true,

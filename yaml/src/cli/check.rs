@@ -101,7 +101,7 @@ fn check_project(arguments: &Arguments, settings: Settings, diagnostics: &Diagno
     Ok(())
 }
 
-/// Reads a file of the CLI. Its warnings are dropped, because it may be read again as the program.
+/// Reads a project or stack file. Its warnings are dropped, because it may be read again as the program.
 fn read_data(directory: &Path, path: &Path, diagnostics: &Diagnostics) -> Result<Node> {
     reader::read(&*read_source(directory, path, diagnostics)?, &Diagnostics::default())
 }

@@ -18,6 +18,7 @@ impl Evaluator<'_> {
             let receiver = value.peel(&mut marks).structured();
             value = match self.child(receiver, step, &mut marks).await {
                 Ok(Some(child)) => child,
+                // A missing property is null, except inside `try` and `can`, which test for it.
                 Ok(None) if !self.is_attempt() && !matches!(receiver.kind(), Kind::List(_)) => Value::Null.into(),
                 failed => {
                     self.record_read(&Shared::from(Value::Null).marked(marks));

@@ -23,11 +23,11 @@ impl Evaluator<'_> {
             return Ok(Shared::unknown().marked(marks));
         }
         // The parser guarantees the number of arguments. Functions that only pass them on or count them need no copy.
-        let is_shared = matches!(builtin, Builtin::Secret | Builtin::Select | Builtin::Unsecret)
+        let needs_no_copy = matches!(builtin, Builtin::Secret | Builtin::Select | Builtin::Unsecret)
             || (builtin == Builtin::Length && shared[0].leaf().is_none());
         let mut values = Vec::new();
         for ((value, ty), expr) in shared.iter().zip(signatures::builtin(builtin).0).zip(arguments) {
-            values.push(if is_shared { Value::Null } else { self.read_as(value, &ty, expr.span) });
+            values.push(if needs_no_copy { Value::Null } else { self.read_as(value, &ty, expr.span) });
         }
         let operand = |index: usize| Operand::new(&values[index], arguments[index].span);
         let first = operand(0);

@@ -21,6 +21,7 @@ impl Evaluator<'_> {
         Ok(self.read_as(&self.share(expr).await?, ty, expr.span))
     }
 
+    /// Evaluates an expression without copying the result. The future is boxed, because expressions nest.
     pub(super) fn share<'e>(&'e self, expr: &'e Expr) -> Pending<'e, Shared> {
         let pending: Pending<'e, Shared> = match &expr.kind {
             ExprKind::Literal(value) => Box::pin(async move { Ok(value.into()) }),

@@ -22,7 +22,7 @@ impl Evaluator<'_> {
         let mut marks = Marks { typed: true, ..Marks::default() };
         // The parser guarantees the number of arguments.
         let result = match operator {
-            Operator::And => self.until(false, arguments, &mut marks).await?.map(boolean),
+            Operator::And => self.short_circuit(false, arguments, &mut marks).await?.map(boolean),
             Operator::Arithmetic(operator) => {
                 let numbers = self.numbers(arguments, &mut marks).await?;
                 numbers.map(|numbers| calculate(operator, &numbers, arguments)).transpose()?
@@ -47,7 +47,7 @@ impl Evaluator<'_> {
                 let placeholder = error(arguments[0].span, "this part of the program is not implemented");
                 return Err(Failure::Fatal(placeholder.help("replace `fn::pulumi:notImplemented` with a value")));
             }
-            Operator::Or => self.until(true, arguments, &mut marks).await?.map(boolean),
+            Operator::Or => self.short_circuit(true, arguments, &mut marks).await?.map(boolean),
             Operator::Range => {
                 let bounds = self.numbers(arguments, &mut marks).await?;
                 bounds.map(|bounds| range(bounds[0], bounds[1], arguments[1].span)).transpose()?
@@ -70,7 +70,7 @@ impl Evaluator<'_> {
     }
 
     /// Stops at the first operand that is `decisive` or unknown, because it may guard those after it.
-    async fn until(&self, decisive: bool, operands: &[Expr], marks: &mut Marks) -> Outcome<Option<bool>> {
+    async fn short_circuit(&self, decisive: bool, operands: &[Expr], marks: &mut Marks) -> Outcome<Option<bool>> {
         for operand in operands {
             let value = self.condition(operand, marks).await?;
             if value != Some(!decisive) {

@@ -20,7 +20,7 @@ use crate::marks::Marks;
 /// The most instances of one declaration that are in progress, which bounds the memory for their requests.
 const MAX_CONCURRENT: usize = 1024;
 
-/// The part that a loop or condition has in the registration of one resource.
+/// The contribution of a loop or condition to the registration of one resource.
 #[derive(Default)]
 pub(super) struct Instance {
     /// The suffix of the name.
@@ -112,11 +112,11 @@ impl<'a> Evaluator<'a> {
         }
         let mut keys = HashSet::new();
         let mut instances = Vec::new();
-        for Iteration { key: position, scope } in iterations {
+        for Iteration { key: item_key, scope } in iterations {
             let (value, span) = match (key, &shape) {
                 (Some(key), _) => (scope.share(key).await?, key.span),
-                (None, Shape::Object) => (Shared::from(position).marked(marks.clone()), span),
-                (None, Shape::List) => (position.into(), span),
+                (None, Shape::Object) => (Shared::from(item_key).marked(marks.clone()), span),
+                (None, Shape::List) => (item_key.into(), span),
                 (None, Shape::Optional) => {
                     instances.push((None, scope));
                     continue;

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 const MAX_RELATED: usize = 6;
 
-/// Returns the `similar` token if it is in the same module or that module has no related tokens, and those otherwise.
+/// Returns the tokens to suggest. In order of preference: `similar` if it is in the written module, the [`related`]
+/// tokens of that module, and `similar` from any module.
 pub(super) fn alternatives<'s>(
     written: &str,
     similar: Option<&'s str>,

@@ -142,8 +142,8 @@ impl Translator<'_> {
             // `packages` turns these into declaration files.
             ("package", 0 | 1) => {}
             ("config" | "resource" | "read" | "component" | "output" | "pulumi" | "package", _) => {
-                let labels = self.error(block, format!("wrong number of labels for `{}`", block.ident.as_str()));
-                return Err(labels.help("a resource, for example, starts with `resource NAME \"TYPE\"`"));
+                let invalid = self.error(block, format!("wrong number of labels for `{}`", block.ident.as_str()));
+                return Err(invalid.help("a resource, for example, starts with `resource NAME \"TYPE\"`"));
             }
             (kind, _) => return Err(self.unsupported(block, &format!("a `{kind}` block"))),
         }

@@ -15,7 +15,8 @@ pub(super) struct Names {
     taken: HashSet<String>,
     /// The next suffix to try for a name, which keeps many uses of one name linear.
     suffixes: HashMap<String, usize>,
-    /// The variables that hold the `fn::` of object keys which YAML would read as a function, by its spelling.
+    /// The variable that holds each spelling of `fn::`. An object key with that prefix is written `${keyPrefix}rest`,
+    /// so that it is not read as a function.
     pub key_prefixes: HashMap<String, String>,
 }
 

@@ -45,7 +45,7 @@ impl Translator<'_> {
     }
 
     fn single_resource(&mut self, block: &Block, name: &str, key: &str, options: &[&Attribute]) -> Result<Yaml> {
-        let (token, ty, own_field) = match (block.ident.as_str(), block.labels.get(1)) {
+        let (token, ty, reserved_field) = match (block.ident.as_str(), block.labels.get(1)) {
             ("component", Some(path)) => (self.component(path)?, Ty::Any, ""),
             (kind, Some(token)) => {
                 let version = options.iter().find(|option| option.has_key("version")).map(|option| &option.value);
@@ -60,7 +60,7 @@ impl Translator<'_> {
             fields.push(("name", Term::Text(logical_name).into_yaml()));
         }
         let mut properties = Entries::new();
-        for attribute in block.body.attributes().filter(|it| !it.has_key(LOGICAL_NAME) && !it.has_key(own_field)) {
+        for attribute in block.body.attributes().filter(|it| !it.has_key(LOGICAL_NAME) && !it.has_key(reserved_field)) {
             let property = attribute.key.as_str();
             self.name_hint = camel_case(name, property);
             let input_type = self.components.borrow().input_type(&token, property);

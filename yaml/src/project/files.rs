@@ -73,10 +73,10 @@ impl ProjectFiles<'_> {
     /// A plugin reads its own file. The reference host reads the consumer's, so that is the fallback.
     fn resolve(&self, path: &FilePath<'_>) -> io::Result<PathBuf> {
         let own = Path::new(&self.deployment.program_directory).join(path.text).canonicalize();
-        let consumers = self.consumer.as_ref().and_then(|directory| directory.join(path.text).canonicalize().ok());
-        match (own, consumers) {
-            (Err(_), Some(consumers)) => Ok(consumers),
-            (Ok(own), Some(consumers)) if own != consumers => {
+        let in_consumer = self.consumer.as_ref().and_then(|directory| directory.join(path.text).canonicalize().ok());
+        match (own, in_consumer) {
+            (Err(_), Some(in_consumer)) => Ok(in_consumer),
+            (Ok(own), Some(in_consumer)) if own != in_consumer => {
                 let message = "this reads the component's file; the reference host reads the one in the using program";
                 self.diagnostics.report(warning(path.span, message).help("rename or remove one of the two files"));
                 Ok(own)

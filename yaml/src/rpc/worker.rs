@@ -1,6 +1,6 @@
 //! Runs each request that touches a program on its own thread.
 //!
-//! The thread may block, has a stack for the deepest allowed document, and contains panics.
+//! The thread may block, has a stack for the deepest allowed document, and isolates panics.
 //! The main thread keeps driving all connections.
 
 use tokio::runtime::Handle;

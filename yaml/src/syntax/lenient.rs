@@ -37,8 +37,8 @@ impl Repaired {
     }
 
     pub fn original_offset(&self, offset: usize) -> usize {
-        let passed = self.shifts.partition_point(|(end, _)| *end <= offset);
-        self.shifts[..passed].last().map_or(offset, |(end, original)| original + offset - end)
+        let edits_before = self.shifts.partition_point(|(end, _)| *end <= offset);
+        self.shifts[..edits_before].last().map_or(offset, |(end, original)| original + offset - end)
     }
 
     /// Also returns the outermost flow collections of the result.
@@ -49,8 +49,9 @@ impl Repaired {
             let (flows, failure) = scan(&repaired.text, options);
             scanned += repaired.text.len();
             let edit = failure.and_then(|failure| repaired.edit_for(&failure, replace_tabs));
-            let done = repaired.shifts.last().map_or(0, |(end, _)| *end);
-            let Some((range, text)) = edit.filter(|(range, _)| range.start >= done && scanned < MAX_SCANNED_BYTES)
+            let last_edit_end = repaired.shifts.last().map_or(0, |(end, _)| *end);
+            let Some((range, text)) =
+                edit.filter(|(range, _)| range.start >= last_edit_end && scanned < MAX_SCANNED_BYTES)
             else {
                 return (repaired, flows);
             };

@@ -63,7 +63,9 @@ struct Reader<'a> {
 #[derive(Clone)]
 struct Anchor {
     node: Node,
+    /// The number of nodes that each alias adds to the document.
     nodes: usize,
+    /// The number of levels below `node`.
     height: usize,
 }
 

@@ -1,4 +1,4 @@
-//! Writes YAML as a person would. Quoting follows the reader's scalar rules, so strings read back as strings.
+//! Writes readable YAML with comments. Quoting follows the reader's scalar rules, so strings read back as strings.
 
 use super::{NodeKind, scalar};
 use crate::diagnostic::Span;

@@ -59,7 +59,7 @@ fn structure(item: &Struct<'_>) -> [syn::Item; 2] {
         fields: Fields::Named(FieldsNamed { brace_token: token::Brace::default(), named: fields }),
         semi_token: None,
     };
-    [syn::Item::Struct(item), call("members", table)]
+    [syn::Item::Struct(item), macro_call("members", table)]
 }
 
 fn enumeration(item: &Enum<'_>) -> [syn::Item; 2] {
@@ -71,7 +71,7 @@ fn enumeration(item: &Enum<'_>) -> [syn::Item; 2] {
         table_row(&mut table, variant, Some(value));
     }
     variants.push(tuple_variant("A value that the schema does not list.", OTHER_VARIANT, path("String", [])));
-    [enum_item(name, item.doc.as_deref(), variants), call("values", table)]
+    [enum_item(name, item.doc.as_deref(), variants), macro_call("values", table)]
 }
 
 fn union(item: &Union) -> [syn::Item; 2] {
@@ -83,7 +83,7 @@ fn union(item: &Union) -> [syn::Item; 2] {
         table_row(&mut table, variant, None);
     }
     variants.push(tuple_variant("A value that matches no other variant.", OTHER_VARIANT, path("Value", [])));
-    [enum_item(name, None, variants), call("arms", table)]
+    [enum_item(name, None, variants), macro_call("arms", table)]
 }
 
 fn enum_item(name: Ident, doc: Option<&str>, variants: Punctuated<Variant, token::Comma>) -> syn::Item {
@@ -235,7 +235,7 @@ fn table_row(table: &mut Vec<TokenTree>, name: &str, text: Option<&str>) {
     table.push(Punct::new(',', Spacing::Alone).into());
 }
 
-fn call(name: &str, tokens: Vec<TokenTree>) -> syn::Item {
+fn macro_call(name: &str, tokens: Vec<TokenTree>) -> syn::Item {
     syn::Item::Macro(ItemMacro {
         attrs: Vec::new(),
         ident: None,

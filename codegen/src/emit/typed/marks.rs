@@ -35,11 +35,11 @@ impl<'a> Marks<'a> {
 
     /// Labels the fields at `path`, in which `*` selects the elements of a list or map.
     fn add(&mut self, resource: &'a model::Resource, path: &str, label: &'static str) {
-        let mut here: Vec<(Option<u32>, &'a [Property])> = vec![(None, &resource.properties)];
+        let mut owners: Vec<(Option<u32>, &'a [Property])> = vec![(None, &resource.properties)];
         let mut segments = path.split('/').peekable();
         while let Some(name) = segments.next() {
             let mut found: Vec<(FieldKey<'a>, &'a Type)> = Vec::new();
-            for (owner, members) in &here {
+            for (owner, members) in &owners {
                 let index = members.binary_search_by(|member| member.name.as_str().cmp(name));
                 let member = index.ok().and_then(|index| members.get(index));
                 found.extend(member.map(|member| ((*owner, member.name.as_str()), &member.ty)));
@@ -57,7 +57,7 @@ impl<'a> Marks<'a> {
                 }
                 return;
             }
-            here = types.into_iter().flat_map(|ty| objects(&resource.types, ty)).collect();
+            owners = types.into_iter().flat_map(|ty| objects(&resource.types, ty)).collect();
         }
     }
 }

@@ -152,8 +152,8 @@ impl<'a> Planner<'a> {
         let published = self.package.resources.get(&self.resource.token);
         let specs = published.map(|published| &published.properties);
         let doc = published.and_then(|published| summary(published.description.as_deref()));
-        let specs = |name: &str| specs.and_then(|specs| specs.get(name));
-        self.structure(None, name.to_owned(), doc, &self.resource.properties, specs);
+        let spec_of = |name: &str| specs.and_then(|specs| specs.get(name));
+        self.structure(None, name.to_owned(), doc, &self.resource.properties, spec_of);
     }
 
     fn object_struct(&mut self, index: u32, name: String) {
@@ -164,8 +164,8 @@ impl<'a> Planner<'a> {
             Some(TypeDefinition::Enum(_)) | None => None,
         };
         let doc = published.and_then(|published| summary(published.description.as_deref()));
-        let specs = |name: &str| published.and_then(|published| published.properties.get(name));
-        self.structure(Some(index), name, doc, &object.properties, specs);
+        let spec_of = |name: &str| published.and_then(|published| published.properties.get(name));
+        self.structure(Some(index), name, doc, &object.properties, spec_of);
     }
 
     fn structure(

@@ -66,6 +66,7 @@ pub(super) fn changes(
             entries.push(kind.entry(token, None));
             continue;
         }
+        // Comparing in both directions finds the breaking changes, then their compatible opposites.
         for (from, to, api, facts, handler_kind, path_kind) in [
             (&old, &new, old_api, old_facts, BehaviorKind::HandlerRemoved, BehaviorKind::MayNowReplace),
             (&new, &old, new_api, new_facts, BehaviorKind::HandlerAdded, BehaviorKind::NoLongerMayReplace),

@@ -35,7 +35,7 @@ impl Comparison<'_> {
 
     fn resources(&mut self) {
         let (before, after) = (self.before, self.after);
-        let renamed: BTreeSet<String> = self.renames.resources.values().cloned().collect();
+        let rename_targets: BTreeSet<String> = self.renames.resources.values().cloned().collect();
         for (token, old) in &before.resources {
             let new_token = self.renames.resources.get(token).unwrap_or(token).clone();
             let Some(new) = after.resources.get(&new_token) else {
@@ -50,7 +50,7 @@ impl Comparison<'_> {
             self.resource(&new_token, old, new);
         }
         for token in after.resources.keys().filter(|token| !before.resources.contains_key(*token)) {
-            if !renamed.contains(token) {
+            if !rename_targets.contains(token) {
                 self.record(Change::new(Kind::ResourceAdded, token));
             }
         }
@@ -64,16 +64,16 @@ impl Comparison<'_> {
         }
         self.members(token, &old.properties, &new.properties);
         let marks = marks::changes(self.base, token, (self.before, old), (self.after, new));
-        let is_read_only =
+        let is_reported =
             |name: &str, kind| marks.iter().any(|mark| mark.kind == kind && mark.path.as_deref() == Some(name));
         if self.base != Base::NameLock {
             for (name, old, new) in common(&old.properties, &new.properties) {
                 // Do not repeat a change that is already reported as read-only.
                 match (old.input, new.input) {
-                    (true, false) if !is_read_only(name, Kind::NewlyReadOnly) => {
+                    (true, false) if !is_reported(name, Kind::NewlyReadOnly) => {
                         self.changes.push(Change::new(Kind::NoLongerInput, token).at(name));
                     }
-                    (false, true) if !is_read_only(name, Kind::NoLongerReadOnly) => {
+                    (false, true) if !is_reported(name, Kind::NoLongerReadOnly) => {
                         self.changes.push(Change::new(Kind::BecameInput, token).at(name));
                     }
                     _ => {}
@@ -94,9 +94,9 @@ impl Comparison<'_> {
             Base::Inventory => (old.identifier.join("|"), new.identifier.join("|")),
             // The identifier comes from the getter, which uses `id` rather than `awsId`.
             Base::PackageSchema if old.getter.is_some() && new.getter.is_some() => {
-                let own: Vec<&str> =
+                let getter_inputs: Vec<&str> =
                     new.identifier.iter().map(|name| if name == "awsId" { "id" } else { name }).collect();
-                (old.identifier.join("|"), own.join("|"))
+                (old.identifier.join("|"), getter_inputs.join("|"))
             }
             Base::PackageSchema | Base::NameLock => return,
         };
@@ -119,7 +119,7 @@ impl Comparison<'_> {
 
     fn types(&mut self) {
         let (before, after) = (self.before, self.after);
-        let renamed: BTreeSet<String> = self.renames.types.values().cloned().collect();
+        let rename_targets: BTreeSet<String> = self.renames.types.values().cloned().collect();
         for (token, old) in &before.types {
             let new_token = self.renames.types.get(token).unwrap_or(token).clone();
             let Some(new) = after.types.get(&new_token) else {
@@ -141,7 +141,7 @@ impl Comparison<'_> {
             }
         }
         for token in after.types.keys().filter(|token| !before.types.contains_key(*token)) {
-            if !renamed.contains(token) {
+            if !rename_targets.contains(token) {
                 self.record(Change::new(Kind::TypeAdded, token));
             }
         }

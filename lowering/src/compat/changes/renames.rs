@@ -27,13 +27,13 @@ impl Renames {
                         continue;
                     }
                     for (old, new) in old.into_iter().zip(new) {
-                        let fresh =
+                        let is_unpaired =
                             !renames.types.contains_key(old) && !found.contains_key(old) && !taken.contains(new);
-                        let is_gone = !after.types.contains_key(old) && !before.types.contains_key(new);
+                        let is_replaced = !after.types.contains_key(old) && !before.types.contains_key(new);
                         let same_kind = before.types.get(old).zip(after.types.get(new)).is_some_and(|(old, new)| {
                             matches!(old, TypeFacts::Object(_)) == matches!(new, TypeFacts::Object(_))
                         });
-                        if fresh && is_gone && same_kind {
+                        if is_unpaired && is_replaced && same_kind {
                             found.insert(old.to_owned(), new.to_owned());
                             taken.insert(new.to_owned());
                         }

@@ -26,9 +26,11 @@ pub fn table(package: &Value, document: &Value) -> String {
     }
     text.push_str("# tokens: section, number, SHA-256\n");
     for section in ["resources", "functions", "types"] {
-        let tokens: BTreeSet<&str> =
-            members(package, section).map(|(token, _)| token.as_str()).filter(|token| counts(section, token)).collect();
-        let _ = writeln!(text, "{section}\t{}\t{}", tokens.len(), joined(tokens));
+        let tokens: BTreeSet<&str> = members(package, section)
+            .map(|(token, _)| token.as_str())
+            .filter(|token| is_included(section, token))
+            .collect();
+        let _ = writeln!(text, "{section}\t{}\t{}", tokens.len(), tokens_digest(tokens));
     }
     text.push_str("# modules: name, digits of the SHA-256 over its facts of the package schema\n");
     let mut modules: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
@@ -43,13 +45,13 @@ pub fn table(package: &Value, document: &Value) -> String {
     text
 }
 
-fn counts(section: &str, token: &str) -> bool {
+fn is_included(section: &str, token: &str) -> bool {
     let tag = token == crate::package::tags::TAG || token == crate::package::tags::CREATE_ONLY_TAG;
     (section == "types" && tag) || Line::new("T", token, &[]).is_generated()
 }
 
 /// The SHA-256 of the tokens with line feeds between them.
-fn joined(tokens: BTreeSet<&str>) -> String {
+fn tokens_digest(tokens: BTreeSet<&str>) -> String {
     hex::encode(Sha256::digest(Vec::from_iter(tokens).join("\n")))
 }
 

@@ -33,20 +33,20 @@ pub fn digests(package: &Value) -> BTreeMap<String, String> {
     }
     for section in ["resources", "types", "functions"] {
         for (token, value) in super::members(package, section) {
-            let more = facts.entry(token.clone()).or_default();
-            extra_attributes(value, more);
+            let token_facts = facts.entry(token.clone()).or_default();
+            extra_attributes(value, token_facts);
         }
     }
-    let short = |lines: &[String]| {
+    let short_digest = |lines: &[String]| {
         let mut hash = digest(lines.iter().map(String::as_str));
         hash.truncate(DIGITS);
         hash
     };
     let mut rows: BTreeMap<String, String> = facts
         .into_iter()
-        .map(|(token, lines)| (token.strip_prefix(PREFIX).unwrap_or(&token).to_owned(), short(&lines)))
+        .map(|(token, lines)| (token.strip_prefix(PREFIX).unwrap_or(&token).to_owned(), short_digest(&lines)))
         .collect();
-    rows.insert(PACKAGE.to_owned(), short(&[header(package)]));
+    rows.insert(PACKAGE.to_owned(), short_digest(&[header(package)]));
     rows
 }
 
@@ -55,9 +55,9 @@ fn extra_attributes(value: &Value, lines: &mut Vec<String>) {
     for list in PROPERTIES {
         let properties = value.pointer(list).and_then(Value::as_object);
         for (name, property) in properties.into_iter().flatten() {
-            let more =
+            let attributes =
                 property.as_object().into_iter().flatten().filter(|(key, _)| !IGNORED_KEYS.contains(&key.as_str()));
-            lines.extend(more.map(|(key, value)| format!("{list}/{name}/{key} {value}")));
+            lines.extend(attributes.map(|(key, value)| format!("{list}/{name}/{key} {value}")));
         }
     }
     for list in ["/inputs/required", "/outputs/required"] {

@@ -13,8 +13,8 @@
 //!     Enabled         Enabled
 //! ```
 //!
-//! Columns are tab-separated. Those of a property: SDK name; type; flags; CloudFormation name, unless derivable by adding a
-//! capital. Columns of a member: value; name. Tokens of the file's own module are unqualified.
+//! Columns are tab-separated. A property has its SDK name, type, flags, and its CloudFormation name unless that is the
+//! capitalized SDK name. An enum member has its value and name. Tokens of the file's own module are unqualified.
 
 use super::{Inventory, Members, PropertyFacts, ResourceFacts, TypeFacts, module_of};
 use crate::compat::tsv::{escape, unescape};
@@ -48,15 +48,15 @@ impl Inventory {
     pub fn to_files(&self) -> BTreeMap<String, String> {
         let mut files: BTreeMap<&str, String> = BTreeMap::new();
         for token in &self.functions {
-            let _ = writeln!(text_of(&mut files, token), "function\t{}", escape(own_name(token)));
+            let _ = writeln!(file_of_token(&mut files, token), "function\t{}", escape(local_name(token)));
         }
         for (token, facts) in &self.resources {
-            resource(text_of(&mut files, token), token, facts);
+            resource(file_of_token(&mut files, token), token, facts);
         }
         for (token, facts) in &self.types {
-            named_type(text_of(&mut files, token), token, facts);
+            named_type(file_of_token(&mut files, token), token, facts);
         }
-        let left_out = text_at(&mut files, LEFT_OUT);
+        let left_out = file_of_module(&mut files, LEFT_OUT);
         for (name, reason) in &self.left_out {
             let _ = writeln!(left_out, "{}\t{}", escape(name), escape(reason));
         }
@@ -76,11 +76,11 @@ impl Inventory {
                 if line.is_empty() || line.starts_with('#') {
                     continue;
                 }
-                let read = match module {
+                let result = match module {
                     LEFT_OUT => inventory.read_left_out(line),
                     _ => inventory.read_line(module, line, &mut block),
                 };
-                read.map_err(|reason| InventoryError { file: format!("{module}.tsv"), line: number + 1, reason })?;
+                result.map_err(|reason| InventoryError { file: format!("{module}.tsv"), line: number + 1, reason })?;
             }
             if !text.is_empty() && !text.ends_with('\n') {
                 let (file, line) = (format!("{module}.tsv"), text.lines().count());
@@ -106,7 +106,7 @@ impl Inventory {
         }
         let fields = fields(line)?;
         let token = |name: &str| format!("{PACKAGE}:{module}:{name}");
-        let (now, is_duplicate) = match fields.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
+        let (next_block, is_duplicate) = match fields.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
             ["function", name] => (Block::None, !self.functions.insert(token(name))),
             ["resource", name, cfn_type, getter, identifier] => {
                 let given = |text: &str| (text != NONE).then(|| text.to_owned());
@@ -128,7 +128,7 @@ impl Inventory {
             }
             _ => return Err("a block must start with function, resource, object or enum and its columns"),
         };
-        *block = now;
+        *block = next_block;
         reject_duplicate(is_duplicate)
     }
 
@@ -218,16 +218,16 @@ fn property<'f>(module: &str, fields: &'f [Cow<'_, str>]) -> Result<(String, Pro
     Ok((name.to_string(), facts, flags))
 }
 
-fn text_of<'t, 'k>(files: &'t mut BTreeMap<&'k str, String>, token: &'k str) -> &'t mut String {
-    text_at(files, module_of(token))
+fn file_of_token<'t, 'k>(files: &'t mut BTreeMap<&'k str, String>, token: &'k str) -> &'t mut String {
+    file_of_module(files, module_of(token))
 }
 
-fn text_at<'t, 'k>(files: &'t mut BTreeMap<&'k str, String>, module: &'k str) -> &'t mut String {
+fn file_of_module<'t, 'k>(files: &'t mut BTreeMap<&'k str, String>, module: &'k str) -> &'t mut String {
     files.entry(module).or_insert_with(|| HEADER.to_owned())
 }
 
 /// The last part of a token.
-fn own_name(token: &str) -> &str {
+fn local_name(token: &str) -> &str {
     token.splitn(3, ':').nth(2).unwrap_or(token)
 }
 
@@ -239,9 +239,9 @@ fn resource(text: &mut String, token: &str, facts: &ResourceFacts) {
     let _ = writeln!(
         text,
         "resource\t{}\t{}\t{}\t{}",
-        escape(own_name(token)),
+        escape(local_name(token)),
         facts.cfn_type.as_deref().unwrap_or(NONE),
-        facts.getter.as_deref().map_or(NONE, own_name),
+        facts.getter.as_deref().map_or(NONE, local_name),
         escape(&identifier),
     );
     let paths: BTreeSet<&String> = facts.create_only.iter().chain(&facts.read_only).chain(&facts.write_only).collect();
@@ -264,14 +264,14 @@ fn resource(text: &mut String, token: &str, facts: &ResourceFacts) {
 fn named_type(text: &mut String, token: &str, facts: &TypeFacts) {
     match facts {
         TypeFacts::Object(members) => {
-            let _ = writeln!(text, "object\t{}", escape(own_name(token)));
+            let _ = writeln!(text, "object\t{}", escape(local_name(token)));
             for (name, property) in members {
                 let flags = [("required", property.required), ("replaces", property.replaces)];
                 line(text, module_of(token), name, Some(property), &flags);
             }
         }
         TypeFacts::Enum(members) => {
-            let _ = writeln!(text, "enum\t{}", escape(own_name(token)));
+            let _ = writeln!(text, "enum\t{}", escape(local_name(token)));
             for (value, name) in members {
                 let _ = writeln!(text, "\t{}\t{}", escape(value), escape(name));
             }

@@ -29,20 +29,20 @@ impl NameLock {
             return Ok(());
         }
         let listed: BTreeSet<&str> = tokens(inventory).map(module_of).collect();
-        let modules = only_locked.iter().map(|place| module_of(place)).filter(|module| !listed.contains(module));
+        let modules = only_locked.iter().map(|name| module_of(name)).filter(|module| !listed.contains(module));
         Err(Disagreement { modules_not_listed: modules.map(str::to_owned).collect(), only_locked, only_listed })
     }
 }
 
-fn tokens(of: &Inventory) -> impl Iterator<Item = &str> {
-    of.functions.iter().chain(of.resources.keys()).chain(of.types.keys()).map(String::as_str)
+fn tokens(inventory: &Inventory) -> impl Iterator<Item = &str> {
+    inventory.functions.iter().chain(inventory.resources.keys()).chain(inventory.types.keys()).map(String::as_str)
 }
 
 /// Returns the names missing from `other`. The members of a missing token are not listed.
-fn missing(of: &Inventory, other: &Inventory) -> Vec<String> {
-    let mut missing: Vec<String> = of.functions.difference(&other.functions).cloned().collect();
+fn missing(inventory: &Inventory, other: &Inventory) -> Vec<String> {
+    let mut missing: Vec<String> = inventory.functions.difference(&other.functions).cloned().collect();
     let member = |token: &str, name: &str| format!("{token}.{name}");
-    for (token, facts) in &of.resources {
+    for (token, facts) in &inventory.resources {
         match other.resources.get(token) {
             None => missing.push(token.clone()),
             Some(other) => {
@@ -51,7 +51,7 @@ fn missing(of: &Inventory, other: &Inventory) -> Vec<String> {
             }
         }
     }
-    for (token, facts) in &of.types {
+    for (token, facts) in &inventory.types {
         match (facts, other.types.get(token)) {
             (TypeFacts::Object(members), Some(TypeFacts::Object(others))) => {
                 let names = members.keys().filter(|name| !others.contains_key(*name));
@@ -75,7 +75,7 @@ pub(super) fn abbreviate(names: &[String], limit: usize) -> String {
 }
 
 impl fmt::Display for Disagreement {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut parts = Vec::new();
         if !self.modules_not_listed.is_empty() {
             let modules: Vec<String> = self.modules_not_listed.iter().map(|module| format!("{module}.tsv")).collect();
@@ -86,7 +86,7 @@ impl fmt::Display for Disagreement {
         if !self.only_listed.is_empty() {
             parts.push(format!("names.lock lacks names that the inventory has: {}", abbreviate(&self.only_listed, 3)));
         }
-        to.write_str(&parts.join("; "))
+        f.write_str(&parts.join("; "))
     }
 }
 

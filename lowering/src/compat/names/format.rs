@@ -134,15 +134,15 @@ fn render_types(text: &mut String, parent: Option<&str>, types: Vec<(&str, &Lock
 
 fn render_properties(text: &mut String, properties: &LockedMembers) {
     for (name, member) in properties {
-        let follows = !member.gone && member.text == to_cfn(name);
-        member_line(text, name, (!follows).then_some(member.text.as_str()), member.gone);
+        let is_derivable = !member.gone && member.text == to_cfn(name);
+        member_line(text, name, (!is_derivable).then_some(member.text.as_str()), member.gone);
     }
 }
 
-fn member_line(text: &mut String, name: &str, of: Option<&str>, gone: bool) {
+fn member_line(text: &mut String, name: &str, column: Option<&str>, gone: bool) {
     let _ = write!(text, "\t{}", escape(name));
-    if let Some(of) = of {
-        let _ = write!(text, "\t{}", escape(of));
+    if let Some(column) = column {
+        let _ = write!(text, "\t{}", escape(column));
     }
     text.push_str(if gone { "\tgone\n" } else { "\n" });
 }
@@ -189,7 +189,7 @@ struct Reader {
     /// The most recent resource.
     resource: Option<String>,
     block: Block,
-    /// Whether the last line has been read.
+    /// Whether the line `end` has been read.
     is_complete: bool,
 }
 
@@ -202,7 +202,7 @@ struct CurrentModule {
     declared: usize,
     found: usize,
     /// CloudFormation types and getters seen so far.
-    owners: HashSet<String>,
+    reserved: HashSet<String>,
 }
 
 /// An error message, with a line number if it is not about the current line.
@@ -212,7 +212,7 @@ const DUPLICATE: &str = "duplicate name";
 const INVALID_NAME: &str = "a name may contain only letters, digits and _";
 const MISSING_COUNT: &str = "expected a line or module count";
 
-fn here(reason: &'static str) -> LineError {
+fn on_current_line(reason: &'static str) -> LineError {
     (None, Cow::Borrowed(reason))
 }
 
@@ -227,49 +227,49 @@ fn is_property(text: &str) -> bool {
 impl Reader {
     fn line(&mut self, number: usize, line: &str) -> Result<(), LineError> {
         if self.is_complete {
-            return Err(here("unexpected content after the line `end`"));
+            return Err(on_current_line("unexpected content after the line `end`"));
         }
-        let own = line.strip_prefix('\t');
-        let fields: Vec<Cow<'_, str>> = own
+        let indented = line.strip_prefix('\t');
+        let fields: Vec<Cow<'_, str>> = indented
             .unwrap_or(line)
             .split('\t')
-            .map(|field| unescape(field).ok_or_else(|| here("unknown escape sequence")))
+            .map(|field| unescape(field).ok_or_else(|| on_current_line("unknown escape sequence")))
             .collect::<Result<_, _>>()?;
         let fields: Vec<&str> = fields.iter().map(AsRef::as_ref).collect();
-        match (own, fields.as_slice()) {
+        match (indented, fields.as_slice()) {
             (None, ["end", declared]) => self.end(declared),
             (None, ["module", name, declared]) => self.begin(number, name, declared),
-            (own, fields) => {
+            (indented, fields) => {
                 if let Some(module) = &mut self.module {
                     module.found += 1;
                 }
-                match (own, fields) {
+                match (indented, fields) {
                     (Some(_), fields) => self.member(fields),
                     (None, [GONE, fields @ ..]) => self.block(fields, true),
                     (None, fields) => self.block(fields, false),
                 }
-                .map_err(here)
+                .map_err(on_current_line)
             }
         }
     }
 
     fn begin(&mut self, line: usize, name: &str, declared: &str) -> Result<(), LineError> {
-        self.finish()?;
-        let declared = declared.parse().map_err(|_| here(MISSING_COUNT))?;
+        self.check_line_count()?;
+        let declared = declared.parse().map_err(|_| on_current_line(MISSING_COUNT))?;
         if !is_name(name) {
-            return Err(here(INVALID_NAME));
+            return Err(on_current_line(INVALID_NAME));
         }
         if self.lock.modules.insert(name.to_owned(), LockedModule::default()).is_some() {
-            return Err(here(DUPLICATE));
+            return Err(on_current_line(DUPLICATE));
         }
-        self.module = Some(CurrentModule { name: name.to_owned(), line, declared, found: 0, owners: HashSet::new() });
+        self.module = Some(CurrentModule { name: name.to_owned(), line, declared, found: 0, reserved: HashSet::new() });
         self.resource = None;
         self.block = Block::None;
         Ok(())
     }
 
     /// Checks the line count of the current module.
-    fn finish(&self) -> Result<(), LineError> {
+    fn check_line_count(&self) -> Result<(), LineError> {
         match &self.module {
             Some(CurrentModule { name, line, declared, found, .. }) if found < declared => {
                 let reason = format!("lines of the module {name} are missing: {found} of {declared} found");
@@ -280,8 +280,8 @@ impl Reader {
     }
 
     fn end(&mut self, declared: &str) -> Result<(), LineError> {
-        self.finish()?;
-        let declared: usize = declared.parse().map_err(|_| here(MISSING_COUNT))?;
+        self.check_line_count()?;
+        let declared: usize = declared.parse().map_err(|_| on_current_line(MISSING_COUNT))?;
         let found = self.lock.modules.len();
         if found < declared {
             return Err((None, format!("modules are missing: {found} of {declared} found").into()));
@@ -296,20 +296,20 @@ impl Reader {
     }
 
     /// Records a CloudFormation type or getter, which must be unique in the module.
-    fn own(&mut self, what: Option<&str>) -> Result<(), &'static str> {
-        let (Some(what), Some(module)) = (what, &mut self.module) else { return Ok(()) };
-        match module.owners.insert(what.to_owned()) {
+    fn reserve(&mut self, name: Option<&str>) -> Result<(), &'static str> {
+        let (Some(name), Some(module)) = (name, &mut self.module) else { return Ok(()) };
+        match module.reserved.insert(name.to_owned()) {
             true => Ok(()),
             false => Err("another resource of the module has this CloudFormation type or getter"),
         }
     }
 
     fn block(&mut self, fields: &[&str], gone: bool) -> Result<(), &'static str> {
-        let name_of = |text: &str| if is_name(text) { Ok(text.to_owned()) } else { Err(INVALID_NAME) };
+        let valid_name = |text: &str| if is_name(text) { Ok(text.to_owned()) } else { Err(INVALID_NAME) };
         let is_duplicate = match fields {
             ["function", name] => {
                 self.block = Block::None;
-                self.module()?.functions.insert(name_of(name)?, gone).is_some()
+                self.module()?.functions.insert(valid_name(name)?, gone).is_some()
             }
             ["resource", name, cfn_type, getter] => {
                 let given = |text: &str| (text != NONE).then(|| text.to_owned());
@@ -317,28 +317,29 @@ impl Reader {
                 if cfn_type.as_deref().is_some_and(|cfn_type| TypeName::parse(cfn_type).is_none()) {
                     return Err("a CloudFormation type must have the form Organization::Service::Resource");
                 }
-                getter.as_deref().map(name_of).transpose()?;
-                self.own(cfn_type.as_deref())?;
-                self.own(getter.as_deref())?;
+                getter.as_deref().map(valid_name).transpose()?;
+                self.reserve(cfn_type.as_deref())?;
+                self.reserve(getter.as_deref())?;
                 let resource = LockedResource { cfn_type, getter, properties: LockedMembers::new(), gone };
                 self.resource = Some((*name).to_owned());
                 self.block = Block::Resource((*name).to_owned());
-                self.module()?.resources.insert(name_of(name)?, resource).is_some()
+                self.module()?.resources.insert(valid_name(name)?, resource).is_some()
             }
             [kind @ ("object" | "enum"), name, claims @ ..] => {
                 let claims: Claims = match claims {
                     [] => claims_of(self.resource.as_deref()),
                     claims => claims.iter().map(|text| claim(text)).collect(),
                 };
-                let is_invalid =
-                    |claim: &Claim| !is_name(&claim.resource) || claim.wanted.as_deref().is_some_and(|of| !is_name(of));
+                let is_invalid = |claim: &Claim| {
+                    !is_name(&claim.resource) || claim.wanted.as_deref().is_some_and(|wanted| !is_name(wanted))
+                };
                 if claims.iter().any(is_invalid) {
                     return Err(INVALID_NAME);
                 }
                 let kind = if *kind == "object" { TypeKind::Object } else { TypeKind::Enum };
                 let locked = LockedType { kind, claims, members: LockedMembers::new(), gone };
                 self.block = Block::Type((*name).to_owned());
-                self.module()?.types.insert(name_of(name)?, locked).is_some()
+                self.module()?.types.insert(valid_name(name)?, locked).is_some()
             }
             _ => return Err("a block must start with module, function, resource, object or enum and its columns"),
         };

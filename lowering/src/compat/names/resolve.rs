@@ -66,17 +66,17 @@ impl<'l> Resolver<'l> {
     /// Returns a resource's locked names, or else the first that are neither locked nor taken. Without a lock, returns
     /// the default names.
     pub(crate) fn names(&self, type_name: &TypeName, is_taken: impl Fn(&Names) -> bool) -> Names {
-        let published = Names::new(type_name);
+        let preferred = Names::new(type_name);
         if self.lock.is_none() {
-            return published;
+            return preferred;
         }
-        if let Some(name) = self.resources.get(&(published.module.as_str(), type_name.as_str())) {
-            return published.with_resource(name);
+        if let Some(name) = self.resources.get(&(preferred.module.as_str(), type_name.as_str())) {
+            return preferred.with_resource(name);
         }
-        let mut names = published.clone();
+        let mut names = preferred.clone();
         let mut number = 2;
         while self.is_reserved(&names) || is_taken(&names) {
-            names = published.with_resource(&format!("{}{number}", published.resource));
+            names = preferred.with_resource(&format!("{}{number}", preferred.resource));
             number += 1;
         }
         names

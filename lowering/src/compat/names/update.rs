@@ -58,11 +58,13 @@ impl NameLock {
         let mut filter = Filter { pattern, forgotten: &mut forgotten };
         for (module_name, module) in &mut self.modules {
             let token = |name: &str| format!("{PACKAGE}:{module_name}:{name}");
-            module.functions.retain(|name, gone| filter.name(&token(name), *gone));
+            module.functions.retain(|name, gone| filter.retains(&token(name), *gone));
+            module.resources.retain(|name, resource| {
+                filter.retains_with_members(&token(name), resource.gone, &mut resource.properties)
+            });
             module
-                .resources
-                .retain(|name, resource| filter.with_members(&token(name), resource.gone, &mut resource.properties));
-            module.types.retain(|name, locked| filter.with_members(&token(name), locked.gone, &mut locked.members));
+                .types
+                .retain(|name, locked| filter.retains_with_members(&token(name), locked.gone, &mut locked.members));
         }
         forgotten
     }
@@ -168,7 +170,7 @@ struct Filter<'p> {
 }
 
 impl Filter<'_> {
-    fn name(&mut self, name: &str, gone: bool) -> bool {
+    fn retains(&mut self, name: &str, gone: bool) -> bool {
         let is_retained = !matches(self.pattern, name);
         if !is_retained {
             self.forget(name, gone);
@@ -177,12 +179,12 @@ impl Filter<'_> {
     }
 
     /// Whether to retain a token. Dropping it also drops its members.
-    fn with_members(&mut self, token: &str, gone: bool, members: &mut LockedMembers) -> bool {
-        let is_retained = self.name(token, gone);
+    fn retains_with_members(&mut self, token: &str, gone: bool, members: &mut LockedMembers) -> bool {
+        let is_retained = self.retains(token, gone);
         members.retain(|name, member| {
             let name = format!("{token}.{name}");
             if is_retained {
-                return self.name(&name, member.gone);
+                return self.retains(&name, member.gone);
             }
             self.forget(&name, member.gone);
             false

@@ -83,8 +83,10 @@ impl<'n> Groups<'n> {
         for set in &mut sets {
             // Terminates because each iteration adds a name.
             while self.step(constraints.dependent_required.len())
-                && let Some((_, dependencies)) =
-                    constraints.dependent_required.iter().find(|(name, dependencies)| lacks(set, name, dependencies))
+                && let Some((_, dependencies)) = constraints
+                    .dependent_required
+                    .iter()
+                    .find(|(name, dependencies)| lacks_dependency(set, name, dependencies))
             {
                 set.extend(dependencies.iter().map(String::as_str));
             }
@@ -131,17 +133,20 @@ impl<'n> Groups<'n> {
                 let excluded = constraints.not.as_ref().is_some_and(|not| {
                     not.properties.is_empty() && !not.required.is_empty() && not.required.iter().all(has)
                 });
-                let of_group = |group: &[String]| group.iter().filter(|name| has(name)).count();
+                let count_present = |group: &[String]| group.iter().filter(|name| has(name)).count();
                 !excluded
-                    && (constraints.required_xor.is_empty() || of_group(&constraints.required_xor) == 1)
-                    && (constraints.required_or.is_empty() || of_group(&constraints.required_or) > 0)
-                    && !constraints.dependent_required.iter().any(|(name, dependencies)| lacks(set, name, dependencies))
+                    && (constraints.required_xor.is_empty() || count_present(&constraints.required_xor) == 1)
+                    && (constraints.required_or.is_empty() || count_present(&constraints.required_or) > 0)
+                    && !constraints
+                        .dependent_required
+                        .iter()
+                        .any(|(name, dependencies)| lacks_dependency(set, name, dependencies))
             })
     }
 }
 
-fn lacks(set: &Names<'_>, name: &str, dependencies: &[String]) -> bool {
-    set.contains(name) && dependencies.iter().any(|dependencies| !set.contains(dependencies.as_str()))
+fn lacks_dependency(set: &Names<'_>, name: &str, dependencies: &[String]) -> bool {
+    set.contains(name) && dependencies.iter().any(|dependency| !set.contains(dependency.as_str()))
 }
 
 fn may_be_object(node: &Node) -> bool {

@@ -129,12 +129,12 @@ fn best(rules: &Rules<'_>, candidates: impl Iterator<Item = &'static str>) -> St
     let mut first = None;
     for candidate in candidates {
         let candidate = rules.lengthened(candidate);
-        if rules.accept(&candidate) {
+        if rules.accepts(&candidate) {
             return candidate;
         }
         first.get_or_insert(candidate);
     }
-    let sampled = rules.sampled().into_iter().find(|text| rules.accept(text));
+    let sampled = rules.sampled().into_iter().find(|text| rules.accepts(text));
     sampled.or(first).unwrap_or_default()
 }
 
@@ -159,15 +159,15 @@ struct Rules<'n> {
 
 impl<'n> Rules<'n> {
     fn of(node: Option<&'n Node>) -> Rules<'n> {
-        let bounds = node.and_then(|node| node.constraints.as_ref());
-        let pattern = bounds.and_then(|bounds| bounds.pattern.as_deref());
+        let constraints = node.and_then(|node| node.constraints.as_ref());
+        let pattern = constraints.and_then(|constraints| constraints.pattern.as_deref());
         let length = |bound: Option<u64>| bound.and_then(|bound| usize::try_from(bound).ok());
         Rules {
-            format: bounds.and_then(|bounds| bounds.format.as_deref()),
+            format: constraints.and_then(|constraints| constraints.format.as_deref()),
             pattern: pattern.and_then(java_pattern::compile),
             pattern_text: pattern,
-            min_length: length(bounds.and_then(|bounds| bounds.min_length)).unwrap_or(0),
-            max_length: length(bounds.and_then(|bounds| bounds.max_length)).unwrap_or(usize::MAX),
+            min_length: length(constraints.and_then(|constraints| constraints.min_length)).unwrap_or(0),
+            max_length: length(constraints.and_then(|constraints| constraints.max_length)).unwrap_or(usize::MAX),
         }
     }
 
@@ -184,17 +184,17 @@ impl<'n> Rules<'n> {
     fn sampled(&self) -> Vec<String> {
         let samples = |pattern: &str| {
             cfn::pattern::samples(pattern, self.min_length, |attempt| {
-                let mut turn = attempt;
+                let mut counter = attempt;
                 move |limit: usize| {
-                    turn += 1;
-                    (turn - 1).checked_rem(limit).unwrap_or_default()
+                    counter += 1;
+                    (counter - 1).checked_rem(limit).unwrap_or_default()
                 }
             })
         };
         self.pattern_text.map(samples).unwrap_or_default()
     }
 
-    fn accept(&self, text: &str) -> bool {
+    fn accepts(&self, text: &str) -> bool {
         (self.min_length..=self.max_length).contains(&text.chars().count())
             && self.pattern.as_ref().is_none_or(|pattern| pattern.is_found(text) == Some(true))
     }

@@ -37,7 +37,7 @@ pub(crate) fn violations(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<
             check.node(node, value, &name, 0);
         }
     }
-    check.members(&schema.rules, inputs, "", 0);
+    check.root(&schema.rules, inputs, "", 0);
     (steps.get() < MAX_STEPS).then_some(check.violations)
 }
 
@@ -67,16 +67,16 @@ impl Check<'_> {
         }
         self.steps.set(self.steps.get() + 1);
         let Some(node) = self.schema.resolve(node) else { return };
-        let is_type = node.types.is_empty() || node.types.iter().any(|ty| is(value, ty));
+        let is_type = node.types.is_empty() || node.types.iter().any(|ty| has_type(value, ty));
         self.expect(is_type, path, "type");
         self.expect(node.enumeration.is_empty() || node.enumeration.contains(value), path, "enum");
-        let bounds = node.constraints.as_deref();
-        if let Some(constant) = bounds.and_then(|bounds| bounds.constant.as_ref()) {
+        let constraints = node.constraints.as_deref();
+        if let Some(constant) = constraints.and_then(|constraints| constraints.constant.as_ref()) {
             self.expect(constant == value, path, "const");
         }
         match value {
-            Value::String(text) => self.text(bounds, text, path),
-            Value::Number(number) => self.number(bounds, number, path),
+            Value::String(text) => self.text(constraints, text, path),
+            Value::Number(number) => self.number(constraints, number, path),
             Value::Array(elements) => self.elements(node, elements, path, depth),
             Value::Object(members) => self.object(node, members, path, depth),
             Value::Null | Value::Bool(_) => {}
@@ -92,40 +92,41 @@ impl Check<'_> {
         for part in &node.all_of {
             self.node(part, value, path, depth + 1);
         }
-        if let Some(not) = node.constraints.as_ref().and_then(|bounds| bounds.not.as_ref()) {
+        if let Some(not) = node.constraints.as_ref().and_then(|constraints| constraints.not.as_ref()) {
             self.expect(!self.is_valid(not, value, depth), path, "not");
         }
     }
 
-    fn text(&mut self, bounds: Option<&Constraints>, text: &str, path: &str) {
-        let Some(bounds) = bounds else { return };
+    fn text(&mut self, constraints: Option<&Constraints>, text: &str, path: &str) {
+        let Some(constraints) = constraints else { return };
         let length = text.chars().count() as u64;
-        self.expect(bounds.min_length.is_none_or(|min| min <= length), path, "minLength");
-        self.expect(bounds.max_length.is_none_or(|max| length <= max), path, "maxLength");
-        if let Some(pattern) = bounds.pattern.as_deref().and_then(java_pattern::compile) {
+        self.expect(constraints.min_length.is_none_or(|min| min <= length), path, "minLength");
+        self.expect(constraints.max_length.is_none_or(|max| length <= max), path, "maxLength");
+        if let Some(pattern) = constraints.pattern.as_deref().and_then(java_pattern::compile) {
             self.expect(pattern.is_found(text) == Some(true), path, "pattern");
         }
     }
 
-    fn number(&mut self, bounds: Option<&Constraints>, number: &Number, path: &str) {
-        let (Some(bounds), Some(number)) = (bounds, number.as_f64()) else { return };
-        let of = |bound: &Option<Number>| bound.as_ref().and_then(Number::as_f64);
-        self.expect(of(&bounds.minimum).is_none_or(|min| min <= number), path, "minimum");
-        self.expect(of(&bounds.maximum).is_none_or(|max| number <= max), path, "maximum");
-        self.expect(of(&bounds.exclusive_minimum).is_none_or(|min| min < number), path, "exclusiveMinimum");
-        self.expect(of(&bounds.exclusive_maximum).is_none_or(|max| number < max), path, "exclusiveMaximum");
-        let is_multiple = of(&bounds.multiple_of).is_none_or(|step| step == 0.0 || (number / step).fract() == 0.0);
+    fn number(&mut self, constraints: Option<&Constraints>, number: &Number, path: &str) {
+        let (Some(constraints), Some(number)) = (constraints, number.as_f64()) else { return };
+        let to_f64 = |bound: &Option<Number>| bound.as_ref().and_then(Number::as_f64);
+        self.expect(to_f64(&constraints.minimum).is_none_or(|min| min <= number), path, "minimum");
+        self.expect(to_f64(&constraints.maximum).is_none_or(|max| number <= max), path, "maximum");
+        self.expect(to_f64(&constraints.exclusive_minimum).is_none_or(|min| min < number), path, "exclusiveMinimum");
+        self.expect(to_f64(&constraints.exclusive_maximum).is_none_or(|max| number < max), path, "exclusiveMaximum");
+        let is_multiple =
+            to_f64(&constraints.multiple_of).is_none_or(|step| step == 0.0 || (number / step).fract() == 0.0);
         self.expect(is_multiple, path, "multipleOf");
     }
 
     fn elements(&mut self, node: &Node, elements: &[Value], path: &str, depth: usize) {
-        if let Some(bounds) = node.constraints.as_deref() {
+        if let Some(constraints) = node.constraints.as_deref() {
             let count = elements.len() as u64;
-            self.expect(bounds.min_items.is_none_or(|min| min <= count), path, "minItems");
-            self.expect(bounds.max_items.is_none_or(|max| count <= max), path, "maxItems");
+            self.expect(constraints.min_items.is_none_or(|min| min <= count), path, "minItems");
+            self.expect(constraints.max_items.is_none_or(|max| count <= max), path, "maxItems");
             let is_repeated =
                 elements.iter().enumerate().any(|(index, one)| elements.iter().skip(index + 1).any(|two| one == two));
-            self.expect(bounds.unique_items != Some(true) || !is_repeated, path, "uniqueItems");
+            self.expect(constraints.unique_items != Some(true) || !is_repeated, path, "uniqueItems");
         }
         for (index, element) in elements.iter().enumerate() {
             // A single schema applies to all elements; several describe a tuple.
@@ -142,8 +143,9 @@ impl Check<'_> {
         for (name, value) in members {
             let path = format!("{path}.{name}");
             let declared = node.properties.iter().find(|(cfn_name, _)| cfn_name == name || to_sdk(cfn_name) == *name);
-            let matching =
-                |pattern: &str| java_pattern::compile(pattern).is_some_and(|found| found.is_found(name) == Some(true));
+            let matching = |pattern: &str| {
+                java_pattern::compile(pattern).is_some_and(|compiled| compiled.is_found(name) == Some(true))
+            };
             let patterned = node.pattern_properties.iter().find(|(pattern, _)| matching(pattern));
             match (declared.or(patterned), &node.additional_properties) {
                 (Some((_, node)), _) => self.node(node, value, &path, depth + 1),
@@ -156,27 +158,27 @@ impl Check<'_> {
     }
 
     /// Checks the root's cross-property constraints.
-    fn members(&mut self, rules: &Node, members: &Map<String, Value>, path: &str, depth: usize) {
+    fn root(&mut self, rules: &Node, members: &Map<String, Value>, path: &str, depth: usize) {
         self.groups(rules, members, path);
         self.alternatives(rules, &Value::Object(members.clone()), path, depth);
     }
 
     fn groups(&mut self, node: &Node, members: &Map<String, Value>, path: &str) {
-        let Some(bounds) = node.constraints.as_deref() else { return };
+        let Some(constraints) = node.constraints.as_deref() else { return };
         let has = |name: &String| members.contains_key(&to_sdk(name)) || members.contains_key(name);
         let count = |names: &[String]| names.iter().filter(|name| has(name)).count();
-        let (xor, or) = (&bounds.required_xor, &bounds.required_or);
+        let (xor, or) = (&constraints.required_xor, &constraints.required_or);
         self.expect(xor.is_empty() || count(xor) == 1, path, "requiredXor");
         self.expect(or.is_empty() || count(or) > 0, path, "requiredOr");
-        let lacks = |(name, more): &(String, Vec<String>)| has(name) && !more.iter().all(has);
-        self.expect(!bounds.dependent_required.iter().any(lacks), path, "dependentRequired");
-        let number = members.len() as u64;
-        self.expect(bounds.min_properties.is_none_or(|min| min <= number), path, "minProperties");
-        self.expect(bounds.max_properties.is_none_or(|max| number <= max), path, "maxProperties");
+        let lacks = |(name, dependencies): &(String, Vec<String>)| has(name) && !dependencies.iter().all(has);
+        self.expect(!constraints.dependent_required.iter().any(lacks), path, "dependentRequired");
+        let property_count = members.len() as u64;
+        self.expect(constraints.min_properties.is_none_or(|min| min <= property_count), path, "minProperties");
+        self.expect(constraints.max_properties.is_none_or(|max| property_count <= max), path, "maxProperties");
     }
 }
 
-fn is(value: &Value, ty: JsonType) -> bool {
+fn has_type(value: &Value, ty: JsonType) -> bool {
     match ty {
         JsonType::Null => value.is_null(),
         JsonType::Boolean => value.is_boolean(),

@@ -76,7 +76,7 @@ impl<'m> ValueGenerator<'m> {
         if self.is_spent() {
             return Value::Null;
         }
-        let value = self.fitting(spec, node, name, depth);
+        let value = self.generate(spec, node, name, depth);
         self.spend(match &value {
             Value::String(text) => text.len(),
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::Array(_) | Value::Object(_) => 1,
@@ -84,7 +84,7 @@ impl<'m> ValueGenerator<'m> {
         value
     }
 
-    fn fitting(&self, spec: &TypeSpec, node: Option<&'m Node>, name: &str, depth: usize) -> Value {
+    fn generate(&self, spec: &TypeSpec, node: Option<&'m Node>, name: &str, depth: usize) -> Value {
         let node = node.map(|node| self.schema.and_then(|schema| schema.resolve(node)).unwrap_or(node));
         match spec {
             TypeSpec::Any => any(node, name),
@@ -117,18 +117,18 @@ impl<'m> ValueGenerator<'m> {
 
     /// Returns the first alternative that allows `ty`, or else the node itself.
     fn alternative(&self, node: Option<&'m Node>, ty: JsonType) -> Option<&'m Node> {
-        let whole = node?;
-        let branches = whole.any_of.iter().chain(&whole.one_of);
+        let outer = node?;
+        let branches = outer.any_of.iter().chain(&outer.one_of);
         let mut branches =
             branches.filter_map(|branch| self.schema.map_or(Some(branch), |schema| schema.resolve(branch)));
         let fitting = branches.find(|branch| branch.types.is_empty() || branch.types.contains(ty));
         // The union's own constraints apply to every alternative.
-        fitting.filter(|_| whole.enumeration.is_empty() && whole.constraints.is_none()).or(node)
+        fitting.filter(|_| outer.enumeration.is_empty() && outer.constraints.is_none()).or(node)
     }
 
     fn list(&self, items: &TypeSpec, node: Option<&'m Node>, name: &str, depth: usize) -> Value {
-        let bounds = node.and_then(|node| node.constraints.as_ref());
-        let min = bounds.and_then(|bounds| bounds.min_items).unwrap_or(1).clamp(1, MAX_ITEMS);
+        let constraints = node.and_then(|node| node.constraints.as_ref());
+        let min = constraints.and_then(|constraints| constraints.min_items).unwrap_or(1).clamp(1, MAX_ITEMS);
         let singular = name.strip_suffix('s').unwrap_or(name);
         let before = self.spent.get();
         let element = self.value(items, node.and_then(|node| node.items.first()), singular, depth + 1);
@@ -242,12 +242,12 @@ fn number(node: Option<&Node>) -> Value {
 }
 
 fn bounds(node: Option<&Node>) -> (f64, f64) {
-    let bounds = node.and_then(|node| node.constraints.as_ref());
+    let constraints = node.and_then(|node| node.constraints.as_ref());
     let of = |inclusive: Option<&serde_json::Number>, exclusive: Option<&serde_json::Number>, step: f64| {
         let exclusive = exclusive.and_then(serde_json::Number::as_f64).map(|bound| bound + step);
         inclusive.and_then(serde_json::Number::as_f64).or(exclusive)
     };
-    let min = bounds.and_then(|b| of(b.minimum.as_ref(), b.exclusive_minimum.as_ref(), 1.0));
-    let max = bounds.and_then(|b| of(b.maximum.as_ref(), b.exclusive_maximum.as_ref(), -1.0));
+    let min = constraints.and_then(|it| of(it.minimum.as_ref(), it.exclusive_minimum.as_ref(), 1.0));
+    let max = constraints.and_then(|it| of(it.maximum.as_ref(), it.exclusive_maximum.as_ref(), -1.0));
     (min.unwrap_or(f64::MIN), max.unwrap_or(f64::MAX))
 }

@@ -91,7 +91,7 @@ fn prose(text: &str, is_html: bool, out: &mut String) {
         element(tag, &mut link, out);
     }
     push_text(rest, is_html, out);
-    close(&mut link, out);
+    close_link(&mut link, out);
 }
 
 /// Bounds the search for the end of a tag.
@@ -138,7 +138,7 @@ fn element(tag: &str, link: &mut Option<String>, out: &mut String) {
             out.push_str("\n\n");
         }
     } else if name == "a" {
-        close(link, out);
+        close_link(link, out);
         let target = tag.split_once("href=\"").and_then(|(_, rest)| rest.split_once('"')).map(|(target, _)| target);
         if let Some(target) = target.filter(|_| !is_end) {
             out.push('[');
@@ -150,7 +150,7 @@ fn element(tag: &str, link: &mut Option<String>, out: &mut String) {
     }
 }
 
-fn close(link: &mut Option<String>, out: &mut String) {
+fn close_link(link: &mut Option<String>, out: &mut String) {
     if let Some(target) = link.take() {
         out.push_str(&format!("]({target})"));
     }

@@ -24,10 +24,10 @@ pub(super) fn code_spans(text: &str) -> Vec<Span<'_>> {
     let mut at = 0;
     while let (Some(begin), Some(end)) = (runs.get(at), ends.get(at)) {
         at += 1;
-        if let Some((number, end)) = end.and_then(|number| Some((number, runs.get(number)?))) {
+        if let Some((index, end)) = end.and_then(|index| Some((index, runs.get(index)?))) {
             push(&mut spans, text, from, begin.start, false);
             push(&mut spans, text, begin.start, end.end, true);
-            (from, at) = (end.end, number + 1);
+            (from, at) = (end.end, index + 1);
         }
     }
     push(&mut spans, text, from, text.len(), false);
@@ -58,11 +58,11 @@ fn ends(text: &str, runs: &[Range<usize>]) -> Vec<Option<usize>> {
     // The next run of each length in the current paragraph.
     let mut next: HashMap<usize, usize> = HashMap::new();
     let mut following = text.len();
-    for ((number, run), end) in runs.iter().enumerate().zip(&mut ends).rev() {
+    for ((index, run), end) in runs.iter().enumerate().zip(&mut ends).rev() {
         if text.get(run.end..following).is_some_and(|between| between.contains("\n\n")) {
             next.clear();
         }
-        *end = next.insert(run.len(), number);
+        *end = next.insert(run.len(), index);
         following = run.start;
     }
     ends
@@ -197,10 +197,10 @@ fn prose(text: &str, out: &mut String) {
     while let Some(character) = characters.next() {
         match character {
             '.' | ',' | ';' | ':' | ')' => {
-                let is_last = characters.peek().is_none_or(|next| next.is_whitespace() || *next == ')');
+                let ends_word = characters.peek().is_none_or(|next| next.is_whitespace() || *next == ')');
                 let mut before = out.chars().rev();
                 let is_spaced = before.next() == Some(' ');
-                let follows_markup = matches!(before.next(), Some('`' | ')' | '*')) && is_last;
+                let follows_markup = matches!(before.next(), Some('`' | ')' | '*')) && ends_word;
                 if is_spaced && (follows_markup || ends_phrase(out, character, characters.clone())) {
                     out.pop();
                 }
@@ -219,14 +219,14 @@ fn prose(text: &str, out: &mut String) {
 /// Whether punctuation after a space ends a phrase, rather than being part of a list of characters.
 fn ends_phrase(before: &str, mark: char, mut after: impl Iterator<Item = char>) -> bool {
     let mut before = before.chars().rev().skip(1);
-    let is_word = |character: Option<char>| character.is_some_and(char::is_alphabetic);
-    // Lists of characters are joined by "or".
-    let has_word = (0..3).all(|_| is_word(before.next()));
-    let continues = match (after.next(), mark) {
+    let is_letter = |character: Option<char>| character.is_some_and(char::is_alphabetic);
+    // Requiring three letters excludes the "or" in a list of characters, as in "_ or .".
+    let has_word = (0..3).all(|_| is_letter(before.next()));
+    let is_followed_by_prose = match (after.next(), mark) {
         (None | Some('\n'), '.') => true,
         (Some(' '), '.') => after.next().is_some_and(char::is_uppercase),
-        (Some(' '), ',' | ';') => is_word(after.next()),
+        (Some(' '), ',' | ';') => is_letter(after.next()),
         _ => false,
     };
-    has_word && continues
+    has_word && is_followed_by_prose
 }

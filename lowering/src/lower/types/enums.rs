@@ -132,7 +132,7 @@ impl TypeBuilder<'_> {
                 };
                 let definition = EnumType { description, values: members.values };
                 let definition = match self.lookup(&token) {
-                    Some(TypeDefinition::Enum(taken)) => merge_shared(&token, taken, definition),
+                    Some(TypeDefinition::Enum(existing)) => merge_shared(&token, existing, definition),
                     Some(TypeDefinition::Object(_)) | None => definition,
                 };
                 (rules, (token, definition))
@@ -154,9 +154,9 @@ impl TypeBuilder<'_> {
             if !self.resolver.is_locked(&self.names.module, &candidate) {
                 match self.lookup(&token) {
                     None => break,
-                    Some(TypeDefinition::Enum(taken)) if same_members(&taken.values, &definition.values) => break,
-                    Some(TypeDefinition::Enum(taken)) if publishes_longer_list(&token) => {
-                        definition = longer(taken, definition);
+                    Some(TypeDefinition::Enum(existing)) if same_members(&existing.values, &definition.values) => break,
+                    Some(TypeDefinition::Enum(existing)) if publishes_longer_list(&token) => {
+                        definition = longer(existing, definition);
                         break;
                     }
                     Some(TypeDefinition::Enum(_) | TypeDefinition::Object(_)) => {}
@@ -188,21 +188,21 @@ fn publishes_longer_list(token: &str) -> bool {
     LONGER_LIST.iter().any(|(of, _)| *of == token)
 }
 
-fn longer(taken: &EnumType, definition: EnumType) -> EnumType {
-    if taken.values.len() > definition.values.len() { taken.clone() } else { definition }
+fn longer(existing: &EnumType, definition: EnumType) -> EnumType {
+    if existing.values.len() > definition.values.len() { existing.clone() } else { definition }
 }
 
 /// Merges the values of a locked enum that several resources share, because none of them may be renamed.
-fn merge_shared(token: &str, taken: &EnumType, definition: EnumType) -> EnumType {
-    if same_members(&taken.values, &definition.values) {
+fn merge_shared(token: &str, existing: &EnumType, definition: EnumType) -> EnumType {
+    if same_members(&existing.values, &definition.values) {
         return definition;
     }
     if publishes_longer_list(token) {
-        return longer(taken, definition);
+        return longer(existing, definition);
     }
     let new_names = definition.values.iter().map(|value| value.name.as_str()).collect::<HashSet<_>>();
-    let mut values: Vec<EnumValue> = Vec::with_capacity(taken.values.len());
-    values.extend(taken.values.iter().filter(|value| !new_names.contains(value.name.as_str())).cloned());
+    let mut values: Vec<EnumValue> = Vec::with_capacity(existing.values.len());
+    values.extend(existing.values.iter().filter(|value| !new_names.contains(value.name.as_str())).cloned());
     values.extend(definition.values);
     EnumType { description: definition.description, values }
 }

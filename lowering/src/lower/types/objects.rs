@@ -19,6 +19,8 @@ use serde_json::Value;
 use std::collections::{BTreeMap, HashSet};
 
 /// Properties named like their C# class, which the SDK generator does not detect.
+///
+/// Columns: CloudFormation name, C# name, reason.
 const CSHARP_NAMES: &[(&str, &str, &str)] =
     &[("ClusterLogging", "ClusterLoggingValue", "the class around it is called ClusterLogging in EKS")];
 
@@ -48,11 +50,11 @@ impl<'a> TypeBuilder<'a> {
         }
         self.by_token.insert(token.clone(), index);
         // An object breaks inlining cycles.
-        let outside = std::mem::take(&mut self.inlining);
+        let outer_inlining = std::mem::take(&mut self.inlining);
         // The node may be a copy, and annotations are keyed by address.
         let origin = self.schema.definitions.get(definition).unwrap_or(node);
         let object = self.object(&token, name, node, origin, self.baseline.unshared_object(&token));
-        self.inlining = outside;
+        self.inlining = outer_inlining;
         let (object, members) = object?;
         self.registered.insert(token.clone(), Registered { definition: TypeDefinition::Object(object), inline: false });
         self.trace_registered(&token);
@@ -226,8 +228,8 @@ impl<'a> TypeBuilder<'a> {
         }
         let Some(last) = self.view.last() else { return index };
         let Some(same_token) = self.view_by_token.get_mut(&last.token) else { return index };
-        let is_last = |known: &u32| self.view.get(*known as usize) == Some(last);
-        match same_token.iter().copied().find(is_last) {
+        let equals_last = |known: &u32| self.view.get(*known as usize) == Some(last);
+        match same_token.iter().copied().find(equals_last) {
             Some(known) if known != index => {
                 same_token.pop();
                 self.view.pop();

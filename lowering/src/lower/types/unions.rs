@@ -90,7 +90,7 @@ impl TypeBuilder<'_> {
     }
 }
 
-/// Finds the first released arm with `exact`ly the branch's properties, or else the first that shares most of them.
+/// Finds the first released arm that has exactly the branch's properties if `exact`, and most of them otherwise.
 fn closest_arm(branch: &Node, arms: &[(usize, &Members)], exact: bool) -> Option<usize> {
     let shared = |arm: &Members| arm.values().filter(|facts| branch.properties.contains(&facts.cfn_name)).count();
     if exact {

@@ -43,7 +43,7 @@ fn names(names: &[&str]) -> Vec<String> {
 }
 
 fn extension_resource() -> ResourceSpec {
-    let open = || TypeSpec::map(TypeSpec::Any);
+    let untyped_map = || TypeSpec::map(TypeSpec::Any);
     let strings = || TypeSpec::array(TypeSpec::String);
     let mut inputs = properties(&[
         (
@@ -52,7 +52,11 @@ fn extension_resource() -> ResourceSpec {
             "Auto-naming settings. By default, no name is generated.",
         ),
         ("createOnly", strings(), "Names of the properties that cannot be changed after creation."),
-        ("properties", open(), "The resource's properties, under their CloudFormation names. They are sent unchanged."),
+        (
+            "properties",
+            untyped_map(),
+            "The resource's properties, under their CloudFormation names. They are sent unchanged.",
+        ),
         ("tagsProperty", TypeSpec::String, "The property that holds the tags. Default: `Tags`."),
         ("tagsStyle", TypeSpec::String, "The shape of the tags: `stringMap`, `keyValueArray` or `none`."),
         ("type", TypeSpec::String, "The CloudFormation type name."),
@@ -67,14 +71,14 @@ fn extension_resource() -> ResourceSpec {
         )),
         inputs,
         required_inputs: names(&["type", "properties"]),
-        properties: properties(&[("outputs", open(), "The properties that Cloud Control returns.")]),
+        properties: properties(&[("outputs", untyped_map(), "The properties that Cloud Control returns.")]),
         required: names(&["outputs"]),
         ..ResourceSpec::default()
     }
 }
 
 fn custom_resource_emulator() -> ResourceSpec {
-    let open = || TypeSpec::map(TypeSpec::Any);
+    let untyped_map = || TypeSpec::map(TypeSpec::Any);
     let string = || TypeSpec::String;
     ResourceSpec {
         description: Some(Text::from(
@@ -84,7 +88,7 @@ fn custom_resource_emulator() -> ResourceSpec {
         inputs: properties(&[
             ("bucketKeyPrefix", string(), "The key prefix for the function's responses."),
             ("bucketName", string(), "The bucket for the function's responses."),
-            ("customResourceProperties", open(), "The properties passed to the function."),
+            ("customResourceProperties", untyped_map(), "The properties passed to the function."),
             ("resourceType", string(), "The type name passed to the function, for example `Custom::Thing`."),
             ("serviceToken", string(), "The ARN of the function."),
             ("stackId", string(), "The stack ID passed to the function. Default: the name of the Pulumi stack."),
@@ -98,7 +102,7 @@ fn custom_resource_emulator() -> ResourceSpec {
         ]),
         properties: properties(&[
             ("bucket", string(), "The bucket for the function's responses."),
-            ("data", open(), "The data that the function returned."),
+            ("data", untyped_map(), "The data that the function returned."),
             ("noEcho", TypeSpec::Boolean, "Whether the function marked its data as sensitive."),
             ("physicalResourceId", string(), "The identifier that the function returned."),
             ("resourceType", string(), "The type name passed to the function."),

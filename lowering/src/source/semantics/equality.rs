@@ -86,12 +86,12 @@ impl Hint {
 /// Returns a property's rule index, index within the rule, and hint. Paths take precedence over names.
 pub(crate) fn rule(rules: &[Located<EqualityRule>], cfn_type: &str, path: &str) -> Option<(usize, usize, Hint)> {
     let is_match = |one: &Located<TypePath>| one.value.cfn_type == cfn_type && one.value.path == path;
-    let single = rules.iter().enumerate().find_map(|(index, rule)| {
+    let by_path = rules.iter().enumerate().find_map(|(index, rule)| {
         let position = rule.value.paths.iter().position(is_match)?;
         Some((index, rule.value.names.len() + position, rule.value.hint))
     });
     let name = path.rsplit('/').find(|segment| *segment != "*").unwrap_or_default();
-    single.or_else(|| {
+    by_path.or_else(|| {
         rules.iter().enumerate().find_map(|(index, rule)| {
             let position = rule.value.names.iter().position(|known| known.value == name)?;
             Some((index, position, rule.value.hint))

@@ -111,9 +111,9 @@ impl NameLimit {
         let mut effective = Vec::new();
         if self.published.contains(&Published::Lengths) {
             let lengths = [("min", &mut name.min_length, self.min), ("max", &mut name.max_length, self.max)];
-            for (part, stated, known) in lengths {
-                if let (0, Some(known @ 1..)) = (*stated, known) {
-                    *stated = known;
+            for (part, length, limit) in lengths {
+                if let (0, Some(limit @ 1..)) = (*length, limit) {
+                    *length = limit;
                     effective.push(part);
                 }
             }

@@ -1,4 +1,4 @@
-//! Checks a generated program as a deployment would, and reports the findings at their place in the PCL.
+//! Checks a generated program as a deployment would, and reports the findings at their location in the PCL.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ use crate::syntax::writer::Document;
 struct Verifier<'a> {
     document: &'a Document,
     /// The findings, with locations in `document`.
-    found: Diagnostics,
+    findings: Diagnostics,
     diagnostics: &'a Diagnostics,
 }
 
@@ -29,12 +29,12 @@ pub(super) fn verify(
     packages: Option<(Packages<'_>, Severity)>,
     diagnostics: &Diagnostics,
 ) -> Option<String> {
-    let verifier = Verifier { document: &document, found: Diagnostics::default(), diagnostics };
-    let found = &verifier.found;
-    if let Some(mut program) = found.recover(parse(&found.add_source(PROGRAM_FILE, &document.text), found)) {
-        components::link(&mut program, found);
+    let verifier = Verifier { document: &document, findings: Diagnostics::default(), diagnostics };
+    let findings = &verifier.findings;
+    if let Some(mut program) = findings.recover(parse(&findings.add_source(PROGRAM_FILE, &document.text), findings)) {
+        components::link(&mut program, findings);
         if let Some((packages, severity)) = packages
-            && let Some(packages) = found.recover(packages.with_local(&emit_local(&program.local_components)))
+            && let Some(packages) = findings.recover(packages.with_local(&emit_local(&program.local_components)))
         {
             verifier.check(&program, &packages, severity);
         }
@@ -48,18 +48,18 @@ impl Verifier<'_> {
     fn check(&self, program: &Program, packages: &Packages<'_>, severity: Severity) {
         let inputs = Inputs::default();
         let bodies = [&program.body].into_iter().chain(program.local_components.iter().map(|it| &it.body));
-        let graphs: Vec<_> = bodies.map(|body| Graph::build(body, &inputs, &self.found)).collect();
+        let graphs: Vec<_> = bodies.map(|body| Graph::build(body, &inputs, &self.findings)).collect();
         self.forward(Severity::Error);
         for graph in &graphs {
-            check(graph, packages, Settings::default(), &self.found);
-            portable::record_extensions(graph, &self.found);
+            check(graph, packages, Settings::default(), &self.findings);
+            portable::record_extensions(graph, &self.findings);
         }
         self.forward(severity);
     }
 
     /// Passes the new findings on, with errors as `error_severity`.
     fn forward(&self, error_severity: Severity) {
-        for finding in self.found.take_unshown() {
+        for finding in self.findings.take_unshown() {
             let span = finding.span.and_then(|span| self.document.origin(span.start));
             let severity = if finding.severity == Severity::Error { error_severity } else { finding.severity };
             self.diagnostics.report(Diagnostic { span, severity, ..finding });
@@ -68,7 +68,7 @@ impl Verifier<'_> {
 
     /// The warning has no location, because it is about the whole program.
     fn warn_about_extensions(&self) {
-        let features = BTreeSet::from_iter(self.found.extension_features());
+        let features = BTreeSet::from_iter(self.findings.extension_features());
         if !features.is_empty() {
             let features = Vec::from_iter(features).join(", ");
             let message = format!("Pulumi's own YAML host cannot run the generated program, which uses {features}");

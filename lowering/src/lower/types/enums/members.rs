@@ -26,12 +26,14 @@ pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, lock
     // Current members take precedence over restored ones.
     for gone in [false, true] {
         for (name, value) in names.iter_mut().zip(&values) {
-            let own = locked.get(value).filter(|member| member.gone == gone).map(|member| &member.text);
-            let own = own.filter(|own| taken.insert((*own).clone()));
-            *name = name.take().or_else(|| own.map(|own| (own.clone(), Rule::NameLocked)));
+            let locked_name = locked.get(value).filter(|member| member.gone == gone).map(|member| &member.text);
+            let locked_name = locked_name.filter(|locked_name| taken.insert((*locked_name).clone()));
+            *name = name.take().or_else(|| locked_name.map(|locked_name| (locked_name.clone(), Rule::NameLocked)));
         }
     }
-    taken.extend(locked.iter().filter(|(value, member)| is_reserved(value, member)).map(|(_, of)| of.text.clone()));
+    taken.extend(
+        locked.iter().filter(|(value, member)| is_reserved(value, member)).map(|(_, member)| member.text.clone()),
+    );
     // Plain names come first, so that a number never takes the name of another value.
     for (name, value) in names.iter_mut().zip(&values) {
         *name = name.take().or_else(|| Some(member_name(value)).filter(|(plain, _)| taken.insert(plain.clone())));
@@ -57,12 +59,12 @@ pub(super) fn rules_with_lock<'t>(
     publishes_first_only: bool,
     locked: &Members<'t>,
 ) -> Vec<(&'t str, Rule)> {
-    let free = members(strings, publishes_first_only, &Locked::default());
-    let names = free.values.iter().map(|value| value.name.as_str());
-    let free: BTreeMap<&str, (&str, Rule)> =
-        free.rules.iter().zip(names).map(|((value, rule), name)| (*value, (name, *rule))).collect();
+    let unlocked = members(strings, publishes_first_only, &Locked::default());
+    let names = unlocked.values.iter().map(|value| value.name.as_str());
+    let unlocked: BTreeMap<&str, (&str, Rule)> =
+        unlocked.rules.iter().zip(names).map(|((value, rule), name)| (*value, (name, *rule))).collect();
     let named = locked.rules.iter().zip(&locked.values);
-    let rule = |(value, found): (&(&'t str, Rule), &EnumValue)| match free.get(value.0) {
+    let rule = |(value, found): (&(&'t str, Rule), &EnumValue)| match unlocked.get(value.0) {
         Some((name, rule)) if *name == found.name => (value.0, *rule),
         _ => (value.0, Rule::NameLocked),
     };
