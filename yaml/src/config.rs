@@ -21,8 +21,8 @@ pub(crate) struct Inputs {
     pub project: String,
     /// The values by [`Inputs::local_name`].
     pub values: Map,
-    /// The second meaning of each ambiguous value. If `8443` is read as a number, this has the string; if it is declared
-    /// as a string, this has the number that the reference host would infer.
+    /// The second meaning of each ambiguous value. If `8443` is read as a number, this has the string; if it is
+    /// declared as a string, this has the number that the reference host would infer.
     pub other_readings: Map,
 }
 
