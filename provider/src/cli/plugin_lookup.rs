@@ -72,6 +72,7 @@ impl Lookup {
 
     /// The plugin for a program that requests this version, or none. `None` means that the engine would download one.
     pub(super) fn resolve(&self, requested: Option<&Version>) -> Option<&Plugin> {
+        // `None` if the plugin or the request has no version, which counts as a match.
         let order = |plugin: &Plugin| Some(plugin.version.as_ref()?.cmp_precedence(requested?));
         if let Some(plugin) = self.overrides.iter().find(|plugin| order(plugin).is_none_or(|order| order.is_eq())) {
             return Some(plugin);

@@ -10,19 +10,19 @@ use super::{PROGRAM, VERSION};
 
 /// One line for each request that the engine treats differently. A plugin that cannot start is an error.
 pub(super) fn requests(lookup: &Lookup) -> Vec<Result<String>> {
-    let (unversioned, other) = (lookup.resolve(None), lookup.resolve(Some(&OTHER_VERSION)));
+    let (unversioned, fallback) = (lookup.resolve(None), lookup.resolve(Some(&OTHER_VERSION)));
     let mut rows = Vec::new();
     for version in lookup.versions() {
         let plugin = lookup.resolve(Some(version));
-        if plugin != other {
+        if plugin != fallback {
             let is_range = lookup.is_legacy && plugin.is_some_and(|plugin| plugin.origin == Origin::Cache);
             rows.push((if is_range { format!("{version} or older") } else { version.to_string() }, plugin));
         }
     }
-    if unversioned != other {
+    if unversioned != fallback {
         rows.push(("no version".to_owned(), unversioned));
     }
-    rows.push((if rows.is_empty() { "any version" } else { "any other version" }.to_owned(), other));
+    rows.push((if rows.is_empty() { "any version" } else { "any other version" }.to_owned(), fallback));
     let lines = rows.into_iter().map(|(request, plugin)| {
         let result = plugin.map_or_else(|| Ok(missing()), describe);
         let context = format!("for programs that request {request}");

@@ -146,8 +146,8 @@ fn is_local(source: &str) -> bool {
             && !part.ends_with(['.', '_', '-'])
             && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
     };
-    let is_registered = source.split('/').count() <= 3 && source.split('/').all(is_name);
-    !(source.contains("://") || has_host || is_registered)
+    let is_registry_name = source.split('/').count() <= 3 && source.split('/').all(is_name);
+    !(source.contains("://") || has_host || is_registry_name)
 }
 
 /// The decrypted `aws-native:*` settings of a stack, keyed as the `variables` of Configure.

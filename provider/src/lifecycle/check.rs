@@ -78,22 +78,23 @@ pub fn check_with(
     }
     // Check the program's tags before the defaults are merged in.
     let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);
-    let untagged = default_tags::apply(resource_type.resource, facts.schema, &settings.default_tags, &mut news);
-    warnings.extend(untagged.map_err(|error| Failure::invalid_argument(error.to_string()))?);
+    let tag_warning = default_tags::apply(resource_type.resource, facts.schema, &settings.default_tags, &mut news);
+    warnings.extend(tag_warning.map_err(|error| Failure::invalid_argument(error.to_string()))?);
     let given = Given { schema: facts.schema, generated };
     let mut validation = Validation::of(resource_type.resource, &news, given);
-    // The schema may exclude a name beside another input.
+    // A schema can forbid the name together with another input. Drop a newly generated name if that only removes
+    // violations.
     if !validation.doubts.is_empty()
         && let Some(property) = generated.filter(|property| !olds.contains_key(*property))
     {
         let mut unnamed = news.clone();
         unnamed.remove(property);
-        let without = Validation::of(resource_type.resource, &unnamed, given);
-        if without.doubts.len() < validation.doubts.len()
-            && without.doubts.iter().all(|doubt| validation.doubts.contains(doubt))
+        let unnamed_validation = Validation::of(resource_type.resource, &unnamed, given);
+        if unnamed_validation.doubts.len() < validation.doubts.len()
+            && unnamed_validation.doubts.iter().all(|doubt| validation.doubts.contains(doubt))
             && !facts.schema.is_some_and(|schema| schema.requires(resource_type.resource, property))
         {
-            (news, validation) = (unnamed, without);
+            (news, validation) = (unnamed, unnamed_validation);
         }
     }
     let Validation { mut failures, doubts } = validation.tolerating(resource_type.resource, &olds);

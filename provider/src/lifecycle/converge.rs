@@ -72,11 +72,11 @@ pub(super) async fn converge<E>(
         }
         match cloud.update_tracked(&calls.update.since(calls.started), calls.identifier, &document).await {
             Ok(model) => return Ok(UpdateOutcome::Updated(model)),
-            Err((UpdateFailure { model: Some(now), unsettled: false, error }, _))
-                if is_first_attempt && now != model && is_missing_path(&error) =>
+            Err((UpdateFailure { model: Some(current), unsettled: false, error }, _))
+                if is_first_attempt && current != model && is_missing_path(&error) =>
             {
                 is_first_attempt = false;
-                model = now;
+                model = current;
             }
             Err((failure, open_request)) => return Ok(UpdateOutcome::Failed { before: model, failure, open_request }),
         }
@@ -151,17 +151,17 @@ mod tests {
         CloudError::new(CloudErrorKind::Service { code: code.to_owned() }, message)
     }
 
-    fn refused(code: &str, message: &str, now: Option<Model>) -> Result<Model, UpdateFailure> {
+    fn rejected(code: &str, message: &str, now: Option<Model>) -> Result<Model, UpdateFailure> {
         Err(UpdateFailure { model: now, unsettled: false, error: error(code, message) })
     }
 
-    /// Removes `/A` unconditionally, which a real patch never does.
     async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> UpdateOutcome {
         let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets: None };
         let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
         converge(&Untracked(cloud), &calls, model, |model| Ok::<_, Infallible>(patch(model))).await.unwrap()
     }
 
+    /// Removes `/A` unconditionally, which a real patch never does.
     fn remove(_: &Model) -> Vec<Json> {
         vec![json!({"op": "remove", "path": "/A"})]
     }
@@ -237,9 +237,9 @@ mod tests {
             ("AccessDeniedException", no_path, Some(json!({"B": 1})), 0, 1),
         ] {
             let cloud = Script::default();
-            cloud.updates.lock().unwrap().push_back(refused(code, text, now.clone()));
+            cloud.updates.lock().unwrap().push_back(rejected(code, text, now.clone()));
             // A second conflict is reported.
-            cloud.updates.lock().unwrap().push_back(refused(code, no_path, Some(json!({"C": 1}))));
+            cloud.updates.lock().unwrap().push_back(rejected(code, no_path, Some(json!({"C": 1}))));
             let outcome = run(&cloud, json!({"A": 1}), set).await;
             assert_eq!(cloud.sent.lock().unwrap().len(), sent, "{code} {text} {now:?}");
             match outcome {

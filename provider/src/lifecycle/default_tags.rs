@@ -38,7 +38,8 @@ pub(super) fn apply(
         | TagsStyle::KeyValueArrayWithExtraProperties => true,
     };
     let name = property.name();
-    if is_merged || inputs.get(name).is_some_and(|given| tags.keys().all(|tag| may_have_tag(given, tag))) {
+    if is_merged || inputs.get(name).is_some_and(|program_tags| tags.keys().all(|tag| may_have_tag(program_tags, tag)))
+    {
         return Ok(None);
     }
     Ok(Some(format!(

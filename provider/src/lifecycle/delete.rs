@@ -38,16 +38,17 @@ pub(crate) async fn delete_with(
         created_at: StoredState::creation_time(stored),
     };
     let call = operation(resource, Operation::Delete, &request.urn, request.timeout, request.secrets.as_ref());
-    // A handler that cannot read its resource cannot delete it either, and answers NotFound.
+    // A handler that cannot read its resource cannot delete it either, and reports NotFound.
     let is_unreadable =
         state.creation() == Creation::Unread && matches!(cloud.find_resource(&call, &request.id).await, Ok(None));
-    let unseen = state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
+    let ineffective_inputs =
+        state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
     if let Err(error) = cloud.delete_tracked(&call, &request.id, create).await {
         let mut text = advice::delete(resource, &request.id, &error);
-        text.extend(unseen.iter().map(|note| format!("\n  note: {note}")));
+        text.extend(ineffective_inputs.iter().map(|note| format!("\n  note: {note}")));
         return Err(advice::to_failure(&error, format!("deleting resource: {text}")));
     }
-    for warning in unseen {
+    for warning in ineffective_inputs {
         cloud.control().warn(call.urn, &warning).await;
     }
     if is_unreadable {

@@ -23,7 +23,11 @@ pub fn diff(resource_type: impl Into<ResourceType>, request: &DiffRequest) -> Di
 }
 
 /// [`diff`] with the origin of the new name, if Check has found it.
-pub(crate) fn diff_with(resource_type: ResourceType, request: &DiffRequest, name: Option<NameOrigin>) -> DiffResult {
+pub(crate) fn diff_with(
+    resource_type: ResourceType,
+    request: &DiffRequest,
+    name_origin: Option<NameOrigin>,
+) -> DiffResult {
     let resource = resource_type.resource;
     if StoredState::is_current(&request.olds, &request.news) {
         return DiffResult::default();
@@ -35,20 +39,20 @@ pub(crate) fn diff_with(resource_type: ResourceType, request: &DiffRequest, name
         &request.olds,
         old_inputs,
         &request.news,
-        name,
+        name_origin,
         &request.ignore_changes,
     );
     let (olds, news, recorded) = (sides.state.outputs(), &*sides.news, sides.recorded());
     let plan = sides.plan();
     let before = recorded.inputs.unwrap_or(olds);
-    // Any change needs an order, because `replaceOnChanges` can turn it into a replacement.
+    // The order of a replacement is computed for every change, because `replaceOnChanges` can turn any into one.
     let deletes_first = !plan.is_empty() && {
         // The resource also holds the names and addresses that AWS chose for it.
         let mut actual = olds.clone();
         actual.extend(before.clone());
         // A replacement reuses a name that the program pins, even one that looks generated.
-        let name_of = |members: &Map| Some(members.get(resource.auto_name()?.property)?.unsecret().clone());
-        (name == Some(NameOrigin::Program) && name_of(&actual) == name_of(news))
+        let name_of = |properties: &Map| Some(properties.get(resource.auto_name()?.property)?.unsecret().clone());
+        (name_origin == Some(NameOrigin::Program) && name_of(&actual) == name_of(news))
             || replacement::deletes_first(resource, &request.urn, &actual, news)
     };
     let stables = match plan.detailed.is_empty() || !plan.replaces.is_empty() {
@@ -133,8 +137,8 @@ fn warnings(resource: Resource, plan: &Plan, news: &Map) -> Vec<String> {
             warnings.push(format!("this update may fail: {}", advice::beyond_update::cannot_be_changed(&unchangeable)));
         }
     }
-    let fixed_tags = resource.tags().is_some_and(|tags| !tags.updatable);
-    if let Some(tags) = plan.tags.as_ref().filter(|tags| fixed_tags && !plan.replaces.contains(*tags)) {
+    let has_immutable_tags = resource.tags().is_some_and(|tags| !tags.updatable);
+    if let Some(tags) = plan.tags.as_ref().filter(|tags| has_immutable_tags && !plan.replaces.contains(*tags)) {
         warnings.push(format!(
             "changing {tags} may fail: the schema of {} does not allow tag updates; if it fails, replace the \
              resource with `pulumi up --replace`",

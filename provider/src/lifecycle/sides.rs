@@ -25,7 +25,7 @@ pub(super) struct Sides<'a> {
     pub(super) adoption: Option<Adoption>,
     /// The immutable properties from which `news` omits the program's nulls.
     pub(super) withheld_nulls: Vec<String>,
-    /// The default tags that `news` leaves as they are, because the tags are immutable.
+    /// The keys of the default tags whose changes `news` omits, because the tags are immutable.
     pub(super) withheld_tags: BTreeSet<String>,
     /// Whether the new inputs differ from those of the engine's last run.
     is_edit: bool,

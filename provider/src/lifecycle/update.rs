@@ -117,6 +117,7 @@ impl<T: Tracking> Updater<'_, T> {
         let applied = match state.is_unsettled() {
             true => {
                 let applied = state.applied(&before);
+                // The ignored paths take their values from `news`, so that drift there does not enter the patch.
                 ignore::reset(&self.request.ignore_changes, news, &applied).unwrap_or(applied)
             }
             false => stored,
@@ -196,19 +197,19 @@ impl<T: Tracking> Updater<'_, T> {
         let object = Object::of(self.resource_type);
         let mut repeats = 0;
         loop {
-            let own_forms = state.last_write(write.before).confirmed_by(object, write.applied, write.news, &after);
+            let normalized = state.last_write(write.before).confirmed_by(object, write.applied, write.news, &after);
             let updated = state.updated(write, after);
             let unapplied = Unapplied::of_update(write.applied, &updated, object);
-            let is_in_doubt = !unapplied.is_empty() || !own_forms.is_empty();
+            let is_in_doubt = !unapplied.is_empty() || !normalized.is_empty();
             if is_in_doubt
                 && self.cloud.may_read_again(repeats).await
-                && let Ok(again) = self.read().await.and_then(|model| self.live(&model))
+                && let Ok(reread) = self.read().await.and_then(|model| self.live(&model))
             {
-                (after, repeats) = (again, repeats + 1);
+                (after, repeats) = (reread, repeats + 1);
                 continue;
             }
             let warnings = advice::unapplied::warnings(&unapplied);
-            for warning in warnings.into_iter().chain(advice::unapplied::own_form(&own_forms)) {
+            for warning in warnings.into_iter().chain(advice::unapplied::own_form(&normalized)) {
                 self.cloud.control().warn(self.calls.update.urn, &warning).await;
             }
             return updated;

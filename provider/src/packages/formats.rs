@@ -43,7 +43,7 @@ impl Contents {
 
     /// Windows PowerShell redirects as UTF-16, and `cmd.exe` in the system's code page.
     fn decode<'a>(&mut self, origin: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, PackageError> {
-        let (encoding, mark_length) = Encoding::for_bom(bytes).unwrap_or_else(|| match bytes {
+        let (encoding, bom_length) = Encoding::for_bom(bytes).unwrap_or_else(|| match bytes {
             [_, 0, ..] => (UTF_16LE, 0),
             [0, _, ..] => (UTF_16BE, 0),
             _ if std::str::from_utf8(bytes).is_ok() => (UTF_8, 0),
@@ -52,31 +52,31 @@ impl Contents {
         if encoding == WINDOWS_1252 {
             self.warnings.push(format!("{origin} is not UTF-8 and was read as Windows-1252; check its non-ASCII text"));
         }
-        let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes[mark_length..]);
+        let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes[bom_length..]);
         text.ok_or_else(|| PackageError::schema(origin, "the schema is not encoded as UTF-8 or UTF-16"))
     }
 
-    fn add_text(&mut self, origin: &str, text: &str, wrappers: usize) -> Result<(), PackageError> {
+    fn add_text(&mut self, origin: &str, text: &str, depth: usize) -> Result<(), PackageError> {
         let (json, duplicate_keys) = document(text.as_bytes()).map_err(|error| PackageError::schema(origin, error))?;
         self.warnings
             .extend(duplicate_keys.iter().map(|fault| format!("{origin} at {}: {}", fault.pointer, fault.what)));
-        self.add_json(origin, json, wrappers)
+        self.add_json(origin, json, depth)
     }
 
-    fn add_json(&mut self, origin: &str, json: Json, wrappers: usize) -> Result<(), PackageError> {
-        let may_unwrap = wrappers < MAX_WRAPPERS;
+    fn add_json(&mut self, origin: &str, json: Json, depth: usize) -> Result<(), PackageError> {
+        let may_unwrap = depth < MAX_WRAPPERS;
         match json {
             // `--query Schema` prints the schema as a JSON string.
-            Json::String(text) if may_unwrap => self.add_text(origin, &text, wrappers + 1)?,
+            Json::String(text) if may_unwrap => self.add_text(origin, &text, depth + 1)?,
             Json::Array(items) if may_unwrap && !items.is_empty() => {
                 for (index, item) in items.into_iter().enumerate() {
-                    self.add_json(&format!("{origin}[{index}]"), item, wrappers + 1)?;
+                    self.add_json(&format!("{origin}[{index}]"), item, depth + 1)?;
                 }
             }
             Json::Object(mut fields) if SCHEMA_KEYS.iter().all(|key| !fields.contains_key(*key)) => {
                 let schema = fields.remove(SCHEMA_FIELD).filter(|schema| may_unwrap && may_be_schema(schema));
                 match schema {
-                    Some(schema) => self.add_json(origin, schema, wrappers + 1)?,
+                    Some(schema) => self.add_json(origin, schema, depth + 1)?,
                     None => self.warnings.push(format!("skipped {origin}, which is not a resource schema")),
                 }
             }

@@ -10,7 +10,7 @@ use sha2::{Digest as _, Sha256};
 use super::{Document, MAX_PARAMETER_BYTES, MAX_SCHEMA_BYTES, PackageError};
 
 const HEADER: &[u8] = b"cfn-schemas/1\n";
-/// The engine does not tell a provider whether a parameter belongs to an extension.
+/// The engine does not specify whether a parameter belongs to an extension, so the header records it.
 const EXTENSION_HEADER: &[u8] = b"cfn-extension/1\n";
 const COMPRESSION_LEVEL: i32 = 6;
 

@@ -13,7 +13,7 @@ use crate::aws::identity::{self, Resolver};
 use crate::aws::services::Services;
 use crate::config::{self, Connection};
 
-/// The schemas that have been read.
+/// The schemas that have been read, and the number of bytes read, which is limited.
 #[derive(Debug, Default)]
 pub(crate) struct Sources {
     pub contents: Contents,
@@ -41,7 +41,7 @@ impl Sources {
     /// Reads files, folders and archives. A file may be skipped, so that a shell pattern can match more than schemas.
     pub(crate) fn add_paths(&mut self, paths: &[PathBuf]) -> Result<(), PackageError> {
         for path in paths {
-            let (count, warnings) = (self.count(), self.contents.warnings.len());
+            let (count, first_warning) = (self.count(), self.contents.warnings.len());
             if path.is_dir() {
                 self.add_folder(path)?;
             } else if is_archive(path) {
@@ -51,7 +51,7 @@ impl Sources {
                 continue;
             }
             if self.count() == count {
-                return Err(self.no_schemas(path, warnings));
+                return Err(self.no_schemas(path, first_warning));
             }
         }
         paths.first().filter(|_| self.count() == 0).map_or(Ok(()), |path| Err(self.no_schemas(path, 0)))
@@ -104,7 +104,7 @@ impl Sources {
             // Windows PowerShell's Compress-Archive separates folders with backslashes.
             entries.insert(PathBuf::from(entry.name().map_err(failed)?.replace('\\', "/")), index);
         }
-        // An archive of a `build` folder has nothing else.
+        // Ignored folders are skipped unless they hold the only candidates, as in an archive of a `build` folder.
         if entries.keys().any(|name| layout::may_be_schema(name) && !layout::is_in_ignored_folder(name)) {
             entries.retain(|name, _| !layout::is_in_ignored_folder(name));
         }

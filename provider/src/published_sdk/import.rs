@@ -14,14 +14,14 @@ use crate::model::union;
 /// Removes the inputs that the SDK lacks. Returns a warning if there are any, or if it lacks the whole type.
 pub(crate) fn omit_missing(resource: Resource, inputs: &mut Map) -> Option<String> {
     let (token, missing) = (resource.token(), Missing::load());
-    if missing.resource(token) {
+    if missing.lacks_resource(token) {
         return Some(format!(
             "the published SDK {SDK_VERSION} has no class for {token}; if yours has none either, generate an SDK from \
              this provider to declare the resource"
         ));
     }
     let mut walk = Walk { missing, omitted: BTreeSet::new() };
-    walk.members(token, resource.properties(), inputs, "");
+    walk.visit_object(token, resource.properties(), inputs, "");
     let paths = Vec::from_iter(walk.omitted).join(", ");
     (!paths.is_empty()).then(|| {
         format!(
@@ -38,10 +38,10 @@ struct Walk {
 }
 
 impl Walk {
-    fn members(&mut self, owner: &str, properties: Properties, object: &mut Map, prefix: &str) {
+    fn visit_object(&mut self, owner: &str, properties: Properties, object: &mut Map, prefix: &str) {
         object.retain(|name, value| {
             let path = format!("{prefix}{name}");
-            if self.missing.input(owner, name) {
+            if self.missing.lacks_input(owner, name) {
                 self.omitted.insert(path);
                 return false;
             }
@@ -57,7 +57,7 @@ impl Walk {
             (_, Value::Secret(inner)) => self.visit(inner, ty, path),
             (Type::Union(arms), value) => self.visit(value, union::choose(arms, value), path),
             (Type::Object(object), Value::Object(fields)) => {
-                self.members(object.token(), object.properties(), fields, &format!("{path}."));
+                self.visit_object(object.token(), object.properties(), fields, &format!("{path}."));
             }
             (Type::Array(element) | Type::Map(element), value) => {
                 value.each_child_mut(|child| self.visit(child, element.get(), &format!("{path}[*]")));

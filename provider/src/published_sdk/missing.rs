@@ -21,15 +21,15 @@ impl Missing {
         self.0.get(token.strip_prefix(PACKAGE)?.strip_prefix(':')?).copied()
     }
 
-    pub(super) fn resource(&self, token: &str) -> bool {
+    pub(super) fn lacks_resource(&self, token: &str) -> bool {
         self.row(token) == Some("resource")
     }
 
-    pub(super) fn input(&self, owner: &str, name: &str) -> bool {
+    pub(super) fn lacks_input(&self, owner: &str, name: &str) -> bool {
         self.row(&format!("{owner}.{name}")).is_some()
     }
 
-    pub(super) fn enumeration(&self, token: &str) -> bool {
+    pub(super) fn lacks_enum(&self, token: &str) -> bool {
         self.row(token) == Some("enum")
     }
 }

@@ -39,11 +39,12 @@ impl Edits {
             let source = entry.get();
             let starts = references.find_iter(source.as_bytes());
             let mut targets = starts.filter_map(|start| source.get(start + REFERENCE.len()..)?.split('"').next());
-            if !targets.any(|token| missing.enumeration(token)) {
+            if !targets.any(|token| missing.lacks_enum(token)) {
                 continue;
             }
             let mut entry: Json = serde_json::from_str(source)?;
             replace_enums(&mut entry, &missing);
+            // `source` borrows from `schema`, so the difference of their addresses is its offset.
             let start = source.as_ptr().addr() - schema.as_ptr().addr();
             edits.push(Edit { start, length: source.len(), replacement: Cursor::new(entry.to_string()) });
         }
@@ -66,7 +67,7 @@ fn replace_enums(spec: &mut Json, missing: &Missing) {
     let Json::Object(fields) = spec else { return };
     fields.values_mut().for_each(|field| replace_enums(field, missing));
     let target = fields.get("$ref").and_then(Json::as_str).and_then(|reference| reference.strip_prefix(REFERENCE));
-    let mut is_string = target.is_some_and(|token| missing.enumeration(token));
+    let mut is_string = target.is_some_and(|token| missing.lacks_enum(token));
     if let Some(Json::Array(arms)) = fields.get_mut("oneOf") {
         let mut distinct = Vec::new();
         for mut arm in arms.drain(..) {

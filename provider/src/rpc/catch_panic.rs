@@ -32,12 +32,12 @@ pub(super) async fn catch_panic<T>(
     let mut handler = std::pin::pin!(handler);
     std::future::poll_fn(|context| match catch_unwind(AssertUnwindSafe(|| handler.as_mut().poll(context))) {
         Ok(poll) => poll.map_err(super::status::truncate_status),
-        Err(_) => Poll::Ready(Err(bug(method, about))),
+        Err(_) => Poll::Ready(Err(panic_status(method, about))),
     })
     .await
 }
 
-fn bug(method: &str, about: &str) -> Status {
+fn panic_status(method: &str, about: &str) -> Status {
     let location = LOCATION.with(|slot| slot.borrow_mut().take()).unwrap_or_else(|| "an unknown location".to_owned());
     let call = if about.is_empty() { method.to_owned() } else { format!("{method} of {about:?}") };
     Status::internal(super::status::truncate(format!(
@@ -60,7 +60,7 @@ mod tests {
             matches!(&text, Some((tonic::Code::Internal, text)) if text.starts_with("Check of \"urn:x\" hit a bug")),
             "{text:?}"
         );
-        let about_nothing = bug("Attach", "");
+        let about_nothing = panic_status("Attach", "");
         assert!(about_nothing.message().starts_with("Attach hit a bug"), "{}", about_nothing.message());
     }
 

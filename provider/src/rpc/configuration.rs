@@ -61,15 +61,16 @@ impl Provider {
 
         // A new provider's ID is unknown in a preview. The empty ID matches no journal entry.
         let unknown = value::Unknown::String.sentinel();
-        let provider = request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
+        let provider_id =
+            request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let run = self.run();
         let _configuring = run.configured.configuring.lock().await;
         match run.configured.get() {
             None => run
                 .configured
-                .set(Box::pin(self.configure_with(&run, configuration, connection, provider.clone())).await?),
+                .set(Box::pin(self.configure_with(&run, configuration, connection, provider_id.clone())).await?),
             Some(current) if current.configuration == configuration && current.connection == connection => {
-                current.journal.reopen(provider.clone())
+                current.journal.reopen(provider_id.clone())
             }
             Some(_) => {
                 return Err(Status::failed_precondition(
@@ -79,7 +80,7 @@ impl Provider {
             }
         }
         if let Some(configured) = run.configured.get() {
-            configured.cloud.replacements.begin_run(provider.as_deref());
+            configured.cloud.replacements.begin_run(provider_id.as_deref());
             configured.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
         }
         Ok(pb::ConfigureResponse {
@@ -147,13 +148,13 @@ impl Provider {
     /// Opens the create journal for this program, backend, region and endpoint.
     async fn open_journal(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> Journal {
         let folder = journal::location::folder(&self.variables).filter(|_| !self.is_lumi);
-        let configured = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
+        let configured_endpoint = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
         let place = Place {
             // The engine starts plugins in the program's directory. Handshake reports the plugin's own directory.
             program: std::env::current_dir().map(|path| path.to_string_lossy().into_owned()).unwrap_or_default(),
             backend: (self.variables)("PULUMI_BACKEND_URL").unwrap_or_default(),
             region: region.to_owned(),
-            endpoint: configured
+            endpoint: configured_endpoint
                 .or_else(|| (self.variables)("AWS_ENDPOINT_URL_CLOUDCONTROL"))
                 .or_else(|| (self.variables)("AWS_ENDPOINT_URL"))
                 .unwrap_or_default(),

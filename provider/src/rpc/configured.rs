@@ -17,7 +17,7 @@ pub(super) struct Configured {
     /// The region, account and credentials.
     pub(super) session: Session,
     pub(super) services: Services,
-    /// The tags to ignore.
+    /// The rules for ignored and default tags.
     pub(super) tags: &'static TagRules,
     pub(super) journal: Arc<Journal>,
 }

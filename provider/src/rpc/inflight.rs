@@ -77,13 +77,13 @@ impl InFlight {
     pub(super) fn observe(&self, urn: &str, request_token: Option<&str>, identifier: Option<&str>) {
         let mut list = self.lock();
         for running in list.running.values_mut().filter(|running| running.urn == urn && running.method != "Read") {
-            let take = |reported: Option<&str>, known: &mut Option<String>| {
+            let update = |reported: Option<&str>, known: &mut Option<String>| {
                 if reported.is_some() && known.as_deref() != reported {
                     *known = reported.map(str::to_owned);
                 }
             };
-            take(request_token, &mut running.request_token);
-            take(identifier, &mut running.identifier);
+            update(request_token, &mut running.request_token);
+            update(identifier, &mut running.identifier);
         }
     }
 

@@ -22,10 +22,10 @@ impl Knowledge {
 
     /// Adds the regions that offer the type to a failure that suggests another region.
     pub(super) fn with_offering_regions(&self, failure: Failure, resource: Resource) -> Failure {
-        let named = |message: &str| regions::named(message, &(self.regions)(resource)?);
+        let with_regions = |message: &str| regions::named(message, &(self.regions)(resource)?);
         match failure {
             Failure::Refused { code, message } => {
-                Failure::Refused { code, message: named(&message).unwrap_or(message) }
+                Failure::Refused { code, message: with_regions(&message).unwrap_or(message) }
             }
             other @ Failure::InitFailed { .. } => other,
         }

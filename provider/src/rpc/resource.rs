@@ -269,6 +269,7 @@ impl Sides {
         let olds = decode::field(olds, options, MALFORMED_STATE)?;
         let news = decode::field(news, options, "failed to parse inputs for update")?;
         let old_inputs = match checkpoint::inputs(&olds) {
+            // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
             Some(recorded) if *recorded == news => None,
             Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, options, MALFORMED_STATE)?,

@@ -1,4 +1,4 @@
-//! The memory of one engine run. A provider that engines attach to serves one run after another.
+//! The in-memory state of one engine run. A provider that engines attach to serves one run after another.
 
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, PoisonError, RwLock};

@@ -11,7 +11,7 @@ use super::record::{ToJson, around};
 use super::{Provider, VERSION, list, pb, schema};
 
 /// The stream type of List.
-type Results = Pin<Box<dyn tonic::codegen::tokio_stream::Stream<Item = Result<pb::ListResponse, Status>> + Send>>;
+type ListResults = Pin<Box<dyn tonic::codegen::tokio_stream::Stream<Item = Result<pb::ListResponse, Status>> + Send>>;
 
 impl Provider {
     /// Handles one request. `about` is the URN or token to name if the handler panics.
@@ -150,7 +150,7 @@ impl ResourceProvider for Provider {
         self.handle("Invoke", &token, request, |request| self.invoke_function(request)).await
     }
 
-    type ListStream = Results;
+    type ListStream = ListResults;
 
     async fn list(&self, request: Request<pb::ListRequest>) -> Result<Response<Self::ListStream>, Status> {
         let request = request.into_inner();

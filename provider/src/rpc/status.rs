@@ -111,7 +111,7 @@ pub(super) fn configuration(error: &ConfigError) -> Status {
     }
 }
 
-/// The engine shows only the description of a missing key, so that has the cause too.
+/// The engine shows only the description of a missing key, so the description includes the cause.
 pub(super) fn missing_region(cause: &str) -> Status {
     missing_configuration_keys(ConfigError::missing_region_message(cause), [("aws-native:region", cause)])
 }

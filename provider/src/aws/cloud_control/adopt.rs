@@ -97,19 +97,19 @@ pub(super) fn by_requests(
     let of_type = || in_progress.iter().filter(|event| event.type_name.as_deref() == Some(rejected.type_name));
     let Some(identifier) = rejected.mutation.identifier() else {
         // A create has no identifier yet, so only the journaled request token can identify it.
-        let own = |event: &&Event| {
+        let is_journaled = |event: &&Event| {
             event.request_token.is_some() && event.request_token.as_deref() == rejected.journaled_token
         };
-        return of_type().find(own).filter(|_| rejection.is_concurrent()).and_then(follow);
+        return of_type().find(is_journaled).filter(|_| rejection.is_concurrent()).and_then(follow);
     };
     let mut on_resource = of_type().filter(|event| event.identifier.as_deref() == Some(identifier));
-    let same = |event: &&Event| event.operation.as_deref() == Some(rejected.mutation.name());
-    let other = on_resource.clone().find(same).or_else(|| on_resource.next())?;
+    let is_same_operation = |event: &&Event| event.operation.as_deref() == Some(rejected.mutation.name());
+    let conflicting = on_resource.clone().find(is_same_operation).or_else(|| on_resource.next())?;
     match rejected.mutation {
-        Mutation::Delete { .. } if same(&other) => follow(other),
+        Mutation::Delete { .. } if is_same_operation(&conflicting) => follow(conflicting),
         // An operation other than a delete cannot have caused the token conflict.
         Mutation::Delete { .. } if rejection.is_token_conflict() => None,
-        _ => other.request_token.is_some().then(|| Adoption::WaitFor { event: Box::new(other.clone()) }),
+        _ => conflicting.request_token.is_some().then(|| Adoption::WaitFor { event: Box::new(conflicting.clone()) }),
     }
 }
 
@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn a_named_request_is_followed() {
-        for (code, message, member, expected) in [
+        for (code, message, token_field, expected) in [
             ("ClientTokenConflictException", "no", Some("r-1"), "follow r-1"),
             ("ClientTokenConflict", "in use (RequestToken: r-2)", None, "follow r-2"),
             ("ClientTokenConflict", "in use, RequestToken: 0a-b_c", None, "follow 0a-b_c"),
@@ -158,7 +158,7 @@ mod tests {
             ("ConcurrentOperationException", "busy (RequestToken: r-2)", None, "no"),
             ("ValidationException", "bad (RequestToken: r-2)", Some("r-1"), "no"),
         ] {
-            let rejection = Rejection { code, message, request_token: member };
+            let rejection = Rejection { code, message, request_token: token_field };
             assert_eq!(describe(by_rejection(&rejection)), expected, "{rejection:?}");
         }
     }

@@ -19,14 +19,14 @@ pub enum Mutation<'a> {
     },
     /// UpdateResource.
     Update {
-        /// The resource.
+        /// The resource identifier.
         identifier: &'a str,
         /// An RFC 6902 document.
         patch: &'a str,
     },
     /// DeleteResource.
     Delete {
-        /// The resource.
+        /// The resource identifier.
         identifier: &'a str,
     },
 }
@@ -41,7 +41,7 @@ impl<'a> Mutation<'a> {
         }
     }
 
-    /// The API call.
+    /// The name of the API call.
     pub fn call(&self) -> &'static str {
         match self {
             Self::Create { .. } => "CreateResource",

@@ -95,16 +95,16 @@ impl<A: Api> Client<A> {
         {
             self.journal_create(operation, desired, submission);
         }
-        let mut sent = std::pin::pin!(async {
+        let mut submit = std::pin::pin!(async {
             match &submission.adopted {
                 Some(request_token) => Ok(Event::in_progress(request_token)),
                 None => self.api.submit(operation.type_name, mutation, &submission.client_token).await,
             }
         });
-        let (first, interrupt) = match self.interruptible(deadline, sent.as_mut()).await {
+        let (first, interrupt) = match self.interruptible(deadline, submit.as_mut()).await {
             Ok(response) => (response, None),
             // AWS may already have accepted the request, and only the response identifies it.
-            Err(interrupt) => match timeout(SUBMIT_GRACE, sent).await {
+            Err(interrupt) => match timeout(SUBMIT_GRACE, submit).await {
                 Ok(response) => (response, Some(interrupt)),
                 Err(_) => {
                     return Err(OperationFailure::without_event(interrupted(
@@ -141,9 +141,9 @@ impl<A: Api> Client<A> {
         }
         // A final status takes precedence over an interruption, for example of the poll for hook results.
         let end = end.or_else(|interrupt| End::of(&awaiter.last().status).ok_or(interrupt));
-        let (event, renamed) = awaiter.into_last();
-        if let (Mutation::Create { .. }, Some(now)) = (mutation, &event.identifier) {
-            let others = renamed.into_iter().filter(|before| !is_longer_form(before, now));
+        let (event, superseded) = awaiter.into_last();
+        if let (Mutation::Create { .. }, Some(current)) = (mutation, &event.identifier) {
+            let others = superseded.into_iter().filter(|before| !is_longer_form(before, current));
             earlier.extend(others.map(|identifier| ReportedResource { identifier, ..ReportedResource::default() }));
         }
         let context = Context {
@@ -177,9 +177,9 @@ impl<A: Api> Client<A> {
             Ok(End::NoToken) => context
                 .other(CloudErrorKind::Malformed, "missing request token: the operation started but cannot be tracked"),
             Ok(End::Lost(error)) => {
-                let mut text = context.request(&error);
-                text.message.insert_str(0, "getting resource request status: ");
-                text
+                let mut lost = context.request(&error);
+                lost.message.insert_str(0, "getting resource request status: ");
+                lost
             }
             Err(interrupt) => {
                 if interrupt == Interrupt::DeadlinePassed {
@@ -248,6 +248,7 @@ impl<A: Api> Client<A> {
         let mut progress = Progress::default();
         let (waits, started) = (self.waits.clone(), Instant::now());
         loop {
+            // Every wait holds a clone of `waits`; the client's own reference is not one of them.
             let max_delay = backoff::max_poll_delay(started.elapsed(), Arc::strong_count(&waits) - 1);
             let after = match awaiter.next_within((self.jitter)(), max_delay) {
                 Step::Done(end) => return Ok(end),
@@ -286,7 +287,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Tries to cancel the request within `grace`.
-    pub(super) async fn stop(&self, operation: &Operation<'_>, request_token: Option<&str>, grace: Duration) {
+    pub(super) async fn cancel_request(&self, operation: &Operation<'_>, request_token: Option<&str>, grace: Duration) {
         if let Some(token) = request_token
             && let Ok(Err(error)) = timeout(grace, self.api.cancel(token)).await
         {

@@ -68,12 +68,15 @@ pub struct Awaiter {
     polls: u32,
     /// The number of consecutive failed polls.
     failures: u32,
+    /// The time spent in consecutive failed polls and the delays between them.
     failing_for: Duration,
     /// Whether hook results have been requested.
     hooks_known: bool,
+    /// See [`Self::named_running`].
     named_running: Option<String>,
-    /// Superseded identifiers.
-    renamed: Vec<String>,
+    /// Identifiers that a later event replaced with another.
+    superseded: Vec<String>,
+    /// The poll error that ends the wait.
     lost: Option<RequestError>,
 }
 
@@ -88,7 +91,7 @@ impl Awaiter {
             failing_for: Duration::ZERO,
             hooks_known: false,
             named_running,
-            renamed: Vec::new(),
+            superseded: Vec::new(),
             lost: None,
         }
     }
@@ -105,9 +108,9 @@ impl Awaiter {
 
     /// Returns the latest event and any superseded identifiers.
     pub fn into_last(self) -> (Event, Vec<String>) {
-        let Self { last, mut renamed, .. } = self;
-        renamed.retain(|name| Some(name) != last.identifier.as_ref());
-        (last, renamed)
+        let Self { last, mut superseded, .. } = self;
+        superseded.retain(|name| Some(name) != last.identifier.as_ref());
+        (last, superseded)
     }
 
     /// Returns the next step. `jitter`, in 0..1, scales the delay after a failed poll.
@@ -117,7 +120,7 @@ impl Awaiter {
 
     /// Like [`Self::next`], with a limit on the delay after a successful poll without RetryAfter.
     pub(super) fn next_within(&mut self, jitter: f64, max_delay: Duration) -> Step {
-        let waiting = match End::of(&self.last.status) {
+        let is_running = match End::of(&self.last.status) {
             None => true,
             // Only a status call reports why a hook failed.
             Some(End::Failed) if !self.hooks_known && self.last.request_token.is_some() => false,
@@ -129,7 +132,7 @@ impl Awaiter {
         if let Some(error) = self.lost.take() {
             return Step::Done(End::Lost(error));
         }
-        let after = match (self.failures, waiting) {
+        let after = match (self.failures, is_running) {
             (0, false) => Duration::ZERO,
             (0, true) if self.last.retry_after.is_none_or(|delay| delay.is_zero()) => {
                 backoff::poll_delay(self.polls, None).min(max_delay)
@@ -150,11 +153,11 @@ impl Awaiter {
         self.failures = 0;
         self.failing_for = Duration::ZERO;
         self.named_running = named_running(&event).or_else(|| self.named_running.take());
-        if let (Some(before), Some(now)) = (&self.last.identifier, &event.identifier)
-            && before != now
-            && !self.renamed.contains(before)
+        if let (Some(previous), Some(current)) = (&self.last.identifier, &event.identifier)
+            && previous != current
+            && !self.superseded.contains(previous)
         {
-            self.renamed.push(before.clone());
+            self.superseded.push(previous.clone());
         }
         event.identifier = event.identifier.or_else(|| self.last.identifier.take());
         if self.last.status == Status::Failed && event.status == Status::Failed {

@@ -22,8 +22,8 @@ pub fn poll_delay(index: u32, retry_after: Option<Duration>) -> Duration {
 /// Limits [`poll_delay`] to an eighth of the time `waited`, so that little time is lost after the operation ends. With
 /// many concurrent `waits` the limit is higher, because more polls would be throttled.
 pub(super) fn max_poll_delay(waited: Duration, waits: usize) -> Duration {
-    let shared = POLL_DELAY_PER_WAIT.saturating_mul(waits.try_into().unwrap_or(u32::MAX));
-    (waited / 8).max(shared).max(MIN_POLL_DELAY)
+    let load_floor = POLL_DELAY_PER_WAIT.saturating_mul(waits.try_into().unwrap_or(u32::MAX));
+    (waited / 8).max(load_floor).max(MIN_POLL_DELAY)
 }
 
 /// Returns the delay after the one-based failure `attempt`: RetryAfter, or `jitter` (in 0..1) times 2, 4, 8 and 16 s,

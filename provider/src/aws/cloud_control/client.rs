@@ -103,7 +103,7 @@ impl<A: Api> Client<A> {
         Self { types: Box::new(types), ..self }
     }
 
-    /// Decides whether an unsuccessful create owns the resource that it named.
+    /// Decides whether a create owns the resource that it named.
     pub(super) fn claim(
         &self,
         operation: &Operation<'_>,
@@ -115,13 +115,13 @@ impl<A: Api> Client<A> {
         let region = self.location.region.as_deref();
         let origin = Origin { desired, region, random_name: name.as_deref(), free_identifier };
         match claim(reported, origin) {
-            // An unreviewed deletion needs proof in the identifier; NotStabilized is not enough.
+            // A rollback deletes without asking, so the proof must be in the identifier; NotStabilized is not enough.
             Claim::Ours if self.rollbacks.is_some() => claim(&ReportedResource::running(&reported.identifier), origin),
             claim => claim,
         }
     }
 
-    /// Distinguishes the end of the process from the engine's Cancel, after which the engine still takes results.
+    /// Distinguishes the end of the process from the engine's Cancel, after which the engine still accepts results.
     pub(crate) fn with_shutdown(self, shutdown: CancellationToken) -> Self {
         Self { shutdown, ..self }
     }
@@ -155,9 +155,9 @@ impl<A: Api> Client<A> {
         let (reported, is_reported) = (failure.resource(free_identifier), failure.reported.is_some());
         let OperationFailure { mut error, may_have_orphans, state, to_cancel, .. } = failure;
         // Cancel and read concurrently, so that an unresponsive service costs only one timeout.
-        let stop = self.stop(operation, to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
+        let cancel = self.cancel_request(operation, to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
         let Some(reported) = reported else {
-            stop.await;
+            cancel.await;
             // A definite failure without an identifier created nothing. An unknown outcome may have.
             error.accepted =
                 may_have_orphans || (error.accepted && matches!(state, RequestState::Unknown | RequestState::Canceled));
@@ -172,10 +172,10 @@ impl<A: Api> Client<A> {
         };
         let found = match claim {
             Claim::Foreign => {
-                stop.await;
+                cancel.await;
                 Err(())
             }
-            Claim::Ours | Claim::Unproven => tokio::join!(stop, self.read_reported(operation, &reported)).1,
+            Claim::Ours | Claim::Unproven => tokio::join!(cancel, self.read_reported(operation, &reported)).1,
         };
         let (identifier, failed) = (reported.identifier, reported.code.is_some());
         let mut note_untracked = |note: String| {
@@ -183,6 +183,7 @@ impl<A: Api> Client<A> {
             error.message.push_str(&note);
         };
         match (claim, found) {
+            // The identifier came from the inputs, not from AWS, so its absence needs no note.
             (_, Ok(None)) if failed && !is_reported => error.accepted = may_have_orphans,
             // Handlers can report an identifier without creating it. Trust NotFound after a definite failure.
             (Claim::Ours, Ok(None)) if failed => note_not_created(&mut error, &identifier, may_have_orphans),
@@ -232,8 +233,8 @@ impl<A: Api> Client<A> {
             }
             Err(failure) => {
                 // A failed update may be partially applied, so read the current model.
-                let stop = self.stop(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
-                let model = tokio::join!(stop, self.read_once(operation, identifier)).1.ok().flatten();
+                let cancel = self.cancel_request(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
+                let model = tokio::join!(cancel, self.read_once(operation, identifier)).1.ok().flatten();
                 let unsettled = failure.state == RequestState::Unknown || (model.is_none() && failure.error.accepted);
                 Err((UpdateFailure { model, unsettled, error: failure.error }, failure.open_request))
             }

@@ -37,7 +37,7 @@ impl<A> Client<A> {
         handler: Handler,
         call_deadline: Instant,
     ) -> Instant {
-        // Elapsed time has been subtracted from an unbounded deadline too.
+        // `Operation::since` also subtracts from `UNBOUNDED`, so a test for equality would not recognize it.
         if operation.deadline < UNBOUNDED / 2 {
             return call_deadline;
         }

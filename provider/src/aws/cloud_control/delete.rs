@@ -27,8 +27,8 @@ impl<A: Api> Client<A> {
             return Ok(());
         }
         let started = Instant::now();
-        let creation = self.await_creation(operation, identifier, create).await;
-        if creation.as_ref().is_some_and(Event::is_collision) {
+        let create_event = self.await_creation(operation, identifier, create).await;
+        if create_event.as_ref().is_some_and(Event::is_collision) {
             let warning = format!(
                 "{identifier} was removed from the state but not deleted: its create failed with AlreadyExists, \
                  so this stack does not own it"
@@ -41,13 +41,18 @@ impl<A: Api> Client<A> {
             Err(failure) if failure.is_gone() => {}
             Err(failure) => {
                 // Some handlers delete the resource and then report a failure.
-                let may_appear = creation.is_some_and(|event| End::of(&event.status).is_none());
+                let may_appear = create_event.is_some_and(|event| End::of(&event.status).is_none());
                 let is_gone = async {
                     !may_appear
                         && read_is_conclusive(&failure)
                         && self.read_once(operation, identifier).await == Ok(None)
                 };
-                if !tokio::join!(self.stop(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT), is_gone).1 {
+                if !tokio::join!(
+                    self.cancel_request(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT),
+                    is_gone
+                )
+                .1
+                {
                     return Err(failure.error);
                 }
             }

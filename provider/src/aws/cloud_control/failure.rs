@@ -30,7 +30,7 @@ pub struct Context<'a> {
     pub type_name: &'a str,
     /// `CREATE`, `UPDATE`, `DELETE` or `READ`.
     pub operation: &'static str,
-    /// The resource, if known.
+    /// The resource identifier, if known.
     pub identifier: Option<&'a str>,
     /// The operation's token, if known.
     pub request_token: Option<&'a str>,
@@ -48,7 +48,7 @@ impl Context<'_> {
         if !clauses.is_empty() {
             let _ = write!(text, "{HOOKS}{}", clauses.join("; "));
         }
-        self.finish(service(code), text, event.request_id.as_deref())
+        self.with_context_line(service_kind(code), text, event.request_id.as_deref())
     }
 
     /// Returns the error for a failed API call.
@@ -58,7 +58,7 @@ impl Context<'_> {
             Some(code) => format!("{} failed with {code:?}: {message}", error.call),
             None => format!("{} failed: {message}", error.call),
         };
-        self.finish(error.effective_kind(), text, error.request_id.as_deref())
+        self.with_context_line(error.effective_kind(), text, error.request_id.as_deref())
     }
 
     /// Returns the error for an expired deadline.
@@ -69,18 +69,18 @@ impl Context<'_> {
             self.operation,
             seconds(waited)
         );
-        self.finish(CloudErrorKind::TimedOut, text, None)
+        self.with_context_line(CloudErrorKind::TimedOut, text, None)
     }
 
     /// Returns the error for a canceled wait.
     pub fn canceled(&self) -> CloudError {
         let text = format!("operation {} was canceled while it was running; it may still finish", self.operation);
-        self.finish(CloudErrorKind::Canceled, text, None)
+        self.with_context_line(CloudErrorKind::Canceled, text, None)
     }
 
     /// Returns the error for a cancellation before submission.
     pub fn not_started(&self) -> CloudError {
-        self.finish(
+        self.with_context_line(
             CloudErrorKind::NotStarted,
             format!("operation {} was canceled before it started", self.operation),
             None,
@@ -89,10 +89,10 @@ impl Context<'_> {
 
     /// Returns an error with a custom summary.
     pub fn other(&self, kind: CloudErrorKind, text: impl Into<String>) -> CloudError {
-        self.finish(kind, text.into(), None)
+        self.with_context_line(kind, text.into(), None)
     }
 
-    fn finish(&self, kind: CloudErrorKind, mut text: String, request_id: Option<&str>) -> CloudError {
+    fn with_context_line(&self, kind: CloudErrorKind, mut text: String, request_id: Option<&str>) -> CloudError {
         let _ = write!(text, "{CONTEXT_PREFIX}{}", self.type_name);
         for (name, value) in [
             ("identifier", self.identifier),
@@ -117,7 +117,7 @@ pub fn summary(message: &str) -> &str {
     message.split_once(CONTEXT_PREFIX).map_or(message, |(summary, _)| summary)
 }
 
-fn service(code: &str) -> CloudErrorKind {
+fn service_kind(code: &str) -> CloudErrorKind {
     CloudErrorKind::Service { code: code.to_owned() }
 }
 
@@ -183,7 +183,7 @@ mod tests {
             let expected = "operation CREATE failed with \"AccessDenied\": AWS returned no error message\n";
             assert!(text.starts_with(expected), "{text}");
             let error = RequestError {
-                kind: service("ThrottlingException"),
+                kind: service_kind("ThrottlingException"),
                 call: "GetResource",
                 message: summary.to_owned(),
                 request_id: None,

@@ -1,7 +1,7 @@
 //! The read before a create whose identifier the program chose.
 //!
-//! AWS repeats such an identifier in every response, whether or not the create made the resource. If it did not exist
-//! before and exists after a failure, the create did.
+//! AWS repeats such an identifier in every response, whether or not this request created the resource. If it did
+//! not exist before and exists after a failure, the request created it.
 
 use std::collections::HashSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -19,10 +19,10 @@ use super::{CloudControl as _, Operation};
 use crate::aws::rate_limit;
 use crate::model::writes;
 
-/// What a read before the create found under the identifier that the desired state spells.
+/// The result of reading, before the create, the identifier that the desired state specifies.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) enum NameCheck {
-    /// There is no such identifier, or the read failed.
+    /// The desired state specifies no identifier, the identifier needs no check, or the read failed.
     #[default]
     Unknown,
     Free(String),
@@ -61,7 +61,7 @@ impl<A: Api> Client<A> {
         self.rollbacks.as_ref().is_some_and(|rollbacks| rollbacks.taken().contains(&key))
     }
 
-    fn note_name(&self, type_name: &str, name: NameCheck) -> NameCheck {
+    fn record_for_rollback(&self, type_name: &str, name: NameCheck) -> NameCheck {
         match (&self.rollbacks, &name) {
             (Some(rollbacks), NameCheck::Taken(id)) => _ = rollbacks.taken().insert((type_name.to_owned(), id.clone())),
             (Some(rollbacks), NameCheck::Free(id)) => _ = rollbacks.taken().remove(&(type_name.to_owned(), id.clone())),
@@ -70,7 +70,7 @@ impl<A: Api> Client<A> {
         name
     }
 
-    /// Reads the resource that `desired` names, unless its identifier is proof enough.
+    /// Reads the resource that `desired` names, unless the identifier alone proves ownership, as a generated name does.
     ///
     /// # Errors
     ///
@@ -96,8 +96,11 @@ impl<A: Api> Client<A> {
         for repeats in 0.. {
             let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
             match self.interruptible(deadline, self.read_once(operation, &identifier)).await {
-                Ok(Ok(None)) => return Ok(self.note_name(type_name, NameCheck::Free(identifier))),
-                Ok(Ok(Some(_))) if !must_be_free => return Ok(self.note_name(type_name, NameCheck::Taken(identifier))),
+                Ok(Ok(None)) => return Ok(self.record_for_rollback(type_name, NameCheck::Free(identifier))),
+                Ok(Ok(Some(_))) if !must_be_free => {
+                    return Ok(self.record_for_rollback(type_name, NameCheck::Taken(identifier)));
+                }
+                // The read may be stale and show a resource that was just deleted.
                 Ok(Ok(Some(_))) if self.may_read_again(repeats).await => {}
                 Ok(Ok(Some(_))) => break,
                 Ok(Err(())) if must_be_free => {

@@ -26,7 +26,7 @@ pub(super) struct Neighbors(Mutex<Changes>);
 
 #[derive(Debug, Default)]
 struct Changes {
-    /// By the words of their identifiers.
+    /// The times of creation and deletion, by the [`names`] in each identifier.
     created: HashMap<String, Instant>,
     deleted: HashMap<String, Instant>,
     /// The URNs of deleted resources, which a replacement creates next.
@@ -35,9 +35,9 @@ struct Changes {
     released: Option<Instant>,
 }
 
-/// A failed request.
+/// A request that was rejected or that failed in its handler.
 #[derive(Clone, Copy)]
-pub(super) struct Rejected<'a> {
+pub(super) struct FailedRequest<'a> {
     pub(super) operation: &'a Operation<'a>,
     pub(super) mutation: Mutation<'a>,
     pub(super) code: &'a str,
@@ -63,8 +63,8 @@ impl Neighbors {
     }
 
     /// Returns the policy for a failure that a recent change may explain.
-    pub(super) fn verdict(&self, rejected: Rejected<'_>) -> Retry {
-        let Rejected { mutation, code, message, .. } = rejected;
+    pub(super) fn verdict(&self, failed: FailedRequest<'_>) -> Retry {
+        let FailedRequest { mutation, code, message, .. } = failed;
         let class = if code.is_empty() { ErrorClass::GeneralService } else { ErrorClass::of(code) };
         let may_be_stale = matches!(
             class,
@@ -79,14 +79,14 @@ impl Neighbors {
         }
         let changes = self.changes();
         let window = match mutation {
-            Mutation::Delete { .. } => changes.delete_window(rejected, class),
+            Mutation::Delete { .. } => changes.delete_window(failed, class),
             // In an update, the updated resource itself may be the missing one.
-            Mutation::Update { .. } if class == ErrorClass::NotFound && !rejected.names(&changes.created, message) => {
+            Mutation::Update { .. } if class == ErrorClass::NotFound && !failed.mentions(&changes.created, message) => {
                 None
             }
             Mutation::Create { desired: request } | Mutation::Update { patch: request, .. } => changes
-                .missing_window(rejected, class, request)
-                .or_else(|| changes.conflict_window(rejected, class, request)),
+                .missing_window(failed, class, request)
+                .or_else(|| changes.conflict_window(failed, class, request)),
         };
         window.map_or(Retry::No, Retry::Within)
     }
@@ -98,39 +98,39 @@ impl Neighbors {
 
 impl Changes {
     /// For a resource that a deleted or changed one still seems to use.
-    fn delete_window(&self, rejected: Rejected<'_>, class: ErrorClass) -> Option<Duration> {
+    fn delete_window(&self, failed: FailedRequest<'_>, class: ErrorClass) -> Option<Duration> {
         if class == ErrorClass::NotFound {
             return None;
         }
-        if rejected.names(&self.deleted, rejected.message) {
+        if failed.mentions(&self.deleted, failed.message) {
             return Some(RELEASE_WINDOW);
         }
-        let is_in_use = class == ErrorClass::ResourceConflict || contains_any(rejected.message, STILL_IN_USE);
-        (is_in_use && rejected.is_recent(self.released.as_ref())).then_some(PROPAGATION_WINDOW)
+        let is_in_use = class == ErrorClass::ResourceConflict || contains_any(failed.message, STILL_IN_USE);
+        (is_in_use && failed.is_recent(self.released.as_ref())).then_some(PROPAGATION_WINDOW)
     }
 
     /// For a reference to a new resource.
-    fn missing_window(&self, rejected: Rejected<'_>, class: ErrorClass, request: &str) -> Option<Duration> {
-        if class != ErrorClass::NotFound && !contains_any(rejected.message, NOT_SEEN_YET) {
+    fn missing_window(&self, failed: FailedRequest<'_>, class: ErrorClass, request: &str) -> Option<Duration> {
+        if class != ErrorClass::NotFound && !contains_any(failed.message, NOT_SEEN_YET) {
             return None;
         }
-        if rejected.names(&self.created, rejected.message) {
+        if failed.mentions(&self.created, failed.message) {
             return Some(PROPAGATION_WINDOW);
         }
-        rejected.names(&self.created, request).then_some(SHORT_WINDOW)
+        failed.mentions(&self.created, request).then_some(SHORT_WINDOW)
     }
 
     /// For a name, range or priority that a deleted resource had.
-    fn conflict_window(&self, rejected: Rejected<'_>, class: ErrorClass, request: &str) -> Option<Duration> {
-        let is_replacement = rejected.is_recent(self.vacated.get(rejected.operation.urn));
-        let is_conflict = class == ErrorClass::ResourceConflict || contains_any(rejected.message, STILL_TAKEN);
+    fn conflict_window(&self, failed: FailedRequest<'_>, class: ErrorClass, request: &str) -> Option<Duration> {
+        let is_replacement = failed.is_recent(self.vacated.get(failed.operation.urn));
+        let is_conflict = class == ErrorClass::ResourceConflict || contains_any(failed.message, STILL_TAKEN);
         match class {
-            // Another name than the deleted one is taken for good.
-            ErrorClass::AlreadyExists if is_replacement && rejected.names(&self.deleted, request) => {
+            // Only the deleted resource's name can become free; a collision on any other name is permanent.
+            ErrorClass::AlreadyExists if is_replacement && failed.mentions(&self.deleted, request) => {
                 Some(PROPAGATION_WINDOW)
             }
             ErrorClass::AlreadyExists => None,
-            _ if is_conflict && (is_replacement || rejected.names(&self.deleted, rejected.message)) => {
+            _ if is_conflict && (is_replacement || failed.mentions(&self.deleted, failed.message)) => {
                 Some(PROPAGATION_WINDOW)
             }
             _ => None,
@@ -138,13 +138,13 @@ impl Changes {
     }
 }
 
-impl Rejected<'_> {
+impl FailedRequest<'_> {
     fn is_recent(self, change: Option<&Instant>) -> bool {
         change.is_some_and(|time| *time + MAX_AGE > self.started)
     }
 
     /// Whether `text` refers to one of the recent `changes`, other than by the identifier of the request itself.
-    fn names(self, changes: &HashMap<String, Instant>, text: &str) -> bool {
+    fn mentions(self, changes: &HashMap<String, Instant>, text: &str) -> bool {
         let own: Vec<_> = names(self.mutation.identifier().unwrap_or_default()).collect();
         words(text).any(|word| self.is_recent(changes.get(word)) && !own.contains(&word))
     }

@@ -50,8 +50,8 @@ mod tests {
     #[test]
     fn repeated_message_is_not_new() {
         let once = Once::default();
-        let news = ["a", "b", "a", "b", "c"].map(|text| once.is_new(text));
-        assert_eq!(news, [true, true, false, false, true]);
+        let results = ["a", "b", "a", "b", "c"].map(|text| once.is_new(text));
+        assert_eq!(results, [true, true, false, false, true]);
         assert!(Once::default().is_new("a"));
     }
 }

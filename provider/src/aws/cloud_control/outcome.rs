@@ -109,15 +109,15 @@ impl OperationFailure {
     }
 
     /// Adds the identifiers that earlier attempts reported.
-    pub(super) fn after(mut self, mut earlier: Vec<ReportedResource>) -> Self {
+    pub(super) fn with_earlier_attempts(mut self, mut earlier: Vec<ReportedResource>) -> Self {
         // After AlreadyExists the create owns nothing, not even an earlier identifier. The note mentions it.
         let collided = self.is_collision();
         if self.reported.is_none() && !collided {
             self.reported = earlier.pop();
         }
-        let known = self.reported.as_ref().filter(|_| !collided).map(|reported| reported.identifier.as_str());
+        let current = self.reported.as_ref().filter(|_| !collided).map(|reported| reported.identifier.as_str());
         let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|reported| reported.code.is_some());
-        let (failed, renamed) = (names(failed, known), names(renamed, known));
+        let (failed, renamed) = (join_identifiers(failed, current), join_identifiers(renamed, current));
         self.may_have_orphans = !(failed.is_empty() && renamed.is_empty());
         if !failed.is_empty() {
             self.error.message.push_str(&format!(
@@ -140,7 +140,10 @@ impl OperationFailure {
 }
 
 /// Joins the distinct identifiers other than `except`.
-pub(super) fn names<'a>(reported: impl IntoIterator<Item = &'a ReportedResource>, except: Option<&str>) -> String {
+pub(super) fn join_identifiers<'a>(
+    reported: impl IntoIterator<Item = &'a ReportedResource>,
+    except: Option<&str>,
+) -> String {
     let mut names: Vec<&str> = Vec::new();
     for reported in reported {
         let name = reported.identifier.as_str();

@@ -76,14 +76,14 @@ pub(super) enum Claim {
 /// Whether one identifier is the other in a longer form: a name in an ARN, a part of a composite one.
 pub(super) fn is_longer_form(one: &str, other: &str) -> bool {
     let (short, long) = if one.len() < other.len() { (one, other) } else { (other, one) };
-    let is_edge = |c: Option<char>| c.is_none_or(|c| matches!(c, '|' | ':' | '/'));
+    let is_boundary = |c: Option<char>| c.is_none_or(|c| matches!(c, '|' | ':' | '/'));
     !short.is_empty()
-        && long
-            .match_indices(short)
-            .any(|(at, _)| is_edge(long[..at].chars().next_back()) && is_edge(long[at + short.len()..].chars().next()))
+        && long.match_indices(short).any(|(at, _)| {
+            is_boundary(long[..at].chars().next_back()) && is_boundary(long[at + short.len()..].chars().next())
+        })
 }
 
-/// Applies the table above.
+/// Applies the table in the module documentation.
 pub(super) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Claim {
     match reported.code.as_deref() {
         Some(code) if Conflict::of(code) == Some(Conflict::AlreadyExists) => Claim::Foreign,
@@ -123,7 +123,7 @@ fn message_reports_collision(reported: &ReportedResource) -> bool {
         && contains_any(&reported.message, &[&reported.identifier.to_lowercase()])
 }
 
-/// Whether the desired state spells every part of the identifier, so that it could have been another resource's before.
+/// Whether the desired state specifies every part of the identifier, so that it could have been another resource's before.
 pub(super) fn is_explicit(identifier: &str, desired: &Json) -> bool {
     let values = scalars(desired);
     identifier.to_lowercase().split('|').all(|part| ends_with_any(part, &values))

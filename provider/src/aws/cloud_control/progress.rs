@@ -37,8 +37,9 @@ impl Progress {
         }
         let status_message =
             event.message.as_deref().map(str::trim).filter(|status_message| !status_message.is_empty());
-        let new = status_message.filter(|status_message| self.status_message.as_deref() != Some(*status_message));
-        let line = match (new, secrets) {
+        let new_message =
+            status_message.filter(|status_message| self.status_message.as_deref() != Some(*status_message));
+        let line = match (new_message, secrets) {
             (Some(status_message), Some(secrets)) => {
                 self.status_message = Some(status_message.to_owned());
                 one_line(secrets.hide(status_message.to_owned()))
@@ -48,8 +49,8 @@ impl Progress {
                 if elapsed < due {
                     return None;
                 }
-                let whole = Duration::from_secs(elapsed.as_secs());
-                format!("{} has been {} for {}", operation.to_lowercase(), event.status.name(), seconds(whole))
+                let rounded_down = Duration::from_secs(elapsed.as_secs());
+                format!("{} has been {} for {}", operation.to_lowercase(), event.status.name(), seconds(rounded_down))
             }
         };
         self.last = Some(elapsed);

@@ -26,7 +26,7 @@ impl<A: Api> Client<A> {
         deadline: Instant,
     ) -> Result<Model, ReadBackError> {
         let identifier = context.identifier.unwrap_or_default();
-        // The write has succeeded, so its read goes ahead even if the deadline passes in the queue.
+        // The write has succeeded, so its read goes ahead even if the deadline passes in the rate limiter's queue.
         let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
         let started = Instant::now();
         let deadline = deadline.max(started + MIN_READ_TIMEOUT);

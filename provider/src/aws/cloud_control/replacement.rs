@@ -33,7 +33,7 @@ struct Run {
     creation_times: HashMap<(String, String), f64>,
     /// The URNs that a Diff carried, or whose resource was deleted.
     seen: HashSet<String>,
-    /// The other URNs whose create failed without a resource.
+    /// The URNs that are not in `seen` and whose create failed without leaving a resource.
     unknown: HashSet<String>,
     /// Type name and identifier of deleted resources, which a stale read may still return.
     freed: HashSet<(String, String)>,
@@ -103,6 +103,7 @@ impl Replacements {
     /// Whether another state has this identifier from a later create.
     pub(super) fn is_superseded(&self, type_name: &str, identifier: &str, created_at: Option<f64>) -> bool {
         let latest = self.run().creation_times.get(&key(type_name, identifier)).copied();
+        // `None` sorts first, so a state without a time is superseded by any state with one.
         latest > created_at
     }
 
@@ -111,7 +112,7 @@ impl Replacements {
         self.run().freed.insert(key(type_name, identifier));
     }
 
-    /// Whether a resource that a read finds must not be overwritten. Other callers than a deployment have no `import`.
+    /// Whether a resource that a read finds must not be overwritten. Only a deployment can import it instead.
     pub(super) fn protects(&self, type_name: &str, identifier: &str) -> bool {
         self.is_deployment() && !self.was_freed(type_name, identifier)
     }

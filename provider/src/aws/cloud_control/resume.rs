@@ -48,7 +48,7 @@ struct Restart;
 enum EarlierCreate {
     /// Nothing that conflicts with a new request.
     Nothing,
-    /// An unknown outcome with different inputs, of which this is the outline.
+    /// A create with different inputs whose outcome is unknown. Holds the outline of those inputs.
     Unknown(Outline),
     /// The same request.
     Same(Entry),
@@ -60,7 +60,7 @@ enum EarlierCreate {
 struct NewResource<'a> {
     desired: &'a Json,
     document: String,
-    /// `None` if the caller does not store the receipt.
+    /// The outline of the inputs, for the journal. `None` if the caller does not store the receipt.
     sent: Option<&'a Outline>,
     deadline: Instant,
     name: NameCheck,
@@ -95,7 +95,7 @@ impl<A: Api> Client<A> {
         (outcome, new.receipt)
     }
 
-    /// Dates a create whose identifier another state may have, and warns if the resource existed before.
+    /// Records the time of a create whose identifier another state may have, and warns if the resource existed before.
     async fn note_overwriting(&self, operation: &Operation<'_>, identifier: &str, new: &mut NewResource<'_>) {
         // A free name is no exception: the state may still list a resource that was deleted outside Pulumi.
         let claim = self.claim(operation, &ReportedResource::running(identifier), new.desired, None);
@@ -119,11 +119,11 @@ impl<A: Api> Client<A> {
         new: &mut NewResource<'_>,
     ) -> Result<Created, CreateFailure> {
         let started = Instant::now();
-        let mut unknown = None;
+        let mut unresolved_inputs = None;
         let mut resumed = match self.unfinished(operation, &new.document, new.deadline).await {
             EarlierCreate::Nothing => None,
             EarlierCreate::Unknown(earlier_inputs) => {
-                unknown = Some(earlier_inputs);
+                unresolved_inputs = Some(earlier_inputs);
                 None
             }
             EarlierCreate::Same(entry) => Some(entry),
@@ -147,7 +147,8 @@ impl<A: Api> Client<A> {
             if let Ok(outcome) = self.create_once(&operation.since(started), new, resumed.take()).await {
                 // Both requests have the same name, so the resource that a failure leaves can be the earlier one's.
                 if !new.receipt.succeeded {
-                    new.receipt.earlier_inputs = unknown.zip(new.sent).map(|(earlier, sent)| earlier.union(sent));
+                    new.receipt.earlier_inputs =
+                        unresolved_inputs.zip(new.sent).map(|(earlier, sent)| earlier.union(sent));
                 }
                 return outcome;
             }
@@ -165,7 +166,7 @@ impl<A: Api> Client<A> {
         let Finished { event, resumed } =
             match self.run(operation, Mutation::Create { desired: &new.document }, submission).await {
                 Ok(finished) => finished,
-                Err(result) => return self.not_created(operation, new, entry, result).await.map(Err),
+                Err(failure) => return self.handle_failed_create(operation, new, entry, failure).await.map(Err),
             };
         let mut context = self.context(operation, "CREATE", None);
         context.request_token = event.request_token.as_deref();
@@ -189,17 +190,17 @@ impl<A: Api> Client<A> {
     }
 
     /// Builds the failure of an unsuccessful create and updates the journal.
-    async fn not_created(
+    async fn handle_failed_create(
         &self,
         operation: &Operation<'_>,
         new: &mut NewResource<'_>,
         entry: Option<Entry>,
-        unsuccessful: OperationFailure,
+        failed: OperationFailure,
     ) -> Result<CreateFailure, Restart> {
-        let (state, resumed) = (unsuccessful.state, unsuccessful.resumed);
+        let (state, resumed) = (failed.state, failed.resumed);
         if resumed
             && state == RequestState::Rejected
-            && unsuccessful.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
+            && failed.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
         {
             if let Some(entry) = entry {
                 let event = self.poll_once(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
@@ -210,7 +211,7 @@ impl<A: Api> Client<A> {
         let is_canceled = self.cancellation.is_cancelled();
         if resumed && state == RequestState::Canceled && !is_canceled {
             // A canceled request whose resource does not exist created nothing.
-            let identifier = unsuccessful.reported.as_ref().map(|reported| reported.identifier.as_str());
+            let identifier = failed.reported.as_ref().map(|reported| reported.identifier.as_str());
             let found = match identifier {
                 Some(identifier) => self.read_once(operation, identifier).await,
                 None => Ok(None),
@@ -219,8 +220,8 @@ impl<A: Api> Client<A> {
                 return Err(Restart);
             }
         }
-        new.receipt = Receipt { open_request: unsuccessful.open_request.clone(), resumed, ..Receipt::default() };
-        let mut failure = self.failed_create(operation, new.desired, &new.name, unsuccessful).await;
+        new.receipt = Receipt { open_request: failed.open_request.clone(), resumed, ..Receipt::default() };
+        let mut failure = self.failed_create(operation, new.desired, &new.name, failed).await;
         if let CreateFailure::Partial { identifier, .. } = &failure {
             self.journal.note(operation.urn, None, Some(identifier));
         }
@@ -259,7 +260,7 @@ impl<A: Api> Client<A> {
             }
             Resume::OtherInputs(entry) => {
                 let sent = entry.sent.as_ref().map(|sent| Outline::parse(&value::json::from_json(sent)));
-                match self.created_earlier(operation, &entry, deadline).await {
+                match self.await_earlier_create(operation, &entry, deadline).await {
                     Ok(failure) => EarlierCreate::Other(failure, sent),
                     Err(event) => {
                         self.warn_about_earlier_create(operation, &entry, event).await;
@@ -276,7 +277,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Awaits an earlier create with different inputs. If it left no provable resource, the error holds its last event.
-    async fn created_earlier(
+    async fn await_earlier_create(
         &self,
         operation: &Operation<'_>,
         entry: &Entry,

@@ -22,7 +22,7 @@ pub enum Retry {
 }
 
 impl Retry {
-    /// Returns `other` if it is a longer window than this policy allows.
+    /// Returns the longer of two windows, or `other` if this policy is [`Self::No`]. Otherwise this policy wins.
     pub(super) fn or_longer(self, other: Self) -> Self {
         match (self, other) {
             (Self::Within(one), Self::Within(other)) => Self::Within(one.max(other)),
@@ -38,7 +38,7 @@ pub(super) const PROPAGATION_WINDOW: Duration = Duration::from_secs(90);
 /// The retry window for failures that are as likely to be permanent as temporary.
 pub(super) const SHORT_WINDOW: Duration = Duration::from_secs(30);
 
-/// Where a failed request refers to a role that was created or changed moments ago.
+/// The part of a failed request that refers to a role that was created or changed moments ago.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RoleMention {
     /// In the error message.
@@ -79,16 +79,16 @@ fn may_reject_a_role(mutation: Mutation<'_>, code: &str) -> bool {
 /// Returns the policy for a failure shortly after a role was created, when a denied, missing or invalid role may only
 /// be a propagation delay.
 pub fn blames_a_new_role(mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
-    let rejected = may_reject_a_role(mutation, code);
+    let may_be_role_error = may_reject_a_role(mutation, code);
     // Ignore the caller's own assumed role.
     let message = message.to_lowercase();
     let message =
         message.split_whitespace().filter(|word| !word.contains("assumed-role")).collect::<Vec<_>>().join(" ");
-    let of_role = contains_any(&message, &["role", "instance profile", "instanceprofile"])
+    let concerns_role = contains_any(&message, &["role", "instance profile", "instanceprofile"])
         && contains_any(&message, ROLE_UNUSABLE);
     // Creating or passing a role needs the caller's permissions, not the new role's.
-    let of_caller = contains_any(&message, CALLER_IAM_ACTIONS);
-    match rejected && !of_caller && (of_role || contains_any(&message, UNKNOWN_PRINCIPALS)) {
+    let concerns_caller = contains_any(&message, CALLER_IAM_ACTIONS);
+    match may_be_role_error && !concerns_caller && (concerns_role || contains_any(&message, UNKNOWN_PRINCIPALS)) {
         true => Retry::Within(PROPAGATION_WINDOW),
         false => Retry::No,
     }

@@ -12,9 +12,9 @@ use super::codes::handler_code;
 use super::event::Event;
 use super::failure::seconds;
 use super::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
-use super::neighbors::Rejected;
+use super::neighbors::FailedRequest;
 use super::notices::NoticeKind;
-use super::outcome::{Finished, OperationFailure, RequestState, names};
+use super::outcome::{Finished, OperationFailure, RequestState, join_identifiers};
 use super::ownership::{Claim, ReportedResource, is_explicit};
 use super::retry::{self, History, Retry, RoleMention};
 use super::{CloudControl as _, Operation, backoff, model};
@@ -37,8 +37,8 @@ impl<A: Api> Client<A> {
         let mut waited_for: Option<String> = None;
         let mut history = History::default();
         loop {
-            let limit = self.request_deadline(operation, mutation.handler(), deadline);
-            let request = self.attempt(operation, mutation, &submission, started, limit, &mut earlier);
+            let request_deadline = self.request_deadline(operation, mutation.handler(), deadline);
+            let request = self.attempt(operation, mutation, &submission, started, request_deadline, &mut earlier);
             let mut failure = match request.await {
                 Ok(event) => {
                     self.warn_about_orphans(operation, &event, &earlier).await;
@@ -50,15 +50,15 @@ impl<A: Api> Client<A> {
             accepted |= failure.error.accepted;
             failure.error.accepted = accepted;
             failure.resumed = submission.resumed.is_some();
-            let is_over = self.cancellation.is_cancelled() || Instant::now() >= deadline;
+            let is_interrupted = self.cancellation.is_cancelled() || Instant::now() >= deadline;
             let rejected = RejectedRequest {
                 type_name: operation.type_name,
                 mutation,
                 journaled_token: journaled_token.as_deref(),
             };
-            let tried = (submission.adopted.as_deref(), waited_for.as_deref());
+            let (followed, awaited) = (submission.adopted.as_deref(), waited_for.as_deref());
             let adoption = self.adoption(&rejected, &failure, deadline).await;
-            match adoption.filter(|adoption| !is_over && adoption.is_new(tried.0, tried.1)) {
+            match adoption.filter(|adoption| !is_interrupted && adoption.is_new(followed, awaited)) {
                 Some(Adoption::Follow { request_token }) => {
                     let text = format!("following a request already in progress (request token {request_token})");
                     self.show_status(operation, deadline, &text).await;
@@ -75,28 +75,30 @@ impl<A: Api> Client<A> {
                         Some("DELETE") => Handler::Delete,
                         _ => Handler::Update,
                     };
-                    let limit = self.request_deadline(operation, handler, deadline);
-                    if self.wait(&mut Awaiter::new(*event), limit, None).await.is_ok() {
+                    let request_deadline = self.request_deadline(operation, handler, deadline);
+                    if self.wait(&mut Awaiter::new(*event), request_deadline, None).await.is_ok() {
                         submission = submission.next();
                         continue;
                     }
-                    return Err(failure.after(earlier));
+                    return Err(failure.with_earlier_attempts(earlier));
                 }
                 None => {}
             }
             // A followed request that has expired is finished. Do not retry a create, which may have succeeded.
             let expired = submission.adopted.is_some() && failure.error.kind.is_unknown_request();
-            if expired && mutation.identifier().is_some() && !is_over && attempt < self.max_attempts {
+            if expired && mutation.identifier().is_some() && !is_interrupted && attempt < self.max_attempts {
                 attempt += 1;
                 submission = submission.next();
                 continue;
             }
-            let is_retried = !is_over
+            let is_retried = !is_interrupted
                 && attempt < self.max_attempts
                 && self.may_retry(operation, mutation, &submission, started, &failure, &mut history).await;
             if !is_retried {
                 let random_name = self.journal.names.random(operation.urn);
-                return Err(failure.with_own_collision(&mut earlier, random_name.as_deref()).after(earlier));
+                return Err(failure
+                    .with_own_collision(&mut earlier, random_name.as_deref())
+                    .with_earlier_attempts(earlier));
             }
             let delay = backoff::retry_delay(attempt, (self.jitter)(), failure.retry_after);
             let code = failure.code.as_deref().unwrap_or_default();
@@ -111,7 +113,7 @@ impl<A: Api> Client<A> {
             };
             if self.interruptible(deadline, pause).await.is_err() {
                 // The original failure is more informative than the interruption.
-                return Err(failure.after(earlier));
+                return Err(failure.with_earlier_attempts(earlier));
             }
             if !failure.is_collision() {
                 earlier.extend(failure.reported.take());
@@ -151,14 +153,14 @@ impl<A: Api> Client<A> {
     async fn warn_about_orphans(&self, operation: &Operation<'_>, event: &Event, earlier: &[ReportedResource]) {
         let created = event.identifier.as_deref();
         let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|reported| reported.code.is_some());
-        let failed = names(failed, created);
+        let failed = join_identifiers(failed, created);
         if !failed.is_empty() {
             let text = format!(
                 "a failed create attempt may have left {failed} behind; check in AWS and delete it if it exists"
             );
             self.warn(operation.urn, &text).await;
         }
-        let renamed = names(renamed, created);
+        let renamed = join_identifiers(renamed, created);
         if !renamed.is_empty() {
             let created = created.unwrap_or_default();
             let text = format!(
@@ -186,7 +188,7 @@ impl<A: Api> Client<A> {
         };
         let message = &failure.message;
         let by_role = self.role_verdict(mutation, code, message);
-        let by_neighbor = self.neighbors.verdict(Rejected { operation, mutation, code, message, started });
+        let by_neighbor = self.neighbors.verdict(FailedRequest { operation, mutation, code, message, started });
         let retry = match retry::verdict(mutation, code, message, false) {
             Retry::No => by_role.or_longer(by_neighbor),
             retry => retry.or_longer(by_neighbor),
@@ -203,6 +205,7 @@ impl<A: Api> Client<A> {
             return true;
         };
         let Ok(desired) = model::parse(desired) else { return false };
+        // The first verdict assumed that nothing was created. This one allows for a resource that may exist.
         if retry::verdict(mutation, code, message, true) != Retry::No {
             // A handler can be throttled after it has created the resource.
             return self.claim(operation, &reported, &desired, free_identifier) != Claim::Ours

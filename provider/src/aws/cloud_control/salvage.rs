@@ -14,9 +14,9 @@ use super::event::{Event, Hook, Status};
 /// Extracts the event, skipping mistyped fields. The response to a submission needs only a request token.
 pub(super) fn event(body: &[u8], is_submission: bool) -> Option<Event> {
     let body: Json = serde_json::from_slice(body).ok()?;
-    let members = body.get("ProgressEvent")?.as_object()?;
-    let request_token = text(members, "RequestToken");
-    let status = match text(members, "OperationStatus") {
+    let fields = body.get("ProgressEvent")?.as_object()?;
+    let request_token = text(fields, "RequestToken");
+    let status = match text(fields, "OperationStatus") {
         Some(status) => Status::parse(&status),
         None if is_submission && request_token.is_some() => Status::InProgress,
         None => return None,
@@ -24,24 +24,24 @@ pub(super) fn event(body: &[u8], is_submission: bool) -> Option<Event> {
     let hooks = body.get("HooksProgressEvent").and_then(Json::as_array).into_iter().flatten();
     Some(Event {
         request_token,
-        identifier: text(members, "Identifier"),
-        code: text(members, "ErrorCode"),
-        message: text(members, "StatusMessage"),
-        retry_after: members
+        identifier: text(fields, "Identifier"),
+        code: text(fields, "ErrorCode"),
+        message: text(fields, "StatusMessage"),
+        retry_after: fields
             .get("RetryAfter")
             .and_then(time)
             .and_then(|at| SystemTime::try_from(at).ok())
             .map(super::sdk::event::until),
         hooks: hooks.filter_map(Json::as_object).map(hook).collect(),
-        type_name: text(members, "TypeName"),
-        operation: text(members, "Operation"),
+        type_name: text(fields, "TypeName"),
+        operation: text(fields, "Operation"),
         ..Event::new(status)
     })
 }
 
 /// Returns a non-empty string field.
-fn text(members: &Map<String, Json>, name: &str) -> Option<String> {
-    members.get(name)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
+fn text(fields: &Map<String, Json>, name: &str) -> Option<String> {
+    fields.get(name)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
 }
 
 /// Parses epoch seconds or an RFC 3339 string.
@@ -53,15 +53,15 @@ fn time(value: &Json) -> Option<DateTime> {
     }
 }
 
-fn hook(members: &Map<String, Json>) -> Hook {
-    let text = |name| text(members, name).unwrap_or_default();
+fn hook(fields: &Map<String, Json>) -> Hook {
+    let text = |name| text(fields, name).unwrap_or_default();
     Hook {
         name: text("HookTypeName"),
         arn: text("HookTypeArn"),
         version: text("HookTypeVersionId"),
         invocation_point: text("InvocationPoint"),
         status: text("HookStatus"),
-        time: members.get("HookEventTime").and_then(time).and_then(|time| time.fmt(Format::DateTime).ok()),
+        time: fields.get("HookEventTime").and_then(time).and_then(|time| time.fmt(Format::DateTime).ok()),
         message: text("HookStatusMessage"),
         failure_mode: text("FailureMode"),
     }

@@ -90,10 +90,10 @@ mod tests {
             ("Exception", Code::Unknown),
             ("", Code::Unknown),
         ] {
-            let refused = CloudError::new(CloudErrorKind::Service { code: class.to_owned() }, "m");
-            assert_eq!(code(&refused), expected, "{class}");
+            let rejected = CloudError::new(CloudErrorKind::Service { code: class.to_owned() }, "m");
+            assert_eq!(code(&rejected), expected, "{class}");
             // An accepted operation may have had effects.
-            assert_eq!(code(&CloudError { accepted: true, ..refused }), Code::Unknown, "{class}");
+            assert_eq!(code(&CloudError { accepted: true, ..rejected }), Code::Unknown, "{class}");
         }
     }
 

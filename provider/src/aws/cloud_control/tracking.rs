@@ -31,7 +31,7 @@ pub(crate) struct Receipt {
     pub(crate) created_at: Option<f64>,
 }
 
-/// What the state knows about the create of a resource that is to be deleted.
+/// The state's record of the create of a resource that is to be deleted.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct RecordedCreate<'a> {
     pub(crate) open_request: Option<&'a str>,
@@ -52,7 +52,7 @@ pub(crate) enum RequestStatus {
     Unknown,
 }
 
-/// The calls that the lifecycle makes. The provided methods serve a [`CloudControl`] that knows nothing of requests.
+/// The calls that the lifecycle makes. The default methods serve a [`CloudControl`] that does not track requests.
 pub(crate) trait Tracking: Sync {
     type Control: CloudControl;
 
@@ -96,7 +96,7 @@ pub(crate) trait Tracking: Sync {
         RequestStatus::Unknown
     }
 
-    /// Waits before a read that may have been stale is repeated. Returns false if `repeats` are enough.
+    /// Waits before a possibly stale read is repeated. Returns false once `repeats` reaches the limit, or on cancellation.
     async fn may_read_again(&self, _repeats: usize) -> bool {
         false
     }

@@ -23,7 +23,8 @@ use super::ownership::{Claim, ReportedResource};
 const CANCEL_GRACE: Duration = Duration::from_millis(400);
 
 impl<A: Api> Client<A> {
-    /// Follows a create as far as necessary, and asks AWS to cancel a request whose end proves nothing more.
+    /// Follows a create until it can be recorded. After Cancel, also cancels the request in AWS, unless its final status
+    /// is needed to prove ownership.
     pub(super) async fn wind_down(
         &self,
         watch: &Watch<'_>,
@@ -44,13 +45,13 @@ impl<A: Api> Client<A> {
                 awaiter.observe(event);
             }
         };
-        let is_needed = is_free || (unproven && self.journal.can_resume(watch.operation.urn));
-        let cancels = interrupt == Interrupt::Canceled && !is_needed;
-        tokio::join!(poll, self.stop(watch.operation, cancels.then_some(token.as_str()), CANCEL_GRACE));
+        let must_finish = is_free || (unproven && self.journal.can_resume(watch.operation.urn));
+        let cancels = interrupt == Interrupt::Canceled && !must_finish;
+        tokio::join!(poll, self.cancel_request(watch.operation, cancels.then_some(token.as_str()), CANCEL_GRACE));
     }
 
-    /// Polls a create until it ends or has an identifier that is provably ours. A free name needs no wait, and a taken one
-    /// is not worth it.
+    /// Polls a create until it ends or has an identifier that is provably ours. After a name check there is no wait:
+    /// a free name is already proof, and a taken one is probably another resource's.
     async fn follow(&self, watch: &Watch<'_>, submission: &Submission, awaiter: &mut Awaiter) {
         if !matches!(watch.mutation, Mutation::Create { .. }) || submission.name != NameCheck::Unknown {
             return;

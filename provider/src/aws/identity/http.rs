@@ -79,6 +79,7 @@ struct GuardedConnector(SharedHttpConnector);
 impl HttpConnector for GuardedConnector {
     fn call(&self, request: HttpRequest) -> HttpConnectorFuture {
         let endpoint = endpoint(request.uri());
+        // Only reads of S3 objects use HEAD or a range.
         let reads_object = request.method() == "HEAD" || request.headers().contains_key("range");
         let response = self.0.call(request);
         HttpConnectorFuture::new(async move {

@@ -71,7 +71,7 @@ impl Intercept for RetryPolicy {
         "RetryPolicy"
     }
 
-    /// Sets the limits by which the SDK decides about the next attempt. A classifier has no state per call.
+    /// Adjusts the retry limits for the next attempt. The classifier cannot do that, because it has no per-call state.
     fn read_after_attempt(
         &self,
         context: &FinalizerInterceptorContextRef<'_>,

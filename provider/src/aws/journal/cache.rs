@@ -14,6 +14,7 @@ pub(super) struct Cache {
     pub(super) entries: BTreeMap<String, Tracked>,
     /// The ID of this provider's resource in the state.
     pub(super) provider: Option<String>,
+    /// The creates that were returned to the engine and that no later call has confirmed.
     pub(super) answered: Unconfirmed,
     /// The URNs whose state this run has received, so that no other provider of the run will resume their entries.
     pub(super) served: HashSet<String>,
@@ -75,6 +76,7 @@ impl Cache {
 
     /// Returns the entries whose [`Cache::key`] is `urn`, qualified or not.
     pub(super) fn entries_of(&self, urn: &str) -> impl Iterator<Item = &Entry> {
+        // A qualified key is the URN, a newline and the provider ID, so it sorts directly after the plain one.
         self.entries.range(urn.to_owned()..format!("{urn}\n{}", char::MAX)).map(|(_, tracked)| &tracked.entry)
     }
 
@@ -89,7 +91,8 @@ impl Cache {
         lines.extend(running.into_iter().map(|line| (line, true)));
         lines.sort_by_key(|(line, _)| line.time);
         self.latest = lines.last().map_or(0, |(line, _)| line.time);
-        let gone: HashSet<String> = lines.iter().filter_map(|(line, _)| line.gone.clone()).collect();
+        // An answered line also has `gone`: it closes the open entry, but only a removal drops the answered one.
+        let closed: HashSet<String> = lines.iter().filter_map(|(line, _)| line.gone.clone()).collect();
         let removals = lines.iter().map(|(line, _)| line).filter(is_removal);
         let removed: HashSet<String> = removals.filter_map(|line| line.gone.clone()).collect();
         let (mut open, mut answered) = (BTreeMap::new(), BTreeMap::new());
@@ -102,7 +105,7 @@ impl Cache {
             }
             let Some(entry) = line.entry.clone().filter(|entry| !entry.is_stale(now)) else { continue };
             // A retry has a new token. When it ends, the attempts before it must not become open again.
-            if gone.contains(&entry.client_token) {
+            if closed.contains(&entry.client_token) {
                 open.remove(&self.key(&entry));
             } else {
                 open.insert(self.key(&entry), (line, entry, elsewhere));
@@ -124,11 +127,11 @@ impl Cache {
             }
         }
         let tracked = |(_, entry, elsewhere)| Tracked { entry, elsewhere, written: true, inherited: true };
-        self.entries = open.into_iter().map(|(urn, found)| (urn, tracked(found))).collect();
+        self.entries = open.into_iter().map(|(key, found)| (key, tracked(found))).collect();
         answered.into_values().for_each(|found| self.answered.insert(tracked(found)));
     }
 
-    /// Appends to this process's file. Failures are only logged.
+    /// Appends to this process's file and returns whether that succeeded. Failures are logged.
     pub(super) fn write(&mut self, lines: &[Line]) -> bool {
         let written = self.files.append(lines);
         if let Err(error) = &written {

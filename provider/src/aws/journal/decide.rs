@@ -22,8 +22,8 @@ pub enum Resume {
 /// Compares the resource's entry with the create that is about to start.
 pub fn resume(entry: Option<Entry>, type_name: &str, account: Option<&str>, desired: &str, now: u64) -> Resume {
     let Some(entry) = entry.filter(|entry| !entry.is_stale(now)) else { return Resume::Fresh };
-    let elsewhere = account.zip(entry.account.as_deref()).is_some_and(|(ours, theirs)| ours != theirs);
-    match (entry.type_name == type_name && !elsewhere, entry.is_of(desired)) {
+    let is_other_account = account.zip(entry.account.as_deref()).is_some_and(|(ours, theirs)| ours != theirs);
+    match (entry.type_name == type_name && !is_other_account, entry.is_of(desired)) {
         (true, true) => Resume::SameRequest(entry),
         (true, false) => Resume::OtherInputs(entry),
         (false, _) => Resume::Other(entry),

@@ -15,7 +15,7 @@ pub const LIFETIME: u64 = 35 * 60 * 60;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     pub(super) format: u32,
-    /// The resource.
+    /// The URN of the resource.
     pub urn: String,
     /// CloudFormation type name.
     pub type_name: String,

@@ -1,7 +1,7 @@
 //! Records the Create and Update events of custom resources.
 //!
-//! A function has no client token, so an event cannot be resumed. But if the process dies before it answers the engine, the
-//! function may make a resource that no state lists. The next run reports the entry once, with the place of the response.
+//! A function has no client token, so an event cannot be resumed. But if the process dies before it responds to the engine, the
+//! function may create a resource that no state lists. The next run reports the entry once, with the response's location.
 
 use super::{Entry, Journal, Outcome};
 
@@ -12,6 +12,7 @@ impl Journal {
     /// Persists an event before it is sent. `response` is where the function uploads its response.
     pub(crate) fn begin_event(&self, urn: &str, request_id: &str, response: &str) {
         let mut entry = Entry::new(&key(urn, request_id), EVENT, request_id, "", self.now());
+        // An event has no request token, so that field holds the location of the response.
         entry.request_token = Some(response.to_owned());
         self.begin(entry);
     }

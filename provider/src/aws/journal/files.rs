@@ -57,6 +57,7 @@ impl Files {
         if !moved {
             return found;
         }
+        // Release the locks of the first scan, then look for the file that the lines were moved to.
         drop(found);
         self.scan(now, &mut moved)
     }
@@ -99,7 +100,7 @@ impl Files {
             return Ok(());
         }
         if self.own.is_none() {
-            self.own = Some(self.begin()?);
+            self.own = Some(self.create_locked()?);
         }
         let mut text = Vec::with_capacity(512);
         if self.torn {
@@ -122,22 +123,22 @@ impl Files {
     }
 
     /// Creates a file, locking it before it becomes visible to other processes.
-    fn begin(&self) -> io::Result<(File, Locked)> {
+    fn create_locked(&self) -> io::Result<(File, Locked)> {
         let name = format!("{}-{}", self.key, Uuid::new_v4().simple());
-        let part = self.folder.join(format!("{name}.{TEMP_EXTENSION}"));
-        let file = match create(&part) {
+        let temp_path = self.folder.join(format!("{name}.{TEMP_EXTENSION}"));
+        let file = match create(&temp_path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
                 create_folder(&self.folder)?;
-                create(&part)?
+                create(&temp_path)?
             }
             other => other?,
         };
-        let lock = self.lock_target.open(&part)?;
+        let lock = self.lock_target.open(&temp_path)?;
         // On a file system without locks, other processes cannot lock the file either, so they only read it.
         let _ = lock.try_lock();
         let path = self.folder.join(format!("{name}.{JOURNAL_EXTENSION}"));
-        fs::rename(&part, &path).inspect_err(|_| {
-            let _ = fs::remove_file(&part);
+        fs::rename(&temp_path, &path).inspect_err(|_| {
+            let _ = fs::remove_file(&temp_path);
         })?;
         Ok((file, Locked { path, lock }))
     }
@@ -162,9 +163,9 @@ fn read(path: &Path) -> io::Result<Vec<u8>> {
 
 /// Returns a file's age in seconds, or 0 if unknown.
 fn age(file: &fs::DirEntry, now: Duration) -> u64 {
-    let written = file.metadata().and_then(|metadata| metadata.modified()).ok();
-    let written = written.and_then(|time| time.duration_since(UNIX_EPOCH).ok());
-    written.map_or(0, |written| now.saturating_sub(written).as_secs())
+    let modified = file.metadata().and_then(|metadata| metadata.modified()).ok();
+    let modified = modified.and_then(|time| time.duration_since(UNIX_EPOCH).ok());
+    modified.map_or(0, |modified| now.saturating_sub(modified).as_secs())
 }
 
 #[cfg(unix)]

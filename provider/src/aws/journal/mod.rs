@@ -1,7 +1,7 @@
-//! Persists running creates for a process that dies before it can answer the engine.
+//! Persists running creates for a process that dies before it can respond to the engine.
 //!
 //! The next run would otherwise create a duplicate. With the journal it reuses the client token, and AWS returns the
-//! original request. Once the engine has an answer, the state carries the resource and any open request.
+//! original request. Once the engine has the result, the state carries the resource and any open request.
 //!
 //! For example, the provider writes an open entry, AWS starts to create the bucket `logs-1a2b3c4`, and the process is
 //! killed. The engine has stored nothing. In the next run, Check takes the name from the entry instead of generating
@@ -146,8 +146,8 @@ impl Journal {
         let line = self.line(&mut cache, entry.clone());
         let written = cache.write(&[line]);
         let urn = entry.urn.clone();
-        let before = cache.entries.insert(urn, Tracked { entry, elsewhere: false, written, inherited: false });
-        cache.overrides_others |= before.is_some_and(|tracked| tracked.elsewhere);
+        let replaced = cache.entries.insert(urn, Tracked { entry, elsewhere: false, written, inherited: false });
+        cache.overrides_others |= replaced.is_some_and(|tracked| tracked.elsewhere);
     }
 
     /// Persists the request token and identifier of a running create.
@@ -212,7 +212,7 @@ impl Journal {
 
     /// [`Self::settle`] for a state that was created at `created_at`, in Unix milliseconds, if that is known.
     ///
-    /// After a delete-before-replace, the engine keeps the deleted resource's state until the create has answered. That state
+    /// After a delete-before-replace, the engine keeps the deleted resource's state until the create has returned. That state
     /// can have the same identifier, but it is older than the entry and proves nothing.
     pub(crate) fn settle_unless_older(&self, urn: &str, identifier: &str, created_at: Option<f64>) {
         let began = self.unfinished(urn).map(|entry| Duration::from_secs(entry.began).as_secs_f64() * 1000.0);
@@ -239,12 +239,12 @@ impl Journal {
     /// Ends the run, at Cancel and at shutdown. The first call returns warnings about resources that the state may lack.
     pub(crate) fn finish(&self) -> Vec<String> {
         let Some(mut cache) = self.cache() else { return Vec::new() };
-        let reported = std::mem::replace(&mut cache.finished, true);
+        let was_finished = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();
         let served = std::mem::take(&mut cache.served);
         drop(cache);
         self.settle_delivered();
-        let abandoned = if reported { Vec::new() } else { self.abandoned() };
+        let abandoned = if was_finished { Vec::new() } else { self.abandoned() };
         let mut warnings: Vec<_> = unrecorded.iter().map(decide::unrecorded_warning).collect();
         for entry in &abandoned {
             if !self.is_from_other_provider(entry) {

@@ -19,9 +19,9 @@ impl<'a> NameTracker<'a> {
     /// Call before Check. Supplies the journaled name as the old value of `property`, unless the engine enforces a
     /// name.
     pub fn begin(journal: &'a Journal, property: &'a str, request: &mut CheckRequest) -> Self {
-        let given = |members: &Map| members.get(property).is_some_and(|name| !name.unsecret().is_null());
+        let has_name = |inputs: &Map| inputs.get(property).is_some_and(|name| !name.unsecret().is_null());
         let mode = request.naming.as_ref().map(|naming| naming.mode);
-        let origin = match (given(&request.news), given(&request.olds), mode) {
+        let origin = match (has_name(&request.news), has_name(&request.olds), mode) {
             (true, _, _) => NameOrigin::Program,
             (false, false, None | Some(EngineNamingMode::Propose)) => NameOrigin::Generated,
             (false, _, _) => NameOrigin::Supplied,

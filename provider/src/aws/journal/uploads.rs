@@ -19,7 +19,7 @@ pub(crate) struct Uploads {
     place: Place,
 }
 
-/// What an upload may leave behind.
+/// The object and the multipart upload that an interrupted upload may leave behind.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Entry {

@@ -44,7 +44,7 @@ impl RateLimiter {
     /// Waits until the API call `call` may be sent.
     pub(crate) async fn acquire(&self, call: &str) {
         let Some(limit) = self.limit(call) else { return };
-        let _first = limit.queue.lock().await;
+        let _turn = limit.queue.lock().await;
         loop {
             let Err(ready_at) = limit.pacer().try_acquire(Instant::now()) else { return };
             sleep_until(ready_at).await;

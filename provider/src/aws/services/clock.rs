@@ -23,7 +23,7 @@ use aws_smithy_types::retry::ErrorKind;
 use aws_types::SdkConfig;
 
 /// A smaller difference, in seconds, does no harm and may be the delay of the response.
-const TOLERANCE: u64 = 2 * 60;
+const SKEW_TOLERANCE_SECS: u64 = 2 * 60;
 
 /// The local clock, corrected by the `Date` header of the latest response.
 ///
@@ -62,7 +62,7 @@ impl AwsClock {
         let date = response.headers().get("date").filter(|_| !response.headers().contains_key("age"))?;
         let remote = DateTime::from_str(date, Format::HttpDate).ok()?;
         let skew = remote.secs().saturating_sub(DateTime::from(self.local.now()).secs());
-        Some(if skew.unsigned_abs() > TOLERANCE { skew } else { 0 })
+        Some(if skew.unsigned_abs() > SKEW_TOLERANCE_SECS { skew } else { 0 })
     }
 }
 
@@ -99,7 +99,7 @@ impl Intercept for AwsClock {
     ) -> Result<(), BoxError> {
         if let Some(skew) = self.measure(context.response()).filter(|_| self.is_enabled) {
             self.skew.store(skew, Ordering::Relaxed);
-            if config.load::<SignedWith>().is_some_and(|signed| signed.0.abs_diff(skew) > TOLERANCE) {
+            if config.load::<SignedWith>().is_some_and(|signed| signed.0.abs_diff(skew) > SKEW_TOLERANCE_SECS) {
                 context.response_mut().add_extension(WrongTime);
             }
         }

@@ -9,7 +9,7 @@ use super::client::{Request, Response};
 use super::endpoint::{Service, escape};
 use super::{ObjectLocation, ServiceError, Services};
 
-/// The most bytes that one request downloads.
+/// The maximum number of bytes that one request downloads.
 pub(super) const RANGE_BYTES: u64 = 8 << 20;
 
 const OWNER: &str = "x-amz-meta-pulumi-owner";
@@ -135,17 +135,17 @@ impl Services {
     /// Repeats a rejected HEAD as a GET, because only a response with a body has an error code and a message.
     async fn explain_head_error(
         &self,
-        bare: ServiceError,
+        head_error: ServiceError,
         object: &ObjectLocation,
         version: Option<&str>,
     ) -> ServiceError {
         let mut request = self.version_request("GET", "GetObject", object, version);
         request.headers.push(("range", "bytes=0-0".to_owned()));
         let mut error = match self.exchange(request).await {
-            Err(error) if error.status == bare.status => {
-                ServiceError { next_step: bare.next_step.or(error.next_step), ..error }
+            Err(error) if error.status == head_error.status => {
+                ServiceError { next_step: head_error.next_step.or(error.next_step), ..error }
             }
-            _ => bare,
+            _ => head_error,
         };
         if error.next_step.is_none() && error.status == Some(403) && !error.is_unauthenticated() {
             // Without ListBucket, S3 also denies the read of a key that does not exist.

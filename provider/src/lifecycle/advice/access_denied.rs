@@ -9,7 +9,7 @@ use crate::aws::cloud_control::message_patterns::{DENIALS, EXPLICIT_DENIALS, con
 
 /// Returns the next step when the caller is denied.
 pub(super) fn next_step(resource: Resource, operation: Operation, message: &str) -> String {
-    let actions = listed(resource, operation);
+    let actions = describe_actions(resource, operation);
     match contains_any(message, EXPLICIT_DENIALS) {
         true => format!(
             "an explicit deny overrides any allow; change the policy named in the AWS error above to permit \
@@ -24,7 +24,7 @@ pub(super) fn caller_or_role(resource: Resource, operation: Operation) -> String
     format!(
         "if the caller was denied, grant it these IAM actions: {}; if a role was denied, grant it the action in \
          the AWS error above",
-        listed(resource, operation)
+        describe_actions(resource, operation)
     )
 }
 
@@ -51,10 +51,10 @@ const CLOUD_CONTROL_ACTIONS: [&str; 5] = [
 ];
 
 /// Lists the operation's IAM actions, then the Cloud Control actions of the other operations.
-fn listed(resource: Resource, operation: Operation) -> String {
+fn describe_actions(resource: Resource, operation: Operation) -> String {
     let actions = actions(resource, operation);
-    let later: Vec<&str> = CLOUD_CONTROL_ACTIONS.into_iter().filter(|action| !actions.contains(action)).collect();
-    format!("{} (other operations also need {})", actions.join(", "), later.join(", "))
+    let other_calls: Vec<&str> = CLOUD_CONTROL_ACTIONS.into_iter().filter(|action| !actions.contains(action)).collect();
+    format!("{} (other operations also need {})", actions.join(", "), other_calls.join(", "))
 }
 
 /// Returns the IAM actions for an operation and the read after it: Cloud Control's, then the handlers'.

@@ -25,7 +25,7 @@ pub(super) fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &Clou
     let (class, message) = (class(error)?, failure::summary(&error.message));
     let is_not_updatable = class == ErrorClass::NotUpdatable;
     let replacement =
-        format!("run {}, or set the resource option `replaceOnChanges`; {}", replace(urn), what_is_destroyed(resource));
+        format!("run {}, or set the resource option `replaceOnChanges`; {}", replace(urn), data_loss_warning(resource));
     if is_not_updatable || error.message.contains("required key") {
         let mut unpatchable: Vec<&str> = unpatchable_properties(resource);
         // Only the error shows that a nested property, or one of several alternatives, is required.
@@ -71,14 +71,14 @@ fn causes<'p>(resource: Resource, plan: &'p Plan, message: &str, is_not_updatabl
     if !named.is_empty() || !mentions::properties(resource, message).is_empty() {
         return named;
     }
-    // A schema that lists conditional properties says when its handler rejects a change. Other schemas may be incomplete:
+    // A schema that lists conditional properties specifies when its handler rejects a change. Other schemas may be incomplete:
     // that of an EC2 volume lists nothing, and the handler reports that "properties other than … cannot be updated".
     let is_incomplete =
         resource.conditional_create_only().is_empty() && (!is_not_updatable || resource.create_only().is_empty());
     if suspects.is_empty() && is_incomplete { changed } else { suspects }
 }
 
-fn what_is_destroyed(resource: Resource) -> String {
+fn data_loss_warning(resource: Resource) -> String {
     format!("a replacement deletes the existing {} and any data that it holds", resource.cfn_type())
 }
 
@@ -100,7 +100,7 @@ fn invalid_read_only(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudEr
              changes, or run {}; {}",
             paths.join(", "),
             replace(urn),
-            what_is_destroyed(resource)
+            data_loss_warning(resource)
         )
     })
 }
@@ -119,8 +119,8 @@ pub(in crate::lifecycle) fn unapplied_create_only(
     let absent = resource.properties().iter().filter(|property| model.get(property.cfn_name()).is_none());
     let unapplied = absent.filter(|property| {
         let place = object.place(*property);
-        let is_fixed = |input| place.is_immutable() || place.touches(input, Mark::CreateOnly);
-        !place.hidden() && inputs.get(property.name()).is_some_and(is_fixed)
+        let is_create_only = |input| place.is_immutable() || place.touches(input, Mark::CreateOnly);
+        !place.hidden() && inputs.get(property.name()).is_some_and(is_create_only)
     });
     let names: Vec<_> = unapplied.map(|property| property.name()).collect();
     (!names.is_empty() && matches!(error.kind, CloudErrorKind::Service { .. })).then(|| {

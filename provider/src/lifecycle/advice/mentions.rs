@@ -17,8 +17,10 @@ pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
     let message = &message[..message.floor_char_boundary(MAX_SEARCHED_BYTES)];
     let mut found: Vec<String> = Vec::new();
     let mut rest = message;
-    while let Some((at, root)) = POINTER_PREFIXES.iter().filter_map(|root| Some((rest.find(root)?, root.len()))).min() {
-        let pointer = &rest[at + root..];
+    while let Some((at, prefix_length)) =
+        POINTER_PREFIXES.iter().filter_map(|prefix| Some((rest.find(prefix)?, prefix.len()))).min()
+    {
+        let pointer = &rest[at + prefix_length..];
         let end = pointer.find(|character: char| !is_pointer_char(character)).unwrap_or(pointer.len());
         let (pointer, after) = pointer.split_at(end);
         rest = after;
@@ -33,11 +35,11 @@ pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
         let before = before.trim_end_matches("required key [").trim_end().trim_end_matches(':');
         let pointer = before.rsplit(|character: char| !(is_pointer_char(character) || character == '#')).next();
         let pointer = pointer.and_then(|pointer| pointer.strip_prefix('#')).unwrap_or_default().trim_start_matches('/');
-        let whole = if pointer.is_empty() { key.to_owned() } else { format!("{pointer}/{key}") };
-        if let Some(path) = path(resource.properties(), &whole) {
+        let key_pointer = if pointer.is_empty() { key.to_owned() } else { format!("{pointer}/{key}") };
+        if let Some(path) = path(resource.properties(), &key_pointer) {
             // Report the missing property instead of its parent.
-            let object = self::path(resource.properties(), pointer);
-            found.retain(|other| Some(other) != object.as_ref());
+            let parent = self::path(resource.properties(), pointer);
+            found.retain(|other| Some(other) != parent.as_ref());
             add(&mut found, path);
         }
     }
@@ -54,13 +56,13 @@ pub(super) fn among<'p>(mut paths: Vec<&'p str>, message: &str, cfn_type: &str) 
         message.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
     paths.retain(|path| {
         let mut names = path.split('.').filter_map(|segment| segment.split('[').next()).filter(|name| !name.is_empty());
-        names.any(|name| (0..words.len()).any(|start| spell(&words[start..], &name.to_lowercase())))
+        names.any(|name| (0..words.len()).any(|start| spells(&words[start..], &name.to_lowercase())))
     });
     paths
 }
 
 /// Whether the first few words, joined, are `name`.
-fn spell(words: &[&str], mut name: &str) -> bool {
+fn spells(words: &[&str], mut name: &str) -> bool {
     for word in words {
         match name.strip_prefix(word) {
             Some("") => return true,
@@ -88,9 +90,9 @@ fn path(properties: Properties, pointer: &str) -> Option<String> {
     let mut path = first.name().to_owned();
     let mut ty = first.ty();
     for segment in segments {
-        let Some((step, below)) = step(ty, segment) else { break };
+        let Some((step, child_type)) = step(ty, segment) else { break };
         path.push_str(&step);
-        ty = below;
+        ty = child_type;
     }
     Some(path)
 }
@@ -115,7 +117,7 @@ fn step(ty: Type, segment: &str) -> Option<(String, Type)> {
 /// Returns the request field that failed Cloud Control's validation, such as `roleArn`.
 pub(super) fn request_field(message: &str) -> Option<&str> {
     let (before, _) = message.split_once("' failed to satisfy constraint")?;
-    before.rsplit_once("at '").map(|(_, member)| member)
+    before.rsplit_once("at '").map(|(_, field)| field)
 }
 
 #[cfg(test)]

@@ -57,7 +57,7 @@ const READ_FIRST: &str = "run the command again; the resource is in the state an
 fn general(resource: Resource, operation: Operation, error: &CloudError) -> String {
     match &error.kind {
         CloudErrorKind::Service { code } => {
-            service_errors::next(resource, operation, ErrorClass::of(code), failure::summary(&error.message))
+            service_errors::next_step(resource, operation, ErrorClass::of(code), failure::summary(&error.message))
         }
         CloudErrorKind::Credentials { next } => next.clone(),
         CloudErrorKind::Unreachable => CHECK_NETWORK.to_owned(),
@@ -189,9 +189,10 @@ pub(crate) fn list(resource: Resource, error: &CloudError) -> String {
 
 /// Suggests the ID format if AWS rejected an ID with the wrong number of parts.
 fn wrong_id(resource: Resource, id: &str, error: &CloudError) -> Option<String> {
-    let refused = matches!(class(error), Some(ErrorClass::Validation | ErrorClass::InvalidRequest));
-    let other = ![0, id.split('|').count()].contains(&resource.primary_identifier().len());
-    (refused && other).then(|| format!("use an ID in the format `{}`", id_format(resource)))
+    let is_rejected = matches!(class(error), Some(ErrorClass::Validation | ErrorClass::InvalidRequest));
+    // An extension resource has no known primary identifier, so any number of parts may be right.
+    let has_wrong_part_count = ![0, id.split('|').count()].contains(&resource.primary_identifier().len());
+    (is_rejected && has_wrong_part_count).then(|| format!("use an ID in the format `{}`", id_format(resource)))
 }
 
 /// Formats the error message of a failed Update.

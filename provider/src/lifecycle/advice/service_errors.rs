@@ -15,10 +15,10 @@ const RETRY_LATER: &str = "this is an AWS service error; retry later, and if it 
 const REPORT_BUG: &str = "report this message as a bug in the aws-native provider";
 
 /// Returns the next step for an error class and its AWS message.
-pub(super) fn next(resource: Resource, operation: Operation, class: ErrorClass, message: &str) -> String {
+pub(super) fn next_step(resource: Resource, operation: Operation, class: ErrorClass, message: &str) -> String {
     let cfn_type = resource.cfn_type();
     if message.contains(HOOKS) {
-        return next(resource, operation, ErrorClass::Hook, "");
+        return next_step(resource, operation, ErrorClass::Hook, "");
     }
     if access_denied::in_message(class, message) {
         return access_denied::caller_or_role(resource, operation);

@@ -34,7 +34,8 @@ pub(in crate::lifecycle) fn warnings(unapplied: &Unapplied) -> Vec<String> {
     warnings
 }
 
-/// For properties that an update could not bring closer to the program than they were after an earlier write.
+/// The warning for properties that AWS returns in the same form after an update as after an earlier write. That form is
+/// then taken to be AWS's normalization of the input.
 pub(in crate::lifecycle) fn own_form(names: &[String]) -> Option<String> {
     (!names.is_empty())
         .then(|| format!("AWS keeps its own form of {}, which a refresh no longer reports as drift", names.join(", ")))

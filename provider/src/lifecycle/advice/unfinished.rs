@@ -1,13 +1,13 @@
 //! Messages about a write that an earlier run left unfinished in the state.
 
-/// The failure that a refresh keeps on record.
+/// The error with which a refresh preserves the engine's record of a failed create.
 pub(in crate::lifecycle) const FAILED_CREATE: &str = "its create did not finish; run `pulumi up` to complete it";
 
 pub(in crate::lifecycle) fn still_running(token: &str) -> String {
     format!("an interrupted request may still be running (request token {token}); `pulumi up` waits for it")
 }
 
-/// For a name that someone else took between the read before a create and the create.
+/// For a name that another caller took between the read before a create and the create.
 pub(in crate::lifecycle) fn collided(id: &str) -> String {
     format!("the interrupted create of {id} failed with AlreadyExists, so this stack does not own it")
 }

@@ -12,13 +12,13 @@ use crate::model::writes::{self, UnseenInput};
 pub(in crate::lifecycle) fn warnings(resource: Resource, olds: Option<&Map>, news: &Map) -> Vec<String> {
     let mut warnings = messages(resource, news);
     if let Some(olds) = olds.filter(|_| !warnings.is_empty()) {
-        let known = messages(resource, olds);
-        warnings.retain(|warning| !known.contains(warning));
+        let old_warnings = messages(resource, olds);
+        warnings.retain(|warning| !old_warnings.contains(warning));
     }
     warnings
 }
 
-/// What a delete cannot do although the inputs ask for it.
+/// The messages for inputs that should affect a delete but cannot.
 pub(in crate::lifecycle) fn of_delete(resource: Resource, inputs: &Map) -> Vec<String> {
     let describe = |UnseenInput { property, advice, .. }| {
         format!("{property} has no effect, because Cloud Control does not pass it to the delete handler; {advice}")

@@ -36,8 +36,8 @@ pub(crate) async fn list(request: ListRequest, sessions: &Sessions, cloud: &AwsC
     let Some(token) = continuation_token else {
         return page(Position { cursor: Cursor::new(query), returned: 0, limit }, page_size, sessions, cloud).await;
     };
-    let (position, repeated) = sessions.resume(&token, &query, limit, page_size)?;
-    match repeated {
+    let (position, cached) = sessions.resume(&token, &query, limit, page_size)?;
+    match cached {
         Some(response) => Ok(response),
         None => Ok(sessions.record(&token, page_size, page(position, page_size, sessions, cloud).await?)),
     }

@@ -97,6 +97,7 @@ fn query_type(handler: &ListHandlerSchema) -> Result<Resource, Failure> {
         default: None,
     });
     let mut properties: Vec<_> = properties.collect();
+    // Two CloudFormation names can have the same SDK name. The required one sorts first and is retained.
     properties.sort_by(|left, right| (&left.name, !left.required).cmp(&(&right.name, !right.required)));
     properties.dedup_by(|left, right| left.name == right.name);
     dynamic_type::intern(&model::Resource { properties, ..model::Resource::default() })

@@ -44,7 +44,7 @@ impl Call<'_> {
             if !self.is_taken_over(&state, &leftover).await
                 && let Err(failure) = self.delete_leftover(&leftover, route).await
             {
-                self.give_up(&leftover, &failure).await;
+                self.warn_not_deleted(&leftover, &failure).await;
             }
         }
         for request in state.open_requests() {
@@ -79,7 +79,7 @@ impl Call<'_> {
         }
         // The properties that made the function fail often make it fail again. Nothing is known to exist, so that must
         // not block the stack.
-        self.give_up(physical, &failure).await;
+        self.warn_not_deleted(physical, &failure).await;
         Ok(())
     }
 
@@ -91,7 +91,7 @@ impl Call<'_> {
         is_taken_over
     }
 
-    async fn give_up(&self, Physical { id, .. }: &Physical, failure: &Failure) {
+    async fn warn_not_deleted(&self, Physical { id, .. }: &Physical, failure: &Failure) {
         self.warn(format!("{failure}\n  note: manually delete anything that the function created for {id}")).await;
     }
 }

@@ -53,7 +53,7 @@ impl CustomResource<'_> {
 }
 
 impl Call<'_> {
-    /// Takes `state`, which began the call as `stored`, to `wanted`. Only the failure of that last step fails the call.
+    /// Takes `state`, which began the call as `stored`, to `wanted`. A failed rollback or clean-up is only a warning.
     async fn converge(&self, stored: &State, state: &mut State, wanted: &Map, route: Route<'_>) -> Result<(), Failure> {
         let plan = state.plan(wanted);
         if let Some(failed) = &plan.roll_back
@@ -74,7 +74,8 @@ impl Call<'_> {
         }
         // If the engine calls Update without any visible reason, it has a failure of the Go provider on record.
         if plan.update || (!stored.is_unfinished() && !stored.plan(wanted).update) {
-            // What a failed update left may hold a name that this one needs. Known resources may still be in use.
+            // A leftover of a failed update may hold a name that this update needs, so it is deleted first. Confirmed
+            // leftovers of the stored state may still be in use, so they wait until after the update.
             let mut abandoned = state.leftovers();
             let known = stored.leftovers();
             abandoned.retain(|leftover| !(leftover.is_confirmed && known.contains(leftover)));

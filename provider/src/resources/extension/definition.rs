@@ -126,7 +126,7 @@ impl Inference {
         let Some(lists) = values.iter().map(|value| value.as_array()).collect::<Option<Vec<_>>>() else {
             return Type::Any;
         };
-        let items: Vec<_> = lists.into_iter().flatten().filter_map(known).collect();
+        let items: Vec<_> = lists.into_iter().flatten().filter_map(known_value).collect();
         Type::Array(Box::new(self.infer(&items, format!("{path}/*"), depth - 1)))
     }
 }
@@ -134,12 +134,12 @@ impl Inference {
 fn values_by_key<'a>(objects: &[&'a Map]) -> BTreeMap<&'a str, Vec<&'a Value>> {
     let mut values = BTreeMap::<_, Vec<_>>::new();
     for (key, value) in objects.iter().copied().flatten() {
-        values.entry(key.as_str()).or_default().extend(known(value));
+        values.entry(key.as_str()).or_default().extend(known_value(value));
     }
     values
 }
 
-fn known(value: &Value) -> Option<&Value> {
+fn known_value(value: &Value) -> Option<&Value> {
     Some(value.unsecret()).filter(|value| !value.is_null() && !value.is_unknown())
 }
 
@@ -149,8 +149,9 @@ fn paths(inputs: &Map, name: &str) -> Result<Vec<String>, CheckFailure> {
         true => path.strip_prefix("/properties/").unwrap_or(path).trim_start_matches('/').to_owned(),
         false => path.replace("[*]", ".*").replace('.', "/"),
     };
-    let read =
-        |list: &Value| list.as_array()?.iter().filter_map(known).map(|path| path.as_str().map(normalize)).collect();
+    let read = |list: &Value| {
+        list.as_array()?.iter().filter_map(known_value).map(|path| path.as_str().map(normalize)).collect()
+    };
     let mut paths: Vec<String> = typed(inputs, name, "a list of strings", read)?.unwrap_or_default();
     paths.sort_unstable();
     paths.dedup();

@@ -19,7 +19,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 
 use definition::Definition;
-use state::{dropped_paths, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
+use state::{dropped_properties, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
 
 mod definition;
 mod identifier;
@@ -105,10 +105,10 @@ impl Extension {
             ignore_changes: flatten_paths(&request.ignore_changes),
         };
         let diff = lifecycle::diff_with(resource_type, &flat, name);
-        let replaces = !diff.replaces.is_empty();
+        let is_replacement = !diff.replaces.is_empty();
         let is_secret =
             [old_inputs, &request.news].iter().any(|inputs| field(inputs, PROPERTIES).is_some_and(Value::is_secret));
-        let nest = |(path, kind): (String, ChangeKind)| match (is_secret, replaces) {
+        let nest = |(path, kind): (String, ChangeKind)| match (is_secret, is_replacement) {
             (true, true) => (PROPERTIES.to_owned(), ChangeKind::UpdateReplace),
             (true, false) => (PROPERTIES.to_owned(), ChangeKind::Update),
             (false, _) if path.starts_with('[') => (format!("{PROPERTIES}{path}"), kind),
@@ -116,7 +116,7 @@ impl Extension {
         };
         Ok(DiffResult {
             detailed: diff.detailed.into_iter().map(nest).collect(),
-            replaces: replaces.then(|| PROPERTIES.to_owned()).into_iter().collect(),
+            replaces: is_replacement.then(|| PROPERTIES.to_owned()).into_iter().collect(),
             stables: Vec::new(),
             ..diff
         })
@@ -185,7 +185,7 @@ impl Extension {
             ));
         }
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
-        let dropped = dropped_paths(&request.olds, [&old_properties, &news]);
+        let dropped = dropped_properties(&request.olds, [&old_properties, &news]);
         let resource = Definition::parse(&request.news)?.metadata(&[&old_properties, &news, &dropped])?;
         let resource_type = self.resource_type(resource);
         let flat = UpdateRequest {

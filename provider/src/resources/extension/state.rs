@@ -35,7 +35,7 @@ pub(super) fn flatten_state(state: &Map) -> Map {
 }
 
 /// The properties that an unfinished update sent and that no inputs have. A patch removes only declared properties.
-pub(super) fn dropped_paths(state: &Map, inputs: [&Map; 2]) -> Map {
+pub(super) fn dropped_properties(state: &Map, inputs: [&Map; 2]) -> Map {
     let mut sent = entries(state.get(PENDING).and_then(|pending| pending.unsecret().get("sent")));
     sent.retain(|name, _| !inputs.iter().any(|inputs| inputs.contains_key(name)));
     sent

@@ -79,14 +79,14 @@ pub(super) fn stream(source: Source) -> (mpsc::Receiver<Part>, Task<Tail>) {
     let (sender, parts) = mpsc::channel(1);
     let task = Task::spawn(move |stop| {
         let content = open(&source)?;
-        let (total, read) = (content.size()?, std::cell::Cell::new(0));
+        let (total, bytes_read) = (content.size()?, std::cell::Cell::new(0));
         let part_size = usize::try_from(MIN_PART_BYTES.max(total / MAX_PARTS)).unwrap_or(usize::MAX);
-        let percent = || (read.get() * 100 / total.max(1)).min(100);
+        let percent = || (bytes_read.get() * 100 / total.max(1)).min(100);
         let mut parts = Parts { sender, part_size, buffer: Vec::new(), hash: Sha256::new(), percent: &percent };
-        let mut count = |bytes| read.set(read.get() + bytes);
+        let mut on_read = |bytes| bytes_read.set(bytes_read.get() + bytes);
         let digest = match content {
-            Content::File(mut file) => hex::encode(copy(&mut file, &mut parts, stop, &mut count)?),
-            Content::Tree(archive) => write_zip(archive, &mut parts, stop, &mut count)?,
+            Content::File(mut file) => hex::encode(copy(&mut file, &mut parts, stop, &mut on_read)?),
+            Content::Tree(archive) => write_zip(archive, &mut parts, stop, &mut on_read)?,
         };
         Ok(Tail { content: parts.buffer.into(), sha256: parts.hash.finalize().into(), digest })
     });
@@ -140,12 +140,12 @@ impl Manifest {
     }
 }
 
-/// Writes a zip file without any trace of the machine, and returns the digest of what it read.
+/// Writes a reproducible zip file, with fixed times and modes, and returns the digest of its files.
 fn write_zip(
     archive: &Archive,
     to: &mut dyn Write,
     stop: &CancellationToken,
-    count: &mut dyn FnMut(u64),
+    on_read: &mut dyn FnMut(u64),
 ) -> Result<String, String> {
     // The earliest possible date, in 1980, turns into an invalid one in some time zones.
     let time = DateTime::from_date_and_time(1990, 1, 1, 0, 0, 0).unwrap_or_default();
@@ -158,7 +158,7 @@ fn write_zip(
         let mode = if file.is_executable { 0o755 } else { 0o644 };
         let options = options.unix_permissions(mode).large_file(file.size >= LARGE_FILE_BYTES);
         zip.start_file(&file.name, options).map_err(unwritable)?;
-        let hash = copy(&mut file, &mut zip, stop, count)?;
+        let hash = copy(&mut file, &mut zip, stop, on_read)?;
         manifest.add(&file, hash);
         Ok(())
     })?;
@@ -171,7 +171,7 @@ fn copy(
     file: &mut File<'_>,
     to: &mut dyn Write,
     stop: &CancellationToken,
-    count: &mut dyn FnMut(u64),
+    on_read: &mut dyn FnMut(u64),
 ) -> Result<[u8; 32], String> {
     let (mut hash, mut buffer) = (Sha256::new(), [0; 64 * 1024]);
     while !stop.is_cancelled() {
@@ -183,7 +183,7 @@ fn copy(
         };
         hash.update(&buffer[..length]);
         to.write_all(&buffer[..length]).map_err(unwritable)?;
-        count(length as u64);
+        on_read(length as u64);
     }
     Err(CANCELED.to_owned())
 }

@@ -25,8 +25,8 @@ pub(super) fn diff(state: &State, news: &Inputs, ignore_changes: &[String]) -> D
     let is_at_same_key = news.key.is_some() && detailed.is_empty();
     // A generated key reveals the digest, so content that becomes secret needs a new one.
     let needs_new_key = news.key.is_none() && news.secrecy.content && !record.secrecy.content && !record.imported;
-    let differs = news.digest.as_ref().is_some_and(|digest| *digest != record.digest || record.overwritten);
-    if (differs || needs_new_key) && !ignores_source(ignore_changes) {
+    let content_changed = news.digest.as_ref().is_some_and(|digest| *digest != record.digest || record.overwritten);
+    if (content_changed || needs_new_key) && !ignores_source(ignore_changes) {
         // The engine deletes a replaced object only after it has updated the resources that use it.
         let kind = if news.key.is_none() { ChangeKind::UpdateReplace } else { ChangeKind::Update };
         detailed.insert(SOURCE.to_owned(), kind);

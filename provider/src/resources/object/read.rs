@@ -67,15 +67,15 @@ fn refresh(record: &mut Record, inputs: &mut Map, live: &LiveObject) {
         return;
     }
     // Only the settings that the program wrote can drift.
-    let (written, found) = (record.settings.clone(), &live.attributes);
+    let (written, live_attributes) = (record.settings.clone(), &live.attributes);
     if written.content_type.is_some() {
-        record.settings.content_type.clone_from(&found.content_type);
+        record.settings.content_type.clone_from(&live_attributes.content_type);
     }
     if written.server_side_encryption.is_some() {
-        record.settings.server_side_encryption.clone_from(&found.encryption);
+        record.settings.server_side_encryption.clone_from(&live_attributes.encryption);
     }
-    if written.kms_key_id.is_some() && found.kms_key != record.kms_key_arn {
-        record.settings.kms_key_id.clone_from(&found.kms_key);
+    if written.kms_key_id.is_some() && live_attributes.kms_key != record.kms_key_arn {
+        record.settings.kms_key_id.clone_from(&live_attributes.kms_key);
     }
     for ((name, old), (_, new)) in written.by_name().into_iter().zip(record.settings.by_name()) {
         if old != new

@@ -31,7 +31,7 @@ pub(super) struct Record {
     pub digest: String,
     pub sha256: String,
     pub settings: Settings,
-    /// S3's name for `kmsKeyId` at the last write.
+    /// The ARN to which S3 resolved `kmsKeyId` at the last write.
     pub kms_key_arn: Option<String>,
     pub secrecy: Secrecy,
     pub current: Write,
@@ -41,7 +41,7 @@ pub(super) struct Record {
     pub imported: bool,
     /// `settings` were imported, and no program has written them.
     pub unclaimed: bool,
-    /// A refresh found other content than `current`.
+    /// A refresh found an object that is not `current`.
     pub overwritten: bool,
 }
 

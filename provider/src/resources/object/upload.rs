@@ -40,7 +40,7 @@ pub(super) struct Uploaded {
 /// The progress of an upload, which outlives its cancellation.
 struct Attempt {
     record: Record,
-    /// The hash of the content, from the moment that the request which creates the object may have been sent.
+    /// The hash of the content. Set just before the request that creates the object is sent.
     committed: Option<[u8; 32]>,
 }
 
@@ -172,7 +172,7 @@ impl Call<'_> {
     }
 }
 
-/// Returns the end of the content, if all of it was what the plan was made for.
+/// Returns the end of the content, or an error if its digest differs from the one that Check computed.
 async fn verified(task: Task<Tail>, upload: &Upload<'_>) -> Result<Tail, Failure> {
     let tail = task.finish().await.map_err(source_failure)?;
     if tail.digest != upload.digest {

@@ -80,7 +80,7 @@ impl Call<'_> {
                 if !inputs.secrecy.content && self.head(&location).await?.is_none() {
                     return Ok((location, None));
                 }
-                // The key is taken after `--replace`, or if the content returns while its old object awaits deletion.
+                // The key is taken after `--replace`, or if the content is reverted while its old object awaits deletion.
                 location.key = generated_key(&prefix, &random_id(), source);
                 location
             }

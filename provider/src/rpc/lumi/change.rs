@@ -19,7 +19,7 @@ pub(super) struct Change {
     news: Field,
     /// Whether `olds` come from a result of Get, which lacks nested write-only values.
     is_adopted: bool,
-    /// The write-only properties that the program has added since then.
+    /// The write-only properties that the program has added since that Get.
     added: Vec<String>,
     /// The properties with values that the program may have removed, or that AWS may have supplied.
     unmanaged: Vec<String>,

@@ -36,8 +36,8 @@ fn is_lumi_program(program: &OsStr) -> bool {
     Path::new(program).file_name().is_some_and(|name| name.to_string_lossy().starts_with(PROGRAM_PREFIX))
 }
 
-/// The engine, which starts a plugin by its name, counts every line on stderr as an error and shows those on stdout.
-/// Called for a request, because the first line must be the port.
+/// Sends the log to stdout if the 2017 engine started the plugin: that engine treats every line on stderr as an error.
+/// Called per request and not at startup, because the first line on stdout must be the port.
 fn route_log() {
     if std::env::args_os().next().is_some_and(|program| is_lumi_program(&program)) {
         log::use_stdout();

@@ -65,12 +65,13 @@ pub(super) fn restore_empty_containers(resource_type: ResourceType, olds: &mut M
     }
 }
 
+/// Returns a value as the 2017 engine stores it: without nulls and empty containers.
 fn as_stored(value: &Value) -> Option<Value> {
     match value {
         Value::Null => None,
-        Value::Array(items) => {
-            Some(items.iter().filter_map(as_stored).collect::<Vec<_>>()).filter(|it| !it.is_empty()).map(Value::from)
-        }
+        Value::Array(items) => Some(items.iter().filter_map(as_stored).collect::<Vec<_>>())
+            .filter(|items| !items.is_empty())
+            .map(Value::from),
         Value::Object(fields) => {
             let fields: Map = fields.iter().filter_map(|(key, field)| Some((key.clone(), as_stored(field)?))).collect();
             (!fields.is_empty()).then(|| fields.into())

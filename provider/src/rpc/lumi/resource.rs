@@ -30,14 +30,14 @@ impl Resource {
     pub(super) fn new(provider: &Arc<Provider>, token: &str, properties: &Map) -> Result<Self, Status> {
         super::route_log();
         let token = current_token(token);
-        let Kind::Standard(subject) = provider.kind(&token, "resource")? else {
+        let Kind::Standard(resource_type) = provider.kind(&token, "resource")? else {
             return Err(Status::unimplemented(format!("{token} needs state that lumirpc does not store; use Pulumi")));
         };
         let type_name = token.rsplit(':').next().unwrap_or_default().to_lowercase();
         let name = properties.get(NAME).and_then(Value::as_str).filter(|name| !name.is_empty()).unwrap_or(&type_name);
         // A unique stack name keeps the handlers from relating calls that only share a name.
         let urn = format!("urn:pulumi:{}::lumi::{token}::{name}", uuid::Uuid::new_v4());
-        Ok(Self { provider: provider.clone(), metadata: subject, urn })
+        Ok(Self { provider: provider.clone(), metadata: resource_type, urn })
     }
 
     pub(super) fn name(&self, properties: &Map) -> Result<String, Status> {
@@ -83,7 +83,11 @@ impl Resource {
     /// Deletes the resource of a failed Create and describes the outcome.
     pub(super) async fn roll_back(&self, id: &str) -> String {
         let resource = format!("{} {id:?}", self.metadata.token());
-        if self.provider.configured().is_ok_and(|it| it.cloud.existed_before(self.metadata.cfn_type(), id)) {
+        if self
+            .provider
+            .configured()
+            .is_ok_and(|configured| configured.cloud.existed_before(self.metadata.cfn_type(), id))
+        {
             return format!("{resource} existed before the Create and was not deleted");
         }
         match self.delete(id.to_owned()).await {

@@ -36,10 +36,10 @@ mod secret_paths;
 pub(super) const VARIABLE: &str = "PULUMI_AWS_NATIVE_RPC_LOG";
 
 /// Keys of the configuration whose values are secret, marked or not.
-const CREDENTIALS: [&str; 3] = ["accessKey", "secretKey", "token"];
+const CREDENTIAL_KEYS: [&str; 3] = ["accessKey", "secretKey", "token"];
 
 /// The fields of requests that hold a configuration: those of Configure, CheckConfig and DiffConfig.
-const CONFIGURATIONS: [&str; 5] = ["args", "variables", "news", "olds", "old_inputs"];
+const CONFIGURATION_FIELDS: [&str; 5] = ["args", "variables", "news", "olds", "old_inputs"];
 
 /// Writes the RPC log, if enabled.
 #[derive(Clone, Default)]
@@ -154,11 +154,11 @@ impl Line {
 }
 
 impl Log {
-    fn write(&self, mut line: Json, configuration: bool) {
+    fn write(&self, mut line: Json, has_configuration: bool) {
         {
             let mut redactor = self.redactor.lock().unwrap_or_else(PoisonError::into_inner);
-            if configuration {
-                credentials(&line["req"], &mut redactor);
+            if has_configuration {
+                learn_credentials(&line["req"], &mut redactor);
             }
             redactor.learn(&line);
             secret_paths::learn_live_values(&mut line, &mut redactor);
@@ -179,10 +179,10 @@ impl Log {
 }
 
 /// Registers the credentials in a configuration as secrets.
-fn credentials(request: &Json, redactor: &mut Redactor) {
-    for key in CREDENTIALS {
+fn learn_credentials(request: &Json, redactor: &mut Redactor) {
+    for key in CREDENTIAL_KEYS {
         let variable = format!("aws-native:config:{key}");
-        for field in CONFIGURATIONS {
+        for field in CONFIGURATION_FIELDS {
             for name in [key, variable.as_str()] {
                 if let Some(text) = request[field][name].as_str() {
                     redactor.learn_text(text);
@@ -191,18 +191,18 @@ fn credentials(request: &Json, redactor: &mut Redactor) {
         }
     }
     // External IDs are often treated as passwords.
-    for (key, member) in
+    for (key, secret_field) in
         [("assumeRole", "externalId"), ("assumeRoles", "externalId"), ("assumeRoleWithWebIdentity", "webIdentityToken")]
     {
-        for field in CONFIGURATIONS {
+        for field in CONFIGURATION_FIELDS {
             for name in [key, &format!("aws-native:config:{key}")] {
                 let role = &request[field][name];
                 let parsed = role.as_str().and_then(|text| serde_json::from_str::<Json>(text).ok());
                 let role = parsed.as_ref().unwrap_or(role);
                 let roles = role.as_array().map_or(std::slice::from_ref(role), Vec::as_slice);
                 let fields = roles.iter().filter_map(Json::as_object).flatten();
-                for text in
-                    fields.filter_map(|(name, value)| value.as_str().filter(|_| name.eq_ignore_ascii_case(member)))
+                for text in fields
+                    .filter_map(|(name, value)| value.as_str().filter(|_| name.eq_ignore_ascii_case(secret_field)))
                 {
                     redactor.learn_text(text);
                     // The provider trims tokens before using them.

@@ -21,7 +21,8 @@ const MIN_LENGTH_IN_KEYS: usize = 8;
 /// The secrets that this process has seen.
 #[derive(Default)]
 pub(super) struct Redactor {
-    numbers: HashMap<String, usize>,
+    /// The N of `[secret N]`, by secret.
+    ordinals: HashMap<String, usize>,
     matcher: SecretMatcher,
 }
 
@@ -35,7 +36,7 @@ impl Redactor {
     pub(super) fn learn_bare(&mut self, json: &mut Json) {
         match json {
             Json::Array(items) => items.iter_mut().for_each(|item| self.learn_bare(item)),
-            Json::Object(members) => members.values_mut().for_each(|member| self.learn_bare(member)),
+            Json::Object(fields) => fields.values_mut().for_each(|field| self.learn_bare(field)),
             Json::Number(number) if number.to_string().len() < MIN_SECRET_LENGTH => {
                 self.walk(json, true);
                 self.hide_below(json, true);
@@ -45,12 +46,12 @@ impl Redactor {
     }
 
     pub(super) fn learn_text(&mut self, text: &str) {
-        if text.is_empty() || Unknown::from_sentinel(text).is_some() || self.numbers.contains_key(text) {
+        if text.is_empty() || Unknown::from_sentinel(text).is_some() || self.ordinals.contains_key(text) {
             return;
         }
-        let number = self.numbers.len() + 1;
-        self.numbers.insert(text.to_owned(), number);
-        self.matcher.learn(text, &placeholder(number));
+        let ordinal = self.ordinals.len() + 1;
+        self.ordinals.insert(text.to_owned(), ordinal);
+        self.matcher.learn(text, &placeholder(ordinal));
         if let Some(document) = document(text) {
             self.walk(&document, true);
         }
@@ -61,12 +62,12 @@ impl Redactor {
             Json::String(text) if secret => self.learn_text(text),
             Json::Number(number) if secret => self.learn_text(&number.to_string()),
             Json::Array(items) => items.iter().for_each(|item| self.walk(item, secret)),
-            Json::Object(members) => match secret_content(json) {
+            Json::Object(fields) => match secret_content(json) {
                 Some(content) => self.walk(content, true),
                 None => {
-                    for (name, member) in members {
-                        let checkpoint = state_keys::is_envelope(name);
-                        self.walk(if checkpoint { unwrapped(member) } else { member }, secret);
+                    for (name, field) in fields {
+                        let is_envelope = state_keys::is_envelope(name);
+                        self.walk(if is_envelope { unwrapped(field) } else { field }, secret);
                     }
                 }
             },
@@ -76,7 +77,7 @@ impl Redactor {
 
     /// Redacts a formatted message.
     pub(super) fn hide(&self, json: &mut Json) {
-        if !self.numbers.is_empty() {
+        if !self.ordinals.is_empty() {
             self.hide_below(json, false);
         }
     }
@@ -87,18 +88,19 @@ impl Redactor {
             Json::String(text) => self.hide_text(text),
             Json::Number(number) => {
                 let text = number.to_string();
-                if let Some(number) = self.numbers.get(&text).filter(|_| secret || text.len() >= MIN_SECRET_LENGTH) {
-                    *json = json!(number);
+                if let Some(ordinal) = self.ordinals.get(&text).filter(|_| secret || text.len() >= MIN_SECRET_LENGTH) {
+                    // The replacement is a number too, so that the value keeps its type in a replay.
+                    *json = json!(ordinal);
                 }
             }
             Json::Array(items) => items.iter_mut().for_each(|item| self.hide_below(item, secret)),
-            Json::Object(members) => {
-                let marked = members.get(SIGNATURE_KEY).and_then(Json::as_str) == Some(SECRET_SIGNATURE);
-                for (name, mut member) in std::mem::take(members) {
+            Json::Object(fields) => {
+                let marked = fields.get(SIGNATURE_KEY).and_then(Json::as_str) == Some(SECRET_SIGNATURE);
+                for (name, mut field) in std::mem::take(fields) {
                     if name != SIGNATURE_KEY {
-                        self.hide_below(&mut member, secret || (marked && name == "value"));
+                        self.hide_below(&mut field, secret || (marked && name == "value"));
                     }
-                    members.insert(self.matcher.replaced(&name, MIN_LENGTH_IN_KEYS).unwrap_or(name), member);
+                    fields.insert(self.matcher.replaced(&name, MIN_LENGTH_IN_KEYS).unwrap_or(name), field);
                 }
             }
             Json::Null | Json::Bool(_) => {}
@@ -107,8 +109,8 @@ impl Redactor {
 
     /// Redacts a string. A very short secret must match the whole string.
     pub(super) fn hide_text(&self, text: &mut String) {
-        if let Some(number) = self.numbers.get(text.as_str()) {
-            *text = placeholder(*number);
+        if let Some(ordinal) = self.ordinals.get(text.as_str()) {
+            *text = placeholder(*ordinal);
         } else if let Some(replaced) = self.matcher.replaced(text, MIN_SECRET_LENGTH) {
             *text = replaced;
         }

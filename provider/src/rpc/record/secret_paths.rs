@@ -36,7 +36,7 @@ pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
 fn sent_secrets(state: &Json) -> Json {
     fn stand_in(paths: &Json) -> Json {
         match paths {
-            Json::Object(members) => members.iter().map(|(name, node)| (name.clone(), stand_in(node))).collect(),
+            Json::Object(entries) => entries.iter().map(|(name, node)| (name.clone(), stand_in(node))).collect(),
             Json::Bool(true) => json!({ value::json::SIGNATURE_KEY: protocol::codec::SECRET_SIGNATURE, "value": "" }),
             _ => Json::Null,
         }
@@ -51,18 +51,18 @@ fn learn(known: &[&Json], live: &mut Json, redactor: &mut Redactor) {
         return;
     }
     match live {
-        Json::Object(members) if secret.iter().all(|value| value.is_object() && secret_content(value).is_none()) => {
+        Json::Object(entries) if secret.iter().all(|value| value.is_object() && secret_content(value).is_none()) => {
             let fields: Vec<_> = known.iter().filter_map(|value| value.as_object()).flatten().collect();
-            for (name, member) in members {
+            for (name, child) in entries {
                 let same = fields.iter().filter(|(key, _)| is_same_name(key, name));
-                learn(&same.map(|(_, value)| *value).collect::<Vec<_>>(), member, redactor);
+                learn(&same.map(|(_, value)| *value).collect::<Vec<_>>(), child, redactor);
             }
         }
         Json::Array(items) if secret.iter().all(|value| value.is_array()) => {
             let elements: Vec<_> = known.iter().filter_map(|value| value.as_array()).flatten().collect();
             items.iter_mut().for_each(|item| learn(&elements, item, redactor));
         }
-        // The request has the same value in clear, such as in another list element.
+        // The request has the same value in plaintext, such as in another list element.
         _ if known.iter().any(|value| *value == live) => {}
         _ => redactor.learn_bare(live),
     }
@@ -71,9 +71,9 @@ fn learn(known: &[&Json], live: &mut Json, redactor: &mut Redactor) {
 fn has_secret(json: &Json) -> bool {
     match json {
         Json::Array(items) => items.iter().any(has_secret),
-        Json::Object(members) => {
+        Json::Object(entries) => {
             secret_content(json).is_some()
-                || members.iter().any(|(name, member)| !state_keys::is_envelope(name) && has_secret(member))
+                || entries.iter().any(|(name, child)| !state_keys::is_envelope(name) && has_secret(child))
         }
         _ => false,
     }

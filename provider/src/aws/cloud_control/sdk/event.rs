@@ -10,7 +10,7 @@ use super::malformed;
 use crate::aws::cloud_control::api::RequestError;
 use crate::aws::cloud_control::event::{Event, Hook, Status};
 
-pub(super) fn id_of(response: &impl RequestId) -> Option<String> {
+pub(super) fn request_id_of(response: &impl RequestId) -> Option<String> {
     response.request_id().map(str::to_owned)
 }
 

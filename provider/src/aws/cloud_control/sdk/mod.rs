@@ -21,7 +21,7 @@ use crate::aws::identity::codes::Kind;
 use crate::aws::identity::http::{self, RejectedResponse};
 use crate::aws::identity::is_transient_status;
 use crate::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
-use event::{event_of, id_of, with_default_status};
+use event::{event_of, request_id_of, with_default_status};
 
 pub(super) mod event;
 mod list;
@@ -53,19 +53,19 @@ impl Api for SdkApi {
                 let request = client.create_resource().type_name(type_name).desired_state(desired);
                 let request = request.client_token(token).set_role_arn(role());
                 let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
-                response.map(|response| (id_of(&response), response.progress_event))
+                response.map(|response| (request_id_of(&response), response.progress_event))
             }
             Mutation::Update { identifier, patch } => {
                 let request = client.update_resource().type_name(type_name).identifier(identifier);
                 let request = request.patch_document(patch).client_token(token).set_role_arn(role());
                 let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
-                response.map(|response| (id_of(&response), response.progress_event))
+                response.map(|response| (request_id_of(&response), response.progress_event))
             }
             Mutation::Delete { identifier } => {
                 let request = client.delete_resource().type_name(type_name).identifier(identifier);
                 let request = request.client_token(token).set_role_arn(role());
                 let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
-                response.map(|response| (id_of(&response), response.progress_event))
+                response.map(|response| (request_id_of(&response), response.progress_event))
             }
         };
         match response {
@@ -79,7 +79,7 @@ impl Api for SdkApi {
         let request = self.client.get_resource_request_status().request_token(request_token);
         match Box::pin(request.send()).await.map_err(|error| FailedCall::new(CALL, error)) {
             Ok(response) => {
-                let request_id = id_of(&response);
+                let request_id = request_id_of(&response);
                 event_of(CALL, response.progress_event, response.hooks_progress_event, request_id)
             }
             Err(failed) => failed.event(false),
@@ -105,17 +105,18 @@ impl Api for SdkApi {
         const CALL: &str = "ListResourceRequests";
         let statuses = [OperationStatus::Pending, OperationStatus::InProgress, OperationStatus::CancelInProgress];
         let filter = ResourceRequestStatusFilter::builder().set_operation_statuses(Some(statuses.into())).build();
-        let once = aws_sdk_cloudcontrol::config::Builder::new().retry_config(RetryConfig::disabled());
+        let no_retries = aws_sdk_cloudcontrol::config::Builder::new().retry_config(RetryConfig::disabled());
         let mut found = Vec::new();
-        let mut next = None;
+        let mut page_token = None;
         for _ in 0..MAX_REQUEST_PAGES {
             let request = self.client.list_resource_requests().resource_request_status_filter(filter.clone());
-            let request = request.max_results(100).set_next_token(next).customize().config_override(once.clone());
+            let request =
+                request.max_results(100).set_next_token(page_token).customize().config_override(no_retries.clone());
             let page = Box::pin(request.send()).await.map_err(|error| request_error(CALL, error))?;
             let events = page.resource_request_status_summaries.unwrap_or_default();
             found.extend(events.into_iter().filter_map(|event| event_of(CALL, Some(event), None, None).ok()));
-            next = page.next_token.filter(|token| !token.is_empty());
-            if next.is_none() {
+            page_token = page.next_token.filter(|token| !token.is_empty());
+            if page_token.is_none() {
                 break;
             }
         }

@@ -21,7 +21,7 @@ pub(super) fn document(text: &str) -> Json {
 /// Formats an event with the API's field names. `RetryAfter` is relative.
 pub(super) fn event_json(event: &Event) -> Json {
     let retry_after = event.retry_after.map(|after| format!("{{now+{}s}}", after.as_secs_f64()));
-    let progress = members([
+    let progress = string_object([
         ("TypeName", event.type_name.clone()),
         ("Operation", event.operation.clone()),
         ("OperationStatus", Some(event.status.name().to_owned())),
@@ -39,16 +39,16 @@ pub(super) fn event_json(event: &Event) -> Json {
 }
 
 fn hook_json(hook: &Hook) -> Json {
-    let given = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
-    members([
-        ("HookTypeName", given(&hook.name)),
-        ("HookTypeArn", given(&hook.arn)),
-        ("HookTypeVersionId", given(&hook.version)),
-        ("InvocationPoint", given(&hook.invocation_point)),
-        ("HookStatus", given(&hook.status)),
+    let non_empty = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+    string_object([
+        ("HookTypeName", non_empty(&hook.name)),
+        ("HookTypeArn", non_empty(&hook.arn)),
+        ("HookTypeVersionId", non_empty(&hook.version)),
+        ("InvocationPoint", non_empty(&hook.invocation_point)),
+        ("HookStatus", non_empty(&hook.status)),
         ("HookEventTime", hook.time.clone()),
-        ("HookStatusMessage", given(&hook.message)),
-        ("FailureMode", given(&hook.failure_mode)),
+        ("HookStatusMessage", non_empty(&hook.message)),
+        ("FailureMode", non_empty(&hook.failure_mode)),
     ])
 }
 
@@ -62,15 +62,16 @@ pub(super) fn error_json(error: &RequestError) -> Json {
         CloudErrorKind::Malformed => "(malformed answer)",
         CloudErrorKind::MadeBefore => "(made before)",
     };
-    members([
+    string_object([
         ("code", Some(code.to_owned())),
         ("message", Some(error.message.clone())),
         ("requestId", error.request_id.clone()),
     ])
 }
 
-fn members<const N: usize>(members: [(&str, Option<String>); N]) -> Json {
-    let present = members.into_iter().filter_map(|(name, text)| Some((name.to_owned(), Json::String(text?))));
+/// Builds an object of the fields that have a value.
+fn string_object<const N: usize>(fields: [(&str, Option<String>); N]) -> Json {
+    let present = fields.into_iter().filter_map(|(name, text)| Some((name.to_owned(), Json::String(text?))));
     Json::Object(present.collect::<JsonMap<_, _>>())
 }
 

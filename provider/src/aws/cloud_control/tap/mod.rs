@@ -77,8 +77,8 @@ impl Call {
             Err(error) => ("error", error_json(error)),
         };
         self.observed.with(|seen| {
-            if let Some(Json::Object(members)) = seen.calls.get_mut(self.index) {
-                members.insert(name.to_owned(), json);
+            if let Some(Json::Object(fields)) = seen.calls.get_mut(self.index) {
+                fields.insert(name.to_owned(), json);
             }
         });
     }
@@ -160,9 +160,9 @@ mod tests {
     use crate::aws::cloud_control::event::{Hook, Status};
 
     /// Returns fixed responses.
-    struct Always;
+    struct FixedApi;
 
-    impl Api for Always {
+    impl Api for FixedApi {
         async fn submit(&self, _: &str, _: Mutation<'_>, _: &str) -> Result<Event, RequestError> {
             Ok(Event {
                 request_token: Some("r".to_owned()),
@@ -201,7 +201,7 @@ mod tests {
     #[tokio::test]
     async fn calls_are_captured_with_their_responses() {
         let observed = Observed::default();
-        let cloud = Tapped(Always);
+        let cloud = Tapped(FixedApi);
         observing(observed.clone(), async {
             let create = Mutation::Create { desired: r#"{"N":"x"}"# };
             let _ = cloud.submit("A::B::C", create, "c-1").await;
@@ -242,6 +242,6 @@ mod tests {
     #[tokio::test]
     async fn nothing_is_captured_outside_a_scope() {
         record_message("info", "not captured");
-        assert!(Tapped(Always).get("A::B::C", "i").await.is_ok());
+        assert!(Tapped(FixedApi).get("A::B::C", "i").await.is_ok());
     }
 }

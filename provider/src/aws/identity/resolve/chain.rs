@@ -76,7 +76,7 @@ impl Resolver<'_> {
     /// Whether the selected profile builds on `keys`, as with `credential_source = Environment`. Then they do not compete.
     fn profile_uses(&self, keys: &Source) -> bool {
         let source = self.profile_chain().map(|chain| chain.source);
-        matches!((source, keys), (Ok(Source::Keys(own)), Source::Keys(keys)) if own == *keys)
+        matches!((source, keys), (Ok(Source::Keys(profile_keys)), Source::Keys(keys)) if profile_keys == *keys)
     }
 
     fn environment_keys(&self) -> Option<Source> {
@@ -91,19 +91,21 @@ impl Resolver<'_> {
         let mut roles = Vec::new();
         let mut visited = BTreeSet::new();
         let source = loop {
-            let is_linked = !visited.is_empty();
+            let is_source_profile = !visited.is_empty();
             // A profile may name itself as its source: the second visit contributes only its credentials.
             let role_arn = profile.get("role_arn").filter(|_| visited.insert(profile.name));
-            let link = role_arn.and(profile.get("source_profile")).filter(|_| !is_linked || keys(profile).is_none());
+            let source_profile =
+                role_arn.and(profile.get("source_profile")).filter(|_| !is_source_profile || keys(profile).is_none());
             let role = role_arn.map(|arn| role(arn, profile));
-            let Some(link) = link else {
+            let Some(source_profile) = source_profile else {
                 let source = match self.own_source(profile)? {
                     Some(source) => source,
-                    None if is_linked => {
+                    None if is_source_profile => {
                         return Err(self.invalid(profile, "it is a source_profile without credentials"));
                     }
                     None => self.machine_source(),
                 };
+                // A web identity source assumes the profile's role itself.
                 roles.extend(role.filter(|_| !matches!(source, Source::WebIdentity(_))));
                 break source;
             };
@@ -114,14 +116,15 @@ impl Resolver<'_> {
                 return Err(self.invalid(profile, "the chain of source profiles is too long"));
             }
             roles.extend(role);
-            profile = self.profiles.get(link).ok_or_else(|| {
-                let MissingCredentials { what, next } = self.profiles.not_found(link, "source_profile");
+            profile = self.profiles.get(source_profile).ok_or_else(|| {
+                let MissingCredentials { what, next } = self.profiles.not_found(source_profile, "source_profile");
                 MissingCredentials::new(
                     format!("the role of {} cannot be assumed: {what}", self.describe(profile)),
                     next,
                 )
             })?;
         };
+        // The walk began at the role that is assumed last.
         roles.reverse();
         Ok(Chain { source, roles })
     }

@@ -51,6 +51,7 @@ impl Profiles {
         }
         for (header, values) in merged.read(credentials_path) {
             let target = match header.split_once(' ') {
+                // The `profile` prefix is valid only in the config file.
                 Some(("profile", _)) => continue,
                 Some(("sso-session" | "services", _)) => &mut merged.sections,
                 _ => &mut merged.profiles,

@@ -46,14 +46,15 @@ impl State {
         self.creation != Creation::Succeeded || self.failed_update.is_some() || !self.leftovers.is_empty()
     }
 
-    /// Plans the way to `wanted`.
+    /// Plans the events that lead to `wanted`.
     ///
     /// A function acts on the difference between the old and the new properties. After a failed A → B, neither A → C nor
     /// B → C covers every property that may differ from C, so B → A comes first. A retry of A → B needs no rollback.
     pub(crate) fn plan(&self, wanted: &Map) -> Plan {
         let failed = self.failed_update.as_ref().map(|request| &request.inputs);
-        let update = !is_same(&INPUTS, &self.inputs, wanted) || failed.is_some_and(|old| is_same(&INPUTS, old, wanted));
-        let is_retry = update && failed.is_some_and(|old| is_same(&[PROPERTIES], old, wanted));
+        let update =
+            !is_same(&INPUTS, &self.inputs, wanted) || failed.is_some_and(|failed| is_same(&INPUTS, failed, wanted));
+        let is_retry = update && failed.is_some_and(|failed| is_same(&[PROPERTIES], failed, wanted));
         Plan { roll_back: failed.filter(|_| !is_retry).cloned(), update }
     }
 
@@ -140,8 +141,8 @@ impl State {
     }
 
     pub(super) fn add_leftover(&mut self, id: &str, inputs: &Map, is_confirmed: bool) {
-        let is_known = self.leftovers.get(id).is_some_and(|known| known.is_confirmed);
-        if id != self.physical_id() && !is_known {
+        let is_already_confirmed = self.leftovers.get(id).is_some_and(|known| known.is_confirmed);
+        if id != self.physical_id() && !is_already_confirmed {
             self.leftovers.insert(id.to_owned(), Physical { id: id.to_owned(), inputs: inputs.clone(), is_confirmed });
         }
     }
@@ -166,8 +167,8 @@ fn is_same(names: &[&str], olds: &Map, news: &Map) -> bool {
 
 /// Whether an id is a Lambda log stream name, such as `2024/04/30/[$LATEST]0a1b`.
 ///
-/// AWS's `cfn-response` module sends that if the function passes no id, as error handlers rarely do. It names no resource,
-/// and a function that deletes by its properties would take a Delete event for it as one for the current resource.
+/// AWS's `cfn-response` module sends that if the function passes no id, which is usual in error handlers. It names no
+/// resource, and a function that deletes by its properties would take a Delete event for it as one for the current resource.
 fn is_log_stream(id: &str) -> bool {
     let parts: Vec<_> = id.splitn(4, '/').collect();
     let [year, month, day, rest] = parts.as_slice() else { return false };

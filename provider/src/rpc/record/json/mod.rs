@@ -61,7 +61,7 @@ impl Fields {
 /// Formats a `Struct`. Undecodable bytes are omitted, because they may contain secrets.
 fn structure(bytes: &[u8]) -> Json {
     match decode(bytes, DecodeOptions::KEEP) {
-        Ok(members) => members.iter().map(|(name, value)| (name.clone(), enveloped(value))).collect(),
+        Ok(fields) => fields.iter().map(|(name, value)| (name.clone(), enveloped(value))).collect(),
         Err(_) => json!(format!("({} undecodable bytes)", bytes.len())),
     }
 }
@@ -72,7 +72,7 @@ fn enveloped(value: &Value) -> Json {
         Value::Secret(inner) => json!({ SIGNATURE_KEY: SECRET_SIGNATURE, "value": enveloped(inner) }),
         Value::Unknown(unknown) => json!(unknown.sentinel()),
         Value::Array(items) => items.iter().map(enveloped).collect(),
-        Value::Object(members) => members.iter().map(|(name, value)| (name.clone(), enveloped(value))).collect(),
+        Value::Object(fields) => fields.iter().map(|(name, value)| (name.clone(), enveloped(value))).collect(),
         // Outputs and references have been resolved to plain values by now.
         plain => value::json::to_json(plain).unwrap_or_else(|_| json!(format!("({})", plain.type_name()))),
     }
