@@ -10,7 +10,8 @@ use crate::aws::cloud_control;
 use crate::diagnostics::redact::Secrets;
 use crate::model::convert::ConvertError;
 
-/// Returns the Cloud Control parameters of an operation. Only the program's custom timeout bounds a mutation as a whole, retries included.
+/// Returns the Cloud Control parameters of an operation. Only the program's custom timeout bounds a mutation as a
+/// whole, retries included.
 pub(super) fn operation<'a>(
     resource: Resource,
     operation: Operation,

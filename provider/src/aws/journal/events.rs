@@ -1,7 +1,8 @@
 //! Records the Create and Update events of custom resources.
 //!
-//! A function has no client token, so an event cannot be resumed. But if the process dies before it responds to the engine, the
-//! function may create a resource that no state lists. The next run reports the entry once, with the response's location.
+//! A function has no client token, so an event cannot be resumed. But if the process dies before it responds to the
+//! engine, the function may create a resource that no state lists. The next run reports the entry once, with the
+//! response's location.
 
 use super::{Entry, Journal, Outcome};
 

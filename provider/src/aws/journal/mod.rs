@@ -212,8 +212,8 @@ impl Journal {
 
     /// [`Self::settle`] for a state that was created at `created_at`, in Unix milliseconds, if that is known.
     ///
-    /// After a delete-before-replace, the engine keeps the deleted resource's state until the create has returned. That state
-    /// can have the same identifier, but it is older than the entry and proves nothing.
+    /// After a delete-before-replace, the engine keeps the deleted resource's state until the create has returned. That
+    /// state can have the same identifier, but it is older than the entry and proves nothing.
     pub(crate) fn settle_unless_older(&self, urn: &str, identifier: &str, created_at: Option<f64>) {
         let began = self.unfinished(urn).map(|entry| Duration::from_secs(entry.began).as_secs_f64() * 1000.0);
         match created_at.zip(began) {

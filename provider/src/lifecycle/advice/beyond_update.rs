@@ -71,8 +71,9 @@ fn causes<'p>(resource: Resource, plan: &'p Plan, message: &str, is_not_updatabl
     if !named.is_empty() || !mentions::properties(resource, message).is_empty() {
         return named;
     }
-    // A schema that lists conditional properties specifies when its handler rejects a change. Other schemas may be incomplete:
-    // that of an EC2 volume lists nothing, and the handler reports that "properties other than … cannot be updated".
+    // A schema that lists conditional properties specifies when its handler rejects a change. Other schemas may be
+    // incomplete: that of an EC2 volume lists nothing, and the handler reports that "properties other than … cannot be
+    // updated".
     let is_incomplete =
         resource.conditional_create_only().is_empty() && (!is_not_updatable || resource.create_only().is_empty());
     if suspects.is_empty() && is_incomplete { changed } else { suspects }

@@ -168,7 +168,8 @@ fn is_same(names: &[&str], olds: &Map, news: &Map) -> bool {
 /// Whether an id is a Lambda log stream name, such as `2024/04/30/[$LATEST]0a1b`.
 ///
 /// AWS's `cfn-response` module sends that if the function passes no id, which is usual in error handlers. It names no
-/// resource, and a function that deletes by its properties would take a Delete event for it as one for the current resource.
+/// resource, and a function that deletes by its properties would take a Delete event for it as one for the current
+/// resource.
 fn is_log_stream(id: &str) -> bool {
     let parts: Vec<_> = id.splitn(4, '/').collect();
     let [year, month, day, rest] = parts.as_slice() else { return false };
