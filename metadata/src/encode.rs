@@ -37,6 +37,7 @@ struct Encoder<'m> {
     resource: &'m model::Resource,
     words: Vec<u32>,
     strings: String,
+    /// The offset in `strings` of each interned string.
     starts: Vec<u32>,
     known_strings: HashMap<&'m str, u32>,
     known_lists: HashMap<&'m [String], u32>,
@@ -99,7 +100,7 @@ impl<'m> Encoder<'m> {
 
     /// Appends the string table and checks the limits of the format.
     fn finish(mut self) -> Result<Encoded, EncodeError> {
-        self.words[layout::STRING_TABLE] = self.here();
+        self.words[layout::STRING_TABLE] = self.next_offset();
         self.starts.push(truncated(self.strings.len()));
         self.words.append(&mut self.starts);
         let fits = self.words.len() < 1 << (u32::BITS - layout::TAG_BITS) && u32::try_from(self.strings.len()).is_ok();
@@ -285,12 +286,12 @@ impl<'m> Encoder<'m> {
     }
 
     fn append(&mut self, block: &[u32]) -> u32 {
-        let offset = self.here();
+        let offset = self.next_offset();
         self.words.extend_from_slice(block);
         offset
     }
 
-    fn here(&self) -> u32 {
+    fn next_offset(&self) -> u32 {
         truncated(self.words.len())
     }
 

@@ -1,8 +1,8 @@
 //! The binary layout of a record. [`crate::encode()`] writes this layout, [`crate::view`] reads it.
 //!
 //! A record is one string pool and one list of `u32` words. Words refer to each other by offset and to text by the
-//! index of a string, so a record holds no address and costs the loader nothing. Offset 0 is the header and
-//! therefore means "none" everywhere.
+//! index of a string, so a record contains no pointers for the loader to relocate. Offset 0 is the header and therefore
+//! means "none" everywhere.
 //!
 //! | structure | words |
 //! |---|---|
@@ -11,7 +11,7 @@
 //! | string list | count, then one string index each |
 //! | properties | `count << 1 \| same_order`, then [`PROPERTY_WORDS`] per property in order of SDK name, then, unless `same_order`, the property indexes in order of CloudFormation name |
 //! | property | SDK name, CloudFormation name, type, `(default string index + 1) << 2 \| required << 1 \| input` (0 = no default) |
-//! | type | `payload << 4 \| tag`; the payload is an offset to a string list (enum), to a type (array, map), to a count and so many types (union), or the index of an object type |
+//! | type | `payload << 4 \| tag`; the payload is an offset to a string list (enum), to a type (array, map), to a count and that many types (union), or the index of an object type |
 //! | object types | count, then token and offset of the properties for each |
 //! | handler | `timeout in minutes + 1` (0 = not stated), offset of the permissions |
 //! | tags | property, `style << 1 \| updatable` |

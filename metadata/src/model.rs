@@ -25,7 +25,7 @@ pub struct Resource {
     pub conditional_create_only: Vec<String>,
     /// Paths that the service sets.
     pub read_only: Vec<String>,
-    /// Paths that are accepted but, by the schema, never returned.
+    /// Paths that are accepted but, according to the schema, never returned.
     pub write_only: Vec<String>,
     /// Paths of arrays whose order carries no meaning; a path may end in `*` for directly nested arrays.
     pub unordered: Vec<String>,

@@ -40,19 +40,19 @@ impl Regions {
     #[must_use]
     pub fn is_offered(self, position: usize, region: &str) -> Option<bool> {
         let index = self.names.binary_search(&region).ok()?;
-        self.contains(self.set(position)?, index)
+        self.contains(self.set_index(position)?, index)
     }
 
     /// The regions that offer the type of the record at `position`, in ascending order; `None` when nothing is known.
     #[must_use]
     pub fn offering(self, position: usize) -> Option<impl Iterator<Item = &'static str> + Clone> {
-        let set = self.set(position)?;
+        let set = self.set_index(position)?;
         let offered = move |index| self.contains(set, index) == Some(true);
         Some(self.names.iter().enumerate().filter(move |(index, _)| offered(*index)).map(|(_, name)| *name))
     }
 
     /// The 0-based set index of a record.
-    fn set(self, position: usize) -> Option<usize> {
+    fn set_index(self, position: usize) -> Option<usize> {
         usize::from(*self.of_record.get(position)?).checked_sub(1)
     }
 

@@ -35,8 +35,8 @@ pub enum Detail {
 
 /// Returns the first recognized detail of a status.
 pub fn detail(status: &Status) -> Option<Detail> {
-    let inside = google_rpc::Status::decode(status.details()).ok()?;
-    inside.details.iter().find_map(|any| {
+    let decoded = google_rpc::Status::decode(status.details()).ok()?;
+    decoded.details.iter().find_map(|any| {
         let value = any.value.as_slice();
         match any.type_url.rsplit('/').next()? {
             "pulumirpc.ErrorResourceInitFailed" => ErrorResourceInitFailed::decode(value).ok().map(Detail::InitFailed),

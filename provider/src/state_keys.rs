@@ -18,7 +18,7 @@ pub(crate) const LAST_WRITE: &str = "__lastWrite";
 /// The key of the values that a read should return although the outputs lack them.
 pub(crate) const EXPECTED: &str = "__expected";
 
-/// The key of a write that failed or whose end nothing has observed.
+/// The key of a write that failed or whose outcome is unknown.
 pub(crate) const PENDING: &str = "__pending";
 
 /// The key of the time of a create that may have overwritten a resource with the same identifier.

@@ -90,7 +90,7 @@ struct Unrepresentable {
 }
 
 impl Unrepresentable {
-    fn at(kind: &'static str) -> Self {
+    fn new(kind: &'static str) -> Self {
         Self { kind, path: Vec::new() }
     }
 
@@ -114,7 +114,7 @@ fn convert(value: &Value) -> Result<serde_json::Value, Unrepresentable> {
         Value::Null | Value::Unknown(_) => serde_json::Value::Null,
         Value::Bool(value) => serde_json::Value::Bool(*value),
         Value::Number(value) => {
-            serde_json::Value::Number(number(*value).ok_or(Unrepresentable::at("a number that is not finite"))?)
+            serde_json::Value::Number(number(*value).ok_or(Unrepresentable::new("a number that is not finite"))?)
         }
         Value::String(value) => serde_json::Value::String(value.clone()),
         Value::Array(items) => {
@@ -128,8 +128,8 @@ fn convert(value: &Value) -> Result<serde_json::Value, Unrepresentable> {
             Some(value) => convert(value)?,
         },
         Value::Asset(asset) => convert_asset(asset),
-        Value::Archive(_) => return Err(Unrepresentable::at("an archive")),
-        Value::Reference(_) => return Err(Unrepresentable::at("a resource reference")),
+        Value::Archive(_) => return Err(Unrepresentable::new("an archive")),
+        Value::Reference(_) => return Err(Unrepresentable::new("a resource reference")),
     })
 }
 
@@ -216,19 +216,19 @@ impl<'de> Visitor<'de> for DepthLimited {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut access: A) -> Result<Value, A::Error> {
-        let level = self.inner()?;
+        let inner = self.inner()?;
         let mut items = Vec::new();
-        while let Some(item) = access.next_element_seed(level)? {
+        while let Some(item) = access.next_element_seed(inner)? {
             items.push(item);
         }
         Ok(Value::Array(items))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut access: A) -> Result<Value, A::Error> {
-        let level = self.inner()?;
+        let inner = self.inner()?;
         let mut properties = Map::new();
         while let Some(key) = access.next_key::<String>()? {
-            properties.insert(key, access.next_value_seed(level)?);
+            properties.insert(key, access.next_value_seed(inner)?);
         }
         Ok(Value::Object(properties))
     }

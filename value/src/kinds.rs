@@ -65,7 +65,7 @@ impl Unknown {
 
 /// A possibly unknown value with its secretness and dependencies.
 ///
-/// The codec flattens outputs when decoding, so a provider never sees one.
+/// Only the codec's lossless decoding keeps outputs, so a provider never sees one.
 #[derive(Clone, PartialEq, Default)]
 pub struct Output {
     /// The value; `None` when it is unknown.
@@ -78,7 +78,7 @@ pub struct Output {
 
 /// A reference to another resource.
 ///
-/// The codec flattens references when it reads them, so a provider never sees one.
+/// Only the codec's lossless decoding keeps references, so a provider never sees one.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Reference {
     /// The URN of the resource.

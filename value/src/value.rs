@@ -126,7 +126,7 @@ impl Value {
 
     /// Calls `change` on each direct child of an array, object or secret.
     ///
-    /// Outputs and references are skipped, because the codec has already flattened them.
+    /// Outputs and references are not entered. A provider receives them already flattened.
     pub fn each_child_mut(&mut self, change: impl FnMut(&mut Self)) {
         match self {
             Self::Array(items) => items.iter_mut().for_each(change),

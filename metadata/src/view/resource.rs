@@ -141,7 +141,7 @@ impl Resource {
         self.list(layout::READ_ONLY)
     }
 
-    /// Paths that are accepted but, by the schema, never returned.
+    /// Paths that are accepted but, according to the schema, never returned.
     #[must_use]
     pub fn write_only(self) -> StrList {
         self.list(layout::WRITE_ONLY)
@@ -162,7 +162,7 @@ impl Resource {
     /// The tagging configuration; `None` when the type has no tags property.
     #[must_use]
     pub fn tags(self) -> Option<Tags> {
-        let offset = self.present(layout::TAGS)?;
+        let offset = self.nonzero_offset(layout::TAGS)?;
         let word = self.record.word(offset + 1);
         Some(Tags {
             property: self.record.text_at(offset),
@@ -174,8 +174,8 @@ impl Resource {
     /// The auto-naming rule, if any.
     #[must_use]
     pub fn auto_name(self) -> Option<AutoName> {
-        let offset = self.present(layout::AUTO_NAME)?;
-        let suffix_rule = self.present(offset + 3).map(|rule| SuffixRule {
+        let offset = self.nonzero_offset(layout::AUTO_NAME)?;
+        let suffix_rule = self.nonzero_offset(offset + 3).map(|rule| SuffixRule {
             field: self.record.text_at(rule),
             equals: self.record.word(rule + 1) == 1,
             suffix: self.record.text_at(rule + 2),
@@ -194,7 +194,7 @@ impl Resource {
     /// Normalizations that the service applies: path and JSONata expression, sorted by path.
     pub fn property_transforms(self) -> impl ExactSizeIterator<Item = (&'static str, &'static str)> + Clone {
         let record = self.record;
-        let (start, len) = match self.present(layout::PROPERTY_TRANSFORMS) {
+        let (start, len) = match self.nonzero_offset(layout::PROPERTY_TRANSFORMS) {
             None => (0, 0),
             Some(offset) => (offset + 1, record.clamp_count(record.word(offset), offset + 1, layout::TRANSFORM_WORDS)),
         };
@@ -207,7 +207,7 @@ impl Resource {
     /// Equality hints, sorted by path.
     pub fn equality(self) -> impl Iterator<Item = (&'static str, model::EqualityHint)> + Clone {
         let record = self.record;
-        let (start, len) = match self.present(layout::EQUALITY) {
+        let (start, len) = match self.nonzero_offset(layout::EQUALITY) {
             None => (0, 0),
             Some(offset) => (offset + 1, record.clamp_count(record.word(offset), offset + 1, layout::EQUALITY_WORDS)),
         };
@@ -227,7 +227,7 @@ impl Resource {
             Operation::Delete => 3,
             Operation::List => 4,
         };
-        let offset = self.present(layout::HANDLERS + slot)?;
+        let offset = self.nonzero_offset(layout::HANDLERS + slot)?;
         Some(Handler { timeout_minutes: self.record.word(offset).checked_sub(1), permissions: self.list(offset + 1) })
     }
 
@@ -244,7 +244,7 @@ impl Resource {
     /// The getter function, when there is one.
     #[must_use]
     pub fn getter(self) -> Option<Getter> {
-        let offset = self.present(layout::GETTER)?;
+        let offset = self.nonzero_offset(layout::GETTER)?;
         Some(Getter { token: self.record.text_at(offset), ids: self.list(offset + 1) })
     }
 
@@ -254,7 +254,7 @@ impl Resource {
     }
 
     /// The offset stored at `slot`, or `None` if it is 0.
-    fn present(self, slot: usize) -> Option<usize> {
+    fn nonzero_offset(self, slot: usize) -> Option<usize> {
         Some(self.record.offset(slot)).filter(|offset| *offset != 0)
     }
 }

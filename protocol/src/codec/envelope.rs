@@ -26,7 +26,7 @@ pub(super) fn open(mut members: Map, options: DecodeOptions, location: &Location
     let signature = members.remove(SIGNATURE_KEY).unwrap_or_default();
     match signature.as_str() {
         Some(SECRET_SIGNATURE) => match members.remove("value") {
-            Some(value) => Ok(protect(value, options)),
+            Some(value) => Ok(mark_secret(value, options)),
             None => Err(CodecError::SecretWithoutValue { key: location.key().to_owned(), path: location.path() }),
         },
         Some(OUTPUT_SIGNATURE) => open_output(members, options, location),
@@ -53,7 +53,7 @@ pub(super) fn open(mut members: Map, options: DecodeOptions, location: &Location
 }
 
 /// Marks a value as secret, except an unknown that the caller must recognize and drop.
-fn protect(value: Value, options: DecodeOptions) -> Value {
+fn mark_secret(value: Value, options: DecodeOptions) -> Value {
     match (options.secrets, options.unknowns, &value) {
         (Secrets::Unwrap, _, _) | (_, Unknowns::Drop, Value::Unknown(_)) => value,
         (Secrets::Keep, _, _) => Value::secret(value),
@@ -73,7 +73,7 @@ fn open_output(mut members: Map, options: DecodeOptions, location: &Location<'_>
         Some(_) => return Err(malformed("`dependencies` is not an array of strings")),
     }
     let value = members.remove("value").unwrap_or(Value::Unknown(Unknown::String));
-    Ok(if secret { protect(value, options) } else { value })
+    Ok(if secret { mark_secret(value, options) } else { value })
 }
 
 fn open_reference(mut members: Map, location: &Location<'_>) -> Result<Value, CodecError> {
@@ -91,7 +91,7 @@ fn open_reference(mut members: Map, location: &Location<'_>) -> Result<Value, Co
 }
 
 fn open_asset(mut members: Map, location: &Location<'_>) -> Result<Asset, CodecError> {
-    let mut text = |name| take_text(&mut members, name, "asset", location);
+    let mut text = |name| take_string(&mut members, name, "asset", location);
     let hash = text("hash")?;
     let source = match (text("path")?, text("uri")?, text("text")?) {
         (Some(path), _, _) => AssetSource::Path(path),
@@ -107,7 +107,7 @@ fn open_asset(mut members: Map, location: &Location<'_>) -> Result<Asset, CodecE
 }
 
 fn open_archive(mut members: Map, location: &Location<'_>) -> Result<Archive, CodecError> {
-    let mut text = |name| take_text(&mut members, name, "archive", location);
+    let mut text = |name| take_string(&mut members, name, "archive", location);
     let hash = text("hash")?;
     let source = match (text("path")?, text("uri")?, members.remove("assets")) {
         (Some(path), _, _) => ArchiveSource::Path(path),
@@ -152,7 +152,7 @@ fn open_byte_string(mut members: Map, location: &Location<'_>) -> Result<Value, 
 }
 
 /// Removes a string field. An empty string counts as absent.
-fn take_text(
+fn take_string(
     members: &mut Map,
     name: &'static str,
     kind: &'static str,

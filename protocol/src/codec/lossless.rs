@@ -7,7 +7,7 @@ use super::error::CodecError;
 use super::location::Location;
 use super::options::DecodeOptions;
 
-/// Like [`envelope::open`], which validates the envelope, but keeps what that drops.
+/// Like [`envelope::open`], but keeps outputs, references and byte strings instead of flattening them.
 pub(super) fn open(fields: Map, location: &Location<'_>) -> Result<Value, CodecError> {
     let flatten = |fields| envelope::open(fields, DecodeOptions::KEEP, location);
     let string = |value: &Value| value.as_str().map(str::to_owned);

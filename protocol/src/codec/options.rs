@@ -84,7 +84,7 @@ pub struct EncodeOptions {
 }
 
 impl EncodeOptions {
-    /// Keeps everything: checked inputs and the results of functions.
+    /// Keeps everything. Used for checked inputs and function results.
     pub const KEEP: Self = Self { unknowns: Unknowns::Keep, secrets: Secrets::Keep, nulls: Nulls::Keep };
 
     /// Skips nulls. Used for Create, Read and Update responses.

@@ -69,7 +69,7 @@ enum FlagType {
     String,
 }
 
-/// Name, value and meaning of every flag.
+/// The name, type and help of every flag.
 const FLAGS: [(&str, FlagType, &str); 10] = [
     ("alsologtostderr", FlagType::Bool, "log to standard error as well as files"),
     ("log_backtrace_at", FlagType::String, "accepted and ignored"),

@@ -76,10 +76,10 @@ pub async fn serve_restricted(
     service: impl GrpcService,
     shutdown: CancellationToken,
 ) -> Drained {
-    let mut connections = http2::Builder::new(TokioExecutor::new());
+    let mut builder = http2::Builder::new(TokioExecutor::new());
     // The engine limits concurrency itself and ignores the date header.
-    connections.timer(TokioTimer::new()).max_concurrent_streams(None).auto_date_header(false);
-    let open = GracefulShutdown::new();
+    builder.timer(TokioTimer::new()).max_concurrent_streams(None).auto_date_header(false);
+    let graceful = GracefulShutdown::new();
     loop {
         let accepted = tokio::select! {
             () = shutdown.cancelled() => break,
@@ -93,7 +93,7 @@ pub async fn serve_restricted(
                 continue;
             }
         };
-        let (connections, watcher) = (connections.clone(), open.watcher());
+        let (builder, watcher) = (builder.clone(), graceful.watcher());
         let (service, access) = (service.clone(), access.clone());
         tokio::spawn(async move {
             let access = access.of_connection(&stream).await;
@@ -114,14 +114,14 @@ pub async fn serve_restricted(
                     }
                 }
             });
-            if let Err(error) = watcher.watch(connections.serve_connection(TokioIo::new(stream), service)).await {
+            if let Err(error) = watcher.watch(builder.serve_connection(TokioIo::new(stream), service)).await {
                 tracing::debug!(%error, "a connection ended early");
             }
         });
     }
     // Close the listener so that new connections fail immediately.
     drop(listener);
-    match timeout(GRACE, open.shutdown()).await {
+    match timeout(GRACE, graceful.shutdown()).await {
         Ok(()) => Drained::Completely,
         Err(_) => Drained::Partly,
     }

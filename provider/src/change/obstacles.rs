@@ -59,6 +59,7 @@ fn collect(place: Place, input: &Value, path: &str, found: &mut BTreeSet<String>
         }
         return;
     };
+    // An update omits a write-only object whose properties are all create-only.
     let is_sent = !place.hidden() || members.keys().any(|name| !object.member(name).1.marks.covered(Mark::CreateOnly));
     for property in object.properties.iter() {
         let Some(member) = present(members.get(property.name())) else { continue };

@@ -20,19 +20,19 @@ pub(super) fn pair(
     eq: impl Fn(usize, usize) -> bool,
 ) {
     let mut free: HashMap<usize, Vec<u64>> = right.iter().map(|at| (*at, features(second[*at]))).collect();
-    let mut holders: HashMap<u64, BTreeSet<usize>> = HashMap::new();
+    let mut by_feature: HashMap<u64, BTreeSet<usize>> = HashMap::new();
     for (at, features) in &free {
         for feature in features {
-            holders.entry(*feature).or_default().insert(*at);
+            by_feature.entry(*feature).or_default().insert(*at);
         }
     }
-    let mut seekers: Vec<_> = left.iter().map(|at| (*at, features(first[*at]))).collect();
+    let mut pending: Vec<_> = left.iter().map(|at| (*at, features(first[*at]))).collect();
     // An element with few scalars fits many partners, so it chooses last.
-    seekers.sort_by_key(|(_, features)| Reverse(features.len()));
+    pending.sort_by_key(|(_, features)| Reverse(features.len()));
     // The second pass allows for scalars that the service has rewritten to the value of another element.
     for needs_all in [true, false] {
-        seekers.retain(|(own, features)| {
-            let sets = features.iter().filter_map(|feature| holders.get(feature));
+        pending.retain(|(own, features)| {
+            let sets = features.iter().filter_map(|feature| by_feature.get(feature));
             let mut sets: Vec<_> = sets.filter(|set| needs_all || !set.is_empty()).collect();
             sets.sort_by_key(|set| set.len());
             let Some((rarest, others)) = sets.split_first() else { return true };
@@ -40,7 +40,7 @@ pub(super) fn pair(
             let Some(found) = candidates.take(MAX_COMPARISONS).copied().find(|at| eq(*own, *at)) else { return true };
             partners[*own] = Some(found);
             for feature in free.remove(&found).unwrap_or_default() {
-                holders.entry(feature).or_default().remove(&found);
+                by_feature.entry(feature).or_default().remove(&found);
             }
             false
         });

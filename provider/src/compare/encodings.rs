@@ -14,9 +14,10 @@ pub(crate) fn is_redundant_encoding(name: &str, given: &Map, live: &Map) -> bool
         return !given.contains_key(name);
     }
     let text = |key: &str| live.get(key)?.unsecret().as_str();
-    let is_exact =
-        text(plain).zip(text(encoded)).map(|(plain, coded)| aws_smithy_types::base64::encode(plain) == coded);
-    is_exact == Some(name == encoded)
+    let is_plain_exact =
+        text(plain).zip(text(encoded)).map(|(plain, base64)| aws_smithy_types::base64::encode(plain) == base64);
+    // Omit the Base64 property if the plain one is exact, and the plain one otherwise.
+    is_plain_exact == Some(name == encoded)
 }
 
 pub(crate) fn has_encoded_property(value: &Value) -> bool {

@@ -22,7 +22,7 @@ impl Comparison {
         if hint.is_some_and(|hint| self.hint_counts(hint) && hints::same(hint, first, second, self.against)) {
             return true;
         }
-        if hint == Some(EqualityHint::ArnOrId) && self.is_unchanged(at) && names_a_key(first, second) {
+        if hint == Some(EqualityHint::ArnOrId) && self.is_unchanged(at) && may_be_key_alias(first, second) {
             return true;
         }
         let is_undeclared = self.against.is_live() && matches!(place.ty, Type::Any);
@@ -50,7 +50,7 @@ impl Comparison {
         }
         match (first, second) {
             (Value::String(one), Value::String(other)) => {
-                self.against.is_live() && self.arns && arn::same_resource(one, other)
+                self.against.is_live() && self.names_match_arns && arn::same_resource(one, other)
             }
             _ => false,
         }
@@ -59,9 +59,10 @@ impl Comparison {
     /// Whether the live scalar is a normalized input. Tags and variables preserve the exact string, so reformatting a
     /// timestamp or address in the program is a change, unless the property is immutable.
     fn is_normalized_scalar(&self, input: &Value, live: &Value, place: Place, at: At<'_>) -> bool {
-        let is_fixed = place.is_immutable();
-        let is_free_form = matches!(input.unsecret(), Value::String(_)) && !scalars::is_listed(place.ty) && !is_fixed;
-        (!is_free_form || self.is_unchanged(at)) && scalars::is_form_of(place.ty, input, live)
+        let is_immutable = place.is_immutable();
+        let may_be_verbatim =
+            matches!(input.unsecret(), Value::String(_)) && !scalars::is_listed(place.ty) && !is_immutable;
+        (!may_be_verbatim || self.is_unchanged(at)) && scalars::is_form_of(place.ty, input, live)
     }
 
     /// Whether both values are the same JSON document. Reformatting a JSON string in the program is a change, because
@@ -79,13 +80,15 @@ impl Comparison {
 
     /// Whether the input is known to be unchanged, so that the live value need not be derivable from it.
     fn is_unchanged(&self, at: At<'_>) -> bool {
-        self.against.is_live() && at.first.rules().is_some_and(|(transforms, _)| !transforms.rejects_constants())
+        // Constant results are allowed only where the inputs cannot have changed.
+        self.against.is_live()
+            && at.first.transforms_and_steps().is_some_and(|(transforms, _)| !transforms.rejects_constants())
     }
 
     /// Whether the property transform maps one value to the other.
     fn rule_explains(&self, rule: Rule, second: &Value, place: Place, at: At<'_>) -> bool {
-        let Some((transforms, steps)) = at.first.rules() else { return false };
-        if self.against.is_live() && !self.arns {
+        let Some((transforms, steps)) = at.first.transforms_and_steps() else { return false };
+        if self.against.is_live() && !self.names_match_arns {
             return false;
         }
         // The hint respects version component boundaries; the transform's pattern does not.
@@ -94,14 +97,15 @@ impl Comparison {
         }
         match self.against {
             Against::Live(_) | Against::Exactly => transforms.explains(&steps, rule, second, place),
-            Against::Desired => {
-                at.second.rules().is_some_and(|(other, others)| transforms.alike(&steps, rule, other, &others))
-            }
+            Against::Desired => at
+                .second
+                .transforms_and_steps()
+                .is_some_and(|(other, other_steps)| transforms.alike(&steps, rule, other, &other_steps)),
         }
     }
 
     fn hint_counts(&self, hint: EqualityHint) -> bool {
-        hint != EqualityHint::ArnOrId || self.arns
+        hint != EqualityHint::ArnOrId || self.names_match_arns
     }
 }
 
@@ -112,6 +116,6 @@ fn is_sent_alike(first: &Value, second: &Value, place: Place) -> bool {
 }
 
 /// Whether `first` is a KMS alias that could refer to the key `second`.
-fn names_a_key(first: &Value, second: &Value) -> bool {
+fn may_be_key_alias(first: &Value, second: &Value) -> bool {
     matches!((first.as_str(), second.as_str()), (Some(alias), Some(key)) if arn::may_be_alias_of(alias, key))
 }

@@ -93,9 +93,9 @@ fn number(value: &Value) -> Option<f64> {
         Value::Number(number) => Some(*number),
         Value::String(text) => {
             let digits = text.strip_prefix('-').unwrap_or(text);
-            let (whole, fraction) = digits.split_once('.').unwrap_or((digits, "0"));
-            let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-            let canonical = is_number(whole) && is_number(fraction) && (whole == "0" || !whole.starts_with('0'));
+            let (integer, fraction) = digits.split_once('.').unwrap_or((digits, "0"));
+            let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+            let canonical = is_digits(integer) && is_digits(fraction) && (integer == "0" || !integer.starts_with('0'));
             canonical.then(|| text.parse().ok()).flatten()
         }
         _ => None,

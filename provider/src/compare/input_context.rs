@@ -54,7 +54,7 @@ impl<'p> InputPath<'p> {
     }
 
     /// Returns the inputs' transforms and the path from the root.
-    pub(super) fn rules(&self) -> Option<(&'p Transforms<'p>, Vec<Step<'p>>)> {
+    pub(super) fn transforms_and_steps(&self) -> Option<(&'p Transforms<'p>, Vec<Step<'p>>)> {
         let transforms = self.transforms?;
         let mut steps = Vec::new();
         let mut path = self.path;
@@ -116,9 +116,9 @@ mod tests {
         let at = InputPath::at(&transforms, &begin);
         let (below, name) = (at.key("b"), "c".to_owned());
         let leaf = below.key(&name);
-        let steps = leaf.index(2).rules().map(|(_, steps)| steps);
+        let steps = leaf.index(2).transforms_and_steps().map(|(_, steps)| steps);
         let expected = vec![Step::Key("a"), Step::Index(1), Step::Key("b"), Step::Key("c"), Step::Index(2)];
         assert_eq!(steps, Some(expected));
-        assert!(InputPath::NOWHERE.key("a").rules().is_none());
+        assert!(InputPath::NOWHERE.key("a").transforms_and_steps().is_none());
     }
 }

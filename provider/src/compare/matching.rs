@@ -51,23 +51,23 @@ pub fn pair(
         return partners;
     }
     super::candidates::pair((first, &mut left), (second, &mut right), &mut partners, &eq);
-    complete(&mut partners, (&left, &right), budget, &eq);
+    add_maximum_matching(&mut partners, (&left, &right), budget, &eq);
     let found = partners.iter().flatten().count();
     if found < first.len().min(second.len()) {
         // Where absence equals a default, an equal partner may have been the wrong one.
         let all_left: Vec<usize> = (0..first.len()).filter(|index| known(&first[*index])).collect();
         let all_right: Vec<usize> = (0..second.len()).filter(|index| known(&second[*index])).collect();
-        let mut again = vec![None; first.len()];
-        complete(&mut again, (&all_left, &all_right), budget, &eq);
-        if again.iter().flatten().count() > found {
-            return again;
+        let mut rematched = vec![None; first.len()];
+        add_maximum_matching(&mut rematched, (&all_left, &all_right), budget, &eq);
+        if rematched.iter().flatten().count() > found {
+            return rematched;
         }
     }
     partners
 }
 
 /// Adds a maximum matching of the unpaired elements, if the budget allows.
-fn complete(
+fn add_maximum_matching(
     partners: &mut [Option<usize>],
     (left, right): (&[usize], &[usize]),
     budget: &Cell<usize>,
@@ -85,11 +85,11 @@ fn complete(
 }
 
 /// Matches each right-hand element using augmenting paths. `fits[l]` lists the candidates of `l`.
-fn maximum_matching(fits: &[Vec<usize>], right: usize) -> Vec<Option<usize>> {
-    let mut owners: Vec<Option<usize>> = vec![None; right];
+fn maximum_matching(fits: &[Vec<usize>], right_length: usize) -> Vec<Option<usize>> {
+    let mut owners: Vec<Option<usize>> = vec![None; right_length];
     for start in 0..fits.len() {
         // The path holds left-hand elements with their next candidate. An explicit stack avoids overflow on long lists.
-        let mut seen = vec![false; right];
+        let mut seen = vec![false; right_length];
         let mut path: Vec<(usize, usize)> = vec![(start, 0)];
         while let Some((left, next)) = path.last_mut() {
             let Some(candidate) = fits[*left].get(*next).copied() else {

@@ -72,14 +72,14 @@ pub struct Comparison {
     against: Against,
     secrecy: Secrecy,
     /// Whether a name may stand for the ARN that ends in it.
-    arns: bool,
+    names_match_arns: bool,
     budget: Cell<usize>,
 }
 
 impl Comparison {
     /// A comparison of two desired values.
     pub fn desired(secrecy: Secrecy) -> Self {
-        Self { against: Against::Desired, secrecy, arns: false, budget: Cell::new(matching::BUDGET) }
+        Self { against: Against::Desired, secrecy, names_match_arns: false, budget: Cell::new(matching::BUDGET) }
     }
 
     /// Compares a desired value with a live value, ignoring secretness.
@@ -87,7 +87,7 @@ impl Comparison {
         Self {
             against: Against::Live(hidden),
             secrecy: Secrecy::Ignored,
-            arns: true,
+            names_match_arns: true,
             budget: Cell::new(matching::BUDGET),
         }
     }
@@ -99,7 +99,7 @@ impl Comparison {
 
     /// Stops names from matching ARNs if the program changed an ARN, because a name could refer to the old or new one.
     pub fn unless_arns_changed(self, changed: bool) -> Self {
-        Self { arns: self.arns && !changed, ..self }
+        Self { names_match_arns: self.names_match_arns && !changed, ..self }
     }
 
     /// Whether `second` satisfies the input `first`. An unknown matches only an equal unknown.

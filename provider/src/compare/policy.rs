@@ -16,8 +16,9 @@ use super::document;
 pub fn equivalent(one: &Value, other: &Value) -> Option<bool> {
     let (one, other) = (Policy::of(one)?, Policy::of(other)?);
     // A bare account ID matches any partition.
-    let partitions = one.partitions.is_empty() || other.partitions.is_empty() || one.partitions == other.partitions;
-    Some(partitions && one.canonical == other.canonical)
+    let partitions_match =
+        one.partitions.is_empty() || other.partitions.is_empty() || one.partitions == other.partitions;
+    Some(partitions_match && one.canonical == other.canonical)
 }
 
 /// A string that is equal for statements with the same meaning; `None` for anything but a known object.
@@ -166,9 +167,10 @@ fn conditions(json: Json) -> Json {
 fn lowercase_keys(json: Json, canonical: impl Fn(Json) -> Json) -> Json {
     let Json::Object(members) = json else { return json };
     let distinct: BTreeSet<String> = members.keys().map(|key| key.to_lowercase()).collect();
-    let folds = distinct.len() == members.len();
-    let canonical =
-        members.into_iter().map(|(key, member)| (if folds { key.to_lowercase() } else { key }, canonical(member)));
+    let can_lowercase = distinct.len() == members.len();
+    let canonical = members
+        .into_iter()
+        .map(|(key, member)| (if can_lowercase { key.to_lowercase() } else { key }, canonical(member)));
     Json::Object(canonical.collect())
 }
 

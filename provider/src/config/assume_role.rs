@@ -72,15 +72,15 @@ struct Session {
 
 impl Session {
     fn read(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
-        let wrong = |reason| ConfigError::AssumeRole { key, reason };
+        let invalid = |reason| ConfigError::AssumeRole { key, reason };
         let Some(role_arn) = fields.role_arn("roleArn", formats::role_arn)? else {
-            return Err(wrong("roleArn is missing; set it to the ARN of the role to assume".to_owned()));
+            return Err(invalid("roleArn is missing; set it to the ARN of the role to assume".to_owned()));
         };
         // Zero selects the default, as in the Go provider.
         let seconds =
             fields.integer("durationSeconds")?.filter(|seconds| *seconds != 0).unwrap_or(*DURATION_SECONDS.start());
         if !DURATION_SECONDS.contains(&seconds) {
-            return Err(wrong(format!(
+            return Err(invalid(format!(
                 "durationSeconds {seconds} is out of range; expected {} to {}",
                 DURATION_SECONDS.start(),
                 DURATION_SECONDS.end()
@@ -110,10 +110,10 @@ impl AssumeRole {
         if roles.len() > MAX_ROLES {
             return Err(ConfigError::AssumeRole { key, reason: format!("a chain can have at most {MAX_ROLES} roles") });
         }
-        roles.iter().map(|object| Self::one(&Reader::nested(object, key), key)).collect()
+        roles.iter().map(|object| Self::read_one(&Reader::nested(object, key), key)).collect()
     }
 
-    fn one(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
+    fn read_one(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
         let Session { role_arn, session_name, duration, policy, policy_arns } = Session::read(fields, key)?;
         let tags = fields.object("tags")?.unwrap_or_default();
         let tags = Reader::nested(&tags, "assumeRole.tags").string_map()?;

@@ -8,11 +8,11 @@ pub const DEFAULT_MAX_ATTEMPTS: u32 = 25;
 
 /// Reads `maxRetries`, which counts attempts. Zero means one attempt. Negative values are rejected, because a delete
 /// that is never attempted would report success.
-pub(super) fn read(get: &Reader<'_>) -> Result<Option<u32>, ConfigError> {
-    match get.integer("maxRetries")? {
+pub(super) fn read(reader: &Reader<'_>) -> Result<Option<u32>, ConfigError> {
+    match reader.integer("maxRetries")? {
         None => Ok(None),
         Some(attempts) if attempts < 0 => {
-            Err(get.bad_integer("maxRetries", attempts.to_string(), "must not be negative"))
+            Err(reader.bad_integer("maxRetries", attempts.to_string(), "must not be negative"))
         }
         Some(attempts) => Ok(Some(u32::try_from(attempts).unwrap_or(u32::MAX).max(1))),
     }

@@ -7,9 +7,9 @@ use crate::model::requests::AutoNamingSettings;
 /// Bounds `randomSuffixMinLength`, and with it the memory for each name.
 const MAX_SUFFIX_LENGTH: i64 = 256;
 
-pub(super) fn read(get: &Reader<'_>) -> Result<Option<AutoNamingSettings>, ConfigError> {
+pub(super) fn read(reader: &Reader<'_>) -> Result<Option<AutoNamingSettings>, ConfigError> {
     const SUFFIX: &str = "randomSuffixMinLength";
-    let Some(object) = get.object("autoNaming")? else { return Ok(None) };
+    let Some(object) = reader.object("autoNaming")? else { return Ok(None) };
     let fields = Reader::nested(&object, "autoNaming");
     let min_length = fields.integer(SUFFIX)?.unwrap_or(0).max(0);
     if min_length > MAX_SUFFIX_LENGTH {

@@ -43,7 +43,7 @@ pub(super) fn rejects_unknown(news: &Map, key: &str) -> bool {
 fn value_error(key: &str, value: &Value) -> Option<String> {
     let values = Map::from([(key.to_owned(), value.clone())]);
     let reader = Reader::new(&values);
-    let read = match key {
+    let result = match key {
         "accessKey" | "secretKey" | "token" => credentials::key(&reader, key).map(drop),
         "allowedAccountIds" | "forbiddenAccountIds" => AccountGuard::read(&reader).map(drop),
         "assumeRole" | "assumeRoles" => AssumeRole::read(&reader).map(drop),
@@ -60,7 +60,7 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
         // The remaining settings are optional fallbacks, unused, or parsed leniently as in the Go provider.
         _ => Ok(()),
     };
-    match read {
+    match result {
         Ok(()) | Err(ConfigError::Unknown { .. }) => None,
         Err(error) => Some(error.to_string()),
     }

@@ -28,11 +28,11 @@ pub enum Credentials {
 
 impl Credentials {
     /// Reads the source. `expand` expands a leading home directory in a path.
-    pub(super) fn read(get: &Reader<'_>, expand: &dyn Fn(&str) -> String) -> Result<Self, ConfigError> {
-        match (key(get, "accessKey")?, key(get, "secretKey")?, key(get, "token")?) {
-            (None, None, None) => Ok(match WebIdentity::read(get, expand)? {
+    pub(super) fn read(reader: &Reader<'_>, expand: &dyn Fn(&str) -> String) -> Result<Self, ConfigError> {
+        match (key(reader, "accessKey")?, key(reader, "secretKey")?, key(reader, "token")?) {
+            (None, None, None) => Ok(match WebIdentity::read(reader, expand)? {
                 Some(identity) => Self::WebIdentity(identity),
-                None => get.text("profile")?.map_or(Self::Default, Self::Profile),
+                None => reader.text("profile")?.map_or(Self::Default, Self::Profile),
             }),
             (Some(access_key), Some(secret_key), token) => Ok(Self::Static {
                 access_key: Secret::new(access_key),
@@ -46,8 +46,8 @@ impl Credentials {
 }
 
 /// Reads a static key, which must be valid in an HTTP header.
-pub(super) fn key(get: &Reader<'_>, name: &str) -> Result<Option<String>, ConfigError> {
-    match get.text(name)? {
+pub(super) fn key(reader: &Reader<'_>, name: &str) -> Result<Option<String>, ConfigError> {
+    match reader.text(name)? {
         Some(text) if !sendable(&text) => {
             Err(ConfigError::Shape { key: name.to_owned(), reason: NOT_SENDABLE.to_owned() })
         }

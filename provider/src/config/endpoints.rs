@@ -73,8 +73,8 @@ fn service_id(service: &str) -> Result<String, ConfigError> {
         _ => {}
     }
     // Short names are similar by coincidence: `sns` is not a typo of `sts`.
-    let long = SERVICES.into_iter().filter(|name| name.len() > 4 && *name != lower);
-    match suggest::closest(&lower, long) {
+    let long_names = SERVICES.into_iter().filter(|name| name.len() > 4 && *name != lower);
+    match suggest::closest(&lower, long_names) {
         Some(suggestion) if !SERVICES.contains(&lower.as_str()) => {
             Err(shape_error(&format!("unknown service {service:?}; did you mean {suggestion:?}?")))
         }
@@ -101,9 +101,9 @@ fn check_url(service: &str, url: &str) -> Result<(), ConfigError> {
             shown_url(url)
         )));
     };
-    let wrong = |what: &str| Err(shape_error(&format!("the URL of {service}, {:?}, {what}", shown_url(url))));
+    let invalid = |what: &str| Err(shape_error(&format!("the URL of {service}, {:?}, {what}", shown_url(url))));
     if !url.bytes().all(|byte| byte.is_ascii_graphic()) {
-        return wrong("contains an invalid character");
+        return invalid("contains an invalid character");
     }
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     let host_and_port = authority.rsplit('@').next().unwrap_or_default();
@@ -112,10 +112,10 @@ fn check_url(service: &str, url: &str) -> Result<(), ConfigError> {
         None => host_and_port.split_at(host_and_port.find(':').unwrap_or(host_and_port.len())),
     };
     match port.strip_prefix(':') {
-        _ if host.is_empty() => wrong("has no host"),
+        _ if host.is_empty() => invalid("has no host"),
         None if port.is_empty() => Ok(()),
         Some(port) if port.is_empty() || port.parse::<u16>().is_ok() => Ok(()),
-        _ => wrong("has an invalid port; expected 0 to 65535"),
+        _ => invalid("has an invalid port; expected 0 to 65535"),
     }
 }
 

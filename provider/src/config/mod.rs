@@ -92,44 +92,44 @@ pub fn read(
     environment: Environment<'_>,
 ) -> Result<Configuration, ConfigError> {
     let values = parse::merge(args, variables);
-    let get = parse::Reader::new(&values);
+    let reader = parse::Reader::new(&values);
     let environment = |name: &str| environment(name).filter(|text| !text.is_empty());
     let expand = |path: &str| expand_home(path, home_directory(&environment).as_deref());
     Ok(Configuration {
-        region: [get.text("region")?, environment("AWS_REGION"), environment("AWS_DEFAULT_REGION")]
+        region: [reader.text("region")?, environment("AWS_REGION"), environment("AWS_DEFAULT_REGION")]
             .into_iter()
             .flatten()
             // Values read from files or commands often end in a newline.
             .map(|region| region.trim().to_owned())
             .find(|region| !region.is_empty()),
-        credentials: Credentials::read(&get, &expand)?,
-        shared_credentials_file: get
+        credentials: Credentials::read(&reader, &expand)?,
+        shared_credentials_file: reader
             .text("sharedCredentialsFile")?
             .or_else(|| environment("AWS_SHARED_CREDENTIALS_FILE"))
             .map(|path| expand(&path)),
-        endpoints: Endpoints::read(&get)?,
-        assume_roles: AssumeRole::read(&get)?,
-        role_arn: get.role_arn("roleArn", formats::cloud_control_role_arn)?,
-        max_attempts: attempts::read(&get)?
+        endpoints: Endpoints::read(&reader)?,
+        assume_roles: AssumeRole::read(&reader)?,
+        role_arn: reader.role_arn("roleArn", formats::cloud_control_role_arn)?,
+        max_attempts: attempts::read(&reader)?
             .or_else(|| environment("AWS_MAX_ATTEMPTS")?.parse().ok().filter(|count| *count > 0)),
-        retry_rate_tokens: get
+        retry_rate_tokens: reader
             .integer("maxRetryRateTokens")?
             .filter(|tokens| *tokens > 0)
             .map(|tokens| u32::try_from(tokens).unwrap_or(u32::MAX)),
-        guard: AccountGuard::read(&get)?,
-        skip_credentials_validation: match get.lenient_boolean("skipCredentialsValidation")? {
+        guard: AccountGuard::read(&reader)?,
+        skip_credentials_validation: match reader.lenient_boolean("skipCredentialsValidation")? {
             Some(skip) => skip,
             None => {
-                get.boolean("skipRequestingAccountId")? == Some(true)
+                reader.boolean("skipRequestingAccountId")? == Some(true)
                     || environment("AWS_SKIP_CREDENTIALS_VALIDATION").as_deref() == Some("true")
             }
         },
         settings: Settings {
-            auto_naming: auto_naming::read(&get)?,
-            default_tags: tags::defaults(&get)?,
-            ignore_tags: tags::ignored(&get)?,
-            strict: get.boolean("strictValidation")?.unwrap_or(false),
-            verify_deletes: get.boolean("verifyDeletes")?.unwrap_or(false),
+            auto_naming: auto_naming::read(&reader)?,
+            default_tags: tags::defaults(&reader)?,
+            ignore_tags: tags::ignored(&reader)?,
+            strict: reader.boolean("strictValidation")?.unwrap_or(false),
+            verify_deletes: reader.boolean("verifyDeletes")?.unwrap_or(false),
         },
     })
 }

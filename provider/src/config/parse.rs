@@ -127,7 +127,7 @@ impl<'a> Reader<'a> {
             None => Ok(None),
             Some(Value::Number(number)) => {
                 if number.fract() == 0.0 && number.abs() <= MAX_EXACT_INTEGER {
-                    #[allow(clippy::cast_possible_truncation)] // whole and within 2^53
+                    #[allow(clippy::cast_possible_truncation)] // an integer of at most 2^53
                     Ok(Some(*number as i64))
                 } else {
                     Err(not_integer(number.to_string()))
@@ -149,15 +149,17 @@ impl<'a> Reader<'a> {
     /// Reads an object or a list of objects, skipping nulls.
     pub(super) fn objects(&self, key: &str) -> Result<Vec<Map>, ConfigError> {
         const EXPECTED: &str = "an object or a list of objects";
-        let one = |value: &Value| match value.unsecret() {
+        let to_object = |value: &Value| match value.unsecret() {
             Value::Object(object) => Ok(object.clone()),
             Value::Unknown(_) => Err(ConfigError::Unknown { key: self.path(key) }),
             other => Err(self.type_error(key, EXPECTED, other)),
         };
         match self.compound(key, EXPECTED)? {
             None => Ok(Vec::new()),
-            Some(Value::Array(items)) => items.iter().filter(|item| !item.unsecret().is_null()).map(one).collect(),
-            Some(other) => Ok(vec![one(&other)?]),
+            Some(Value::Array(items)) => {
+                items.iter().filter(|item| !item.unsecret().is_null()).map(to_object).collect()
+            }
+            Some(other) => Ok(vec![to_object(&other)?]),
         }
     }
 

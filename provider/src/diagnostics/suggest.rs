@@ -1,16 +1,16 @@
 //! "Did you mean" suggestions.
 
 /// Returns the closest name within an edit distance of a third of the length (1 to 3), ignoring case and separators.
-pub fn closest<'n>(wrong: &str, names: impl Iterator<Item = &'n str>) -> Option<&'n str> {
+pub fn closest<'n>(misspelled: &str, names: impl Iterator<Item = &'n str>) -> Option<&'n str> {
     /// Longer than any property name. Bounds the quadratic cost.
     const MAX_LENGTH: usize = 100;
-    let folded = fold(wrong);
+    let folded = fold(misspelled);
     if folded.len() > MAX_LENGTH {
         return None;
     }
-    let allowed = (folded.len() / 3).clamp(1, 3);
+    let max_distance = (folded.len() / 3).clamp(1, 3);
     let ranked = names.map(|name| (strsim::generic_levenshtein(&folded, &fold(name)), name));
-    ranked.filter(|(distance, _)| *distance <= allowed).min().map(|(_, name)| name)
+    ranked.filter(|(distance, _)| *distance <= max_distance).min().map(|(_, name)| name)
 }
 
 fn fold(name: &str) -> Vec<u8> {

@@ -60,7 +60,7 @@ struct Node {
     /// The other children, sorted by name.
     named: Vec<(&'static str, u32)>,
     hint: Option<EqualityHint>,
-    rewrite: Option<Rule>,
+    transform: Option<Rule>,
 }
 
 impl Marks {
@@ -68,7 +68,7 @@ impl Marks {
     pub fn of(resource: Resource) -> &'static Self {
         static CACHE: OnceLock<RwLock<HashMap<usize, &'static Marks>>> = OnceLock::new();
         let cache = CACHE.get_or_init(RwLock::default);
-        // Records are statics, so that their addresses identify them for the life of the process.
+        // Records are statics, so their addresses identify them for the lifetime of the process.
         let key = std::ptr::from_ref(resource.record()) as usize;
         if let Some(marks) = cache.read().unwrap_or_else(PoisonError::into_inner).get(&key) {
             return marks;
@@ -108,10 +108,10 @@ impl Marks {
             marks.node(nested).hint = marks.node(spec.property).hint;
         }
         for (path, expression) in resource.property_transforms() {
-            marks.node(path).rewrite = Some(Rule { path, expression });
+            marks.node(path).transform = Some(Rule { path, expression });
         }
         marks.spread_wildcards(0);
-        marks.sum_below(0);
+        marks.collect_marks_below(0);
         marks
     }
 
@@ -159,11 +159,11 @@ impl Marks {
     }
 
     fn merge(&mut self, from: u32, into: u32) {
-        let Node { here, any, named, hint, rewrite, .. } = self.nodes[from as usize].clone();
+        let Node { here, any, named, hint, transform, .. } = self.nodes[from as usize].clone();
         let target = &mut self.nodes[into as usize];
         target.here |= here;
         target.hint = target.hint.or(hint);
-        target.rewrite = target.rewrite.or(rewrite);
+        target.transform = target.transform.or(transform);
         for (name, child) in named {
             let target = self.child(into, name);
             self.merge(child, target);
@@ -174,10 +174,11 @@ impl Marks {
         }
     }
 
-    fn sum_below(&mut self, node: u32) -> u8 {
+    /// Fills in `below` for a subtree, and returns the marks of the node and all its descendants.
+    fn collect_marks_below(&mut self, node: u32) -> u8 {
         let Node { any, named, .. } = self.nodes[node as usize].clone();
         let children = named.into_iter().map(|(_, child)| child).chain(any);
-        let below = children.fold(0, |sum, child| sum | self.sum_below(child));
+        let below = children.fold(0, |marks, child| marks | self.collect_marks_below(child));
         self.nodes[node as usize].below = below;
         below | self.nodes[node as usize].here
     }
@@ -230,7 +231,7 @@ impl Cursor {
 
     /// Returns the property transform for exactly this path.
     pub fn rewrite(self) -> Option<Rule> {
-        self.marks.nodes.get(self.node as usize)?.rewrite
+        self.marks.nodes.get(self.node as usize)?.transform
     }
 
     /// Whether the type has an update handler; without one every change replaces the resource.

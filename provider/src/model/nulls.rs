@@ -1,8 +1,8 @@
 //! Separates nulls that mean "unset" from nulls that are data.
 //!
 //! SDKs send null for an omitted property, element or entry of a typed value. In free-form JSON a null is data:
-//! `"ResultPath": null` makes a state pass on its input, and `[null]` in an event pattern matches a null field. Check
-//! removes the first kind, so the rest of the lifecycle treats every null in free-form JSON as data.
+//! `"ResultPath": null` makes a Step Functions state pass on its input, and `[null]` in an event pattern matches a null
+//! field. Check removes the first kind, so the rest of the lifecycle treats every null in free-form JSON as data.
 
 use metadata::view::{Properties, Property, Resource, Type};
 use value::{Map, Value};
@@ -51,14 +51,14 @@ const NOT_DOCUMENTS: [&str; 33] = [
 /// Removes the nulls that mean "unset", also inside secrets. Emptied containers stay, to match stored inputs.
 pub(crate) fn remove_unset(resource: Resource, inputs: &mut Map) {
     if inputs.values().any(has_null) {
-        Unset { resource, has_cfn_names: false }.members(inputs, resource.properties());
+        UnsetRemover { resource, has_cfn_names: false }.members(inputs, resource.properties());
     }
 }
 
 /// [`remove_unset`] for properties under their CloudFormation names. Without a type, no null is known to be data.
 pub(crate) fn remove_unset_cfn(resource: Option<Resource>, properties: &mut Map) {
     match resource {
-        Some(resource) => Unset { resource, has_cfn_names: true }.members(properties, resource.properties()),
+        Some(resource) => UnsetRemover { resource, has_cfn_names: true }.members(properties, resource.properties()),
         None => remove_all(properties),
     }
 }
@@ -71,7 +71,7 @@ pub(crate) fn remove_all(members: &mut Map) {
 
 /// Removes every null inside a value.
 pub(crate) fn remove_inside(value: &mut Value) {
-    remove_children(value);
+    remove_null_children(value);
     value.each_child_mut(remove_inside);
 }
 
@@ -83,7 +83,7 @@ fn is_null(value: &Value) -> bool {
     value.unsecret().is_null()
 }
 
-fn remove_children(value: &mut Value) {
+fn remove_null_children(value: &mut Value) {
     match value {
         Value::Object(members) => members.retain(|_, member| !is_null(member)),
         Value::Array(items) => items.retain(|item| !is_null(item)),
@@ -92,12 +92,12 @@ fn remove_children(value: &mut Value) {
 }
 
 #[derive(Clone, Copy)]
-struct Unset {
+struct UnsetRemover {
     resource: Resource,
     has_cfn_names: bool,
 }
 
-impl Unset {
+impl UnsetRemover {
     fn members(self, members: &mut Map, properties: Properties) {
         members.retain(|_, value| !is_null(value));
         for (name, value) in members {
@@ -141,7 +141,7 @@ impl Unset {
             }
             (_, Type::Any | Type::Object(_)) => {}
             (value, Type::Array(element) | Type::Map(element)) => {
-                remove_children(value);
+                remove_null_children(value);
                 value.each_child_mut(|child| self.value(child, element.get()));
             }
             (value, _) => remove_inside(value),

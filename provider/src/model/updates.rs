@@ -1,4 +1,4 @@
-//! How handlers treat updates, from `cf-schemas/semantics/updates.yaml`, which explains each table.
+//! Handler behavior in updates, from `cf-schemas/semantics/updates.yaml`, which explains each table.
 
 use metadata::view::{Property, Resource, Type};
 

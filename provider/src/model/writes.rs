@@ -1,4 +1,4 @@
-//! How handlers treat writes, from `cf-schemas/semantics/writes.yaml`.
+//! Handler behavior in writes, from `cf-schemas/semantics/writes.yaml`.
 
 use value::{Map, Value};
 
@@ -10,7 +10,7 @@ include!(concat!(env!("OUT_DIR"), "/writes.rs"));
 pub(crate) struct UnseenInput {
     cfn_type: &'static str,
     pub(crate) property: &'static str,
-    /// The value with which the handler works instead.
+    /// The value that the handler assumes instead.
     assumed: Option<&'static str>,
     pub(crate) advice: &'static str,
 }
@@ -22,7 +22,7 @@ impl UnseenInput {
         let input = inputs.iter().find(|(name, _)| name.eq_ignore_ascii_case(self.property));
         let text = match input.map(|(_, value)| value.unsecret()) {
             Some(Value::String(text)) => text.clone(),
-            Some(Value::Bool(flag)) => flag.to_string(),
+            Some(Value::Bool(boolean)) => boolean.to_string(),
             Some(Value::Number(number)) => number.to_string(),
             Some(Value::Object(_) | Value::Array(_)) => return true,
             _ => return false,
@@ -36,7 +36,7 @@ pub(crate) fn delete_only(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
     set_in(&DELETE_ONLY, cfn_type, inputs)
 }
 
-/// The inputs with which no read finds the resource.
+/// The inputs that keep every read from finding the resource.
 pub(crate) fn unreadable(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
     set_in(&UNREADABLE, cfn_type, inputs)
 }
@@ -52,15 +52,15 @@ pub(crate) fn overwrites(cfn_type: &str) -> bool {
 
 /// Whether AWS may store another value than it was given for a property with this SDK name, at any depth.
 pub(crate) fn is_adjusted(cfn_type: &str, property: &str) -> bool {
-    lists(&ADJUSTED, cfn_type, property)
+    has_entry(&ADJUSTED, cfn_type, property)
 }
 
 /// Whether AWS adds entries to the lists or maps in a top-level property.
 pub(crate) fn is_extended(cfn_type: &str, property: &str) -> bool {
-    lists(&EXTENDED, cfn_type, property)
+    has_entry(&EXTENDED, cfn_type, property)
 }
 
-fn lists(table: &[(&str, &[&str])], cfn_type: &str, property: &str) -> bool {
+fn has_entry(table: &[(&str, &[&str])], cfn_type: &str, property: &str) -> bool {
     table.iter().any(|(name, properties)| *name == cfn_type && properties.contains(&property))
 }
 

@@ -5,20 +5,20 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 thread_local! {
     /// Whether this thread is inside [`caught`].
-    static CAUGHT: Cell<bool> = const { Cell::new(false) };
+    static IS_CATCHING: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Runs `code` and returns `None` if it panics. The panic hook does not report such a panic as a bug.
 pub(crate) fn caught<T>(code: impl FnOnce() -> T) -> Option<T> {
-    let before = CAUGHT.replace(true);
+    let was_catching = IS_CATCHING.replace(true);
     let result = catch_unwind(AssertUnwindSafe(code));
-    CAUGHT.set(before);
+    IS_CATCHING.set(was_catching);
     result.ok()
 }
 
 /// Whether a panic on this thread would be handled by [`caught`].
 pub(crate) fn is_caught() -> bool {
-    CAUGHT.get()
+    IS_CATCHING.get()
 }
 
 #[cfg(test)]

@@ -24,7 +24,7 @@ use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::union;
 
-/// How far a program departs from the imported inputs without asking for a change.
+/// The difference between a program and the imported inputs that does not request a change.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Gap {
     #[default]
@@ -93,7 +93,7 @@ fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, 
                     Some((desired, place)) => {
                         _ = members.insert(name.clone(), narrow(value, desired, place, path.key(name), gap))
                     }
-                    None if matches!(shape, Shape::Entries(_)) => note_entries(place, gap),
+                    None if matches!(shape, Shape::Entries(_)) => raise_gap_for_entries(place, gap),
                     None => *gap = Gap::Properties,
                 }
             }
@@ -115,7 +115,8 @@ fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, 
     secret_if(imported.is_secret(), narrowed)
 }
 
-/// Whether the program selects another alternative, as in `{allow: {}}` and `{block: {}}`. The imported one must then go.
+/// Whether the program selects another alternative, as in `{allow: {}}` and `{block: {}}`. The imported one must then
+/// be removed.
 fn is_another_choice(actual: &Value, desired: &Value, place: Place) -> bool {
     match (place.ty, actual, desired) {
         (Type::Union(arms), ..) => union::exclude_each_other(arms, actual, desired),
@@ -153,12 +154,12 @@ fn list(
     let has_fixed_order = place.is_immutable() && !place.is_set() && !pairs.iter().flatten().is_sorted();
     // A list that changes is sent whole, so the plan must show the elements that it loses. Tags are preserved in a patch.
     if (is_satisfied || place.tags.is_some()) && (has_extras || has_fixed_order) {
-        note_entries(place, gap);
+        raise_gap_for_entries(place, gap);
         return pairs.into_iter().flatten().map(|at| narrowed[at].clone()).collect();
     }
     narrowed
 }
 
-fn note_entries(place: Place, gap: &mut Gap) {
+fn raise_gap_for_entries(place: Place, gap: &mut Gap) {
     *gap = (*gap).max(if place.is_immutable() { Gap::Properties } else { Gap::Entries });
 }

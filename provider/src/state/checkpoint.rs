@@ -72,22 +72,22 @@ enum Section {
 
 impl Section {
     fn normalize<'m>(self, members: &'m Map, object: Object) -> Cow<'m, Map> {
-        match self.is_canonical(members, object, Known::All) {
+        match self.is_canonical(members, object, Coverage::All) {
             true => Cow::Borrowed(members),
-            false => Cow::Owned(self.normalize_object(members, object, Known::All)),
+            false => Cow::Owned(self.normalize_object(members, object, Coverage::All)),
         }
     }
 
-    fn is_canonical(self, members: &Map, object: Object, known: Known) -> bool {
+    fn is_canonical(self, members: &Map, object: Object, coverage: Coverage) -> bool {
         members.iter().all(|(name, value)| match object.member(name) {
             (Some(_), place) => self.keeps(value) && self.is_canonical_value(value, place),
             (None, _) if self == Self::Outputs && name == INPUTS => match value.unsecret().as_object() {
-                Some(inputs) => Self::Inputs.is_canonical(inputs, object, known),
+                Some(inputs) => Self::Inputs.is_canonical(inputs, object, coverage),
                 None => true,
             },
             (None, _) => {
-                let is_free = declared_name(name, object).is_none_or(|name| members.contains_key(name));
-                is_free && self.keeps_unknown(known)
+                let needs_no_rename = declared_name(name, object).is_none_or(|name| members.contains_key(name));
+                needs_no_rename && self.keeps_undeclared(coverage)
             }
         })
     }
@@ -96,19 +96,19 @@ impl Section {
         let plain = value.unsecret();
         match (plain, place.shape(plain)) {
             (Value::Object(members), Shape::Declared(object)) => {
-                self.is_canonical(members, object, Known::below(place))
+                self.is_canonical(members, object, Coverage::below(place))
             }
             (Value::Object(members), Shape::Entries(entries)) => members.iter().all(|(key, member)| {
                 self.keeps_entry(member, place) && self.is_canonical_value(member, entries.entry(key))
             }),
             (Value::Array(items), Shape::Items(element)) => {
-                items.iter().all(|item| !is_gap(item, value, place) && self.is_canonical_value(item, element))
+                items.iter().all(|item| !is_leftover(item, value, place) && self.is_canonical_value(item, element))
             }
             _ => self == Self::Outputs || hints::as_declared(plain, place.ty).is_none(),
         }
     }
 
-    fn normalize_object(self, members: &Map, object: Object, known: Known) -> Map {
+    fn normalize_object(self, members: &Map, object: Object, coverage: Coverage) -> Map {
         let mut canonical = Map::new();
         for (name, value) in members.iter().filter(|(_, value)| self.keeps(value)) {
             let (name, value) = match object.member(name) {
@@ -116,7 +116,7 @@ impl Section {
                 (None, _) if self == Self::Outputs && name == INPUTS => (
                     INPUTS,
                     under_secret(value, |value| match value {
-                        Value::Object(inputs) => Value::Object(Self::Inputs.normalize_object(inputs, object, known)),
+                        Value::Object(inputs) => Value::Object(Self::Inputs.normalize_object(inputs, object, coverage)),
                         other => other.clone(),
                     }),
                 ),
@@ -124,7 +124,7 @@ impl Section {
                     .filter(|declared_name| !members.contains_key(*declared_name))
                 {
                     Some(declared_name) => (declared_name, self.normalize_value(value, object.member(declared_name).1)),
-                    None if self.keeps_unknown(known) => (name.as_str(), self.normalize_value(value, place)),
+                    None if self.keeps_undeclared(coverage) => (name.as_str(), self.normalize_value(value, place)),
                     None => continue,
                 },
             };
@@ -136,14 +136,14 @@ impl Section {
     fn normalize_value(self, value: &Value, place: Place) -> Value {
         under_secret(value, |plain| match (plain, place.shape(plain)) {
             (Value::Object(members), Shape::Declared(object)) => {
-                Value::Object(self.normalize_object(members, object, Known::below(place)))
+                Value::Object(self.normalize_object(members, object, Coverage::below(place)))
             }
             (Value::Object(members), Shape::Entries(entries)) => {
                 let kept = members.iter().filter(|(_, member)| self.keeps_entry(member, place));
                 kept.map(|(key, member)| (key.clone(), self.normalize_value(member, entries.entry(key)))).collect()
             }
             (Value::Array(items), Shape::Items(element)) => {
-                let kept = items.iter().filter(|item| !is_gap(item, value, place));
+                let kept = items.iter().filter(|item| !is_leftover(item, value, place));
                 kept.map(|item| self.normalize_value(item, element)).collect()
             }
             _ => {
@@ -162,27 +162,27 @@ impl Section {
         self.keeps(value) || !matches!(place.ty, Type::Map(_))
     }
 
-    fn keeps_unknown(self, known: Known) -> bool {
-        self == Self::Outputs || known == Known::Some
+    fn keeps_undeclared(self, coverage: Coverage) -> bool {
+        self == Self::Outputs || coverage == Coverage::Some
     }
 }
 
 /// Whether the schema declares all properties of an object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Known {
+enum Coverage {
     All,
-    /// The others may be those of another arm of a union.
+    /// Undeclared properties may belong to another arm of a union.
     Some,
 }
 
-impl Known {
+impl Coverage {
     fn below(place: Place) -> Self {
         if matches!(place.ty, Type::Union(_)) { Self::Some } else { Self::All }
     }
 }
 
 /// Whether an element is a null or an empty tag left by the Go provider's refresh.
-fn is_gap(item: &Value, list: &Value, place: Place) -> bool {
+fn is_leftover(item: &Value, list: &Value, place: Place) -> bool {
     let is_emptied = || place.tags.is_some() && item.as_object().is_some_and(Map::is_empty);
     !list.is_secret() && matches!(place.ty, Type::Array(_)) && (item.is_null() || is_emptied())
 }

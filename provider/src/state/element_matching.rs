@@ -42,10 +42,16 @@ pub enum Guess {
     ByIndex,
 }
 
-/// Returns the index in `live` for each element of `user`, which is at `at` in the inputs.
-pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at: InputPath<'_>) -> Vec<Option<usize>> {
+/// Returns the index in `live` for each element of `inputs`, which is at `at` in the inputs.
+pub fn partners(
+    inputs: &[Value],
+    live: &[Value],
+    element: Place,
+    guess: Guess,
+    at: InputPath<'_>,
+) -> Vec<Option<usize>> {
     let comparison = Comparison::live(Hidden::Assumed);
-    let mut found: Vec<Option<usize>> = user
+    let mut found: Vec<Option<usize>> = inputs
         .iter()
         .enumerate()
         .map(|(index, own)| {
@@ -54,15 +60,15 @@ pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at
         })
         .collect();
     let in_place = found.iter().flatten().count();
-    if in_place < user.len().min(live.len()) {
+    if in_place < inputs.len().min(live.len()) {
         // Keep matches at the same index, unless rematching everything pairs more.
         let mut rest = found.clone();
         let (own, other) = unpaired(&found, live.len());
-        pair_rest(&comparison, (user, &own), (live, &other), (element, at), &mut rest);
-        if rest.iter().flatten().count() < user.len().min(live.len()) {
-            let mut all = vec![None; user.len()];
+        pair_rest(&comparison, (inputs, &own), (live, &other), (element, at), &mut rest);
+        if rest.iter().flatten().count() < inputs.len().min(live.len()) {
+            let mut all = vec![None; inputs.len()];
             let (own, other) = unpaired(&all, live.len());
-            pair_rest(&comparison, (user, &own), (live, &other), (element, at), &mut all);
+            pair_rest(&comparison, (inputs, &own), (live, &other), (element, at), &mut all);
             if all.iter().flatten().count() > rest.iter().flatten().count() {
                 rest = all;
             }
@@ -71,13 +77,13 @@ pub fn partners(user: &[Value], live: &[Value], element: Place, guess: Guess, at
     }
     if guess != Guess::Never {
         for name in KEYS {
-            pair_by_key(user, live, name, &mut found);
+            pair_by_key(inputs, live, name, &mut found);
         }
-        pair_by_create_only(user, live, element, &mut found);
+        pair_by_create_only(inputs, live, element, &mut found);
     }
     if matches!(guess, Guess::ByName | Guess::ByIndex) {
-        for name in identifier_properties(user, element) {
-            pair_by_key(user, live, name, &mut found);
+        for name in identifier_properties(inputs, element) {
+            pair_by_key(inputs, live, name, &mut found);
         }
     }
     if guess == Guess::ByIndex {
@@ -120,21 +126,22 @@ pub(crate) fn unmatched(pairs: &[Option<usize>], length: usize) -> Vec<usize> {
 /// Pairs the elements at the given indexes by their readable values.
 fn pair_rest(
     comparison: &Comparison,
-    (user, own): (&[Value], &[usize]),
+    (inputs, own): (&[Value], &[usize]),
     (live, other): (&[Value], &[usize]),
     (element, at): (Place, InputPath<'_>),
     found: &mut [Option<usize>],
 ) {
-    let owns: Vec<Item<'_>> = own.iter().map(|index| (*index, &user[*index])).collect();
-    let others: Vec<Item<'_>> = other.iter().map(|index| (*index, &live[*index])).collect();
-    for (position, partner) in comparison.pair(&owns, &others, element, At::live(at)).into_iter().enumerate() {
+    let own_items: Vec<Item<'_>> = own.iter().map(|index| (*index, &inputs[*index])).collect();
+    let other_items: Vec<Item<'_>> = other.iter().map(|index| (*index, &live[*index])).collect();
+    for (position, partner) in comparison.pair(&own_items, &other_items, element, At::live(at)).into_iter().enumerate()
+    {
         found[own[position]] = partner.map(|partner| other[partner]);
     }
 }
 
 /// Returns the required string properties that are named like identifiers.
-fn identifier_properties(user: &[Value], element: Place) -> Vec<&'static str> {
-    let declared = user.iter().find_map(|item| match element.shape(item.unsecret()) {
+fn identifier_properties(inputs: &[Value], element: Place) -> Vec<&'static str> {
+    let declared = inputs.iter().find_map(|item| match element.shape(item.unsecret()) {
         Shape::Declared(object) => Some(object.properties),
         Shape::Entries(_) | Shape::Items(_) | Shape::Leaf => None,
     });
@@ -149,11 +156,11 @@ fn identifier_properties(user: &[Value], element: Place) -> Vec<&'static str> {
 }
 
 /// Pairs elements whose value of `name` is equal and unique on both sides.
-fn pair_by_key(user: &[Value], live: &[Value], name: &str, found: &mut [Option<usize>]) {
+fn pair_by_key(inputs: &[Value], live: &[Value], name: &str, found: &mut [Option<usize>]) {
     let (own, other) = unpaired(found, live.len());
-    let (owns, others) = (by_key(user, &own, name), by_key(live, &other, name));
-    for (key, indexes) in owns {
-        if let ([own], Some([other])) = (indexes.as_slice(), others.get(key).map(Vec::as_slice)) {
+    let (own_by_key, other_by_key) = (by_key(inputs, &own, name), by_key(live, &other, name));
+    for (key, indexes) in own_by_key {
+        if let ([own], Some([other])) = (indexes.as_slice(), other_by_key.get(key).map(Vec::as_slice)) {
             found[*own] = Some(*other);
         }
     }
@@ -161,13 +168,13 @@ fn pair_by_key(user: &[Value], live: &[Value], name: &str, found: &mut [Option<u
 
 /// Pairs objects that agree in at least half of their properties, best matches first and at the same index in a tie.
 /// This follows elements that have no key through a service that both rewrites and reorders them.
-fn pair_by_similarity(user: &[Value], live: &[Value], found: &mut [Option<usize>]) {
+fn pair_by_similarity(inputs: &[Value], live: &[Value], found: &mut [Option<usize>]) {
     let (own, other) = unpaired(found, live.len());
     if own.len().saturating_mul(other.len()) > MAX_PAIRS {
         return;
     }
     let rank = |(own, other): (usize, usize)| {
-        let (fields, actual) = (user[own].unsecret().as_object()?, live[other].unsecret());
+        let (fields, actual) = (inputs[own].unsecret().as_object()?, live[other].unsecret());
         let is_equal = |(name, field): &(&String, &Value)| {
             actual.get(name).is_some_and(|actual| equal_ignoring_secrets(field, actual))
         };
@@ -193,7 +200,7 @@ fn pair_by_index(live_length: usize, found: &mut [Option<usize>]) {
 }
 
 /// Pairs elements that uniquely match in their create-only values.
-fn pair_by_create_only(user: &[Value], live: &[Value], element: Place, found: &mut [Option<usize>]) {
+fn pair_by_create_only(inputs: &[Value], live: &[Value], element: Place, found: &mut [Option<usize>]) {
     if !element.marks.below(Mark::CreateOnly) {
         return;
     }
@@ -203,7 +210,7 @@ fn pair_by_create_only(user: &[Value], live: &[Value], element: Place, found: &m
     }
     for index in own {
         let mut alike =
-            other.iter().filter(|at| create_only_matches(&user[index], &live[**at], element) == Some(true)).copied();
+            other.iter().filter(|at| create_only_matches(&inputs[index], &live[**at], element) == Some(true)).copied();
         if let (Some(only), None) = (alike.next(), alike.next()) {
             found[index] = Some(only);
             other.retain(|at| *at != only);
@@ -253,11 +260,11 @@ fn by_key<'v>(items: &'v [Value], indexes: &[usize], name: &str) -> HashMap<&'v 
 }
 
 /// The indexes without a partner, on both sides, in ascending order.
-fn unpaired(found: &[Option<usize>], live: usize) -> (Vec<usize>, Vec<usize>) {
+fn unpaired(found: &[Option<usize>], live_length: usize) -> (Vec<usize>, Vec<usize>) {
     let own = (0..found.len()).filter(|index| found[*index].is_none()).collect();
-    let mut taken = vec![false; live];
+    let mut taken = vec![false; live_length];
     found.iter().flatten().for_each(|index| taken[*index] = true);
-    (own, (0..live).filter(|index| !taken[*index]).collect())
+    (own, (0..live_length).filter(|index| !taken[*index]).collect())
 }
 
 /// Returns the elements of a live list, except ignored tags.

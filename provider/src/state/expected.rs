@@ -42,7 +42,7 @@ pub(super) fn after_write(olds: &Map, news: &Map, returned: &Map, live: &Map, ob
 }
 
 /// Whether a read that lacks `input` is worth reporting.
-pub(super) fn is_due(input: &Value, place: Place, property: Option<Property>) -> bool {
+pub(super) fn is_expected(input: &Value, place: Place, property: Option<Property>) -> bool {
     missing(input, Versions { old_input: None, returned: None, live: None }, place, property).is_some()
 }
 

@@ -87,8 +87,8 @@ pub fn project_value(value: &Value, place: Place) -> Option<Value> {
             .collect(),
         _ => hints::as_declared(plain, place.ty).unwrap_or_else(|| plain.clone()),
     };
-    let emptied = is_empty(&projected) && !is_empty(plain);
-    (!emptied).then(|| secret_if(value.is_secret(), projected))
+    let is_emptied = is_empty(&projected) && !is_empty(plain);
+    (!is_emptied).then(|| secret_if(value.is_secret(), projected))
 }
 
 /// Replaces an element of which nothing is left, so that the list keeps its length.

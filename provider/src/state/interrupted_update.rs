@@ -32,17 +32,17 @@ pub struct InterruptedUpdate {
 impl InterruptedUpdate {
     /// Combines the recorded inputs with those that were sent.
     pub fn of(old: &Map, new: &Map, object: Object) -> Self {
-        let mut uncertain = Self::default();
+        let mut update = Self::default();
         for (name, old) in old {
             let (_, place) = object.member(name);
             let (old, new) = place.sides(Some(old), new.get(name));
             match (old, new) {
                 (Some(old), Some(new)) => {
                     if let Some(inner) = combine(old, new, place) {
-                        uncertain.put(name, inner);
+                        update.put(name, inner);
                     }
                 }
-                (Some(old), None) => _ = uncertain.inputs.insert(name.clone(), old.clone()),
+                (Some(old), None) => _ = update.inputs.insert(name.clone(), old.clone()),
                 (None, _) => {}
             }
         }
@@ -51,10 +51,10 @@ impl InterruptedUpdate {
             if let (None, Some(new)) = place.sides(None, Some(new))
                 && let Some(new) = readable(new, place, property)
             {
-                uncertain.put(name, (new.clone(), Some(new)));
+                update.put(name, (new.clone(), Some(new)));
             }
         }
-        uncertain
+        update
     }
 
     fn put(&mut self, name: &str, (input, sent): (Value, Option<Value>)) {

@@ -1,8 +1,8 @@
 //! The paths of the inputs that a request sent, without their values.
 //!
 //! A later run may no longer have those inputs. With the outline it can still remove what the program has dropped and
-//! keep secrets marked. `{"tags": false, "environment": {"variables": {"TOKEN": true}}}` says that the request had tags and
-//! one secret variable.
+//! keep secrets marked. `{"tags": false, "environment": {"variables": {"TOKEN": true}}}` means that the request had
+//! tags and one secret variable.
 
 use serde_json::Value as Json;
 use value::equality::equal_ignoring_secrets;

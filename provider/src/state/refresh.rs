@@ -184,20 +184,22 @@ fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
 fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, element: Place, at: InputPath<'_>) -> Value {
     let mut actual = owned(actual, place);
     actual.retain(|item| !is_placeholder(item, element) || items.contains(item));
-    let earlier = partners(items, before, element, Guess::ByIndex, at);
-    let found = partners(items, &actual, element, Guess::ByIndex, at);
-    let origins = inverse(&found, actual.len());
+    let before_of_input = partners(items, before, element, Guess::ByIndex, at);
+    let live_of_input = partners(items, &actual, element, Guess::ByIndex, at);
+    let input_of_live = inverse(&live_of_input, actual.len());
     let mut order: Vec<usize> = (0..actual.len()).collect();
     if place.is_set() {
         // Elements added outside Pulumi go last.
-        order.sort_by_key(|index| (origins[*index].unwrap_or(usize::MAX), *index));
+        order.sort_by_key(|index| (input_of_live[*index].unwrap_or(usize::MAX), *index));
     }
     let lost_a_secret = loses_a_secret_element(items, &actual, element, at);
     let refreshed = order.into_iter().map(|index| {
-        let refreshed = match origins[index].filter(|own| !items[*own].is_null()) {
+        let refreshed = match input_of_live[index].filter(|own| !items[*own].is_null()) {
             Some(own) => {
-                let observed =
-                    Observed { live: Some(&actual[index]), before: earlier[own].map(|earlier| &before[earlier]) };
+                let observed = Observed {
+                    live: Some(&actual[index]),
+                    before: before_of_input[own].map(|partner| &before[partner]),
+                };
                 value(&items[own], observed, element, None, at.index(own))
             }
             None => project_value(&actual[index], element),
@@ -212,7 +214,7 @@ fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, eleme
 /// Whether an element that contains a secret has no reliable match. Position alone is not reliable.
 fn loses_a_secret_element(items: &[Value], actual: &[Value], element: Place, at: InputPath<'_>) -> bool {
     items.iter().any(Value::contains_secret) && {
-        let followed = partners(items, actual, element, Guess::ByKey, at);
-        followed.iter().zip(items).any(|(partner, item)| partner.is_none() && item.contains_secret())
+        let pairs = partners(items, actual, element, Guess::ByKey, at);
+        pairs.iter().zip(items).any(|(partner, item)| partner.is_none() && item.contains_secret())
     }
 }

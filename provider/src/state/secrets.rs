@@ -63,8 +63,9 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
         }
         (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
             let found = partners(items, actual, element, Guess::ByKey, InputPath::NOWHERE);
-            let all = found.iter().zip(items).all(|(partner, item)| partner.is_some() || !item.contains_secret());
-            if !all {
+            let are_secrets_paired =
+                found.iter().zip(items).all(|(partner, item)| partner.is_some() || !item.contains_secret());
+            if !are_secrets_paired {
                 return wrap(live);
             }
             for (partner, item) in found.into_iter().zip(items) {

@@ -33,8 +33,8 @@ pub(super) fn adopt<'m>(mut state: Cow<'m, Map>, engine: Option<&Map>, resource_
     for name in recorded.keys().chain(engine.keys()) {
         let (place, value) = (Object::of(resource_type).member(name).1, engine.get(name));
         let has_transform = place.is_immutable() && place.marks.rewrite().is_some();
-        let is_programs = !added_by_check.contains(&Some(name.as_str())) && !value.is_some_and(has_null);
-        if (is_settled && is_programs) || (has_transform && value.is_some() && recorded.contains_key(name)) {
+        let is_from_program = !added_by_check.contains(&Some(name.as_str())) && !value.is_some_and(has_null);
+        if (is_settled && is_from_program) || (has_transform && value.is_some() && recorded.contains_key(name)) {
             adopt_property(&mut adopted, name, value, place);
         }
     }

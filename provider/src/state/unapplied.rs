@@ -20,7 +20,7 @@ use crate::model::resource_type::ResourceType;
 pub(crate) struct Unapplied {
     /// Added or changed inputs that AWS lacks or returns with another value.
     pub(crate) ignored: Vec<String>,
-    /// Written inputs that a refresh accepts all the same: absent ones, which AWS may never return, and immutable ones.
+    /// Written inputs that a refresh accepts anyway: absent ones, which AWS may never return, and immutable ones.
     pub(crate) unconfirmed: Vec<String>,
     /// Removed inputs that AWS still returns, with the value if it is a scalar and not secret.
     pub(crate) retained: Vec<(String, Option<String>)>,
@@ -65,6 +65,7 @@ impl Unapplied {
         unapplied
     }
 
+    /// Whether no input is ignored or retained. Unconfirmed ones do not count.
     pub(crate) fn is_empty(&self) -> bool {
         self.ignored.is_empty() && self.retained.is_empty()
     }
@@ -98,12 +99,12 @@ impl Unapplied {
             (_, Some(new), _) if applied.is_none_or(|applied| !equal_ignoring_secrets(applied, new)) => {
                 self.ignored.push(path.to_string());
             }
-            (Some(_), Some(new), None) if expected::is_due(new, place, property) => {
+            (Some(_), Some(new), None) if expected::is_expected(new, place, property) => {
                 self.unconfirmed.push(path.to_string());
             }
             (Some(old), None, Some(live)) if is_retained(old, live, place, property) => {
-                let is_public = !old.contains_secret() && !live.contains_secret();
-                self.retained.push((path.to_string(), hints::as_text(live).filter(|_| is_public).map(Into::into)));
+                let is_printable = !old.contains_secret() && !live.contains_secret();
+                self.retained.push((path.to_string(), hints::as_text(live).filter(|_| is_printable).map(Into::into)));
             }
             _ => {}
         }

@@ -17,8 +17,8 @@ pub fn carry(inputs: &Map, live: &mut Map, object: Object) {
     }
     for (name, value) in inputs {
         let place = object.member(name).1;
-        let touched = place.hidden() || place.marks.below(Mark::WriteOnly);
-        if !touched || value.is_null() {
+        let may_have_write_only = place.hidden() || place.marks.below(Mark::WriteOnly);
+        if !may_have_write_only || value.is_null() {
             continue;
         }
         match live.get_mut(name).filter(|actual| !actual.is_null()) {

@@ -24,7 +24,7 @@ impl SocketFile {
             fs::remove_file(&path)?;
         }
         let socket = Self { listener: UnixListener::bind(&path)?, path };
-        // A caller that connects before this is still checked by its user.
+        // A caller that connects before this still has its user ID checked.
         fs::set_permissions(&socket.path, Permissions::from_mode(if is_shared { 0o666 } else { 0o600 }))?;
         Ok(socket)
     }
@@ -32,7 +32,7 @@ impl SocketFile {
 
 impl Drop for SocketFile {
     fn drop(&mut self) {
-        // The next server replaces a file that stays.
+        // If this fails, the next server replaces the stale file.
         let _ = fs::remove_file(&self.path);
     }
 }

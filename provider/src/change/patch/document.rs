@@ -13,8 +13,10 @@ use crate::model::marks::Rule;
 pub struct Patch {
     operations: Vec<Json>,
     pointer: String,
+    /// The pointers of the `add` and `replace` operations.
     set: HashSet<String>,
     removed: HashSet<String>,
+    /// The property transforms that failed to parse.
     pub(super) unreadable: Vec<Rule>,
 }
 
@@ -110,8 +112,8 @@ pub(super) fn child(pointer: &str, step: &str) -> String {
 
 impl fmt::Debug for Patch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text = |operation: &Json, name: &str| operation[name].as_str().unwrap_or_default().to_owned();
-        let operations = self.operations.iter().map(|operation| (text(operation, "op"), text(operation, "path")));
+        let field = |operation: &Json, name: &str| operation[name].as_str().unwrap_or_default().to_owned();
+        let operations = self.operations.iter().map(|operation| (field(operation, "op"), field(operation, "path")));
         f.debug_list().entries(operations).finish()
     }
 }

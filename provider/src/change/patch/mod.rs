@@ -88,9 +88,9 @@ pub(crate) fn patch_with(
     let live = convert::from_cfn(update.model, resource_type.properties())?;
     let none = Map::new();
     let old = update.old.unwrap_or(&none);
-    let of_old = Transforms::of(resource_type, old, Constants::Refused);
-    let of_new = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&of_old);
-    let at = At { first: InputPath::root(&of_old), second: InputPath::root(&of_new) };
+    let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
+    let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);
+    let at = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
     let actual = walk::LiveObject { model: update.model, live: &live };
     let mut patch = document::Patch::default();
     walk::members(&mut patch, object, old, update.new, actual, at)?;
@@ -102,6 +102,6 @@ pub(crate) fn patch_with(
         derived::remove_from_model(&mut patch, object, update.new, actual);
         repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
     }
-    patch.unreadable = [of_old.unreadable(), of_new.unreadable()].concat();
+    patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();
     Ok(patch)
 }

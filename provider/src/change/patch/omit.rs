@@ -10,7 +10,7 @@ use crate::compare::{Comparison, Secrecy};
 use crate::model::place::lookup;
 use crate::model::updates::{self, NOT_RESENT, RESENT, Row, Target, UNCHANGEABLE};
 
-/// What a row of `not-resent` or `resent` means for one update.
+/// The effect of a `not-resent` or `resent` row on one update.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verdict {
     Omit,

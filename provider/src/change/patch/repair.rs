@@ -7,7 +7,8 @@
 //! | an empty value | `Description: ""` against a pattern, `TagFilters: [null]` | the schema, or `rejected-empty` |
 //! | an excluded value | `Iops` beside `VolumeType: gp2` | the schema, or `excluded` |
 //!
-//! A valid empty value, such as `Block: {}`, stays. So does any other invalid value, because it may be someone's setting.
+//! A valid empty value, such as `Block: {}`, stays. So does any other invalid value, because it may have been set
+//! outside Pulumi.
 
 use metadata::view::{Resource, Type};
 use serde_json::{Map as JsonMap, Value as Json};
@@ -34,7 +35,7 @@ pub(super) fn remove_invalid_values(
 ) -> Result<(), ConvertError> {
     // The caller reports a patch that does not apply.
     let Ok(mut model) = verify::applied(update.model, patch.operations()) else { return Ok(()) };
-    let live = convert::from_cfn(&model, resource_type.properties())?;
+    let patched = convert::from_cfn(&model, resource_type.properties())?;
     let rules = Rules::of(schema).expanded(&model);
     let site = Site { rules, before: Some(update.model), pointer: String::new(), pattern: String::new() };
     if let Json::Object(members) = &mut model {
@@ -42,7 +43,7 @@ pub(super) fn remove_invalid_values(
             Object::of(resource_type),
             &site,
             members,
-            (update.new, &live),
+            (update.new, &patched),
         );
     }
     Ok(())
@@ -64,15 +65,15 @@ struct Repair<'a> {
 }
 
 impl Repair<'_> {
-    /// Repairs the children of a value, and returns whether the value itself must go.
+    /// Repairs the children of a value, and returns whether the value itself must be removed.
     ///
-    /// `given` is the program's value, and `live` is `json` before any repair, under SDK names.
+    /// `given` is the program's value, and `patched` is `json` before any repair, under SDK names.
     fn value(
         &mut self,
         place: Place,
         site: Site<'_>,
         json: &mut Json,
-        (given, live): (Option<&Value>, &Value),
+        (given, patched): (Option<&Value>, &Value),
     ) -> bool {
         if is_fixed(place) {
             return false;
@@ -80,19 +81,24 @@ impl Repair<'_> {
         let given = given.map(Value::unsecret);
         let site = Site { rules: site.rules.expanded(json), ..site };
         let had_items = json.as_array().is_some_and(|items| !items.is_empty());
-        match (place.shape(live), &mut *json, live) {
-            (Shape::Declared(object), Json::Object(members), Value::Object(live)) => {
-                self.members(object, &site, members, (given.and_then(Value::as_object).unwrap_or(&Map::new()), live));
+        match (place.shape(patched), &mut *json, patched) {
+            (Shape::Declared(object), Json::Object(members), Value::Object(patched)) => {
+                self.members(
+                    object,
+                    &site,
+                    members,
+                    (given.and_then(Value::as_object).unwrap_or(&Map::new()), patched),
+                );
             }
-            (Shape::Items(element), Json::Array(items), Value::Array(live)) if place.tags.is_none() => {
-                self.items(element, &site, items, (given.and_then(Value::as_array).unwrap_or_default(), live));
+            (Shape::Items(element), Json::Array(items), Value::Array(patched)) if place.tags.is_none() => {
+                self.items(element, &site, items, (given.and_then(Value::as_array).unwrap_or_default(), patched));
             }
             (Shape::Entries(entries), Json::Object(members), _) if matches!(place.ty, Type::Map(_)) => {
                 // A key is a setting even if its value is empty, so only the values are repaired.
                 for (key, member) in members {
-                    if let Some(live) = live.get(key) {
+                    if let Some(patched) = patched.get(key) {
                         let given = given.and_then(|given| given.get(key));
-                        self.value(entries.entry(key), site.member(key), member, (given, live));
+                        self.value(entries.entry(key), site.member(key), member, (given, patched));
                     }
                 }
             }
@@ -116,12 +122,12 @@ impl Repair<'_> {
     }
 
     fn members(&mut self, object: Object, site: &Site<'_>, members: &mut JsonMap<String, Json>, values: (&Map, &Map)) {
-        let (given, live) = values;
+        let (given, patched) = values;
         for property in object.properties.iter() {
             let (name, cfn_name) = (property.name(), property.cfn_name());
             let Some(json) = members.get_mut(cfn_name) else { continue };
-            let values = (present(given.get(name)), live.get(name).unwrap_or(&Value::Null));
-            // A required value can only go with its parent.
+            let values = (present(given.get(name)), patched.get(name).unwrap_or(&Value::Null));
+            // A required value can be removed only with its parent.
             if self.value(object.place(property), site.member(cfn_name), json, values) && !site.rules.requires(cfn_name)
             {
                 self.remove(site, members, cfn_name);
@@ -144,14 +150,20 @@ impl Repair<'_> {
         }
     }
 
-    fn items(&mut self, element: Place, site: &Site<'_>, items: &mut Vec<Json>, (given, live): (&[Value], &[Value])) {
+    fn items(
+        &mut self,
+        element: Place,
+        site: &Site<'_>,
+        items: &mut Vec<Json>,
+        (given, patched): (&[Value], &[Value]),
+    ) {
         if matches!(element.ty, Type::Any) {
             return;
         }
-        let owners = inverse(&partners(given, live, element, Guess::ByIndex, InputPath::NOWHERE), live.len());
+        let owners = inverse(&partners(given, patched, element, Guess::ByIndex, InputPath::NOWHERE), patched.len());
         let before = site.before.and_then(Json::as_array).map_or(&[][..], Vec::as_slice);
         // Go backward, so that a removal does not shift the elements that are left.
-        for (index, (live, owner)) in live.iter().zip(owners).enumerate().rev() {
+        for (index, (patched, owner)) in patched.iter().zip(owners).enumerate().rev() {
             let Some(json) = items.get_mut(index) else { continue };
             let pointer = child(&site.pointer, &index.to_string());
             let below = Site {
@@ -160,7 +172,7 @@ impl Repair<'_> {
                 pointer: pointer.clone(),
                 pattern: format!("{}*/", site.pattern),
             };
-            if self.value(element, below, json, (owner.and_then(|owner| given.get(owner)), live)) {
+            if self.value(element, below, json, (owner.and_then(|owner| given.get(owner)), patched)) {
                 items.remove(index);
                 self.patch.discard(&pointer);
             }

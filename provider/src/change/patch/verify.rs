@@ -29,8 +29,8 @@ pub fn applied(model: &Json, patch: &[Json]) -> Result<Json, PatchError> {
     let mut document = model.clone();
     for (index, operation) in patch.iter().enumerate() {
         apply(&mut document, operation).map_err(|why| {
-            let text = |name: &str| operation[name].as_str().unwrap_or("?").to_owned();
-            PatchError { index, op: text("op"), path: text("path"), why }
+            let field = |name: &str| operation[name].as_str().unwrap_or("?").to_owned();
+            PatchError { index, op: field("op"), path: field("path"), why }
         })?;
     }
     Ok(document)

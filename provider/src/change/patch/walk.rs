@@ -55,6 +55,7 @@ pub(super) fn members(
     Ok(())
 }
 
+/// A live value under CloudFormation and SDK names, if it exists.
 type Found<'a> = Option<(&'a Json, &'a Value)>;
 
 fn value(
@@ -171,8 +172,8 @@ fn entry(
 /// Whether a free-form object must be replaced as a whole, because the ownership of its live keys is unknown: the old
 /// input was a string, or there was none and the value is a document.
 fn is_new_document(place: Place, old: Option<&Value>, new: &Value) -> bool {
-    let is_free = matches!(place.shape(new), Shape::Entries(_));
-    is_free && old.map_or(place.is_document(), |old| old.as_object().is_none())
+    let is_free_form = matches!(place.shape(new), Shape::Entries(_));
+    is_free_form && old.map_or(place.is_document(), |old| old.as_object().is_none())
 }
 
 /// Whether the live value is already equivalent to a value that is sent as a whole.
@@ -227,8 +228,8 @@ fn remove(
         && items.iter().any(|item| !place.shows_json(item))
     {
         // Ignored tags are not the program's, so they survive the removal of its list.
-        let managed = items.iter().filter(|item| !place.shows_json(item)).cloned().collect();
-        patch.replace(Json::Array(managed));
+        let ignored_tags = items.iter().filter(|item| !place.shows_json(item)).cloned().collect();
+        patch.replace(Json::Array(ignored_tags));
         return Ok(());
     }
     if let (Value::Object(own), Some(below)) = (old, LiveObject::object(actual)) {

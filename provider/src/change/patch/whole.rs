@@ -76,14 +76,14 @@ fn members(
 ) -> Result<JsonMap<String, Json>, ConvertError> {
     let mut merged = JsonMap::new();
     for (cfn_name, actual) in model {
-        let own = object.properties.get_cfn(cfn_name).is_some_and(|property| {
+        let is_replaced = object.properties.get_cfn(cfn_name).is_some_and(|property| {
             let marks = object.place(property).marks;
             let given = present(new.get(property.name())).is_some();
             let was_given = present(old.get(property.name())).is_some();
             !marks.covered(Mark::CreateOnly)
                 && (given || (was_given && !marks.covered(Mark::ReadOnly)) || is_derived(object, property, new, live))
         });
-        if !own {
+        if !is_replaced {
             merged.insert(cfn_name.clone(), actual.clone());
         }
     }
@@ -144,14 +144,15 @@ fn list(
     let guess = if place.is_set() { Guess::ByName } else { Guess::ByIndex };
     // Removing ignored tags shifts the indexes. Tags have no property transforms, so no position is needed.
     let at = if desired.len() == new.len() { at } else { InputPath::NOWHERE };
-    let of_live = partners(&desired, live, element, guess, at);
-    let of_old = partners(&desired, old, element, guess, InputPath::NOWHERE);
+    let live_of_desired = partners(&desired, live, element, guess, at);
+    let old_of_desired = partners(&desired, old, element, guess, InputPath::NOWHERE);
     // Prefer the old input that matches the live element to decide which properties the program owned.
-    let written = inverse(&partners(old, live, element, guess, InputPath::NOWHERE), live.len());
-    let old_index = |index: usize, partner: usize| written[partner].or(of_old[index]);
+    let old_of_live = inverse(&partners(old, live, element, guess, InputPath::NOWHERE), live.len());
+    let old_index = |index: usize, partner: usize| old_of_live[partner].or(old_of_desired[index]);
     let mut merged = Vec::with_capacity(desired.len());
     for (index, item) in desired.iter().enumerate() {
-        let actual = of_live[index].and_then(|partner| Some((partner, model.get(partner)?, live.get(partner)?)));
+        let actual =
+            live_of_desired[index].and_then(|partner| Some((partner, model.get(partner)?, live.get(partner)?)));
         let json = match actual {
             Some((partner, model, live)) => {
                 let earlier = old_index(index, partner).and_then(|at| old.get(at));

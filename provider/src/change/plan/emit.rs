@@ -47,7 +47,7 @@ impl Walk<'_> {
         self.plan.detailed.insert(path, kind);
     }
 
-    pub(super) fn record(&mut self) {
+    pub(super) fn set_record_only(&mut self) {
         self.plan.record_only = true;
     }
 }

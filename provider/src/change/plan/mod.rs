@@ -55,7 +55,8 @@ impl Plan {
         Self::of(resource_type.into(), recorded, news, true)
     }
 
-    /// Like [`Self::new`]. `is_edit` is false if the engine's last inputs equal `news`, so that the checkpoint only lags.
+    /// Like [`Self::new`]. `is_edit` is false if the engine's last inputs equal `news`: the program is unchanged, and
+    /// only the checkpoint is out of date.
     pub(crate) fn of(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Self {
         // Fast path: most resources are unchanged in a preview.
         if recorded.inputs == Some(news) {

@@ -49,20 +49,21 @@ pub(super) fn replace_if_renamed(resource: Resource, outputs: &Map, news: &Map, 
     }
 }
 
-/// Whether the replacement would have the same value at a path. A generated name is generated anew for it.
-fn is_unchanged(resource: Resource, part: &str, urn: &Urn, olds: &Map, news: &Map) -> bool {
-    let spec = resource.auto_name().filter(|spec| spec.property == part);
+/// Whether the replacement would have the same value at a path. A generated name is regenerated, so it changes.
+fn is_unchanged(resource: Resource, path: &str, urn: &Urn, olds: &Map, news: &Map) -> bool {
+    let spec = resource.auto_name().filter(|spec| spec.property == path);
     let nested = || lookup(news, spec.and(NameRule::of(resource))?.nested?);
-    let Some(new) = lookup(news, part).or_else(nested).map(Value::unsecret) else { return false };
+    let Some(new) = lookup(news, path).or_else(nested).map(Value::unsecret) else { return false };
     if new.is_unknown() || spec.is_some_and(|spec| autoname::has_generated_name(spec, urn, news)) {
         return false;
     }
-    let Some(old) = lookup(olds, part).map(Value::unsecret) else { return false };
-    // Many services, such as IAM, keep the case of a name but reject another that differs only in case. No schema says so.
+    let Some(old) = lookup(olds, path).map(Value::unsecret) else { return false };
+    // Many services, such as IAM, keep the case of a name but reject another that differs only in case. No schema
+    // specifies that.
     if old.as_str().zip(new.as_str()).is_some_and(|(old, new)| old.to_lowercase() == new.to_lowercase()) {
         return true;
     }
-    match Object::of(resource).properties.get(part) {
+    match Object::of(resource).properties.get(path) {
         // The service treats equivalent names as the same name.
         Some(property) => {
             let place = Object::of(resource).place(property);

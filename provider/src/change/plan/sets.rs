@@ -20,7 +20,7 @@ impl<'a> Walk<'a> {
         let mut news = Unpaired::of(new, place);
         olds.pair_off(&mut news, element, Secrecy::Counts, self.positions());
         if olds.pair_off(&mut news, element, Secrecy::Ignored, self.positions()) {
-            self.record();
+            self.set_record_only();
         }
         if self.in_policy {
             olds.pair_statements(&mut news);

@@ -22,6 +22,7 @@ pub(super) struct Walk<'a> {
     pub(super) plan: Plan,
     /// Whether the state has no inputs.
     pub(super) unrecorded: bool,
+    /// Whether the state was imported or has no inputs, so that its write-only values are unknown.
     pub(super) imported: bool,
     /// Whether the program may have changed since the last run, and the state has inputs to correct.
     is_edit: bool,
@@ -36,8 +37,8 @@ pub(super) struct Walk<'a> {
 pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Plan {
     let empty = Map::new();
     let old = recorded.inputs.unwrap_or(&empty);
-    let of_old = Transforms::of(resource_type, old, Constants::Refused);
-    let of_new = Transforms::of(resource_type, news, Constants::Refused).sharing(&of_old);
+    let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
+    let new_transforms = Transforms::of(resource_type, news, Constants::Refused).sharing(&old_transforms);
     let mut walk = Walk {
         path: Vec::new(),
         plan: Plan::default(),
@@ -46,13 +47,13 @@ pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &M
         is_edit: is_edit && recorded.inputs.is_some(),
         in_policy: false,
         tags: resource_type.tags().map(|tags| tags.property),
-        transforms: (&of_old, &of_new),
+        transforms: (&old_transforms, &new_transforms),
     };
     walk.declared(old, news, Object::of(resource_type), |name| Live::of(recorded.outputs.get(name)));
     let mut plan = walk.plan;
-    plan.unreadable.extend(of_old.unreadable());
-    plan.unreadable.extend(of_new.unreadable());
-    plan.rules_ended = of_new.is_budget_exhausted();
+    plan.unreadable.extend(old_transforms.unreadable());
+    plan.unreadable.extend(new_transforms.unreadable());
+    plan.rules_ended = new_transforms.is_budget_exhausted();
     plan
 }
 
@@ -121,14 +122,14 @@ impl<'a> Walk<'a> {
             }
             (Value::Object(one), Value::Object(other), Shape::Entries(entries)) => {
                 self.plan.record_only |= !same_secretness;
-                let outer = self.in_policy;
+                let was_in_policy = self.in_policy;
                 for key in keys(one, other).filter(|key| place.shows(key)) {
-                    self.in_policy = outer || (key == "Statement" && place.may_hold_policy());
+                    self.in_policy = was_in_policy || (key == "Statement" && place.may_hold_policy());
                     self.at(Step::Key(key), |walk| {
                         walk.value(one.get(key), other.get(key), live.member(key), entries.entry(key), None);
                     });
                 }
-                self.in_policy = outer;
+                self.in_policy = was_in_policy;
             }
             (Value::Array(one), Value::Array(other), Shape::Items(element)) => {
                 if self.is_same(old, new, place) {
@@ -167,11 +168,11 @@ impl<'a> Walk<'a> {
         if self.is_same(old, new, place) {
             return true;
         }
-        let adopted = self.is_applied(Some(old), new, live, place);
-        if adopted {
+        let applied = self.is_applied(Some(old), new, live, place);
+        if applied {
             self.record_applied(Some(old), new, place);
         }
-        adopted
+        applied
     }
 
     /// Requests an update for an edit that the stored outputs already show, unless the old input is just AWS's form of the
@@ -185,9 +186,9 @@ impl<'a> Walk<'a> {
     /// Whether two values are equivalent. A change of secretness sets `record_only`.
     fn is_same(&mut self, old: &Value, new: &Value, place: Place) -> bool {
         let same = |secrecy| Comparison::desired(secrecy).matches_at(old, new, place, self.positions());
-        let found = same(Secrecy::Ignored);
-        self.plan.record_only |= found && !same(Secrecy::Counts);
-        found
+        let is_equivalent = same(Secrecy::Ignored);
+        self.plan.record_only |= is_equivalent && !same(Secrecy::Counts);
+        is_equivalent
     }
 
     /// Returns the current position in the old and new inputs.
@@ -226,14 +227,14 @@ impl<'a> Walk<'a> {
     }
 
     fn added(&mut self, new: &'a Value, live: Live<'a>, place: Place, property: Option<Property>) {
-        let imported = self.imported || property.is_some_and(Property::required);
+        let may_already_be_set = self.imported || property.is_some_and(Property::required);
         let is_invisible = match live {
             Live::Absent => true,
             // A property of an element can be unreadable, but an element itself cannot.
             Live::Unknown => property.is_some(),
             Live::Present(_) => false,
         };
-        if imported && is_invisible {
+        if may_already_be_set && is_invisible {
             if is_unreadable(new, place) {
                 // There is no evidence of a change. A required property must have been set at creation.
                 self.plan.record_only = true;

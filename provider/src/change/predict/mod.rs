@@ -53,9 +53,9 @@ impl<'a> Previous<'a> {
     }
 
     /// Returns the stored output of a property that the program omits, if an update cannot change it.
-    fn stays(&self, name: &str, place: Place) -> Option<&'a Value> {
+    fn preserved_output(&self, name: &str, place: Place) -> Option<&'a Value> {
         let old = present(self.outputs.get(name)).filter(|old| !old.contains_unknown())?;
-        let stays = match place.marks.covered(Mark::ReadOnly) {
+        let is_preserved = match place.marks.covered(Mark::ReadOnly) {
             true => self.stable.contains(&self.path, name),
             // The service chose it at creation.
             false => {
@@ -63,7 +63,7 @@ impl<'a> Previous<'a> {
                 place.marks.covered(Mark::CreateOnly) && self.inputs.is_some_and(was_absent)
             }
         };
-        stays.then_some(old)
+        is_preserved.then_some(old)
     }
 }
 
@@ -74,7 +74,7 @@ fn members(inputs: &Map, object: Object, previous: Option<Previous<'_>>) -> Map 
         let place = object.place(property);
         let value = match present(inputs.get(name)) {
             Some(input) => from_input(input, place, previous.as_ref().and_then(|previous| previous.member(name))),
-            None => match previous.as_ref().and_then(|previous| previous.stays(name, place)) {
+            None => match previous.as_ref().and_then(|previous| previous.preserved_output(name, place)) {
                 Some(old) => old.clone(),
                 None if place.marks.covered(Mark::ReadOnly) => Unknown::default().into(),
                 None => continue,
@@ -90,8 +90,8 @@ fn from_input(input: &Value, place: Place, previous: Option<Previous<'_>>) -> Va
     if let Value::Secret(inner) = input {
         return Value::secret(from_input(inner, place, previous));
     }
-    let fixed = previous.is_some() && place.marks.below(Mark::CreateOnly);
-    if !place.marks.below(Mark::ReadOnly) && !fixed {
+    let may_keep_create_only = previous.is_some() && place.marks.below(Mark::CreateOnly);
+    if !place.marks.below(Mark::ReadOnly) && !may_keep_create_only {
         return input.clone();
     }
     match (input, place.shape(input)) {

@@ -41,20 +41,21 @@ pub fn evaluate(expression: &str, members: &JsonMap<String, Json>) -> Result<Opt
 pub fn evaluate_within(
     expression: &str,
     members: &JsonMap<String, Json>,
-    time: usize,
+    timeout_millis: usize,
 ) -> Result<Option<Json>, ParseError> {
     if !members.values().all(|member| is_within_limits(member, MAX_VALUE_DEPTH)) {
         return Ok(None);
     }
     // Binding the object to a variable avoids serializing and parsing it. No schema uses this name.
-    let expression = format!("$declared.({})", applied_to_context(expression).replace("$match(", "$groups("));
+    let expression = format!("$declared.({})", with_explicit_context(expression).replace("$match(", "$groups("));
     let evaluated = panics::caught(|| {
         let arena = Bump::new();
         let parsed = JsonAta::new(&expression, &arena).map_err(|_| ParseError)?;
         parsed.register_function("formatBase", 2, format_base);
         parsed.register_function("groups", 2, groups);
         parsed.assign_var("declared", object(members, &arena));
-        let value = parsed.evaluate_timeboxed(None, Some(MAX_EVALUATION_DEPTH), Some(time.min(TIMEOUT_MILLIS)));
+        let value =
+            parsed.evaluate_timeboxed(None, Some(MAX_EVALUATION_DEPTH), Some(timeout_millis.min(TIMEOUT_MILLIS)));
         Ok(value.ok().map(|value| value.serialize(false)))
     });
     let text = evaluated.unwrap_or(Ok(None))?;
@@ -95,25 +96,25 @@ fn value<'a>(json: &Json, arena: &'a Bump) -> &'a mut Value<'a> {
 }
 
 /// Passes the context explicitly to calls such as `.$pad(8)`. JSONata does so implicitly, but the evaluator does not.
-fn applied_to_context(expression: &str) -> String {
-    let mut plain = String::with_capacity(expression.len());
+fn with_explicit_context(expression: &str) -> String {
+    let mut rewritten = String::with_capacity(expression.len());
     let mut rest = expression;
     while let Some(start) = rest.find(".$") {
         let (before, call) = rest.split_at(start + ".$".len());
-        plain.push_str(before);
+        rewritten.push_str(before);
         rest = call;
-        let name_ends = call.find(|character: char| !character.is_ascii_alphanumeric()).unwrap_or(call.len());
-        if let Some(arguments) = call[name_ends..].strip_prefix('(').filter(|_| name_ends > 0) {
-            plain.push_str(&call[..=name_ends]);
+        let name_end = call.find(|character: char| !character.is_ascii_alphanumeric()).unwrap_or(call.len());
+        if let Some(arguments) = call[name_end..].strip_prefix('(').filter(|_| name_end > 0) {
+            rewritten.push_str(&call[..=name_end]);
             rest = arguments;
             if arguments.starts_with(')') {
-                plain.push('$');
+                rewritten.push('$');
             } else if !arguments.starts_with("$,") && !arguments.starts_with("$)") {
-                plain.push_str("$,");
+                rewritten.push_str("$,");
             }
         }
     }
-    plain + rest
+    rewritten + rest
 }
 
 /// Implements `$match`, with empty strings for unmatched groups. The evaluator omits them, which shifts the indexes.
@@ -149,12 +150,12 @@ fn format_base<'a>(context: FunctionContext<'a, '_>, arguments: &[&'a Value<'a>]
     if !(2.0..=36.0).contains(&base) || number.abs() > crate::model::convert::MAX_EXACT_INTEGER {
         return Ok(Value::undefined());
     }
-    let (mut left, base) = (number.round().abs() as u64, base as u32);
+    let (mut remaining, base) = (number.round().abs() as u64, base as u32);
     let mut digits = Vec::new();
     loop {
-        digits.extend(char::from_digit((left % u64::from(base)) as u32, base));
-        left /= u64::from(base);
-        if left == 0 {
+        digits.extend(char::from_digit((remaining % u64::from(base)) as u32, base));
+        remaining /= u64::from(base);
+        if remaining == 0 {
             break;
         }
     }

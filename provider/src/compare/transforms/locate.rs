@@ -89,9 +89,12 @@ impl Leaf {
             (Step::Key(key), Shape::Declared(object)) => {
                 let (property, place) = object.member(key);
                 let name = property?.cfn_name();
-                let named = |name: &String| object.properties.get(name).map(|property| property.cfn_name().to_owned());
-                self.enclosing
-                    .push(Ancestor { depth, unknown: unknowns.among(members?).iter().filter_map(named).collect() });
+                let to_cfn_name =
+                    |name: &String| object.properties.get(name).map(|property| property.cfn_name().to_owned());
+                self.enclosing.push(Ancestor {
+                    depth,
+                    unknown: unknowns.among(members?).iter().filter_map(to_cfn_name).collect(),
+                });
                 self.steps.push(name.to_owned());
                 self.name = name.to_owned();
                 Some(place)

@@ -107,7 +107,7 @@ impl<'a> Transforms<'a> {
     /// Whether `rule` maps the input at `steps` to `live`. False if the rule reads an unknown.
     pub(super) fn explains(&self, steps: &[Step<'_>], rule: Rule, live: &Value, place: Place) -> bool {
         let Some(leaf) = self.leaf(steps) else { return false };
-        let Some(live) = model(live, place) else { return false };
+        let Some(live) = to_cfn_json(live, place) else { return false };
         let Some(desired) = leaf.value(self.document()) else { return false };
         if is_same(desired, &live) {
             return true;
@@ -125,12 +125,15 @@ impl<'a> Transforms<'a> {
         let alternatives = split::alternatives(rule.expression);
         let Some(first) = alternatives.first().filter(|first| first.reads(&leaf.name)) else { return false };
         let values = leaf.value(self.document()).zip(other_leaf.value(other.document()));
-        let Some((one, two)) = values.filter(|(one, two)| may_be_equivalent(one, two)) else { return false };
+        let Some((value, other_value)) = values.filter(|(value, other_value)| may_be_equivalent(value, other_value))
+        else {
+            return false;
+        };
         let (result, other_result) =
-            (self.result(&leaf, rule, first, one), other.result(&other_leaf, rule, first, two));
-        result.as_ref().is_some_and(|result| !is_shared_fragment(result, one, two))
+            (self.result(&leaf, rule, first, value), other.result(&other_leaf, rule, first, other_value));
+        result.as_ref().is_some_and(|result| !is_shared_fragment(result, value, other_value))
             && result == other_result
-            && self.depends(&leaf, rule, first, one)
+            && self.depends(&leaf, rule, first, value)
     }
 
     fn leaf(&self, steps: &[Step<'_>]) -> Option<Leaf> {
@@ -142,7 +145,7 @@ impl<'a> Transforms<'a> {
         self.document.get_or_init(|| {
             let members = self.desired.iter().filter_map(|(name, member)| {
                 let (property, place) = self.object.member(name);
-                let json = model(&locate::known(member), place)?;
+                let json = to_cfn_json(&locate::known(member), place)?;
                 Some((property?.cfn_name().to_owned(), json))
             });
             Json::Object(members.collect())
@@ -176,8 +179,8 @@ impl<'a> Transforms<'a> {
         match (outcome, live) {
             // An unchanged input is a literal, not a pattern.
             (Json::String(pattern), Json::String(text)) if outcome != desired => {
-                let is_loose = pattern.starts_with(".*");
-                (self.constants == Constants::Allowed || !is_loose) && matches_pattern(pattern, text)
+                let is_unanchored = pattern.starts_with(".*");
+                (self.constants == Constants::Allowed || !is_unanchored) && matches_pattern(pattern, text)
             }
             _ => false,
         }
@@ -199,14 +202,14 @@ impl<'a> Transforms<'a> {
     /// Whether an alternative's result depends on the leaf's value.
     fn depends(&self, leaf: &Leaf, rule: Rule, alternative: &Alternative<'_>, value: &Json) -> bool {
         // Reading a property is not enough, as in `Name ? "a" : "a"`, so the rule is probed with similar values.
-        let others = match value {
+        let probes = match value {
             Json::String(text) => vec![Json::String(format!("~{text}")), Json::String(format!("{text}~"))],
             Json::Number(number) => vec![Json::from(number.as_f64().unwrap_or_default() + 1.0)],
             Json::Bool(boolean) => vec![Json::Bool(!boolean)],
             Json::Null | Json::Array(_) | Json::Object(_) => Vec::new(),
         };
         let result = self.result(leaf, rule, alternative, value);
-        others.iter().any(|other| self.result(leaf, rule, alternative, other) != result)
+        probes.iter().any(|other| self.result(leaf, rule, alternative, other) != result)
     }
 
     /// Evaluates an alternative with `value` as the leaf, in the nearest context that gives a result.
@@ -218,7 +221,9 @@ impl<'a> Transforms<'a> {
     }
 
     fn evaluated(&self, rule: Rule, alternative: &Alternative<'_>, members: &JsonMap<String, Json>) -> Option<Json> {
-        match self.budget.spend(members, |left| evaluate::evaluate_within(&alternative.text, members, left))? {
+        match self.budget.spend(members, |remaining_millis| {
+            evaluate::evaluate_within(&alternative.text, members, remaining_millis)
+        })? {
             Ok(value) => value.filter(|value| value.as_str() != Some("")),
             Err(evaluate::ParseError) => {
                 self.unreadable.borrow_mut().insert(rule);
@@ -229,7 +234,7 @@ impl<'a> Transforms<'a> {
 }
 
 /// Converts a value to CloudFormation JSON. A mistyped value is passed through, because responses violate schemas.
-fn model(value: &Value, place: Place) -> Option<Json> {
+fn to_cfn_json(value: &Value, place: Place) -> Option<Json> {
     match value_to_cfn(value, place, Select::All) {
         Ok(model) => model,
         Err(_) => value::json::to_json(value).ok(),

@@ -8,15 +8,15 @@ pub struct Alternative<'e> {
     /// The expression, with `\/` in string literals replaced by `/`.
     pub text: Cow<'e, str>,
     /// The expression without the contents of string and regex literals.
-    names: String,
+    code: String,
 }
 
 impl<'e> Alternative<'e> {
-    /// Finishes an alternative and resets `names` and `escaped`.
-    fn of(range: &'e str, names: &mut String, escaped: &mut bool) -> Self {
-        let text = range.trim();
+    /// Finishes an alternative and resets `code` and `escaped`.
+    fn of(source: &'e str, code: &mut String, escaped: &mut bool) -> Self {
+        let text = source.trim();
         let text = if std::mem::take(escaped) { Cow::Owned(unescaped(text)) } else { Cow::Borrowed(text) };
-        Self { text, names: std::mem::take(names) }
+        Self { text, code: std::mem::take(code) }
     }
 
     /// Whether the expression reads this property.
@@ -26,13 +26,13 @@ impl<'e> Alternative<'e> {
 
     /// Returns the expression's spelling of a property name. Some rules write `KmsKeyId` for `KMSKeyId`.
     pub fn spelling(&self, name: &str) -> Option<&str> {
-        let is_part = |character: char| character.is_alphanumeric() || character == '_' || character == '$';
-        let (all, wanted) = (self.names.to_ascii_lowercase(), name.to_ascii_lowercase());
+        let is_name_char = |character: char| character.is_alphanumeric() || character == '_' || character == '$';
+        let (all, wanted) = (self.code.to_ascii_lowercase(), name.to_ascii_lowercase());
         // ASCII lowercasing preserves byte offsets.
         let found = all.match_indices(&wanted).filter_map(|(start, _)| {
-            let (before, rest) = self.names.split_at_checked(start)?;
+            let (before, rest) = self.code.split_at_checked(start)?;
             let (spelled, after) = rest.split_at_checked(name.len())?;
-            (!before.ends_with(is_part) && !after.starts_with(is_part)).then_some(spelled)
+            (!before.ends_with(is_name_char) && !after.starts_with(is_name_char)).then_some(spelled)
         });
         let mut found = found.filter(|spelled| !spelled.is_empty()).peekable();
         let first = found.peek().copied();
@@ -43,12 +43,12 @@ impl<'e> Alternative<'e> {
 /// The alternatives of an expression, in order.
 pub fn alternatives(expression: &str) -> Vec<Alternative<'_>> {
     let mut found = Vec::new();
-    let (mut start, mut names, mut escaped) = (0, String::new(), false);
+    let (mut start, mut code, mut escaped) = (0, String::new(), false);
     let mut rest = expression.char_indices().peekable();
     while let Some((index, character)) = rest.next() {
-        let is_regex = character == '/' && expects_operand(&names);
+        let is_regex = character == '/' && expects_operand(&code);
         if matches!(character, '"' | '\'') || is_regex {
-            names.push(character);
+            code.push(character);
             while let Some((_, inner)) = rest.next() {
                 if inner == '\\' {
                     let next = rest.next();
@@ -57,17 +57,17 @@ pub fn alternatives(expression: &str) -> Vec<Alternative<'_>> {
                     break;
                 }
             }
-            names.push(character);
+            code.push(character);
         } else if expression[index..].starts_with(OR) {
-            found.push(Alternative::of(&expression[start..index], &mut names, &mut escaped));
+            found.push(Alternative::of(&expression[start..index], &mut code, &mut escaped));
             start = index + OR.len();
             // Skip the rest of `$OR`.
             rest.nth(OR.len() - 2);
         } else {
-            names.push(character);
+            code.push(character);
         }
     }
-    found.push(Alternative::of(&expression[start..], &mut names, &mut escaped));
+    found.push(Alternative::of(&expression[start..], &mut code, &mut escaped));
     found
 }
 

@@ -7,7 +7,7 @@ use value::{Map, Value};
 /// The properties that contain unknowns, by the address of their object.
 #[derive(Debug, Default)]
 pub struct Unknowns {
-    of: HashMap<*const Map, Vec<String>>,
+    by_object: HashMap<*const Map, Vec<String>>,
 }
 
 impl Unknowns {
@@ -20,7 +20,7 @@ impl Unknowns {
 
     /// Returns the properties of an input object that contain unknowns.
     pub fn among(&self, members: &Map) -> &[String] {
-        self.of.get(&std::ptr::from_ref(members)).map_or(&[], Vec::as_slice)
+        self.by_object.get(&std::ptr::from_ref(members)).map_or(&[], Vec::as_slice)
     }
 
     /// Indexes an object and returns whether it contains an unknown.
@@ -33,7 +33,7 @@ impl Unknowns {
         }
         let found = !unknown.is_empty();
         if found {
-            self.of.insert(std::ptr::from_ref(members), unknown);
+            self.by_object.insert(std::ptr::from_ref(members), unknown);
         }
         found
     }

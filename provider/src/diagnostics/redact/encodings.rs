@@ -78,12 +78,12 @@ fn percent_encode(text: &str) -> String {
 
 /// Returns, for each of the three alignments, the Base64 characters that depend only on `bytes`.
 fn base64(bytes: &[u8]) -> Vec<String> {
-    let piece = |before: usize| {
-        let mut whole = vec![0; before];
-        whole.extend(bytes);
-        let encoded = aws_smithy_types::base64::encode(&whole);
+    let piece = |offset: usize| {
+        let mut padded = vec![0; offset];
+        padded.extend(bytes);
+        let encoded = aws_smithy_types::base64::encode(&padded);
         // A character encodes six bits. Skip those that share bits with neighboring data.
-        let (first, last) = ((before * 8).div_ceil(6), whole.len() * 8 / 6);
+        let (first, last) = ((offset * 8).div_ceil(6), padded.len() * 8 / 6);
         encoded.get(first..last).unwrap_or_default().to_owned()
     };
     (0..3).map(piece).filter(|piece| piece.len() >= MIN_FRAGMENT_LENGTH).collect()

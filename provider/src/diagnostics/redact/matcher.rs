@@ -41,7 +41,7 @@ impl SecretMatcher {
         if let Err(at) = lengths.binary_search_by(|other| text.len().cmp(other)) {
             lengths.insert(at, text.len());
         }
-        let (word, bit) = pair(start);
+        let (word, bit) = prefix_bit(start);
         self.prefixes.resize(BYTE_PAIRS / 64, 0);
         self.prefixes[word] |= bit;
         self.replacements.entry(text.into_bytes()).or_insert_with(|| replacement.to_owned());
@@ -79,7 +79,7 @@ impl SecretMatcher {
     }
 
     fn may_begin(&self, start: &[u8; MIN_SECRET_LENGTH]) -> bool {
-        let (word, bit) = pair(start);
+        let (word, bit) = prefix_bit(start);
         self.prefixes.get(word).is_some_and(|word| word & bit != 0)
     }
 
@@ -95,7 +95,7 @@ impl SecretMatcher {
 const BYTE_PAIRS: usize = 1 << 16;
 
 /// Returns the word index and bit mask for the first two bytes.
-fn pair(start: &[u8; MIN_SECRET_LENGTH]) -> (usize, u64) {
+fn prefix_bit(start: &[u8; MIN_SECRET_LENGTH]) -> (usize, u64) {
     let pair = usize::from(start[0]) << 8 | usize::from(start[1]);
     (pair / 64, 1 << (pair % 64))
 }

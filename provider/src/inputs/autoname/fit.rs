@@ -7,8 +7,8 @@ use super::{Naming, NamingError, RANDOM_LENGTH, affixes};
 use crate::model::names::{NameRule, value_at};
 use crate::model::requests::AutoNamingSettings;
 
-/// Starts of patterns that require a leading letter. The schema's pattern is only searched for, so that it would
-/// allow `1a`, but the service matches it against the whole name.
+/// Starts of patterns that require a leading letter. JSON Schema patterns are unanchored, so the schema would allow
+/// `1a`, but the service matches the whole name.
 const LEADING_LETTER: [&str; 3] = ["[a-z][", "[a-zA-Z][", "[A-Za-z]["];
 
 /// Last resorts for patterns without lowercase letters or without digits.
@@ -23,7 +23,7 @@ pub(super) struct Fit<'a> {
 
 impl Fit<'_> {
     /// Builds a name from `stem` and `suffix`. If the service would reject it, returns the first variant that it
-    /// accepts, or else that name all the same.
+    /// accepts, or the original name if there is none.
     pub(super) fn first_valid(
         self,
         (stem, suffix): (&str, &str),
@@ -33,9 +33,9 @@ impl Fit<'_> {
         if self.accepts(&first) {
             return Ok(first);
         }
-        // The additions may not fit beside the whole logical name.
-        let wanted = self.naming.settings.unwrap_or_default().random_suffix_min_length;
-        let settings = AutoNamingSettings { auto_trim: true, random_suffix_min_length: wanted.max(RANDOM_LENGTH) };
+        // Affixes can make the name too long, so the variants may trim the logical name.
+        let configured = self.naming.settings.unwrap_or_default().random_suffix_min_length;
+        let settings = AutoNamingSettings { auto_trim: true, random_suffix_min_length: configured.max(RANDOM_LENGTH) };
         let trimming = Naming { settings: Some(settings), ..self.naming };
         let stems = variants(self.naming.spec.form, stem);
         for respell in RESPELLINGS {
@@ -49,7 +49,7 @@ impl Fit<'_> {
         Ok(first)
     }
 
-    /// Returns the suffix of a zonal name, such as `--usw2-az1--x-s3`, with the marks of the input that it comes from.
+    /// Returns the suffix of a zonal name, such as `--usw2-az1--x-s3`, which is secret or unknown if its input is.
     pub(super) fn zonal_suffix(self, inputs: &Map) -> Option<Value> {
         let input = self.rule?.zone_of?;
         let value = value_at(inputs, input)?;
@@ -64,10 +64,10 @@ impl Fit<'_> {
     }
 
     fn accepts(self, name: &str) -> bool {
-        let has_letter = name.starts_with(|first: char| first.is_ascii_alphabetic());
+        let starts_with_letter = name.starts_with(|first: char| first.is_ascii_alphabetic());
         self.rule.is_none_or(|rule| rule.accepts(name))
             && self.naming.characters.is_none_or(|pattern| {
-                (has_letter || !LEADING_LETTER.iter().any(|start| pattern.text().starts_with(start)))
+                (starts_with_letter || !LEADING_LETTER.iter().any(|start| pattern.text().starts_with(start)))
                     && pattern.take(name)
             })
     }

@@ -160,7 +160,7 @@ impl Naming<'_> {
         let (min, max) = (self.spec.min_length as usize, self.spec.max_length as usize);
         let min_random = settings.random_suffix_min_length.clamp(1, MAX_RANDOM_LENGTH);
         let mut prefix = normalize(self.spec.form, format!("{stem}-"));
-        let mut random = RANDOM_LENGTH.max(min_random).max(min.saturating_sub(prefix.len() + suffix.len()));
+        let mut random_length = RANDOM_LENGTH.max(min_random).max(min.saturating_sub(prefix.len() + suffix.len()));
         if max > 0 {
             let mut room = max.saturating_sub(prefix.len() + suffix.len());
             if room < min_random && settings.auto_trim {
@@ -173,7 +173,7 @@ impl Naming<'_> {
                     budget => {
                         prefix = trim_middle(&prefix, budget);
                         room = min_random;
-                        random = min_random;
+                        random_length = min_random;
                     }
                 }
             }
@@ -184,9 +184,9 @@ impl Naming<'_> {
                 };
                 return Err(self.no_room(prefix, cause));
             }
-            random = random.min(room);
+            random_length = random_length.min(room);
         }
-        let characters = random::hex(self.seed, random);
+        let characters = random::hex(self.seed, random_length);
         Ok(with_suffix(prefix + &characters, suffix))
     }
 
@@ -238,10 +238,11 @@ pub fn looks_generated(logical_name: &str, name: &str) -> bool {
 /// Like [`looks_generated`], and accepts other suffix lengths if the name is at one of its length limits.
 pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> bool {
     let is_limit = |length: u32| length as usize == name.len();
-    let short = spec.suffix_rule.and_then(|rule| name.strip_suffix(rule.suffix)).unwrap_or(name);
-    let is_zonal = short.ends_with("--x-s3") || short.ends_with("--xa-s3");
-    let short = if is_zonal { short.rsplitn(3, "--").last().unwrap_or(short) } else { short };
-    random_parts(spec.form, logical_name, short).into_iter().any(|random| match random.len() {
+    let without_suffix = spec.suffix_rule.and_then(|rule| name.strip_suffix(rule.suffix)).unwrap_or(name);
+    let is_zonal = without_suffix.ends_with("--x-s3") || without_suffix.ends_with("--xa-s3");
+    let without_suffix =
+        if is_zonal { without_suffix.rsplitn(3, "--").last().unwrap_or(without_suffix) } else { without_suffix };
+    random_parts(spec.form, logical_name, without_suffix).into_iter().any(|random| match random.len() {
         1..RANDOM_LENGTH => is_limit(spec.max_length),
         _ => looks_random(random) || is_limit(spec.max_length) || is_limit(spec.min_length),
     })

@@ -1,8 +1,9 @@
 //! Decides whether the program or the provider chose a resource's name.
 //!
-//! Checked inputs do not say, and the spelling can mislead: a program may pin `web-dd5306f`, and a `pulumi:autonaming`
-//! pattern may propose `web`. Check sees the program, and the engine sends every request of one step to one process, so
-//! Check hands its finding to that step's Diff, Update or Create. Nothing is carried from one run to the next.
+//! Checked inputs do not record that, and the spelling can mislead: a program may pin `web-dd5306f`, and a
+//! `pulumi:autonaming` pattern may propose `web`. Check sees the program, and the engine sends every request of one
+//! step to one process, so Check passes its result to that step's Diff, Update or Create. Nothing is carried from one
+//! run to the next.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -13,7 +14,7 @@ use value::{Map, Urn, Value};
 
 use super::{has_generated_name, looks_random, variants};
 
-/// The author of a name.
+/// The source of a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum NameOrigin {
     Program,
@@ -24,13 +25,13 @@ pub(crate) enum NameOrigin {
 }
 
 impl NameOrigin {
-    /// Whether the provider chose the name in `inputs`. Without a finding of Check, the spelling decides.
+    /// Whether the provider chose the name in `inputs`. Without a result from Check, the spelling decides.
     pub(crate) fn is_automatic(checked: Option<Self>, spec: AutoName, urn: &Urn, inputs: &Map) -> bool {
         checked.map_or_else(|| has_generated_name(spec, urn, inputs), |origin| origin != Self::Program)
     }
 }
 
-/// The finding of the latest Check of each resource.
+/// The result of the latest Check of each resource.
 #[derive(Debug, Default)]
 pub(crate) struct CheckedNames(Mutex<HashMap<String, CheckedName>>);
 

@@ -15,8 +15,8 @@ const ALPHABET: &[u8; 16] = b"0123456789abcdef";
 /// Each character consumes one number. As in the Go provider, the 16 largest values are rejected.
 pub fn hex(seed: &[u8], length: usize) -> String {
     let mut numbers = ChaCha8Rand::new(Sha256::digest(seed).into());
-    let characters = std::iter::from_fn(|| numbers.next()).filter(|number| *number < u64::MAX - u64::MAX % 16);
-    characters.take(length).map(|number| ALPHABET[(number % 16) as usize] as char).collect()
+    let accepted = std::iter::from_fn(|| numbers.next()).filter(|number| *number < u64::MAX - u64::MAX % 16);
+    accepted.take(length).map(|number| ALPHABET[(number % 16) as usize] as char).collect()
 }
 
 /// The blocks of keystream that one key is used for.

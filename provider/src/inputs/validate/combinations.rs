@@ -42,7 +42,7 @@ impl Evaluator {
         remaining > 0 && depth < Self::MAX_DEPTH
     }
 
-    pub(super) fn fit(&self, instance: &Instance<'_>, node: Node<'_>, depth: usize) -> Validity {
+    pub(super) fn evaluate(&self, instance: &Instance<'_>, node: Node<'_>, depth: usize) -> Validity {
         if matches!(instance.shape, Shape::Unknown) || !self.try_step(depth) {
             return Validity::Unknown;
         }
@@ -50,78 +50,78 @@ impl Evaluator {
         if !keywords::has_type(node, instance) {
             return Validity::No;
         }
-        let mut fit = keywords::check(node, instance, &mut Vec::new());
+        let mut validity = keywords::check(node, instance, &mut Vec::new());
         match &instance.shape {
             Shape::Members(members) => {
-                fit = fit.min(required(node, members, instance.secret, &mut Vec::new()));
-                fit = fit.min(groups(node, members, instance.secret, &mut Vec::new()));
+                validity = validity.min(required(node, members, instance.secret, &mut Vec::new()));
+                validity = validity.min(groups(node, members, instance.secret, &mut Vec::new()));
                 for (name, _, member) in members.iter() {
-                    fit = fit.min(match node.allows_member(name) {
+                    validity = validity.min(match node.allows_member(name) {
                         Some(true) => Validity::Yes,
                         Some(false) => Validity::No,
                         None => Validity::Unknown,
                     });
                     for below in node.member(name) {
-                        if fit == Validity::No {
-                            return fit;
+                        if validity == Validity::No {
+                            return validity;
                         }
-                        fit = fit.min(self.fit(member, below, depth + 1));
+                        validity = validity.min(self.evaluate(member, below, depth + 1));
                     }
                 }
             }
             Shape::Items(items) => {
                 if let Some(wanted) = node.node("contains") {
-                    let best = items.iter().map(|item| self.fit(item, wanted, depth + 1)).max();
-                    fit = fit.min(best.unwrap_or(Validity::No));
+                    let best = items.iter().map(|item| self.evaluate(item, wanted, depth + 1)).max();
+                    validity = validity.min(best.unwrap_or(Validity::No));
                 }
                 for (index, item) in items.iter().enumerate() {
-                    if let Some(below) = node.element(index).filter(|_| fit != Validity::No) {
-                        fit = fit.min(self.fit(item, below, depth + 1));
+                    if let Some(below) = node.element(index).filter(|_| validity != Validity::No) {
+                        validity = validity.min(self.evaluate(item, below, depth + 1));
                     }
                 }
             }
             Shape::Unknown | Shape::Bool(_) | Shape::Number(_) | Shape::String(_) => {}
         }
-        if fit == Validity::No {
-            return fit;
+        if validity == Validity::No {
+            return validity;
         }
-        fit.min(self.conditions(instance, node, depth))
+        validity.min(self.conditions(instance, node, depth))
     }
 
     fn conditions(&self, instance: &Instance<'_>, node: Node<'_>, depth: usize) -> Validity {
-        let mut fit = Validity::Yes;
+        let mut validity = Validity::Yes;
         for arm in node.nodes("allOf") {
-            fit = fit.min(self.fit(instance, arm, depth + 1));
+            validity = validity.min(self.evaluate(instance, arm, depth + 1));
         }
         for keyword in ["anyOf", "oneOf"] {
-            let fits = self.arms(instance, node, keyword, depth);
-            if !fits.is_empty() {
-                fit = fit.min(combine(&fits, keyword == "oneOf"));
+            let results = self.arms(instance, node, keyword, depth);
+            if !results.is_empty() {
+                validity = validity.min(combine(&results, keyword == "oneOf"));
             }
         }
         if let Some(not) = node.node("not") {
-            fit = fit.min(match self.fit(instance, not, depth + 1) {
+            validity = validity.min(match self.evaluate(instance, not, depth + 1) {
                 Validity::No => Validity::Yes,
                 Validity::Unknown => Validity::Unknown,
                 Validity::Yes => Validity::No,
             });
         }
         match self.branch(instance, node, depth) {
-            Branch::None => fit,
-            Branch::Unknown => fit.min(Validity::Unknown),
-            Branch::Taken(branch) => fit.min(self.fit(instance, branch, depth + 1)),
+            Branch::None => validity,
+            Branch::Unknown => validity.min(Validity::Unknown),
+            Branch::Taken(branch) => validity.min(self.evaluate(instance, branch, depth + 1)),
         }
     }
 
     /// Evaluates each arm of `anyOf` or `oneOf`.
     pub(super) fn arms(&self, instance: &Instance<'_>, node: Node<'_>, keyword: &str, depth: usize) -> Vec<Validity> {
-        node.nodes(keyword).map(|arm| self.fit(instance, arm, depth + 1)).collect()
+        node.nodes(keyword).map(|arm| self.evaluate(instance, arm, depth + 1)).collect()
     }
 
     /// Selects the `then` or `else` branch.
     pub(super) fn branch<'s>(&self, instance: &Instance<'_>, node: Node<'s>, depth: usize) -> Branch<'s> {
         let Some(condition) = node.node("if") else { return Branch::None };
-        let branch = match self.fit(instance, condition, depth + 1) {
+        let branch = match self.evaluate(instance, condition, depth + 1) {
             Validity::Yes => node.node("then"),
             Validity::No => node.node("else"),
             Validity::Unknown => return Branch::Unknown,
@@ -139,8 +139,8 @@ pub(super) enum Branch<'s> {
 }
 
 /// Combines the results of `anyOf` or `oneOf` arms.
-pub(super) fn combine(fits: &[Validity], exactly_one: bool) -> Validity {
-    let count = |fit: Validity| fits.iter().filter(|found| **found == fit).count();
+pub(super) fn combine(results: &[Validity], exactly_one: bool) -> Validity {
+    let count = |validity: Validity| results.iter().filter(|found| **found == validity).count();
     match (count(Validity::Yes), count(Validity::Unknown)) {
         (0, 0) => Validity::No,
         (yes, _) if exactly_one && yes > 1 => Validity::No,
@@ -157,9 +157,9 @@ pub(super) fn required<'v>(
     secret: bool,
     found: &mut Vec<Violation<'v>>,
 ) -> Validity {
-    let mut fit = Validity::Yes;
+    let mut validity = Validity::Yes;
     for name in node.names("required") {
-        fit = fit.min(match members.presence(name, secret) {
+        validity = validity.min(match members.presence(name, secret) {
             Presence::Given => Validity::Yes,
             Presence::Maybe => Validity::Unknown,
             Presence::Absent => {
@@ -168,7 +168,7 @@ pub(super) fn required<'v>(
             }
         });
     }
-    fit
+    validity
 }
 
 /// Reports violations of `requiredXor`, `requiredOr` and the dependency keywords.
@@ -180,13 +180,13 @@ pub(super) fn groups<'v>(
 ) -> Validity {
     let presence = |name: &str| members.presence(name, secret);
     let sdk = |name: &str| members.sdk_name(name).to_owned();
-    let mut fit = Validity::Yes;
+    let mut validity = Validity::Yes;
     for (keyword, exactly_one) in [("requiredXor", true), ("requiredOr", false)] {
         let listed: Vec<&str> = node.names(keyword).collect();
         if listed.is_empty() {
             continue;
         }
-        let fits: Vec<Validity> = listed
+        let results: Vec<Validity> = listed
             .iter()
             .map(|name| match presence(name) {
                 Presence::Given => Validity::Yes,
@@ -194,17 +194,17 @@ pub(super) fn groups<'v>(
                 Presence::Absent => Validity::No,
             })
             .collect();
-        let combined = combine(&fits, exactly_one);
+        let combined = combine(&results, exactly_one);
         if combined == Validity::No {
             let names = listed.into_iter().map(sdk).collect();
             found.push(if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) });
         }
-        fit = fit.min(combined);
+        validity = validity.min(combined);
     }
     for keyword in ["dependentRequired", "dependencies"] {
         for (name, needed) in node.entries(keyword).filter(|(name, _)| presence(name) == Presence::Given) {
             for needed in names(Some(needed)) {
-                fit = fit.min(match presence(needed) {
+                validity = validity.min(match presence(needed) {
                     Presence::Given => Validity::Yes,
                     Presence::Maybe => Validity::Unknown,
                     Presence::Absent => {
@@ -217,7 +217,7 @@ pub(super) fn groups<'v>(
     }
     for (name, excluded) in node.entries("dependentExcluded").filter(|(name, _)| presence(name) == Presence::Given) {
         for excluded in names(Some(excluded)).filter(|excluded| presence(excluded) == Presence::Given) {
-            fit = Validity::No;
+            validity = Validity::No;
             // Most schemas list both directions; report only one.
             let is_first = name < excluded || !excludes(node, excluded, name);
             if is_first {
@@ -225,7 +225,7 @@ pub(super) fn groups<'v>(
             }
         }
     }
-    fit
+    validity
 }
 
 fn excludes(node: Node<'_>, name: &str, excluded: &str) -> bool {

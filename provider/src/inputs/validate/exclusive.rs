@@ -77,19 +77,19 @@ fn surplus<'a>(evaluator: &Evaluator, instance: &Instance<'a>, members: &Members
         let (values, containers) = size(member);
         (!is_required(name), !selectors.contains(name), values == 0, containers > 0, Reverse(values), containers)
     });
-    let among = |names: &[&str]| {
+    let conflicts_among = |names: &[&str]| {
         let trial = Instance { shape: Shape::Members(members.select(names)), secret: false, is_free_form: false };
         conflicts(evaluator, &trial, node, 0)
     };
-    let (mut kept, mut surplus, mut known) = (Vec::new(), Vec::new(), among(&[]));
+    let (mut kept, mut surplus, mut kept_conflicts) = (Vec::new(), Vec::new(), conflicts_among(&[]));
     for (name, ..) in order {
         kept.push(name);
-        match among(&kept) {
-            found if found > known && !is_required(name) => surplus.extend(kept.pop()),
-            found => known = found,
+        match conflicts_among(&kept) {
+            count if count > kept_conflicts && !is_required(name) => surplus.extend(kept.pop()),
+            count => kept_conflicts = count,
         }
     }
-    if known < initial { surplus } else { Vec::new() }
+    if kept_conflicts < initial { surplus } else { Vec::new() }
 }
 
 /// Returns the properties that a conflict must not be blamed on: those whose value a condition tests, such as a type, and
@@ -125,7 +125,7 @@ fn conflicts(evaluator: &Evaluator, instance: &Instance<'_>, node: Node<'_>, dep
         return 0;
     }
     let is_given = |name: &&str| members.get(name).is_some();
-    let below = |arm| conflicts(evaluator, instance, arm, depth + 1);
+    let conflicts_in = |arm| conflicts(evaluator, instance, arm, depth + 1);
     let mut count = node.names("requiredXor").filter(is_given).count().saturating_sub(1);
     for (_, excluded) in node.entries("dependentExcluded").filter(|(name, _)| is_given(name)) {
         count += names(Some(excluded)).filter(is_given).count();
@@ -136,17 +136,18 @@ fn conflicts(evaluator: &Evaluator, instance: &Instance<'_>, node: Node<'_>, dep
     if depth > 0 {
         count += members.iter().filter(|(name, ..)| node.allows_member(name) == Some(false)).count();
     }
-    let is_forbidden = |not| evaluator.fit(instance, not, depth + 1) == Validity::Yes;
+    let is_forbidden = |not| evaluator.evaluate(instance, not, depth + 1) == Validity::Yes;
     count += usize::from(node.node("not").is_some_and(is_forbidden));
-    let valid = evaluator.arms(instance, node, "oneOf", depth).into_iter().filter(|fit| *fit == Validity::Yes);
+    let valid =
+        evaluator.arms(instance, node, "oneOf", depth).into_iter().filter(|validity| *validity == Validity::Yes);
     count += valid.count().saturating_sub(1);
     for keyword in ["oneOf", "anyOf"] {
-        count += node.nodes(keyword).map(below).min().unwrap_or(0);
+        count += node.nodes(keyword).map(conflicts_in).min().unwrap_or(0);
     }
-    let given = members.iter().filter_map(|(name, ..)| node.below("dependencies", name));
-    count += node.nodes("allOf").chain(given).map(below).sum::<usize>();
+    let dependent_schemas = members.iter().filter_map(|(name, ..)| node.below("dependencies", name));
+    count += node.nodes("allOf").chain(dependent_schemas).map(conflicts_in).sum::<usize>();
     if let Branch::Taken(branch) = evaluator.branch(instance, node, depth) {
-        count += below(branch);
+        count += conflicts_in(branch);
     }
     count
 }

@@ -61,7 +61,7 @@ fn collect(
     found.by_value |= by_value.iter().any(given);
     for keyword in ["allOf", "anyOf", "oneOf"] {
         for arm in node.nodes(keyword) {
-            if evaluator.fit(instance, arm, depth + 1) == Validity::Yes
+            if evaluator.evaluate(instance, arm, depth + 1) == Validity::Yes
                 && let Some(arm) = arm.resolved()
             {
                 collect(evaluator, instance, members, arm, depth + 1, found);

@@ -13,11 +13,11 @@ use crate::model::convert::{MAX_EXACT_INTEGER, kind_name};
 use crate::model::requests::CheckFailure;
 use crate::model::union;
 
-/// Inside a union, required properties are left for the service to check.
+/// Inside a union or a secret, required properties are left for the service to check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Strictness {
     Full,
-    InUnion,
+    SkipRequired,
 }
 
 /// Validates `inputs`. Enum values are checked only if `check_enums` is set.
@@ -43,7 +43,7 @@ impl<'a> Validator<'a> {
                 None => self.at(Step::Key(name), |this| this.unknown_property(name, properties)),
             }
         }
-        if strictness == Strictness::InUnion {
+        if strictness == Strictness::SkipRequired {
             return;
         }
         for property in properties.iter().filter(|property| property.input() && property.required()) {
@@ -106,7 +106,7 @@ impl<'a> Validator<'a> {
                     self.members(
                         members,
                         object.properties(),
-                        if self.secret { Strictness::InUnion } else { strictness },
+                        if self.secret { Strictness::SkipRequired } else { strictness },
                     );
                 }
             }
@@ -116,7 +116,7 @@ impl<'a> Validator<'a> {
                     let kinds = alternatives(arms.iter());
                     self.fail(|path| format!("{path} must be {kinds}"));
                 }
-                arm => self.value(value, arm, Strictness::InUnion),
+                arm => self.value(value, arm, Strictness::SkipRequired),
             },
             _ => self.fail(|path| format!("{path} must be {}", kind_name(ty))),
         }

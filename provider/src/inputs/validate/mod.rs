@@ -34,7 +34,7 @@ mod tests;
 pub struct Validation {
     /// Failures, in no particular order.
     pub failures: Vec<CheckFailure>,
-    /// Schema violations, in input order.
+    /// Schema violations, in input order. They are warnings unless `strictValidation` is set.
     pub doubts: Vec<CheckFailure>,
 }
 
@@ -63,10 +63,11 @@ impl Validation {
         if self.failures.is_empty() {
             return self;
         }
-        let known = kinds::validate(resource, olds, false).failures.into_iter();
-        let known = known.filter(|old| old.property.contains('.') && old.reason.starts_with("missing required"));
-        let known: HashSet<String> = known.map(|old| old.reason).collect();
-        self.doubts.extend(self.failures.extract_if(.., |failure| known.contains(&failure.reason)));
+        let tolerated = kinds::validate(resource, olds, false).failures.into_iter();
+        let tolerated =
+            tolerated.filter(|old| old.property.contains('.') && old.reason.starts_with("missing required"));
+        let tolerated: HashSet<String> = tolerated.map(|old| old.reason).collect();
+        self.doubts.extend(self.failures.extract_if(.., |failure| tolerated.contains(&failure.reason)));
         self
     }
 }

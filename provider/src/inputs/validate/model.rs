@@ -69,7 +69,7 @@ impl<'s> Rules<'s> {
         let value = value::json::from_json(json);
         // The keywords beside a `$ref` count too.
         let own_keywords = |node: Node<'_>| keywords::check(node, &Instance::free_form(&value), &mut Vec::new());
-        self.0.iter().any(|node| fit(&value, *node) == Validity::No || own_keywords(*node) == Validity::No)
+        self.0.iter().any(|node| evaluate(&value, *node) == Validity::No || own_keywords(*node) == Validity::No)
     }
 
     /// The properties of `object` that the written ones exclude, whatever their values.
@@ -105,26 +105,27 @@ struct Conflict<'a> {
 
 impl Conflict<'_> {
     /// The object with only the written properties and `extra`.
-    fn own(&self, extra: Option<&str>) -> Value {
-        let own =
+    fn written_part(&self, extra: Option<&str>) -> Value {
+        let entries =
             self.object.iter().filter(|(name, _)| self.written.all.contains(name.as_str()) || extra == Some(name));
-        own.map(|(name, json)| (name.clone(), value::json::from_json(json))).collect()
+        entries.map(|(name, json)| (name.clone(), value::json::from_json(json))).collect()
     }
 
     /// The properties of the alternatives that the program did not select, if they make the object invalid.
     fn of_other_arms<'s>(&self, node: Node<'s>, keyword: &str) -> Vec<&'s str> {
-        let Some(own) = selected_arm(node, keyword, &self.own(None)) else { return Vec::new() };
+        let Some(selected) = selected_arm(node, keyword, &self.written_part(None)) else { return Vec::new() };
         let whole: Value =
             self.object.iter().map(|(name, json)| (name.clone(), value::json::from_json(json))).collect();
         let arms: Vec<Node<'s>> = node.nodes(keyword).filter_map(Node::resolved).collect();
-        let fitting: Vec<Node<'s>> = arms.iter().copied().filter(|arm| fit(&whole, *arm) != Validity::No).collect();
-        match fitting.len() {
+        let matching: Vec<Node<'s>> =
+            arms.iter().copied().filter(|arm| evaluate(&whole, *arm) != Validity::No).collect();
+        match matching.len() {
             0 => {
                 let declared = arms.iter().flat_map(|arm| arm.entries("properties").map(|(name, _)| name));
-                declared.filter(|name| own.allows_member(name) == Some(false)).collect()
+                declared.filter(|name| selected.allows_member(name) == Some(false)).collect()
             }
             2.. if keyword == "oneOf" => {
-                fitting.iter().flat_map(|arm| arm.names("required")).filter(|name| !requires(own, name)).collect()
+                matching.iter().flat_map(|arm| arm.names("required")).filter(|name| !requires(selected, name)).collect()
             }
             _ => Vec::new(),
         }
@@ -152,8 +153,12 @@ impl Conflict<'_> {
         parts.extend(not.nodes("allOf").chain(not.nodes("anyOf")));
         let mut required: Vec<&str> = parts.iter().flat_map(|part| part.names("required")).collect();
         required.retain(|name| parts.iter().all(|part| part.below("properties", name).is_none()));
-        required.retain(|name| fit(&self.own(Some(name)), not) == Validity::Yes);
-        if required.is_empty() || fit(&self.own(None), not) == Validity::No { required } else { Vec::new() }
+        required.retain(|name| evaluate(&self.written_part(Some(name)), not) == Validity::Yes);
+        if required.is_empty() || evaluate(&self.written_part(None), not) == Validity::No {
+            required
+        } else {
+            Vec::new()
+        }
     }
 
     /// The `then` schema, if a changed property is among those that select it.
@@ -163,7 +168,7 @@ impl Conflict<'_> {
         if !tested.any(|name| self.written.changed.contains(name)) {
             return None;
         }
-        match Evaluator::new().branch(&Instance::free_form(&self.own(None)), node, 0) {
+        match Evaluator::new().branch(&Instance::free_form(&self.written_part(None)), node, 0) {
             Branch::Taken(branch) => Some(branch),
             Branch::None | Branch::Unknown => None,
         }
@@ -185,8 +190,8 @@ fn requires(node: Node<'_>, name: &str) -> bool {
     node.names("required").any(|required| required == name)
 }
 
-fn fit(value: &Value, node: Node<'_>) -> Validity {
-    Evaluator::new().fit(&Instance::free_form(value), node, 0)
+fn evaluate(value: &Value, node: Node<'_>) -> Validity {
+    Evaluator::new().evaluate(&Instance::free_form(value), node, 0)
 }
 
 /// The only alternative that the value can belong to.
@@ -195,7 +200,7 @@ fn selected_arm<'s>(node: Node<'s>, keyword: &str, value: &Value) -> Option<Node
     let mut arms: Vec<Node<'s>> = node.nodes(keyword).filter_map(Node::resolved).collect();
     arms.retain(|arm| is_plausible(*arm, &instance));
     if arms.len() > 1 {
-        arms.retain(|arm| fit(value, *arm) != Validity::No);
+        arms.retain(|arm| evaluate(value, *arm) != Validity::No);
     }
     arms.pop().filter(|_| arms.is_empty())
 }

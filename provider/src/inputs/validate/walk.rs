@@ -68,7 +68,7 @@ impl<'a> Walker<'a> {
             groups(node, members, instance.secret, &mut violations);
         }
         if let Some(not) = node.node("not")
-            && self.evaluator.fit(instance, not, depth + 1) == Validity::Yes
+            && self.evaluator.evaluate(instance, not, depth + 1) == Validity::Yes
         {
             violations.push(forbidden(&self.evaluator, instance, not, depth));
         }
@@ -117,17 +117,17 @@ impl<'a> Walker<'a> {
 
     /// Reports a violation of `anyOf` or `oneOf`.
     fn alternatives(&mut self, instance: &Instance<'a>, node: Node<'_>, keyword: &str, depth: usize) {
-        let fits = self.evaluator.arms(instance, node, keyword, depth);
+        let results = self.evaluator.arms(instance, node, keyword, depth);
         let exactly_one = keyword == "oneOf";
-        if fits.is_empty() || combine(&fits, exactly_one) != Validity::No {
+        if results.is_empty() || combine(&results, exactly_one) != Validity::No {
             return;
         }
         if let Some(names) = groups_of_names(node, keyword, instance) {
-            let violations = if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) };
-            return self.report(&[violations]);
+            let violation = if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) };
+            return self.report(&[violation]);
         }
-        if fits.contains(&Validity::Yes) {
-            return self.report(&[Violation::ManyAlternatives(fits.len())]);
+        if results.contains(&Validity::Yes) {
+            return self.report(&[Violation::ManyAlternatives(results.len())]);
         }
         // If only one arm is plausible, report its violations instead.
         let mut plausible = node.nodes(keyword).filter_map(Node::resolved).filter(|arm| is_plausible(*arm, instance));
@@ -146,7 +146,7 @@ impl<'a> Walker<'a> {
             }
             _ => {}
         }
-        self.report(&[Violation::NoAlternative(fits.len())]);
+        self.report(&[Violation::NoAlternative(results.len())]);
     }
 
     fn at(&mut self, step: Step<'a>, visit: impl FnOnce(&mut Self)) {
@@ -171,8 +171,8 @@ fn groups_of_names(node: Node<'_>, keyword: &str, instance: &Instance<'_>) -> Op
     let arms = node.nodes(keyword).map(|arm| {
         let arm = arm.resolved()?;
         let names: Vec<&str> = arm.names("required").map(|name| members.sdk_name(name)).collect();
-        let only = arm.keywords().all(|keyword| keyword == "required");
-        (only && !names.is_empty()).then(|| names.join(" with "))
+        let has_only_required = arm.keywords().all(|keyword| keyword == "required");
+        (has_only_required && !names.is_empty()).then(|| names.join(" with "))
     });
     arms.collect()
 }

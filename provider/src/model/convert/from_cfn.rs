@@ -35,8 +35,8 @@ fn declared(members: &JsonMap<String, Json>, properties: Properties, depth: usiz
         let property = properties.get_cfn(name).or_else(|| properties.get(name));
         let (key, value) = match property {
             Some(property) => (property.name().to_owned(), typed(member, property.ty(), depth)),
-            None if properties.get(VERBATIM_KEYS).is_some() => (name.clone(), as_is(member, depth)),
-            None => (cfn::naming::to_sdk(name), untyped(member, depth)),
+            None if properties.get(VERBATIM_KEYS).is_some() => (name.clone(), free_form(member, depth)),
+            None => (cfn::naming::to_sdk(name), undeclared(member, depth)),
         };
         let value = value.map_err(|error| error.under(&key))?;
         match property {
@@ -55,62 +55,64 @@ fn declared(members: &JsonMap<String, Json>, properties: Properties, depth: usiz
 }
 
 fn typed(model: &Json, ty: Type, depth: usize) -> Result<Value, ConvertError> {
-    let below = depth.checked_sub(1).ok_or_else(|| ConvertError::TooDeep { path: String::new() })?;
+    let child_depth = depth.checked_sub(1).ok_or_else(|| ConvertError::TooDeep { path: String::new() })?;
     match (ty, model) {
         (Type::Union(arms), _) => match union::choose_cfn(arms, model) {
-            Type::Union(_) | Type::Any => as_is(model, depth),
+            Type::Union(_) | Type::Any => free_form(model, depth),
             arm => typed(model, arm, depth),
         },
         (Type::Object(object), Json::Object(members)) if !object.properties().is_empty() => {
-            declared(members, object.properties(), below).map(Value::Object)
+            declared(members, object.properties(), child_depth).map(Value::Object)
         }
         (Type::Map(element), Json::Object(members)) => {
             let element = element.get();
-            entries(members.iter().filter(|(_, member)| !member.is_null()), |member| typed(member, element, below))
+            entries(members.iter().filter(|(_, member)| !member.is_null()), |member| {
+                typed(member, element, child_depth)
+            })
         }
         (Type::Array(element), Json::Array(items)) => {
             let element = element.get();
-            items.iter().map(|item| typed(item, element, below)).collect::<Result<Vec<_>, _>>().map(Value::Array)
+            items.iter().map(|item| typed(item, element, child_depth)).collect::<Result<Vec<_>, _>>().map(Value::Array)
         }
         // Services also return numbers for string properties such as account IDs.
         (Type::Integer | Type::String | Type::Enum(_), Json::Number(number)) => {
-            Ok(exact_text(number).map_or_else(|| value::json::from_json(model), Value::from))
+            Ok(large_integer_digits(number).map_or_else(|| value::json::from_json(model), Value::from))
         }
-        _ => as_is(model, depth),
+        _ => free_form(model, depth),
     }
 }
 
 /// Returns the digits of an integer that a double cannot represent.
-fn exact_text(number: &serde_json::Number) -> Option<String> {
+fn large_integer_digits(number: &serde_json::Number) -> Option<String> {
     let magnitude = number.as_u64().or_else(|| number.as_i64().map(i64::unsigned_abs))?;
     (magnitude > super::MAX_EXACT_INTEGER as u64).then(|| number.to_string())
 }
 
 /// Free-form JSON: keys keep their case at every depth, and nulls stay.
-fn as_is(model: &Json, depth: usize) -> Result<Value, ConvertError> {
-    let below = depth.checked_sub(1).ok_or_else(|| ConvertError::TooDeep { path: String::new() })?;
+fn free_form(model: &Json, depth: usize) -> Result<Value, ConvertError> {
+    let child_depth = depth.checked_sub(1).ok_or_else(|| ConvertError::TooDeep { path: String::new() })?;
     match model {
-        Json::Object(members) => entries(members.iter(), |member| as_is(member, below)),
+        Json::Object(members) => entries(members.iter(), |member| free_form(member, child_depth)),
         Json::Array(items) => {
-            items.iter().map(|item| as_is(item, below)).collect::<Result<Vec<_>, _>>().map(Value::Array)
+            items.iter().map(|item| free_form(item, child_depth)).collect::<Result<Vec<_>, _>>().map(Value::Array)
         }
         scalar => Ok(value::json::from_json(scalar)),
     }
 }
 
 /// Converts an undeclared value, renaming keys at every depth.
-fn untyped(model: &Json, depth: usize) -> Result<Value, ConvertError> {
-    let below = depth.checked_sub(1).ok_or_else(|| ConvertError::TooDeep { path: String::new() })?;
+fn undeclared(model: &Json, depth: usize) -> Result<Value, ConvertError> {
+    let child_depth = depth.checked_sub(1).ok_or_else(|| ConvertError::TooDeep { path: String::new() })?;
     match model {
         Json::Object(members) => {
             let mut converted = Map::new();
             for (name, member) in members.iter().filter(|(_, member)| !member.is_null()) {
-                converted.insert(cfn::naming::to_sdk(name), untyped(member, below)?);
+                converted.insert(cfn::naming::to_sdk(name), undeclared(member, child_depth)?);
             }
             Ok(Value::Object(converted))
         }
         Json::Array(items) => {
-            items.iter().map(|item| untyped(item, below)).collect::<Result<Vec<_>, _>>().map(Value::Array)
+            items.iter().map(|item| undeclared(item, child_depth)).collect::<Result<Vec<_>, _>>().map(Value::Array)
         }
         scalar => Ok(value::json::from_json(scalar)),
     }

@@ -82,16 +82,16 @@ struct TagFormat {
 impl TagFormat {
     fn of(property: Property) -> Self {
         const PROPAGATES: &str = "propagateAtLaunch";
-        let usual = Self { keys: &[KEY], names: (KEY, "value"), propagates: false };
+        let standard = Self { keys: &[KEY], names: (KEY, "value"), propagates: false };
         match property.ty() {
             // Untyped values are sent as they are, so they need CloudFormation's spelling.
-            Type::Any => Self { keys: &super::names::ALL, names: ("Key", "Value"), ..usual },
+            Type::Any => Self { keys: &super::names::ALL, names: ("Key", "Value"), ..standard },
             Type::Array(element) => match element.get() {
-                Type::Union(_) => Self { keys: &[KEY, TAG_KEY], ..usual },
-                Type::Object(object) => Self { propagates: object.properties().get(PROPAGATES).is_some(), ..usual },
-                _ => usual,
+                Type::Union(_) => Self { keys: &[KEY, TAG_KEY], ..standard },
+                Type::Object(object) => Self { propagates: object.properties().get(PROPAGATES).is_some(), ..standard },
+                _ => standard,
             },
-            _ => usual,
+            _ => standard,
         }
     }
 
@@ -123,7 +123,7 @@ fn into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> 
 }
 
 fn into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -> Result<(), TagsError> {
-    let mut known = BTreeSet::new();
+    let mut program_keys = BTreeSet::new();
     match given.unsecret() {
         Value::Null => {}
         value if value.is_unknown() => return Ok(()),
@@ -133,12 +133,12 @@ fn into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -
             }
             for tag in tags {
                 // An unknown key does not override a default.
-                known.extend(key(tag, tag_format)?.unsecret().as_str().map(str::to_owned));
+                program_keys.extend(key(tag, tag_format)?.unsecret().as_str().map(str::to_owned));
             }
         }
         _ => return Err(TagsError { expected: "an array", found: given.type_name().into_owned() }),
     }
-    let missing = defaults.iter().filter(|(key, _)| !known.contains(*key));
+    let missing = defaults.iter().filter(|(key, _)| !program_keys.contains(*key));
     let missing = missing.map(|(key, value)| tag_format.tag(key, value));
     match unsecret_mut(given) {
         Value::Array(tags) => tags.extend(missing),
@@ -149,10 +149,10 @@ fn into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -
 
 /// The key of an element, secret or not.
 fn key(tag: &Value, tag_format: TagFormat) -> Result<&Value, TagsError> {
-    let wrong = |expected| TagsError { expected, found: tag.type_name().into_owned() };
-    let members = tag.unsecret().as_object().ok_or_else(|| wrong("an array of objects"))?;
+    let type_error = |expected| TagsError { expected, found: tag.type_name().into_owned() };
+    let members = tag.unsecret().as_object().ok_or_else(|| type_error("an array of objects"))?;
     let key = tag_format.keys.iter().find_map(|name| members.get(*name).filter(|key| !key.unsecret().is_null()));
-    key.ok_or_else(|| wrong("an array of objects with 'key' and 'value' properties"))
+    key.ok_or_else(|| type_error("an array of objects with 'key' and 'value' properties"))
 }
 
 fn unsecret_mut(value: &mut Value) -> &mut Value {

@@ -26,8 +26,8 @@ pub fn warnings(resource: Resource, rules: &TagRules, inputs: &Map) -> Vec<Strin
             .enumerate()
             .filter_map(|(index, tag)| Some((index, key(tag).filter(|key| rules.ignores(key))?, tag)))
             .map(|(index, key, tag)| {
-                let named = if tag.contains_secret() { "the tag".to_owned() } else { format!("the tag {key}") };
-                warning(Segment::Index(index), &named)
+                let subject = if tag.contains_secret() { "the tag".to_owned() } else { format!("the tag {key}") };
+                warning(Segment::Index(index), &subject)
             })
             .collect(),
         _ => Vec::new(),

@@ -1,9 +1,9 @@
 //! Keeps default tags from replacing a resource whose tags cannot be updated.
 //!
-//! Check merges the default tags into every resource's inputs, because it cannot always see whether the resource exists.
-//! Diff and Update then put back the tags that it was created with, wherever only `defaultTags` explains a difference.
-//! That happens when the setting changes, and when a type becomes taggable in a newer schema. The engine checks a
-//! replacement's inputs anew, so it gets the current default tags.
+//! Check merges the default tags into every resource's inputs, because it cannot always see whether the resource
+//! exists. Diff and Update then put back the tags that it was created with, wherever only `defaultTags` explains a
+//! difference. That happens when the setting changes, and when a type becomes taggable in a newer schema. The engine
+//! checks a replacement's inputs again, so it gets the current default tags.
 
 use std::collections::BTreeSet;
 
@@ -33,7 +33,8 @@ pub(crate) fn default_keys(resource_type: ResourceType, inputs: &Map) -> Option<
 
 /// Returns `None` if the default tags need no change. `created_with` is the [`default_keys`] of the create, if recorded.
 ///
-/// Without that record, a tag that is gone counts as the program's, and a value that is now the default's as a default.
+/// Without that record, a removed tag counts as the program's, so its removal is applied. A tag that now has a
+/// default's value counts as a default tag, so its change is withheld.
 pub(crate) fn withhold(
     resource_type: ResourceType,
     olds: &Map,
@@ -57,24 +58,24 @@ pub(crate) fn withhold(
         false => tag.whole.clone(),
     };
 
-    let (mut kept, mut keys) = (Vec::new(), BTreeSet::new());
+    let (mut effective, mut keys) = (Vec::new(), BTreeSet::new());
     for tag in &new_tags {
         let Some(name) = tag.default_key(defaults) else {
-            kept.push((tag.key, tag.whole.clone()));
+            effective.push((tag.key, tag.whole.clone()));
             continue;
         };
         let was_own = created_with.is_some_and(|keys| !keys.contains(name));
         match old_tags.iter().find(|old| old.key == tag.key) {
-            Some(old) if was_own || old.default_key(defaults).is_some() => kept.push((tag.key, tag.whole.clone())),
+            Some(old) if was_own || old.default_key(defaults).is_some() => effective.push((tag.key, tag.whole.clone())),
             old => {
-                kept.extend(old.map(|old| (old.key, from_old(old))));
+                effective.extend(old.map(|old| (old.key, from_old(old))));
                 keys.insert(name.to_owned());
             }
         }
     }
     for tag in old_tags.iter().filter(|old| !new_tags.iter().any(|new| new.key == old.key)) {
         if let Some(name) = tag.key.filter(|name| created_with.is_some_and(|keys| keys.contains(*name))) {
-            kept.push((tag.key, from_old(tag)));
+            effective.push((tag.key, from_old(tag)));
             keys.insert(name.to_owned());
         }
     }
@@ -84,13 +85,13 @@ pub(crate) fn withhold(
     keys.retain(|key| !resource_type.tags.hides(key));
 
     let mut news = news.clone();
-    if kept.is_empty() && old.is_none() {
+    if effective.is_empty() && old.is_none() {
         news.remove(property);
         return Some(Withheld { news, keys });
     }
     let tags = match is_list {
-        true => Value::Array(kept.into_iter().map(|(_, tag)| tag).collect()),
-        false => Value::object(kept.into_iter().filter_map(|(key, tag)| Some((key?, tag)))),
+        true => Value::Array(effective.into_iter().map(|(_, tag)| tag).collect()),
+        false => Value::object(effective.into_iter().filter_map(|(key, tag)| Some((key?, tag)))),
     };
     news.insert(property.to_owned(), if new.is_some_and(Value::is_secret) { Value::secret(tags) } else { tags });
     Some(Withheld { news, keys })

@@ -127,8 +127,8 @@ fn confirmed_members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Sha
 
 /// The elements of the read after the update, except that a removal or addition without effect still differs.
 ///
-/// For example, `[a, b]` read as `[x, a, b]` and becomes `[a, c]`. If the read does not change, the result is `[x, a, c]`:
-/// `x` is the service's, `b` should have gone, and `c` should have appeared.
+/// For example, the input `[a, b]` was read as `[x, a, b]` and changes to `[a, c]`. If the read does not change, the
+/// result is `[x, a, c]`: `x` is the service's, `b` should have gone, and `c` should have appeared.
 fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
     let (old_inputs, old_live) = (items(before.input), items(before.live));
     // There are four lists: the inputs and the read, each before and after the update. `x_of_y[i]` is the index in `x`
@@ -140,8 +140,10 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
     let input_of_old_input = inverse(&old_input_of_input, old_inputs.len());
     let mut confirmed = Vec::new();
     let mut new_extras = 0;
-    for ((output, input), old) in outputs.iter().zip(inverse(&output_of_input, outputs.len())).zip(old_live_of_output) {
-        if let Some(at) = input {
+    for ((output, input_index), old) in
+        outputs.iter().zip(inverse(&output_of_input, outputs.len())).zip(old_live_of_output)
+    {
+        if let Some(at) = input_index {
             let (input, live) = (old_input_of_input[at].map(|old| &old_inputs[old]), old.map(|old| &old_live[old]));
             let before = Before { input, live, recorded: None, resent: true };
             confirmed.push(confirmed_value(Forms { input: &inputs[at], output }, before, element));

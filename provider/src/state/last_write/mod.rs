@@ -176,15 +176,15 @@ impl LastWrite {
         let place = Object::of(resource_type).member(name).1;
         let forms = self.forms(name)?;
         let none = Value::Array(Vec::new());
-        let selected = news.get(name).unwrap_or(&none);
-        if olds.get(name).is_some_and(|old| is_same(old, selected, place)) {
+        let new_tags = news.get(name).unwrap_or(&none);
+        if olds.get(name).is_some_and(|old| is_same(old, new_tags, place)) {
             return None;
         }
         let has = |list: &Value, key| {
             list.unsecret().as_array().is_some_and(|list| list.iter().any(|tag| tags::key(tag) == Some(key)))
         };
-        let is_unowned = |key| has(forms.output, key) && !has(forms.input, key) && !has(selected, key);
-        let mut all = selected.unsecret().as_array()?.to_vec();
+        let is_unowned = |key| has(forms.output, key) && !has(forms.input, key) && !has(new_tags, key);
+        let mut all = new_tags.unsecret().as_array()?.to_vec();
         all.extend(live.get(name)?.as_array()?.iter().filter(|tag| tags::key(tag).is_some_and(is_unowned)).cloned());
         let mut news = news.clone();
         news.insert(name.to_owned(), all.into());

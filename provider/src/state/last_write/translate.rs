@@ -70,8 +70,8 @@ fn list(inputs: &[Value], outputs: &[Value], live: &[Value], element: Place) -> 
     let is_unchanged = |at: usize| live_of_output[at].is_some_and(|now| satisfies(&outputs[at], &live[now], element));
 
     // Inputs that AWS dropped or rewrote beyond recognition stand for the unmatched outputs as a group.
-    let visible = partners(inputs, live, element, Guess::ByName, InputPath::NOWHERE);
-    let lost: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].or(visible[*at]).is_none()).collect();
+    let live_of_input = partners(inputs, live, element, Guess::ByName, InputPath::NOWHERE);
+    let lost: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].or(live_of_input[*at]).is_none()).collect();
     let is_group_unchanged =
         lost.is_empty() || unmatched(&output_of_input, outputs.len()).into_iter().all(is_unchanged);
 

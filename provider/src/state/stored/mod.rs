@@ -27,7 +27,7 @@ const CREATE: &str = "create";
 const REQUEST: &str = "request";
 const SENT: &str = "sent";
 
-/// What the provider knows about a resource between runs. It has no `Debug`, because reads contain unmarked secrets.
+/// The state of a resource between runs. It has no `Debug`, because reads contain unmarked secrets.
 #[derive(Clone)]
 pub(crate) struct StoredState {
     resource_type: ResourceType,
@@ -49,7 +49,7 @@ pub(crate) struct StoredState {
     default_tags: Option<BTreeSet<String>>,
 }
 
-/// The author of the stored inputs.
+/// The source of the stored inputs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Origin {
     Program,
@@ -76,7 +76,7 @@ struct Pending {
 pub(crate) enum Creation {
     #[default]
     Complete,
-    /// AWS accepted the request, and its end is unknown.
+    /// AWS accepted the request, and its outcome is unknown.
     Open,
     /// AWS reported success, but no read has returned the resource.
     Unread,
@@ -132,7 +132,7 @@ impl StoredState {
             default_tags,
         } = self;
         let inputs = inputs.unwrap_or_default();
-        // A state without a record implies one, which an empty record must override.
+        // A missing record is derived from the outputs, so an empty one is stored if the derived one has entries.
         let last_write = last_write
             .filter(|record| !record.is_empty() || !LastWrite::implied(resource_type, &inputs, &outputs).is_empty());
         let is_imported = matches!(origin, Origin::Import | Origin::ClaimedImport);

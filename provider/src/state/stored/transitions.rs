@@ -113,7 +113,8 @@ impl StoredState {
         Self { origin: Origin::Import, default_tags: None, ..Self::new(self.resource_type, inputs, live) }
     }
 
-    /// Narrows imported inputs to those that the program takes over. Other states have no adoption.
+    /// Narrows imported inputs to those that the program takes over. Returns no [`Adoption`] if the inputs stay as they
+    /// are.
     pub(crate) fn claimed_by(self, news: &Map) -> (Self, Option<Adoption>) {
         let Some(imported) = self.inputs.as_ref().filter(|_| self.origin == Origin::Import) else {
             return (self, None);
@@ -244,8 +245,8 @@ impl StoredState {
         refresh(self.resource_type, &inputs, &last_write.translate(self.resource_type, live), &self.returned(live))
     }
 
-    /// The values that AWS is known or due to return. An input that is absent from `live` is drift only if it is among
-    /// them, because AWS never returns some values that it has applied.
+    /// The values that AWS is known or expected to return. An input that is absent from `live` is drift only if it is
+    /// among them, because AWS never returns some values that it has applied.
     fn returned(&self, live: &Map) -> Map {
         let none = Map::new();
         let inputs = self.inputs.as_ref().unwrap_or(&none);
