@@ -16,7 +16,37 @@ pub(crate) const CHECK_SIGNATURE: &str =
 /// Formats the command that imports `identifier` as the resource `urn`.
 pub(crate) fn import_command(urn: &str, identifier: &str) -> String {
     match value::Urn::parse(urn) {
-        Ok(urn) => format!("`pulumi import {} {} '{identifier}'`", urn.type_token(), urn.name()),
+        Ok(urn) => import_command_for(urn.type_token(), urn.name(), identifier),
         Err(_) => "`pulumi import`".to_owned(),
+    }
+}
+
+/// Formats an import command for a POSIX shell. The identifier is always quoted, the name only if it needs to be.
+pub(crate) fn import_command_for(token: &str, name: &str, identifier: &str) -> String {
+    let is_plain = !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || "-_./:@+,".contains(it));
+    let name = if is_plain { name.to_owned() } else { shell_quote(name) };
+    format!("`pulumi import {token} {name} {}`", shell_quote(identifier))
+}
+
+/// Encloses a string in single quotes for a POSIX shell: `it's` becomes `'it'\''s'`.
+pub(crate) fn shell_quote(text: &str) -> String {
+    format!("'{}'", text.replace('\'', r"'\''"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::import_command;
+
+    #[test]
+    fn import_command_is_quoted_for_a_shell() {
+        for (name, identifier, expected) in [
+            ("my-queue_1.a", "a|b", "my-queue_1.a 'a|b'"),
+            ("my queue", "a", "'my queue' 'a'"),
+            ("q[$x]", "a", "'q[$x]' 'a'"),
+            ("it's", "o'clock", r"'it'\''s' 'o'\''clock'"),
+        ] {
+            let urn = format!("urn:pulumi:dev::shop::aws-native:sqs:Queue::{name}");
+            assert_eq!(import_command(&urn, identifier), format!("`pulumi import aws-native:sqs:Queue {expected}`"));
+        }
     }
 }

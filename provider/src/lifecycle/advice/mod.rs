@@ -10,7 +10,7 @@ use crate::aws::cloud_control::error::CloudErrorKind;
 use crate::aws::cloud_control::status::code;
 use crate::aws::cloud_control::{CloudError, failure};
 use crate::change::plan::Plan;
-use crate::diagnostics::hints::CHECK_NETWORK;
+use crate::diagnostics::hints::{CHECK_NETWORK, import_command_for, shell_quote};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, lookup};
 use crate::model::requests::{Code, Failure};
@@ -87,7 +87,7 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
         (true, _) => format!("{}#{id}", resource.cfn_type()),
         (false, _) => id,
     };
-    let import = format!("`pulumi import {} {} '{id}'`", resource.token(), urn.name());
+    let import = import_command_for(resource.token(), urn.name(), &id);
     let next = match (class(error), &error.kind, error.kept) {
         (Some(ErrorClass::AlreadyExists), _, _) => {
             format!(
@@ -244,7 +244,7 @@ pub fn delete(resource: Resource, id: &str, error: &CloudError) -> String {
 
 /// Returns the command that forces a replacement.
 fn replace(urn: &Urn) -> String {
-    format!("`pulumi up --replace '{}'`", urn.as_str())
+    format!("`pulumi up --replace {}`", shell_quote(urn.as_str()))
 }
 
 /// Returns the failure for updating a type that has no update handler.
