@@ -13,6 +13,8 @@ use crate::lifecycle::{self, Failure};
 
 /// The message is sent in a header, and peers drop an oversized status together with its code.
 const MAX_MESSAGE_BYTES: usize = 4096;
+/// The room for the note that replaces the middle of a message.
+const MAX_NOTE_BYTES: usize = 64;
 
 /// Converts a lifecycle failure, redacting the secrets found in the `request` fields.
 ///
@@ -66,11 +68,13 @@ pub(super) fn truncate_status(status: Status) -> Status {
 }
 
 /// Removes the middle of a message that is too long for a status.
+///
+/// The result fits, note included, so that `catch_panic` does not truncate it again and replace the count.
 pub(super) fn truncate(text: String) -> String {
     if text.len() <= MAX_MESSAGE_BYTES {
         return text;
     }
-    let head = text.floor_char_boundary(MAX_MESSAGE_BYTES * 3 / 4);
+    let head = text.floor_char_boundary(MAX_MESSAGE_BYTES * 3 / 4 - MAX_NOTE_BYTES);
     let tail = text.ceil_char_boundary(text.len() - MAX_MESSAGE_BYTES / 4);
     format!("{} … ({} bytes omitted) … {}", &text[..head], tail - head, &text[tail..])
 }
@@ -147,7 +151,13 @@ mod tests {
     fn truncation_keeps_both_ends() {
         assert_eq!(truncate("short".to_owned()), "short");
         let text = truncate(format!("start {} end", "é".repeat(1_000_000)));
-        assert!(text.len() < MAX_MESSAGE_BYTES + 64, "{}", text.len());
+        assert!(text.len() <= MAX_MESSAGE_BYTES, "{}", text.len());
         assert!(text.starts_with("start ") && text.ends_with(" end") && text.contains("bytes omitted"), "{text}");
+    }
+
+    #[test]
+    fn truncated_message_is_not_truncated_again() {
+        let once = truncate("x".repeat(1_000_000));
+        assert_eq!(truncate(once.clone()), once);
     }
 }
