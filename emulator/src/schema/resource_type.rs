@@ -100,7 +100,7 @@ impl ResourceType {
 
     pub(crate) fn timeout(&self, handler: Handler) -> Duration {
         let minutes = self.handler(handler).and_then(|handler| handler.get("timeoutInMinutes")?.as_u64());
-        minutes.map_or(DEFAULT_TIMEOUT, |minutes| Duration::from_secs(minutes * 60))
+        minutes.and_then(|minutes| minutes.checked_mul(60)).map_or(DEFAULT_TIMEOUT, Duration::from_secs)
     }
 
     /// Returns the IAM actions that a handler requires.
@@ -231,4 +231,19 @@ impl ResourceType {
 fn paths(list: Option<&Value>) -> Vec<InstancePath> {
     let pointers = list.and_then(Value::as_array).into_iter().flatten();
     pointers.filter_map(|pointer| InstancePath::parse(pointer.as_str()?)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::{DEFAULT_TIMEOUT, Handler, ResourceType};
+
+    #[test]
+    fn overflowing_timeout_is_the_default() {
+        let handlers = json!({"create": {"timeoutInMinutes": u64::MAX}, "delete": {"timeoutInMinutes": 2}});
+        let resource = ResourceType::new("A::B::C".to_owned(), json!({"handlers": handlers}));
+        assert_eq!(resource.timeout(Handler::Create), DEFAULT_TIMEOUT);
+        assert_eq!(resource.timeout(Handler::Delete).as_secs(), 120);
+    }
 }
