@@ -196,15 +196,24 @@ impl ResourceType {
     /// Returns the schema of a property (`Some`) or of the elements (`None`).
     pub(crate) fn child<'n>(&'n self, node: &'n Value, name: Option<&str>) -> Option<&'n Value> {
         match name {
-            Some(name) => self
-                .keyword(node, "properties")
-                .and_then(|properties| properties.get(name))
-                .or_else(|| self.child(self.keyword(node, "items")?, Some(name))),
+            Some(name) => self.property(node, name),
             None => self
                 .keyword(node, "items")
                 .or_else(|| self.keyword(node, "patternProperties")?.as_object()?.values().next())
                 .or_else(|| self.keyword(node, "additionalProperties").filter(|schema| schema.is_object())),
         }
+    }
+
+    /// Returns the schema of a property of an object, or of the objects in a list, which may be nested.
+    fn property<'n>(&'n self, mut node: &'n Value, name: &str) -> Option<&'n Value> {
+        // `items` may refer to the list itself.
+        for _ in 0..64 {
+            if let Some(property) = self.keyword(node, "properties").and_then(|properties| properties.get(name)) {
+                return Some(property);
+            }
+            node = self.keyword(node, "items")?;
+        }
+        None
     }
 
     /// A keyword of a node, looked up through `$ref`.
@@ -245,5 +254,14 @@ mod tests {
         let resource = ResourceType::new("A::B::C".to_owned(), json!({"handlers": handlers}));
         assert_eq!(resource.timeout(Handler::Create), DEFAULT_TIMEOUT);
         assert_eq!(resource.timeout(Handler::Delete).as_secs(), 120);
+    }
+
+    #[test]
+    fn property_lookup_ends_in_a_list_of_itself() {
+        let cyclic = json!({"items": {"$ref": "#/definitions/Cyclic"}});
+        let resource = ResourceType::new("A::B::C".to_owned(), json!({"definitions": {"Cyclic": cyclic}}));
+        assert_eq!(resource.child(&cyclic, Some("Name")), None);
+        let nested = json!({"items": {"items": {"properties": {"Name": {"type": "string"}}}}});
+        assert_eq!(resource.child(&nested, Some("Name")), Some(&json!({"type": "string"})));
     }
 }
