@@ -217,7 +217,7 @@ pub enum FetchError {
 }
 
 impl FetchError {
-    /// Whether the tool or network is unavailable, as opposed to the content being invalid.
+    /// Whether pip or npm is missing or could not download a package.
     pub fn is_unavailable(&self) -> bool {
         matches!(self, Self::NoPython { .. } | Self::Pip { .. } | Self::NoNpm { .. } | Self::Npm { .. })
     }

@@ -119,11 +119,12 @@ fn check(source: SchemaSource) -> ExitCode {
     if report.is_clean() { ExitCode::SUCCESS } else { ExitCode::from(1) }
 }
 
-fn write_atomically(file: &Path, line: &str) -> std::io::Result<()> {
+/// Writes `text` and a final newline.
+fn write_atomically(file: &Path, text: &str) -> std::io::Result<()> {
     let mut name = file.file_name().unwrap_or_default().to_owned();
     name.push(format!(".{}", std::process::id()));
     let temporary = file.with_file_name(name);
-    std::fs::write(&temporary, format!("{line}\n"))?;
+    std::fs::write(&temporary, format!("{text}\n"))?;
     std::fs::rename(&temporary, file).inspect_err(|_| {
         let _ = std::fs::remove_file(&temporary);
     })

@@ -96,10 +96,10 @@ mod tests {
         });
         let (stop, stopped) = oneshot::channel();
         let (done, is_done) = channel();
-        let supported = Arc::clone(&core);
+        let server_core = Arc::clone(&core);
         let held = core.txn();
         std::thread::spawn(move || {
-            run(runtime, listener, None, &supported, stopped);
+            run(runtime, listener, None, &server_core, stopped);
             done.send(()).unwrap();
         });
         // Block both workers on the state lock.

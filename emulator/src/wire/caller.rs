@@ -127,29 +127,29 @@ mod tests {
                 "AWS4-HMAC-SHA256 Credential={key}/20260101/eu-west-1/sts/aws4_request, SignedHeaders=host, Signature=0"
             )
         };
-        let strip_fips = "/";
+        let root = "/";
         let presigned = "/b/k?X-Amz-Credential=999999999999%2F20260101%2Fap-south-1%2Fs3%2Faws4_request";
         for (uri, headers, account, region, service_name) in [
-            (strip_fips, vec![], "123456789012", "us-east-1", None),
-            (strip_fips, vec![("authorization", signed("AKIAX"))], "123456789012", "eu-west-1", Some("sts")),
-            (strip_fips, vec![("authorization", signed("AKIAKNOWN"))], "222222222222", "eu-west-1", Some("sts")),
-            (strip_fips, vec![("authorization", signed("999999999999"))], "999999999999", "eu-west-1", Some("sts")),
+            (root, vec![], "123456789012", "us-east-1", None),
+            (root, vec![("authorization", signed("AKIAX"))], "123456789012", "eu-west-1", Some("sts")),
+            (root, vec![("authorization", signed("AKIAKNOWN"))], "222222222222", "eu-west-1", Some("sts")),
+            (root, vec![("authorization", signed("999999999999"))], "999999999999", "eu-west-1", Some("sts")),
             (presigned, vec![], "999999999999", "ap-south-1", Some("s3")),
             (
-                strip_fips,
+                root,
                 vec![("host", "cloudcontrolapi.eu-west-3.amazonaws.com".to_owned())],
                 "123456789012",
                 "eu-west-3",
                 Some("cloudcontrolapi"),
             ),
             (
-                strip_fips,
+                root,
                 vec![("x-emu-account", "111111111111".to_owned()), ("x-emu-region", "cn-north-1".to_owned())],
                 "111111111111",
                 "cn-north-1",
                 None,
             ),
-            (strip_fips, vec![("authorization", "Credential=".to_owned())], "123456789012", "us-east-1", None),
+            (root, vec![("authorization", "Credential=".to_owned())], "123456789012", "us-east-1", None),
         ] {
             let mut request = Request::builder().uri(uri);
             for (name, value) in headers {

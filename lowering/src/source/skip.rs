@@ -40,7 +40,7 @@ pub enum SkipReason {
         /// The type or built-in token that has the name.
         first: String,
     },
-    /// The file cannot be read.
+    /// The file cannot be read, or describes a type that a standalone package cannot manage.
     #[error("{reason}")]
     Unavailable {
         /// The cause and a hint.

@@ -158,7 +158,7 @@ mod tests {
         // An element with many candidates yields to one with a single candidate.
         check(json!([["x", "y"], ["x"]]), json!(["x", "y"]), &[Some(1), Some(0)]);
         check(json!([["x", "y"], ["y", "z"], ["x"]]), json!(["x", "y", "z"]), &[Some(1), Some(2), Some(0)]);
-        // Equal elements also yield if that pairs more.
+        // Equal elements stay paired if yielding would not pair more.
         check(json!([["x", "y"], "x"]), json!([["x", "y"], "x"]), &[Some(0), Some(1)]);
         check(json!(["x", ["x"]]), json!(["x", "y"]), &[Some(0), None]);
 

@@ -218,8 +218,8 @@ mod tests {
         ] {
             assert_eq!(configuration(&[], &[(key, text)], &[]).unwrap_err(), expected, "{key} = {text}");
         }
+        let plain = "got a plain string; write it as JSON, or set its fields with `--path`";
         // Every compound setting that may be a JSON string.
-        let other = "got a plain string; write it as JSON, or set its fields with `--path`";
         for (key, expected) in [
             ("allowedAccountIds", "a list of strings"),
             ("forbiddenAccountIds", "a list of strings"),
@@ -231,8 +231,8 @@ mod tests {
             ("endpoints", "a map of services to URLs, or a list of such maps"),
         ] {
             for (text, found) in [
-                ("a", other),
-                ("0123", other),
+                ("a", plain),
+                ("0123", plain),
                 (" {\"a\":", "got incomplete JSON"),
                 ("[", "got incomplete JSON"),
                 ("{\"canary\":\n nul}", "got invalid JSON at line 2, column 5"),

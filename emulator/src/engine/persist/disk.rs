@@ -212,11 +212,11 @@ mod tests {
         }
         backend.close().unwrap();
         let file = directory.path().join("state.redb");
-        let sound = std::fs::read(&file).unwrap();
-        let migration = (sound.len() / PAGE / 60).max(1);
+        let intact = std::fs::read(&file).unwrap();
+        let step = (intact.len() / PAGE / 60).max(1);
         let mut reported = 0;
-        for page in (0..sound.len() / PAGE).step_by(migration) {
-            let mut damaged = sound.clone();
+        for page in (0..intact.len() / PAGE).step_by(step) {
+            let mut damaged = intact.clone();
             damaged[page * PAGE..(page + 1) * PAGE].fill(0);
             std::fs::write(&file, damaged).unwrap();
             let opened = DiskBackend::open(directory.path(), Durability::Os);

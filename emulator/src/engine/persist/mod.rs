@@ -106,9 +106,9 @@ pub(crate) enum PersistError {
 
 /// Converts a panic into an error, because redb panics on some corrupt pages.
 fn catch_corruption<T>(work: impl FnOnce() -> T) -> Result<T, PersistError> {
-    std::panic::catch_unwind(std::panic::AssertUnwindSafe(work)).map_err(|message| {
+    std::panic::catch_unwind(std::panic::AssertUnwindSafe(work)).map_err(|payload| {
         let message =
-            message.downcast_ref::<String>().map(String::as_str).or_else(|| message.downcast_ref::<&str>().copied());
+            payload.downcast_ref::<String>().map(String::as_str).or_else(|| payload.downcast_ref::<&str>().copied());
         PersistError::Storage(format!("state.redb is corrupt: {}", message.unwrap_or("unknown cause")))
     })
 }

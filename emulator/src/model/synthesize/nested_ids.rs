@@ -32,8 +32,8 @@ fn collect<'m>(value: &'m Value, name: &str, depth: usize, found: &mut Vec<&'m V
     }
     match value {
         Value::Object(fields) => {
-            for (known, field) in fields {
-                if known == name && field.is_string() {
+            for (key, field) in fields {
+                if key == name && field.is_string() {
                     found.push(field);
                 }
                 collect(field, name, depth + 1, found);

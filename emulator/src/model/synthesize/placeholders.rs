@@ -79,7 +79,7 @@ impl Context<'_> {
     }
 }
 
-/// Whether a template has no random or time-dependent placeholders.
+/// Whether a template has no random or time-dependent placeholders, other than `{shared:…}`.
 pub(super) fn is_fixed(template: &str) -> bool {
     const VOLATILE: [&str; 11] = [
         "{hex:",

@@ -51,7 +51,7 @@ const ENDPOINTS: &[Endpoint] = &[
 /// Rejects unknown endpoints, unknown query keys and unexpected bodies.
 pub(super) fn check(method: &str, endpoint: &str, query: &str, body: &[u8]) -> Result<(), AdminError> {
     let is_selected = |name: &str| name == endpoint || (name.ends_with('/') && endpoint.starts_with(name));
-    let known = ENDPOINTS.iter().find(|(of, name, ..)| *of == method && is_selected(name));
+    let known = ENDPOINTS.iter().find(|(allowed, name, ..)| *allowed == method && is_selected(name));
     let unknown = || AdminError::NotFound { what: format!("{method} /_emu/{endpoint}") };
     let (_, _, keys, reads_body) = known.ok_or_else(unknown)?;
     if let Some((key, _)) = form::pairs(query).find(|(key, _)| !keys.contains(&key.as_str())) {

@@ -24,11 +24,11 @@ pub(super) async fn respond(
     match response.fault {
         None | Some(ConnectionFault::Twice) => response.respond(id),
         Some(ConnectionFault::Delay(wait)) => {
-            sleep_until_shutdown(core, wait).await;
+            sleep_unless_stopping(core, wait).await;
             response.respond(id)
         }
         Some(ConnectionFault::Hang(wait)) => {
-            sleep_until_shutdown(core, wait).await;
+            sleep_unless_stopping(core, wait).await;
             connection.close();
             std::future::pending().await
         }
@@ -53,7 +53,7 @@ pub(super) async fn respond(
     }
 }
 
-async fn sleep_until_shutdown(core: &Core, wait: Duration) {
+async fn sleep_unless_stopping(core: &Core, wait: Duration) {
     let mut stopping = core.stopping.subscribe();
     tokio::select! {
         () = tokio::time::sleep(wait) => {}

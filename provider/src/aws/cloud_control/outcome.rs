@@ -116,17 +116,17 @@ impl OperationFailure {
             self.reported = earlier.pop();
         }
         let current = self.reported.as_ref().filter(|_| !collided).map(|reported| reported.identifier.as_str());
-        let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|reported| reported.code.is_some());
-        let (failed, renamed) = (join_identifiers(failed, current), join_identifiers(renamed, current));
-        self.may_have_orphans = !(failed.is_empty() && renamed.is_empty());
+        let (failed, superseded): (Vec<_>, Vec<_>) = earlier.iter().partition(|reported| reported.code.is_some());
+        let (failed, superseded) = (join_identifiers(failed, current), join_identifiers(superseded, current));
+        self.may_have_orphans = !(failed.is_empty() && superseded.is_empty());
         if !failed.is_empty() {
             self.error.message.push_str(&format!(
                 "\n  note: an earlier attempt failed after reporting {failed}, which may have been created"
             ));
         }
-        if !renamed.is_empty() {
+        if !superseded.is_empty() {
             self.error.message.push_str(&format!(
-                "\n  note: AWS previously reported the identifier {renamed}; check for a duplicate resource"
+                "\n  note: AWS previously reported the identifier {superseded}; check for a duplicate resource"
             ));
         }
         self
@@ -147,7 +147,7 @@ pub(super) fn join_identifiers<'a>(
     let mut names: Vec<&str> = Vec::new();
     for reported in reported {
         let name = reported.identifier.as_str();
-        let is_the_same = except.is_some_and(|created| created == name || is_longer_form(name, created));
+        let is_the_same = except.is_some_and(|except| except == name || is_longer_form(name, except));
         if !is_the_same && !names.contains(&name) {
             names.push(name);
         }

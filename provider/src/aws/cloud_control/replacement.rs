@@ -27,7 +27,7 @@ struct Run {
     is_deployment: bool,
     /// URN and identifier of resources in the caller's state.
     existing: HashSet<(String, String)>,
-    /// Type name and identifier of new resources that must not be deleted.
+    /// Scope (usually the type name) and identifier of new resources that must not be deleted.
     protected: HashSet<(String, String)>,
     /// By type name and identifier, the latest creation time in the states that the engine has compared.
     creation_times: HashMap<(String, String), f64>,

@@ -24,7 +24,8 @@ pub struct Entry {
     /// The idempotency token of the request.
     pub client_token: String,
     /// A digest of token and desired state.
-    pub(super) document: u64,
+    #[serde(rename = "document")]
+    pub(super) digest: u64,
     /// The request token, once known.
     pub request_token: Option<String>,
     /// The resource identifier, once known.
@@ -50,7 +51,7 @@ impl Entry {
             type_name: type_name.to_owned(),
             account: None,
             client_token: client_token.to_owned(),
-            document: digest(client_token, desired),
+            digest: digest(client_token, desired),
             request_token: None,
             identifier: None,
             name: None,
@@ -62,7 +63,7 @@ impl Entry {
 
     /// Whether `desired` matches the digest, so that it can be resent with the same token.
     pub fn is_of(&self, desired: &str) -> bool {
-        self.document == digest(&self.client_token, desired)
+        self.digest == digest(&self.client_token, desired)
     }
 
     /// Whether the entry has expired at `now`.

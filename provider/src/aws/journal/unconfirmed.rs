@@ -13,7 +13,7 @@ use super::cache::{Tracked, stack};
 pub(super) struct Unconfirmed {
     by_identifier: BTreeMap<String, Vec<Tracked>>,
     /// The URNs that the current run has tried to create.
-    recreated: HashSet<String>,
+    attempted: HashSet<String>,
 }
 
 impl Unconfirmed {
@@ -36,7 +36,7 @@ impl Unconfirmed {
 
     /// Records that the current run creates `urn`.
     pub(super) fn note_create(&mut self, urn: &str) {
-        self.recreated.insert(urn.to_owned());
+        self.attempted.insert(urn.to_owned());
     }
 
     /// Starts another run in the same process.
@@ -46,9 +46,9 @@ impl Unconfirmed {
 
     /// Ends the run, and returns the earlier creates that it repeated without referring to their resources.
     pub(super) fn take_unrecorded(&mut self) -> Vec<Entry> {
-        let recreated = std::mem::take(&mut self.recreated);
+        let attempted = std::mem::take(&mut self.attempted);
         let earlier = self.iter().filter(|tracked| tracked.inherited).map(|tracked| &tracked.entry);
-        earlier.filter(|entry| recreated.contains(&entry.urn)).cloned().collect()
+        earlier.filter(|entry| attempted.contains(&entry.urn)).cloned().collect()
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &Tracked> {

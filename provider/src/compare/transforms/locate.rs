@@ -113,7 +113,7 @@ impl Leaf {
         }
     }
 
-    /// Returns a string that uniquely identifies the leaf.
+    /// Returns a cache key that uniquely identifies the leaf. It is not a JSON pointer.
     pub fn pointer(&self) -> String {
         self.steps.join("\u{1f}")
     }

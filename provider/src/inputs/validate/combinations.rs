@@ -85,10 +85,11 @@ impl Evaluator {
         if validity == Validity::No {
             return validity;
         }
-        validity.min(self.conditions(instance, node, depth))
+        validity.min(self.combinators(instance, node, depth))
     }
 
-    fn conditions(&self, instance: &Instance<'_>, node: Node<'_>, depth: usize) -> Validity {
+    /// Evaluates `allOf`, `anyOf`, `oneOf`, `not` and `if`.
+    fn combinators(&self, instance: &Instance<'_>, node: Node<'_>, depth: usize) -> Validity {
         let mut validity = Validity::Yes;
         for arm in node.nodes("allOf") {
             validity = validity.min(self.evaluate(instance, arm, depth + 1));
