@@ -131,6 +131,6 @@ fn a_full_disk_is_noticed() {
     let home = tempfile::tempdir().unwrap();
     let mut own = files(home.path());
     let full = File::options().append(true).open("/dev/full").unwrap();
-    own.own = Some((full, own.begin().unwrap().1));
+    own.own = Some((full, own.create_locked().unwrap().1));
     assert!(own.append(&[line(1, "a")]).is_err() && own.torn);
 }
