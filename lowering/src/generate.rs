@@ -222,9 +222,9 @@ fn lower_in_order(
             Ok(mut resource) => {
                 let to_warning = |fault: Fault| format!("{name} ({file}) at {}: {}", fault.pointer, fault.what);
                 resource.findings.warnings.extend(faults.into_iter().map(to_warning));
-                resolver.add_substitutes(std::mem::take(&mut resource.substitutes));
+                resolver.reserve_tokens(std::mem::take(&mut resource.substitutes));
                 if !shares_types(&schema.type_name) {
-                    resolver.add_substitutes(resource.types.keys().cloned());
+                    resolver.reserve_tokens(resource.types.keys().cloned());
                 }
                 run.add(resource);
             }

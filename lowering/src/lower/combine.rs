@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, HashSet};
 /// Limits the quadratic deduplication of a property's declarations. Further duplicates yield the same type.
 const MAX_COMPARED: usize = 500;
 
-/// Merges `src` into `dest`. Scalars of `src` win, lists are concatenated with `src` first, and properties are merged.
+/// Merges `src` into `dest`. The scalars, `items` and constraints of `src` win, types and properties are merged, and
+/// other lists are concatenated with `src` first.
 ///
 /// A boolean `additionalProperties` is dropped; no type depends on it.
 pub(crate) fn overlay(dest: &Node, src: &Node) -> Node {

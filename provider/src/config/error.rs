@@ -50,7 +50,7 @@ pub enum ConfigError {
         /// The key.
         key: String,
     },
-    /// One of the three static keys without the others.
+    /// Static credentials that lack `accessKey` or `secretKey`.
     #[error(
         "{missing} is missing: static credentials require both accessKey and secretKey; set {missing}, or remove \
          the other keys to use a profile or the environment"

@@ -43,7 +43,7 @@ fn settings(program: &Program, config: &Expr) -> Settings {
     settings
 }
 
-/// Returns `None` for a value that is known only during the run.
+/// Returns `None` for a value that is known only during the run, or that exceeds the budget.
 fn evaluate(program: &Program, value: &Expr, budget: &mut usize) -> Option<Json> {
     *budget = budget.checked_sub(1)?;
     let mut child = |value: &Expr| evaluate(program, value, budget);

@@ -1,4 +1,5 @@
 //! Built-in functions. A result has the marks of everything in the arguments, and is unknown if any part is.
+//! Only `fn::secret` and `fn::unsecret` add or remove a mark.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use unicode_segmentation::UnicodeSegmentation as _;

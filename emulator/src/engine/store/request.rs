@@ -85,7 +85,8 @@ pub(crate) struct Request {
     pub(crate) table: TableKey,
     pub(crate) operation: Operation,
     pub(crate) identifier: Box<str>,
-    /// Whether the caller chose the identifier, so that the first event can include it.
+    /// Whether the caller chose the identifier, so that the first event can include it. A failure that reports an
+    /// identifier also sets it.
     pub(crate) is_named_by_caller: bool,
     /// The pending change, taken when the request finishes.
     pub(crate) effect: Option<Effect>,

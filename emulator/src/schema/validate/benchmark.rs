@@ -28,21 +28,21 @@ const REPEATS: u32 = 5;
 fn minimal_states_of_all_types_are_valid() {
     let start = Instant::now();
     let library = Library::load(&SchemaSource::Embedded).expect("run `make generate` first");
-    let loaded = start.elapsed();
+    let load_time = start.elapsed();
     let (service_data, scope, patterns) =
         (ServiceData::load().unwrap(), Scope::new("123456789012", "us-east-1"), Patterns::default());
-    let result = |type_name: &str| {
+    let generate = |type_name: &str| {
         let resource = library.get(type_name).unwrap();
         let context = Context::new(&service_data, &scope, type_name, (0, &Value::Null, 0), SystemTime::UNIX_EPOCH);
         let state = resource.has(Handler::Create).then(|| sample(&resource, &patterns, &context, Size::Minimal));
         (resource.clone(), state)
     };
     let first_use = Instant::now();
-    result("AWS::QuickSight::Dashboard");
-    let largest = first_use.elapsed();
+    generate("AWS::QuickSight::Dashboard");
+    let first_use_time = first_use.elapsed();
     let mut times = Vec::new();
     for type_name in library.type_names() {
-        let (resource, Some(state)) = result(type_name) else { continue };
+        let (resource, Some(state)) = generate(type_name) else { continue };
         let state = state.unwrap_or_else(|| panic!("{type_name}: no state was found that the schema accepts"));
         let validator = Validator::new(&resource, &patterns);
         assert_eq!(validator.model(&state), Ok(()), "{type_name}");
@@ -55,8 +55,11 @@ fn minimal_states_of_all_types_are_valid() {
     times.sort();
     if std::env::var_os("EMULATOR_FIGURES").is_some() {
         let millis = |time: Duration| time.as_secs_f64() * 1_000.0;
-        eprintln!("loading the bundle: {:.1} ms", millis(loaded));
-        eprintln!("first use of AWS::QuickSight::Dashboard, including state generation: {:.1} ms", millis(largest));
+        eprintln!("loading the bundle: {:.1} ms", millis(load_time));
+        eprintln!(
+            "first use of AWS::QuickSight::Dashboard, including state generation: {:.1} ms",
+            millis(first_use_time)
+        );
         let at = |share: f64| millis(times[((times.len() - 1) as f64 * share) as usize]);
         eprintln!(
             "validating the smallest state of {} types: median {:.4} ms, p99 {:.4} ms, longest {:.3} ms",

@@ -29,7 +29,7 @@ pub(crate) struct Resolver<'l> {
     /// Generated Rust names of the locked resources.
     rust_names: BTreeSet<(String, String)>,
     /// Tokens that earlier resources in this run have reserved.
-    substitutes: HashSet<Token>,
+    reserved_tokens: HashSet<Token>,
 }
 
 impl<'l> Resolver<'l> {
@@ -39,7 +39,7 @@ impl<'l> Resolver<'l> {
             resources: HashMap::new(),
             claimed: HashMap::new(),
             rust_names: BTreeSet::new(),
-            substitutes: HashSet::new(),
+            reserved_tokens: HashSet::new(),
         };
         for (module_name, module) in lock.iter().flat_map(|lock| &lock.modules) {
             for (name, resource) in &module.resources {
@@ -128,12 +128,12 @@ impl<'l> Resolver<'l> {
     }
 
     /// Reserves tokens, such as those of renamed object types, so that later resources get other ones.
-    pub(crate) fn add_substitutes(&mut self, tokens: impl IntoIterator<Item = Token>) {
-        self.substitutes.extend(tokens);
+    pub(crate) fn reserve_tokens(&mut self, tokens: impl IntoIterator<Item = Token>) {
+        self.reserved_tokens.extend(tokens);
     }
 
     /// Whether an earlier resource in this run has reserved `token`.
-    pub(crate) fn is_substitute(&self, token: &Token) -> bool {
-        self.substitutes.contains(token)
+    pub(crate) fn is_token_reserved(&self, token: &Token) -> bool {
+        self.reserved_tokens.contains(token)
     }
 }

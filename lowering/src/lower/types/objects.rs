@@ -83,7 +83,7 @@ impl<'a> TypeBuilder<'a> {
         let token = match self.resolver.object(self.names, name) {
             NameStatus::Own(own) if own == name => wanted.clone(),
             NameStatus::Own(own) => self.token(own),
-            NameStatus::Free if !self.is_substitute(&wanted) => self.avoid_enums(name, &wanted),
+            NameStatus::Free if !self.is_token_reserved(&wanted) => self.avoid_enums(name, &wanted),
             NameStatus::Free | NameStatus::Taken => self.substitute(name, &wanted),
         };
         self.claim(&wanted, &token, Rule::ObjectNameTaken);
@@ -103,8 +103,8 @@ impl<'a> TypeBuilder<'a> {
     }
 
     /// Whether the token was assigned as a substitute in this run.
-    fn is_substitute(&self, token: &Token) -> bool {
-        self.resolver.is_substitute(token) || self.substitutes.values().any(|substitute| substitute == token)
+    fn is_token_reserved(&self, token: &Token) -> bool {
+        self.resolver.is_token_reserved(token) || self.substitutes.values().any(|substitute| substitute == token)
     }
 
     /// Returns a stable substitute for a token that another resource owns.
