@@ -71,7 +71,7 @@ pub enum Secrecy {
 pub struct Comparison {
     against: Against,
     secrecy: Secrecy,
-    /// Whether a name may stand for the ARN that ends in it.
+    /// Whether a name may stand for the ARN that ends in it. Against a live value, property transforms need it too.
     names_match_arns: bool,
     budget: Cell<usize>,
 }
