@@ -136,10 +136,10 @@ impl Job<'_> {
     fn fetch(&self, selection: &Selection, cache: &mut Cache<'_>) -> Result<Documentation> {
         let Self { workspace, console, input, stages, .. } = self;
         let ensure = || pipeline::ensure_pinned(workspace, console, selection);
-        let schemas = stages.stage("verify the pinned schemas", ensure, |_| 0)?;
+        let schema_download = stages.stage("verify the pinned schemas", ensure, |_| 0)?;
         let load = || documentation::load(workspace, console, input);
         let documentation = stages.stage("read the documentation", load, |_| 0)?;
-        if schemas == Download::Fetched || documentation.download == Download::Fetched {
+        if schema_download == Download::Fetched || documentation.download == Download::Fetched {
             cache.rescan(workspace, input)?;
         }
         if let Some(warning) = &documentation.warning {
