@@ -108,7 +108,7 @@ impl Entropy {
     }
 }
 
-/// A 128-bit content digest, the key of all indexes. Formatted as 32 hexadecimal digits.
+/// A 128-bit content digest, used as an index key. Formatted as 32 hexadecimal digits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub(crate) struct Digest(pub(crate) u128);
 
@@ -189,8 +189,8 @@ mod tests {
     #[test]
     fn digests_separate_parts_and_round_trip() {
         assert_ne!(digest(&["a", "b"]), digest(&["ab", ""]));
-        let whole = digest(&["a"]);
-        assert_eq!(Digest::parse(&whole.to_string()), Some(whole));
+        let original = digest(&["a"]);
+        assert_eq!(Digest::parse(&original.to_string()), Some(original));
         assert_eq!(serde_json::to_string(&Digest(5)).ok().as_deref(), Some("\"00000000000000000000000000000005\""));
         assert_eq!(serde_json::from_str::<Digest>("\"00000000000000000000000000000005\"").ok(), Some(Digest(5)));
         assert!(serde_json::from_str::<Digest>("\"+0000000000000000000000000000005\"").is_err());

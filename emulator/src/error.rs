@@ -49,7 +49,7 @@ pub enum EmulatorError {
         /// The error message.
         reason: String,
     },
-    /// The persisted state could not be read.
+    /// The state directory could not be opened or read.
     #[error("failed to read state: {reason}")]
     State {
         /// The cause.

@@ -1,4 +1,4 @@
-//! Fuzz targets, one for each kind of external input. Each asserts a property in addition to not panicking or hanging.
+//! Fuzz targets, one for each kind of external input. None may panic or hang, and most also assert a property.
 
 use std::cell::Cell;
 use std::sync::{Arc, LazyLock};
@@ -111,7 +111,7 @@ pub fn identifier(text: &str) {
     if let Some(own) = identifier::from_model(&resource, &model) {
         let parsed = identifier::parse(&resource, &own, |known| (known == own).then(|| model.clone()));
         let is_own = matches!(&parsed, Ok(identifier::ParsedIdentifier::Primary(found)) if *found == own);
-        // An identifier that looks like JSON or contains the separator is inherently ambiguous.
+        // An identifier that looks like JSON, or whose parts contain the separator, is inherently ambiguous.
         assert!(
             is_own || own.trim_start().starts_with('{') || text.contains('|') || text.is_empty(),
             "{own}: {parsed:?}"
@@ -145,7 +145,7 @@ pub fn log_file(text: &str) {
     }
 }
 
-/// Parses a profile or rule. Errors must have a position, and parsed rules must round-trip.
+/// Parses a profile or rule. Profile errors must name the file, and parsed rules must round-trip.
 pub fn profile_file(text: &str) {
     if let Err(error) = Profile::parse("profile", text) {
         assert!(error.to_string().starts_with("profile:"), "{error}");

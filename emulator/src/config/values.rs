@@ -99,8 +99,8 @@ mod tests {
             ("-1/2", Err(())),
             ("5/", Err(())),
         ] {
-            let read = Throttle::parse(text).map_err(drop);
-            assert_eq!(read.map(|read| read.map(|throttle| (throttle.rate, throttle.burst))), expected, "{text}");
+            let parsed = Throttle::parse(text).map_err(drop);
+            assert_eq!(parsed.map(|limit| limit.map(|throttle| (throttle.rate, throttle.burst))), expected, "{text}");
         }
     }
 

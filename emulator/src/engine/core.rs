@@ -188,7 +188,7 @@ impl Core {
         Entropy::new(&["uuid", &self.options.seed.to_string(), &number.to_string()]).uuid()
     }
 
-    /// Looks up a type and checks that it supports the handler.
+    /// Looks up a type and checks that it is served and has the handler and a primary identifier.
     pub(crate) fn resource_type(&self, type_name: &str, handler: Handler) -> Result<Arc<ResourceType>, ApiError> {
         let resource = self.library().get(type_name).ok_or_else(|| ApiError::type_not_found(type_name))?;
         let is_served = self.options.switches.unprovisionable == Unprovisionable::Allow || resource.is_provisionable();

@@ -65,8 +65,8 @@ impl Entry {
             for (name, member) in members {
                 let text = member.as_str().filter(|_| DOCUMENTS.contains(&name.as_str()));
                 let member = text.and_then(|text| json::parse(text).ok()).unwrap_or(member);
-                let masked = if library.is_some() { call.member(&name, member) } else { member };
-                set(&lower_first(&name), masked);
+                let shown = if library.is_some() { call.member(&name, member) } else { member };
+                set(&lower_first(&name), shown);
             }
         }
         set("status", json!(self.status));
@@ -178,13 +178,13 @@ mod tests {
 
     #[test]
     fn entries_show_documents_as_json() {
-        let masked = entry(r#"{"TypeName":"A::B::C","DesiredState":"{\"N\":1}","ClientToken":"t"}"#).to_json(None);
+        let formatted = entry(r#"{"TypeName":"A::B::C","DesiredState":"{\"N\":1}","ClientToken":"t"}"#).to_json(None);
         let expected = json!({
             "id": 0, "time": 1.5, "operation": "CreateResource", "account": "123456789012", "region": "eu-west-1",
             "typeName": "A::B::C", "desiredState": {"N": 1}, "clientToken": "t", "status": 200, "outcome": "ok",
             "result": {}, "rules": ["rule-1"], "retry": false, "millis": 0.25,
         });
-        assert_eq!(masked, expected);
+        assert_eq!(formatted, expected);
         assert_eq!(entry("no json").to_json(None).get("typeName"), None);
     }
 }

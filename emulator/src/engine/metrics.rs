@@ -31,7 +31,7 @@ struct Histogram {
     micros: AtomicU64,
 }
 
-/// An externally computed sample: name, labels and value.
+/// An externally computed gauge or counter sample: name, labels and value.
 pub(crate) type Gauge<'g> = (&'static str, Vec<(&'g str, &'g str)>, f64);
 
 /// Formats labels as `name="value"`, in the order given.

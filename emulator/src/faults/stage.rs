@@ -55,7 +55,7 @@ impl Stage {
 }
 
 impl Action {
-    /// Whether the action applies at a stage of an operation.
+    /// Whether the action applies at a stage, given that the operation passes through it.
     pub(crate) fn applies_at(&self, stage: Stage, operation: &str) -> bool {
         let creates = operation == "CreateResource";
         let writes = creates || operation == "UpdateResource";

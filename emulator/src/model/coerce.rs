@@ -40,7 +40,7 @@ fn at(resource: &ResourceType, node: &Value, value: &mut Value, depth: usize) {
     }
 }
 
-/// Returns the schema of a map's values.
+/// Returns the schema of a map's values. Of several patterns, the first is used for every key.
 fn entry<'n>(resource: &'n ResourceType, node: &'n Value) -> Option<&'n Value> {
     let patterns = resource.keyword(node, "patternProperties").and_then(Value::as_object);
     let by_pattern = patterns.and_then(|patterns| patterns.values().next());

@@ -43,7 +43,7 @@ pub(crate) fn rejected(
     }
 }
 
-/// Compares two values as numbers or as version strings.
+/// Compares two values as numbers or as version strings, ignoring the extra parts of the longer version.
 fn order(before: &Value, after: &Value) -> Option<Ordering> {
     if let (Some(before), Some(after)) = (before.as_f64(), after.as_f64()) {
         return before.partial_cmp(&after);

@@ -45,7 +45,7 @@ impl HandlerRules<'_> {
         })
     }
 
-    /// Restores the `stored` values that an update with the model `sent` does not change.
+    /// Restores the `stored` values that the rules make an update with the model `sent` keep or ignore.
     pub(crate) fn restore(&self, stored: &Value, sent: &Value, updated: &mut Value) {
         for rule in self.rules.iter().filter(|rule| applies(rule, sent)) {
             for path in &rule.paths {

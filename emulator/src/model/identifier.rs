@@ -37,7 +37,7 @@ pub(crate) fn remove_empty_parts(resource: &ResourceType, desired: &mut Value) -
     Ok(())
 }
 
-/// Joins the parts of the primary identifier with `|`. Returns `None` if a part is missing or empty.
+/// Joins the parts of the primary identifier with `|`. Returns `None` if a part is missing, empty or not a scalar.
 pub(crate) fn from_model(resource: &ResourceType, model: &Value) -> Option<String> {
     if resource.primary_identifier.is_empty() {
         return None;

@@ -1,4 +1,4 @@
-//! Applies the normalization rules from service data.
+//! Applies the normalization rules from service data and model facts.
 
 use std::time::SystemTime;
 

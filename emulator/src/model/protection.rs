@@ -7,9 +7,9 @@ use crate::schema::{InstancePath, ResourceType};
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Violation {
-    /// A read-only value was changed or removed.
+    /// A read-only value was added, changed or removed.
     ReadOnly(String),
-    /// A create-only value was changed or removed.
+    /// A create-only value was added, changed or removed.
     CreateOnly(String),
 }
 

@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::codec::json;
 use crate::schema::ResourceType;
 
-/// Removes write-only values, nulls and any properties that become empty as a result.
+/// Removes write-only values, the properties that this leaves empty, and nulls.
 pub(crate) fn visible(resource: &ResourceType, model: &Value) -> Value {
     let mut visible = model.clone();
     for path in &resource.write_only {

@@ -135,8 +135,8 @@ mod tests {
             .iter()
             .map(|set| ordered(None, &json!({"Set": set}))["Set"].clone())
             .collect();
-        let max = orders.iter().filter(|order| **order == orders[0]).count();
-        assert!(max >= 3 || orders.iter().filter(|order| **order == orders[1]).count() >= 3, "{orders:?}");
+        let same_as_first = orders.iter().filter(|order| **order == orders[0]).count();
+        assert!(same_as_first >= 3 || orders.iter().filter(|order| **order == orders[1]).count() >= 3, "{orders:?}");
         assert_eq!(ordered(None, &json!({"Set": ["a"]})), json!({"Set": ["a"]}));
         assert_eq!(ordered(None, &json!({"Set": ["a", "a"]})), json!({"Set": ["a", "a"]}));
     }

@@ -53,11 +53,11 @@ pub(crate) fn sets_reserved(resource: &ResourceType, known: &Value, model: &Valu
     reserved_in(model).iter().any(|(name, value)| known.get(name) != Some(value))
 }
 
-/// Adds the emulator's system tag, if the type supports system tags.
+/// Adds the emulator's system tag, if the type supports system tags in a map or a list of `Key` and `Value`.
 pub(crate) fn add_system_tag(resource: &ResourceType, model: &mut Value, request: &str) {
     let Some(path) = location(resource).filter(|_| has_system_tags(resource)) else { return };
     let is_list = resource.node(&path).and_then(|node| resource.keyword(node, "type")) == Some(&json!("array"));
-    if is_list && !has_keys(resource, &path) {
+    if is_list && !has_key_and_value(resource, &path) {
         return;
     }
     let mut tags = path.get(model).cloned().unwrap_or_else(|| if is_list { json!([]) } else { json!({}) });
@@ -72,7 +72,7 @@ pub(crate) fn add_system_tag(resource: &ResourceType, model: &mut Value, request
 }
 
 /// Whether the elements of the tag list have `Key` and `Value` properties.
-fn has_keys(resource: &ResourceType, path: &InstancePath) -> bool {
+fn has_key_and_value(resource: &ResourceType, path: &InstancePath) -> bool {
     let element = resource.node(path).and_then(|node| resource.keyword(node, "items"));
     let properties = element.and_then(|element| resource.keyword(element, "properties"));
     properties.is_some_and(|properties| properties.get("Key").is_some() && properties.get("Value").is_some())

@@ -1,8 +1,8 @@
 //! The Cloud Control operations, as functions from a request body to a response body.
 //!
-//! Checks run in the service's order: request shape, fault rules, type, handler, client token, operation-specific
-//! checks, concurrency. Expensive work happens outside transactions, and its preconditions are checked again at
-//! acceptance.
+//! Checks run in this order: request shape, region, authorization, fault rules, type, handler, client
+//! token, operation-specific checks, concurrency. Expensive work happens outside transactions, and its preconditions
+//! are checked again at acceptance.
 
 mod authorization;
 mod blocked_delete;

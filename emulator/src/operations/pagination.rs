@@ -35,7 +35,7 @@ impl Paginator<'_> {
         STANDARD.encode(bytes)
     }
 
-    /// Returns the sequence number in a token. Fails if the token has expired or belongs to another list or caller.
+    /// Returns the sequence number in a token. Fails if the token has expired or belongs to another list or scope.
     pub(super) fn read(&self, call: &Call<'_>, token: &str, now_ms: u64) -> Result<u64, ApiError> {
         let sequence = STANDARD.decode(token).ok().filter(|bytes| bytes.len() == LENGTH).and_then(|bytes| {
             let number = |from: usize| bytes.get(from..from + 8)?.try_into().ok().map(u64::from_be_bytes);

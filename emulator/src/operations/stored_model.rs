@@ -12,7 +12,8 @@ use crate::schema::ResourceType;
 use crate::schema::transform::TransformScope;
 use crate::schema::validate::Validator;
 
-/// Applies defaults, transforms and reordering. Values that are unchanged from `before` are not transformed again.
+/// Applies normalization, defaults, transforms and reordering. Values that are unchanged from `before` are not
+/// transformed or reordered again.
 pub(crate) fn prepare(
     core: &Core,
     scope: &Scope,

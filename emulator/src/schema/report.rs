@@ -27,7 +27,7 @@ pub struct TypeReport {
     pub handlers: Vec<&'static str>,
     /// The pointers of the primary identifier.
     pub identifier: Vec<String>,
-    /// Property pointers and references that do not resolve.
+    /// Property pointers and references that are malformed or do not resolve.
     pub pointer_problems: Vec<String>,
     /// The number of patterns.
     pub patterns: usize,

@@ -193,7 +193,7 @@ impl ResourceType {
                 .any(|branches| branches.iter().any(|branch| self.resolves_from(branch, segments, depth + 1)))
     }
 
-    /// Returns the schema of a property (`Some`) or of the elements (`None`).
+    /// Returns the schema of a property (`Some`) or of a list's elements or a map's values (`None`).
     pub(crate) fn child<'n>(&'n self, node: &'n Value, name: Option<&str>) -> Option<&'n Value> {
         match name {
             Some(name) => self.property(node, name),

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use super::library::SchemaSource;
 use crate::error::EmulatorError;
 
-/// The maximum size of a schema file, far above that of any published schema.
+/// The maximum size of a schema file in a directory or archive, far above that of any published schema.
 const MAX_FILE_BYTES: u64 = 16 << 20;
 
 /// The maximum unpacked size of an archive.

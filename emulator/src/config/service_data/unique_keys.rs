@@ -46,7 +46,7 @@ fn create_only_name(resource: &ResourceType) -> Option<Vec<&str>> {
     let inputs = resource.create_only.iter().filter(|path| path.segments().len() == 1 && !resource.is_read_only(path));
     let inputs = inputs.map(|path| path.short_name());
     let name = inputs.clone().find(|name| name.strip_prefix(kind).unwrap_or(name) == "Name")?;
-    // Roles and encryption keys are references too, but never parents.
+    // Names with `Role` or `Key` are taken for roles and encryption keys, which are references but not parents.
     let is_parent = |input: &&str| {
         *input != name
             && SCOPE_SUFFIXES.iter().any(|suffix| input.ends_with(suffix))

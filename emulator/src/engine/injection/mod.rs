@@ -32,7 +32,7 @@ pub(crate) struct Subject<'a> {
     pub(crate) scope: &'a Scope,
     /// The primary identifier if known, otherwise the identifier in the request.
     pub(crate) identifier: Option<&'a str>,
-    /// A digest of the desired state, patch or token.
+    /// A digest of the call's content, including its desired state, patch, list inputs or token.
     pub(crate) digest: Digest,
     pub(crate) now: SystemTime,
 }

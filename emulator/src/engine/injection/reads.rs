@@ -50,7 +50,7 @@ fn apply_read_lag(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource)
     Some(read_fault)
 }
 
-/// Returns the pointer of a value in the patched model that a `reject-readback` rule forbids.
+/// Returns the path of a `reject-readback` rule if the patched model has a value there.
 pub(crate) fn rejected_readback(txn: &mut Txn<'_>, subject: &Subject<'_>, patched: &Value) -> Option<String> {
     let fired = evaluate(txn, Stage::Readback, subject).pop()?;
     let Action::RejectReadback(readback) = fired.then else { return None };

@@ -20,9 +20,10 @@ use crate::faults::{Per, Rule, RuleId};
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Rules {
     list: Vec<ActiveRule>,
-    /// The number of rules ever added, used for default ids.
+    /// The number of calls to `add`, used for default ids.
     added: u64,
-    /// Occurrences of each call content at each stage. Persisted as separate records.
+    /// Occurrences of each call content at each stage, and the firings of per-subject rules with `times`. Persisted as
+    /// separate records.
     #[serde(skip)]
     pub(crate) seen: HashMap<Digest, u64>,
     /// Restored counters whose rules have not been loaded yet.
@@ -86,7 +87,8 @@ impl Rules {
         before - self.list.len()
     }
 
-    /// Replaces the profile's rules, which precede all others. An unchanged rule keeps its counters.
+    /// Replaces the profile's rules, which precede all others. An unchanged rule keeps its counters, and any other rule
+    /// with one of their ids is removed.
     pub(crate) fn set_profile_rules(&mut self, wanted: Vec<(RuleId, Rule)>, now: u64) {
         let mut known = std::mem::take(&mut self.list);
         for (id, rule) in wanted {
@@ -187,7 +189,7 @@ impl ActiveRule {
     }
 }
 
-/// Counts a match and fires the rule if its remaining conditions hold.
+/// Within the rule's time window, counts a match and fires the rule if its remaining conditions hold.
 fn try_fire(
     txn: &mut Txn<'_>,
     subject: &Subject<'_>,
@@ -217,7 +219,7 @@ fn try_fire(
     }
     let seed = txn.core().options.seed.to_string();
     let entropy = Entropy::new(&["fault", &seed, active.id.as_str(), &key.to_string(), &occurrence.to_string()]);
-    if !entropy.within("chance").chance(when.probability) || has_capacity(txn, subject, active) {
+    if !entropy.within("chance").chance(when.probability) || take_token(txn, subject, active) {
         return None;
     }
     if when.per == Per::Subject && when.times.is_some() {
@@ -227,8 +229,8 @@ fn try_fire(
     Some(Fired { id: active.id.clone(), then: active.rule.then.clone(), entropy })
 }
 
-/// Whether the bucket of a throttling rule lets the call through.
-fn has_capacity(txn: &mut Txn<'_>, subject: &Subject<'_>, active: &ActiveRule) -> bool {
+/// Takes a token from the bucket of a throttling rule. Returns false if it is empty or the rule has no rate.
+fn take_token(txn: &mut Txn<'_>, subject: &Subject<'_>, active: &ActiveRule) -> bool {
     let Action::Throttle(Throttling { rate: Some(rate), burst, .. }) = &active.rule.then else { return false };
     let slot = digest(&[active.id.as_str(), &subject.scope.account, &subject.scope.region, subject.operation]);
     let now = unix_millis(subject.now);

@@ -15,7 +15,7 @@ use crate::schema::{Handler, ResourceType};
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Timing {
     pub(crate) duration: Duration,
-    /// The maximum `RetryAfter` delay.
+    /// The maximum `RetryAfter` delay, and the minimum time that a PENDING request waits.
     pub(crate) interval: Duration,
 }
 
@@ -48,12 +48,12 @@ fn class(profile: &Profile, facts: &TypeFacts, resource: &ResourceType, operatio
         Operation::Delete => latencies.delete,
     };
     let known = profile.latency(&resource.name).and_then(of).or_else(|| of(facts.latency));
-    let by_limit = || match resource.timeout(handler(operation)).as_secs() / 60 {
+    let by_timeout = || match resource.timeout(handler(operation)).as_secs() / 60 {
         0..=5 => Class::Fast,
         6..=120 => Class::Normal,
         _ => Class::Slow,
     };
-    known.unwrap_or_else(by_limit)
+    known.unwrap_or_else(by_timeout)
 }
 
 pub(crate) fn timing(core: &Core, submission: &Submission<'_>, mut entropy: Entropy) -> Timing {

@@ -98,7 +98,7 @@ pub(crate) fn complete(txn: &mut Txn<'_>, token: Token, failure: Option<(Handler
 /// The time that cancelling a running handler takes, before scaling.
 const CANCEL_SECONDS: f64 = 1.0;
 
-/// Starts cancelling a request.
+/// Starts cancelling a running request, or cancels a pending one at once.
 pub(crate) fn cancel(txn: &mut Txn<'_>, token: Token) {
     let now = txn.now_ms();
     let delay_ms = millis(latency::seconds(CANCEL_SECONDS * txn.core().options.time_scale()));
@@ -138,7 +138,7 @@ impl Failure {
     }
 }
 
-/// Applies a request's planned outcome and sets its final status.
+/// Applies a request's planned outcome, or its cancellation, and sets its final status.
 fn end(txn: &mut Txn<'_>, token: Token, at: u64) {
     let Some((effect, request)) = txn.change_at(token, |request| (request.effect.take(), request.clone())) else {
         return;

@@ -39,7 +39,7 @@ pub(super) fn without(core: &Core, table: &TableKey, effect: Effect, paths: &[St
 
 /// Reduces an effect to a fraction of its top-level properties, selected by the token.
 ///
-/// Identifiers and read-only properties are always included. Returns `None` for a delete.
+/// A create always includes identifiers and read-only properties. Returns `None` for a delete.
 pub(super) fn part(
     core: &Core,
     table: &TableKey,

@@ -25,7 +25,7 @@ pub(crate) struct Submission<'s> {
     pub(crate) effect: Effect,
     /// The JSON model for the final event.
     pub(crate) event_model: Option<Box<str>>,
-    /// A digest of the operation, type, identifier and document.
+    /// A digest of the scope, operation, type, identifier and document.
     pub(crate) digest: Digest,
     /// The number of earlier requests with the same digest.
     pub(crate) occurrence: u64,
@@ -91,18 +91,18 @@ pub(crate) struct Plan {
     pub(crate) first: Status,
     /// The scaled running time.
     pub(crate) duration: Duration,
-    /// The number of polls required before the request can finish.
+    /// The number of polls required to finish the request before its grace period ends.
     #[serde(rename = "looks")]
     pub(crate) polls: u32,
     /// The running time after which a generated identifier is revealed.
     pub(crate) identifier_at: Duration,
-    /// The scaled maximum `RetryAfter` delay.
+    /// The scaled maximum `RetryAfter` delay, and the minimum time that a PENDING request waits.
     pub(crate) interval: Duration,
     pub(crate) outcome: Outcome,
     /// Whether the request is held until it is released.
     pub(crate) stuck: bool,
     pub(crate) hooks: Vec<HookRun>,
-    /// The read lag to apply after success.
+    /// The read lag of the resource that the request stores.
     #[serde(rename = "haunt")]
     pub(crate) read_lag: Option<ReadLag>,
     /// Whether events include only the identifier.

@@ -11,7 +11,7 @@ pub(crate) fn has_worker(txn: &Txn<'_>, scope: &Scope, at: u64) -> bool {
     txn.working(scope, at).take(workers).count() < workers
 }
 
-/// Starts pending requests that are due, oldest first, while workers are free.
+/// Starts pending requests that are due, in queue order, while workers are free.
 pub(super) fn fill(txn: &mut Txn<'_>, scope: &Scope, at: u64) {
     while has_worker(txn, scope, at) {
         let is_ready = |token: &Token| {

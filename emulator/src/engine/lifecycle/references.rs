@@ -7,7 +7,8 @@ use crate::codec::json;
 use crate::config::References;
 use crate::engine::store::{Request, Txn};
 
-/// Returns a handler error message if another resource in the account references the one being deleted.
+/// Returns a handler error message if another resource in the account references the one being deleted and is not
+/// deleted with it. `refs=warn` only logs.
 pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(), String> {
     let core = txn.core();
     let mode = core.options.switches.refs;

@@ -12,7 +12,7 @@ use super::folder::{StateDirectory, definition};
 use super::{Durable, Table, Write, catch_corruption};
 use crate::config::Durability;
 
-/// The limits of one batch.
+/// A batch ends once it reaches either limit.
 const MAX_BATCH_VERSIONS: usize = 512;
 const MAX_BATCH_BYTES: usize = 4 << 20;
 

@@ -112,11 +112,11 @@ pub(crate) struct Request {
     pub(crate) version: u64,
 }
 
-/// The time after which a request finishes even without its required polls.
+/// The time after its work is done at which a request finishes even without its required polls.
 const POLL_GRACE_MS: u64 = 2_000;
 
 impl Request {
-    /// Returns the time at which the work is done, if it has started.
+    /// Returns the time at which the work or its cancellation is done, if it has started.
     pub(crate) fn ready_at(&self) -> Option<u64> {
         let fraction = match &self.plan.outcome {
             Outcome::Failed { at, .. } => at.clamp(0.0, 1.0),

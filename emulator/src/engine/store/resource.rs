@@ -15,7 +15,7 @@ pub(crate) struct Resource {
     /// A digest of the values of each additional identifier, `None` where the model lacks one. `Core::record` may
     /// append the digest of the unique key.
     pub(crate) additional: Box<[Option<Digest>]>,
-    /// A digest of the list handler's required inputs, if the model has all of them.
+    /// A digest of the list handler's required properties, if the model has all of them as strings or booleans.
     pub(crate) list_key: Option<Digest>,
     /// Unix milliseconds on the emulator's clock.
     pub(crate) created: u64,

@@ -49,7 +49,7 @@ impl ResourceTable {
         }
     }
 
-    /// A resource that shares an identifier with `other`.
+    /// A resource that shares an identifier or the unique key with `other`.
     pub(crate) fn find_conflict(&self, other: &NewResource) -> Option<&Resource> {
         let by_additional = || {
             let mut digests = other.additional.iter().enumerate();

@@ -25,9 +25,9 @@ pub(crate) struct State {
     pub(super) order: BTreeMap<u64, Token>,
     /// Unfinished requests by the time of their next transition.
     pub(super) due: BTreeSet<(u64, Token)>,
-    /// The unfinished request of each resource.
+    /// The request that locks each resource.
     pub(super) busy: HashMap<(TableKey, Digest), Token>,
-    /// Requests that have not started, in the order of acceptance.
+    /// Requests that have not started, in the order in which they were last indexed.
     pub(super) waiting: HashMap<Scope, VecDeque<Token>>,
     /// Running requests by the time at which their work is done.
     pub(super) working: HashMap<Scope, BTreeSet<(u64, Token)>>,

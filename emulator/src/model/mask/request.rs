@@ -58,7 +58,8 @@ impl CallContext<'_> {
     }
 }
 
-/// Masks the fields of a JSON identifier that are not identifier properties. Plain identifiers are unchanged.
+/// Masks the fields of a JSON identifier that are not scalar identifier properties, or all of it if it is malformed.
+/// Plain identifiers are unchanged.
 pub(crate) fn identifier<'t>(resource: &ResourceType, given: &'t str) -> Cow<'t, str> {
     if !given.trim_start().starts_with('{') {
         return Cow::Borrowed(given);

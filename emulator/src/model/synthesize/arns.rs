@@ -37,7 +37,8 @@ const ID_FORMATS: [fn(&mut Entropy) -> String; 7] = [
     |entropy| entropy.digits(12),
 ];
 
-/// Whether a property is the resource's own ARN: `Arn`, a name that overlaps the type's (`TopicArn`), or an identifier.
+/// Whether a property that ends in `Arn` is the resource's own ARN: `Arn`, `ResourceArn`, a name that overlaps the
+/// type's (`TopicArn`), or an identifier.
 fn is_own(kind: &str, property: &str, is_identifier: bool) -> bool {
     let (kind, property) = (kind.to_ascii_lowercase(), property.to_ascii_lowercase());
     let Some(stem) = property.strip_suffix("arn") else { return false };
@@ -91,7 +92,7 @@ struct Placeholder<'a> {
     count: usize,
 }
 
-/// Resolves a placeholder from the model.
+/// Resolves a placeholder from the model or the resource's name.
 fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: &Placeholder<'_>) -> Option<String> {
     let property = |name: &str| {
         let value = fields.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value)?;

@@ -10,7 +10,7 @@ use crate::schema::validate::Validator;
 
 /// Bounds the expansion of recursive definitions.
 const MAX_DEPTH: usize = 8;
-/// Caps the `minLength` of generated strings.
+/// Caps the `minLength` of generated strings, and is the default `maxLength` of names.
 const MAX_STRING_LENGTH: u64 = 2048;
 /// Generates values for one type.
 pub(crate) struct Generator<'g> {

@@ -30,7 +30,7 @@ use crate::schema::patterns::Patterns;
 use crate::schema::validate::Validator;
 use crate::schema::{InstancePath, ResourceType};
 
-/// Adds missing service-generated values to a model.
+/// Adds missing service-generated values to a model, and removes those whose source property is gone.
 ///
 /// Omitted identifiers and names used in the ARN are generated. Nested read-only values are added only if their parent
 /// exists. Optional lists and failure details are omitted, as for a healthy resource.
@@ -49,9 +49,11 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
     name_by_template(&generator, model);
     name_by_arn(&generator, model);
     generator.own_name = own_name(resource, context, model);
-    // Generate IDs first, because ARNs and endpoints contain them.
+    // Generate IDs and names first, because ARNs and endpoints contain them.
     let is_arn = |path: &InstancePath| path.short_name().to_ascii_lowercase().ends_with("arn");
-    for path in resource.read_only.iter().filter(|path| path.segments().len() == 1 && !is_arn(path) && is_id(path)) {
+    for path in
+        resource.read_only.iter().filter(|path| path.segments().len() == 1 && !is_arn(path) && is_id_or_name(path))
+    {
         add(&generator, path, model, false);
         generator.own_name = own_name(resource, context, model);
     }
@@ -88,7 +90,7 @@ pub(crate) fn generator<'g>(
     }
 }
 
-fn is_id(path: &InstancePath) -> bool {
+fn is_id_or_name(path: &InstancePath) -> bool {
     let name = path.short_name().to_ascii_lowercase();
     name.ends_with("id") || name.ends_with("identifier") || name.ends_with("name")
 }
@@ -153,7 +155,8 @@ fn add_templated_fields(generator: &Generator<'_>, model: &mut Value) {
     }
 }
 
-/// Returns the resource's name: the last identifier part that is not an ARN, or else a name or ID property.
+/// Returns the resource's name: the last string identifier part that is not an ARN, or else a name or ID property, or
+/// else a random string.
 fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> String {
     let text = |value: Option<&Value>| {
         value.and_then(Value::as_str).filter(|text| !text.is_empty() && !text.starts_with("arn:")).map(str::to_owned)
@@ -172,7 +175,8 @@ fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> St
     .unwrap_or_else(|| context.entropy.within("own name").lower(12))
 }
 
-/// Generates one read-only property. In the last round, all values that it may depend on are present.
+/// Generates one read-only property, or removes it if it is obsolete. In the last round, the values that it may depend
+/// on are present.
 fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_last_round: bool) {
     let resource = generator.resource;
     let is_identifier = resource.is_primary_identifier(path);
@@ -220,7 +224,7 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
     let counted = counted.filter(|count| generator.validator.accepts(node, count));
     let nested_id = nested_ids::find(resource, path, model).filter(|value| generator.validator.accepts(node, value));
     // Prefer the caller's value to a generic template.
-    let nested_id = nested_id.or_else(|| by_common_rule(generator, path, model).filter(|_| !path.has_wildcard()));
+    let derived = nested_id.or_else(|| by_common_rule(generator, path, model).filter(|_| !path.has_wildcard()));
     let base_entropy = base_entropy(generator, path, model);
     let last = path.short_name();
     elements::parents(resource, path, model, &base_entropy, &mut |entropy, fields: &mut Map<String, Value>| {
@@ -228,7 +232,7 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
             return;
         }
         let generated = || generator.shallow(node, last, &entropy);
-        if let Some(value) = counted.clone().or_else(|| nested_id.clone()).or_else(generated)
+        if let Some(value) = counted.clone().or_else(|| derived.clone()).or_else(generated)
             && !json::is_empty(&value)
         {
             fields.insert(last.to_owned(), value);
@@ -257,7 +261,7 @@ fn is_obsolete(generator: &Generator<'_>, path: &InstancePath, model: &Value) ->
     is_conditional && matches!(by_rule(generator, path, model, |_| true), RuleResult::Absent)
 }
 
-/// Whether a property is present only on failed or deleted resources.
+/// Whether a name suggests a property that a healthy resource lacks: a failure or deletion detail, or a page token.
 fn is_failure_detail(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     ["reason", "message", "error", "failure", "failed", "deletiontime", "deletedat", "nexttoken"]

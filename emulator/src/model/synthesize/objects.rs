@@ -11,7 +11,7 @@ use crate::entropy::Entropy;
 const MAX_COMBINATIONS: usize = 64;
 
 impl Generator<'_> {
-    /// Generates an object, with optional properties above the depth `optional_depth`.
+    /// Generates an object, with optional properties if `depth` is less than `optional_depth`.
     pub(super) fn object(&self, node: &Value, entropy: &Entropy, depth: usize) -> Option<Value> {
         if depth < self.optional_depth {
             self.full_object(node, entropy, depth)

@@ -12,7 +12,7 @@ use crate::schema::InstancePath;
 pub(super) enum RuleResult {
     NoRule,
     Value(Value),
-    /// No template applies to this model.
+    /// No template applies to this model or can be expanded.
     Absent,
     /// The schema rejects the result.
     Invalid,

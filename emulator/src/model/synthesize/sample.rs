@@ -14,16 +14,17 @@ use crate::schema::{InstancePath, ResourceType};
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Size {
-    /// Required properties only.
+    /// Required properties only, or a few levels of optional ones if that is not valid.
     #[default]
     Minimal,
-    /// Every writable, non-deprecated property down to six levels of objects and lists, with one element in each list.
+    /// As many writable, non-deprecated properties as are compatible, down to six levels of objects and lists. Lists
+    /// have one element unless the schema requires more.
     Maximal,
 }
 
 /// The depth to which a maximal state includes optional properties. Each list and object counts as a level.
 const MAX_OPTIONAL_DEPTH: usize = 6;
-/// The maximum number of properties in one object.
+/// The maximum number of declared properties to try in one object.
 const MAX_PROPERTIES: usize = 256;
 
 /// Returns a valid desired state, or `None` if none is found.

@@ -45,7 +45,8 @@ impl Alternative {
 
     /// Evaluates against the parent object or the root, since published transforms use both.
     ///
-    /// The input whose schema defines all referenced properties is used. If neither does, the parent is tried first.
+    /// The input whose schema defines all referenced properties is used, preferably the parent. If neither does, both
+    /// are tried, the parent first.
     pub(super) fn evaluate(&self, parent: &Context<'_>, root: &Context<'_>) -> Result<Candidate, String> {
         let mut input_fields = Vec::new();
         self.expression.input_fields(&mut input_fields);

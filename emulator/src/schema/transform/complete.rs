@@ -5,7 +5,7 @@ use cfn::java_pattern;
 use crate::api::scope::Scope;
 use crate::entropy::Entropy;
 
-/// Returns a string derived from `given` that fully matches the pattern, if one is found.
+/// Returns `given`, or a string derived from it, that fully matches the pattern, if one is found.
 pub(super) fn complete(pattern: &str, given: &str, scope: &Scope, entropy: &Entropy) -> Option<String> {
     let compiled = java_pattern::compile(&format!("^(?:{pattern})$"))?;
     // A three-part version is already complete.

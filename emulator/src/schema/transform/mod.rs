@@ -184,7 +184,7 @@ impl Leaf<'_> {
         for alternative in alternatives {
             let candidate = match alternative.evaluate(&parent, &root) {
                 Ok(Candidate::Undefined) => None,
-                Ok(Candidate::Value(value)) => Some(self.without_repeated_affix(value)),
+                Ok(Candidate::Value(value)) => Some(self.adjusted(value)),
                 Ok(Candidate::Pattern(pattern)) => {
                     let given = self.value.and_then(Value::as_str);
                     given
@@ -207,7 +207,7 @@ impl Leaf<'_> {
     }
 
     /// Avoids adding a prefix or suffix that the input already has, and unwraps the result of an object transform.
-    fn without_repeated_affix(&self, candidate: Value) -> Value {
+    fn adjusted(&self, candidate: Value) -> Value {
         match (&candidate, self.value) {
             (Value::String(text), Some(Value::String(given))) => {
                 let is_end = |added: &str| !added.is_empty() && given.ends_with(added);

@@ -36,7 +36,7 @@ impl<'e> Operand<'e> {
         }
     }
 
-    /// Returns an array's elements, treating any other value as a singleton.
+    /// Returns an array's elements, nothing for undefined, or else the value itself.
     pub(super) fn items(&self) -> Vec<Operand<'e>> {
         match self {
             Operand::Undefined => Vec::new(),
@@ -92,7 +92,7 @@ pub(super) fn from_number<'e>(number: f64) -> Evaluated<'e> {
     Ok(Value::Number(number).into())
 }
 
-/// Counts the nodes and characters in a value.
+/// Counts the nodes and string bytes in a value.
 pub(super) fn weight(value: &Value) -> usize {
     match value {
         Value::Null | Value::Bool(_) | Value::Number(_) => 1,

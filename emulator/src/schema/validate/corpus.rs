@@ -3,7 +3,8 @@
 //! `EMULATOR_CORPUS=FILE` writes the models and our verdicts as JSON lines for `make emulator-differential`. A sample
 //! of Python's verdicts is stored in `tests/vectors/verdicts.jsonl`.
 //!
-//! Both sides ignore `pattern` and `format`, whose dialects differ and which have their own vectors.
+//! Both sides ignore `enumCaseInsensitive`, and `pattern` and `format`, whose dialects differ and which have their own
+//! vectors.
 
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, reason = "tests may panic, print and read the environment")]
 
@@ -113,7 +114,7 @@ fn common(schema: &Value) -> Value {
     }
 }
 
-/// Collects every pointer in a value with its resolved schema node.
+/// Collects the pointers of declared properties and first elements, each with its resolved schema node.
 fn locations<'n>(
     resource: &'n ResourceType,
     node: &'n Value,

@@ -1,4 +1,4 @@
-//! Transactional access to client tokens, occurrence counts, fault rules and companion service data.
+//! Transactional access to client tokens, occurrence counts, fault rules, metadata and companion service data.
 
 use super::Txn;
 use crate::api::scope::Scope;

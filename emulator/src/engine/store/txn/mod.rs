@@ -44,7 +44,7 @@ impl CallTrace {
         RequiredVersion(self.required_version.get())
     }
 
-    /// The rules that fired, in order.
+    /// The rules that affected the call, in order.
     pub(crate) fn fired(&self) -> Vec<RuleId> {
         self.fired.borrow().clone()
     }

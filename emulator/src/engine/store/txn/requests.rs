@@ -45,7 +45,7 @@ impl Txn<'_> {
         Ok(())
     }
 
-    /// Whether a request is running on a resource.
+    /// Whether an unfinished request locks a resource.
     pub(crate) fn is_busy(&self, table: &TableKey, identifier: &str) -> bool {
         self.state.busy.contains_key(&(table.clone(), digest(&[identifier])))
     }
@@ -91,7 +91,7 @@ impl Txn<'_> {
         self.state.order.values().filter_map(|token| self.state.requests.get(token).map(Box::as_ref))
     }
 
-    /// The requests of a scope that have not started, oldest first.
+    /// The requests of a scope that have not started, in queue order.
     pub(crate) fn waiting(&self, scope: &Scope) -> impl Iterator<Item = Token> {
         self.state.waiting.get(scope).into_iter().flatten().copied()
     }

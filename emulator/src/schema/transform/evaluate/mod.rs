@@ -16,7 +16,7 @@ const MAX_DEPTH: usize = 160;
 
 const MAX_STEPS: usize = 50_000;
 
-/// The maximum number of values and characters that an evaluation may allocate.
+/// The maximum number of values and string bytes that an evaluation may allocate.
 const MAX_SIZE: usize = 2 << 20;
 
 /// The result of an evaluation.

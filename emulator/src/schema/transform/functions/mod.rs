@@ -39,7 +39,7 @@ enum Input {
     Never,
     /// When there is no argument.
     Any,
-    /// When the first argument is not a string, or there are at most this many arguments.
+    /// When the first argument is data other than a string, or there are at most this many arguments.
     String(usize),
 }
 

@@ -19,7 +19,7 @@ pub(super) struct Regex {
 pub(super) struct Match {
     pub(super) start: usize,
     pub(super) end: usize,
-    /// The range of each group that participated.
+    /// The range of each group; `None` if it did not participate.
     pub(super) groups: Vec<Option<(usize, usize)>>,
 }
 

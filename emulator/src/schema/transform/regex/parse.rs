@@ -2,7 +2,7 @@
 
 use super::{Regex, Set, Step};
 
-/// Bounds repetition counts, since repetitions are unrolled.
+/// Bounds the steps of a sequence, and thereby repetition counts, since repetitions are unrolled.
 const MAX_PROGRAM_LENGTH: usize = 4_096;
 
 const MAX_DEPTH: usize = 32;
