@@ -37,7 +37,7 @@ impl EmulatorBuilder {
         self
     }
 
-    /// Replaces all options, including those set by earlier calls.
+    /// Replaces all options, including those set by earlier calls. The schema source and the port are not options.
     pub fn options(mut self, options: Options) -> EmulatorBuilder {
         self.options = options;
         self
@@ -50,7 +50,7 @@ impl EmulatorBuilder {
         self
     }
 
-    /// Sets the profile. An invalid switch in it is reported at start-up.
+    /// Sets the profile and applies its switches. An invalid switch is reported at start-up.
     pub fn profile(mut self, profile: Profile) -> EmulatorBuilder {
         self.problem = profile.apply(&mut self.options.switches).err();
         if let Some(seed) = profile.seed.filter(|_| self.options.is_seed_kept) {
@@ -184,7 +184,7 @@ fn bind(address: SocketAddr) -> Result<(std::net::TcpListener, SocketAddr), Emul
     Ok((listener, address))
 }
 
-/// Requires a token if other machines can reach the admin endpoints, which expose all state.
+/// Requires a token if other machines can reach the admin endpoints, which expose all state. Rejects an empty token.
 fn check_access(options: &Options) -> Result<(), EmulatorError> {
     if options.admin_token.as_ref().is_some_and(|token| token.trim().is_empty()) {
         let reason = "the admin token is empty: set a non-empty token or omit it".to_owned();

@@ -28,14 +28,14 @@ impl Service for Iam {
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
         let result = match (call.operation, call.parameter("UserName")) {
             ("GetUser", None) => caller(call)?,
-            ("GetUser", Some(name)) => found(call, "User", &name)?,
+            ("GetUser", Some(name)) => describe_named(call, "User", &name)?,
             _ => {
                 let name = call.parameter("RoleName").ok_or_else(|| {
                     let text = "1 validation error detected: Value null at 'roleName' failed to satisfy constraint: Member \
                                 must not be null";
                     ServiceError::new(400, "ValidationError", text)
                 })?;
-                found(call, "Role", &name)?
+                describe_named(call, "Role", &name)?
             }
         };
         Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.request.id)))
@@ -58,7 +58,7 @@ fn caller(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
 }
 
 /// Describes a user or role by name.
-fn found(call: &ServiceCall<'_>, kind: &str, name: &str) -> Result<String, ServiceError> {
+fn describe_named(call: &ServiceCall<'_>, kind: &str, name: &str) -> Result<String, ServiceError> {
     let table = call.core.table_key(&call.request.caller.scope, &format!("AWS::IAM::{kind}"));
     let txn = call.txn();
     let found = txn.resource(&table, name).map(|found| (found.model.clone(), found.created / 1000));

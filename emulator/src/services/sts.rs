@@ -187,7 +187,7 @@ fn tags(call: &ServiceCall<'_>) -> Result<Vec<(String, String)>, ServiceError> {
     Ok(tags)
 }
 
-/// Decodes the claims of a JWT without verifying its signature.
+/// Decodes the claims of a JWT without verifying its signature. `None` if it is malformed or has no string `sub`.
 fn claims(token: &str) -> Option<Value> {
     let parts: Vec<&str> = token.split('.').collect();
     let [_, claims, _] = parts.as_slice() else { return None };

@@ -9,9 +9,9 @@ use std::pin::Pin;
 use axum::body::{Body, HttpBody};
 use axum::http::request::Parts;
 
-/// The default limit. Cloud Control allows 262,144 characters per document.
+/// The limit for `/`, forms and AWS JSON calls. Cloud Control allows 262,144 characters per document.
 pub(crate) const MAX_BODY_BYTES: usize = 2 << 20;
-/// The limit for S3 objects and Lambda payloads: 16 MiB plus chunk framing.
+/// The default limit, sized for S3 objects: 16 MiB plus chunk framing.
 const MAX_OBJECT_BYTES: usize = 17 << 20;
 const MAX_SNAPSHOT_BYTES: usize = 128 << 20;
 /// Beyond this size the body is not drained and the connection is closed.

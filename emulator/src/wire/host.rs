@@ -2,7 +2,7 @@
 
 use axum::http::request::Parts;
 
-/// The parts of an AWS host name. All are `None` for other hosts, such as `127.0.0.1`.
+/// The parts of an AWS or `*.localhost` host name. All are `None` for other hosts, such as `127.0.0.1`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Host {
     /// The service's signing name.

@@ -17,7 +17,7 @@ pub(crate) struct Session {
     pub(crate) account: String,
     /// The assumed-role ARN, or the calling user's ARN.
     pub(crate) arn: String,
-    /// The role ID and session name.
+    /// The role ID and session name, or the calling user's ID.
     pub(crate) user_id: String,
     pub(crate) secret: String,
     pub(crate) token: String,

@@ -62,7 +62,7 @@ pub struct Change {
     /// The old value, if relevant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before: Option<String>,
-    /// The new value, if relevant.
+    /// The new value, if relevant. For a removed resource, the reason that its schema was skipped.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
     /// The consequence for users.

@@ -107,8 +107,9 @@ pub(crate) fn without_union(node: &Node) -> Node {
     Node { any_of: Vec::new(), one_of: Vec::new(), ..node.clone() }
 }
 
-/// Merges a union of objects into one object, ignoring the alternatives' `required` lists. Returns `None` if an
-/// alternative is not an object or two declare a property differently.
+/// Merges a union of objects into one object, ignoring the alternatives' `required` lists. Returns `None` if the
+/// definition is not a union of type `object`, if an alternative is not an object or would have no properties, or if
+/// two declare a property differently.
 pub(crate) fn merge_object_union(definition: &Node) -> Option<Node> {
     if !definition.is_union() || definition.types.only() != Some(JsonType::Object) {
         return None;

@@ -51,7 +51,7 @@ pub(crate) fn find(path: &str, outputs: &Properties, types: &Types) -> Option<Ta
     Some(target)
 }
 
-/// Returns the object type of `spec` or of its elements, unless all resources share that type.
+/// Returns the named type of `spec` or of its elements, unless all resources share that type.
 fn descend(spec: &TypeSpec) -> Option<Token> {
     let token = match spec {
         TypeSpec::Array(items) => items.token()?,

@@ -147,7 +147,7 @@ fn merge_alphabets(one: NameConstraints, other: NameConstraints) -> NameConstrai
     }
 }
 
-/// Strips lookarounds. Returns `None` if the parentheses are unbalanced.
+/// Strips lookarounds. Returns `None` if a lookaround or class is unclosed, or a class contains `[`.
 fn without_lookarounds(pattern: &str) -> Option<String> {
     const OPENINGS: [&str; 4] = ["(?=", "(?!", "(?<=", "(?<!"];
     let mut stripped = String::with_capacity(pattern.len());

@@ -224,7 +224,7 @@ fn example(
     Ok(Example { inputs, violations })
 }
 
-/// Warns about a renamed resource, and about a missing identifier, without which a created resource cannot be read.
+/// Warns about a renamed resource, and about an identifier that is missing or names no property.
 fn warnings(schema: &ResourceSchema, names: &Names) -> Vec<String> {
     let preferred = Names::new(&schema.type_name);
     let renamed = (preferred.token != names.token)

@@ -325,7 +325,8 @@ impl<'a> TypeBuilder<'a> {
         typed
     }
 
-    /// Names a definition's type. The resource name is prepended unless it is already there or would cause a collision.
+    /// Names a definition's type, from `DEFINITION_NAMES` if it is listed. Otherwise the resource name is prepended
+    /// unless it is already there or would cause a collision.
     fn definition_type_name(&self, parent: &str, definition: &str) -> (String, Rule) {
         let type_name = self.schema.type_name.as_str();
         let exception = DEFINITION_NAMES.iter().find(|(in_type, prefix, name, ..)| {
@@ -409,7 +410,7 @@ fn nests_too_deep(value: &TypeSpec) -> bool {
     matches!(value, TypeSpec::Array(_) | TypeSpec::Map(_)) && !is_primitive_collection(value, 2)
 }
 
-/// Erases object types under a package type of `any`, because SDKs do not translate their property names.
+/// Erases object and union types under a package type of `any`, because SDKs do not translate their property names.
 fn without_names(view: model::Type) -> model::Type {
     match view {
         model::Type::Array(element) => model::Type::Array(Box::new(without_names(*element))),

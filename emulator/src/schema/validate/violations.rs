@@ -128,7 +128,7 @@ impl Violations {
         self.add(location, format_args!("{matching} subschemas matched instead of one"));
     }
 
-    /// Returns one line per violation, or `None` if there are none.
+    /// Returns one line per violation, up to `MAX_DESCRIBED`, or `None` if there are none.
     pub(crate) fn text(&self) -> Option<String> {
         (self.count > 0).then(|| self.lines.join("\n"))
     }

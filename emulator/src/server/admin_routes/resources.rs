@@ -29,7 +29,8 @@ pub(super) fn change(admin: &Admin, check: Check, body: &[u8]) -> Result<Value, 
     Ok(json!({"identifier": changed.identifier, "model": changed.model}))
 }
 
-/// Handles `resources/{account}/{region}/{type}/{identifier}`. Segments are percent-encoded.
+/// Handles `resources/{account}/{region}/{type}/{identifier}`; `POST` omits the identifier. Segments are
+/// percent-encoded.
 pub(super) fn at_path(
     admin: &Admin,
     method: &str,

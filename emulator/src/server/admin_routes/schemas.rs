@@ -5,7 +5,8 @@ use serde_json::{Value, json};
 use crate::admin::{Admin, AdminError};
 use crate::engine::core::Core;
 
-/// Lists types, skipped files and skipped patterns. `details` adds a report per type, which parses every schema.
+/// Lists types, replaced types, skipped files, and skipped or aborted patterns. `details` adds a report per type, which
+/// parses every schema.
 pub(super) fn list(admin: &Admin, core: &Core, details: bool) -> Value {
     let library = core.library();
     let skipped: Vec<Value> =

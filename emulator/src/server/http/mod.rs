@@ -213,7 +213,7 @@ mod tests {
             tokio::spawn(async move { axum::serve(listener, router).await });
             address
         });
-        let ask = |path: &str| {
+        let get = |path: &str| {
             let mut stream = std::net::TcpStream::connect(address).unwrap();
             let head = format!("GET {path} HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n");
             stream.write_all(head.as_bytes()).unwrap();
@@ -222,9 +222,9 @@ mod tests {
             text
         };
         for _ in 0..2 {
-            let response = ask("/panic");
+            let response = get("/panic");
             assert!(response.starts_with("HTTP/1.1 500") && response.contains("#InternalFailure"), "{response}");
         }
-        assert!(ask("/_emu/resources").starts_with("HTTP/1.1 200"));
+        assert!(get("/_emu/resources").starts_with("HTTP/1.1 200"));
     }
 }

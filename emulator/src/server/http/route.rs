@@ -1,4 +1,4 @@
-//! Routes a request by `X-Amz-Target`, then by signing name or host, then by Query action, then by path.
+//! Routes a request by admin path, then by `X-Amz-Target`, signing name or host, Query action, and finally path.
 
 use axum::http::Method;
 use axum::http::request::Parts;

@@ -211,14 +211,14 @@ mod tests {
 
     #[test]
     fn function_names_are_extracted_from_arns_and_qualifiers() {
-        for request in [
+        for name_or_arn in [
             "orders",
             "orders:3",
             "123456789012:function:orders",
             "arn:aws:lambda:eu-west-1:123456789012:function:orders",
             "arn:aws:lambda:eu-west-1:123456789012:function:orders:prod",
         ] {
-            assert_eq!(function_name(request), "orders", "{request}");
+            assert_eq!(function_name(name_or_arn), "orders", "{name_or_arn}");
         }
     }
 }

@@ -101,10 +101,9 @@ mod tests {
         names.iter().map(|name| ((*name).to_owned(), metadata.clone())).collect()
     }
 
-    fn description(document: &str) -> Vec<String> {
-        let parts = document
-            .split('<')
-            .filter_map(|parse_range| parse_range.strip_prefix("Key>").or(parse_range.strip_prefix("Prefix>")));
+    fn listed_names(document: &str) -> Vec<String> {
+        let parts =
+            document.split('<').filter_map(|element| element.strip_prefix("Key>").or(element.strip_prefix("Prefix>")));
         parts.skip(1).map(str::to_owned).collect()
     }
 
@@ -116,7 +115,7 @@ mod tests {
         for _ in 0..10 {
             let options = ListQuery::read(&query).unwrap_or_default();
             let page = document("bucket", &options, keys(&names));
-            seen.extend(description(&page));
+            seen.extend(listed_names(&page));
             let Some((_, token)) = page.split_once("<NextContinuationToken>") else { break };
             let token = token.split('<').next().unwrap_or_default();
             query = format!("max-keys=1&delimiter=/&continuation-token={token}");
@@ -128,7 +127,7 @@ mod tests {
     fn keys_are_encoded_on_demand() {
         let options = ListQuery::read("encoding-type=url&prefix=a").unwrap_or_default();
         let page = document("bucket", &options, keys(&["a b&"]));
-        assert_eq!(description(&page), ["a%20b%26"]);
+        assert_eq!(listed_names(&page), ["a%20b%26"]);
         assert!(page.contains("<IsTruncated>false</IsTruncated>") && page.contains("<KeyCount>1</KeyCount>"));
         assert!(ListQuery::read("continuation-token=!").is_none());
     }

@@ -254,7 +254,7 @@ enum ByteRange {
     Unsatisfiable,
 }
 
-/// Parses a single range. A malformed or multi-range header selects the whole object.
+/// Parses a single range. A malformed or multi-range header selects the whole object, unless it starts past the end.
 fn parse_range(range: &str, length: usize) -> ByteRange {
     let Some((from, to)) = range.strip_prefix("bytes=").and_then(|range| range.split_once('-')) else {
         return ByteRange::All;

@@ -92,7 +92,7 @@ pub(super) fn abort(call: &ServiceCall<'_>, target: &ObjectLocation) -> Result<R
     Ok(Response::new(204, "application/xml", Vec::new()))
 }
 
-/// Lists all open uploads on one page.
+/// Lists the open uploads that match the prefix, on one page.
 pub(super) fn list(call: &ServiceCall<'_>, bucket: &str) -> Response {
     let (prefix, mut items) = (parameter(call, "prefix"), String::from("<IsTruncated>false</IsTruncated>"));
     for (name, metadata) in object::list(&call.txn(), &format!("{bucket}/uploads"), "", 0) {

@@ -24,7 +24,7 @@ pub(super) struct Object {
 }
 
 /// The number of hexadecimal digits in the length prefix.
-const LENGTH: usize = 8;
+const LENGTH_DIGITS: usize = 8;
 
 fn key(location: &ObjectLocation) -> String {
     format!("{}\0{}", location.bucket, location.key)
@@ -40,14 +40,14 @@ impl Metadata {
 impl Object {
     fn record(&self) -> Vec<u8> {
         let metadata = serde_json::to_vec(&self.metadata).unwrap_or_default();
-        let mut record = format!("{:0LENGTH$x}", metadata.len()).into_bytes();
+        let mut record = format!("{:0LENGTH_DIGITS$x}", metadata.len()).into_bytes();
         record.extend(metadata);
         record.extend(&self.content);
         record
     }
 
     fn split(record: &[u8]) -> Option<(Metadata, &[u8])> {
-        let (length, rest) = record.split_at_checked(LENGTH)?;
+        let (length, rest) = record.split_at_checked(LENGTH_DIGITS)?;
         let length = usize::from_str_radix(std::str::from_utf8(length).ok()?, 16).ok()?;
         let (metadata, content) = rest.split_at_checked(length)?;
         Some((serde_json::from_slice(metadata).ok()?, content))

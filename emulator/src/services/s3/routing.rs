@@ -27,7 +27,7 @@ impl ObjectLocation {
     }
 }
 
-/// Query keys that are ordinary parameters. Any other key selects a subresource.
+/// Query keys that are ordinary parameters. Any other key, except `x-amz-*` and `response-*`, selects a subresource.
 const PARAMETERS: [&str; 9] = [
     "x-id",
     "list-type",

@@ -163,7 +163,7 @@ fn read_header(parts: &Parts, header: &str) -> Result<Signature, SignatureError>
     let header_value = |name: &str| parts.headers.get(name).and_then(|value| value.to_str().ok()).map(str::to_owned);
     let time = header_value("x-amz-date").ok_or_else(|| missing("X-Amz-Date", "Authorization header"))?;
     let (credential, headers, signature) = (field("Credential")?, field("SignedHeaders")?, field("Signature")?);
-    complete(RawSignature {
+    validate(RawSignature {
         credential,
         headers,
         signature,
@@ -183,7 +183,7 @@ fn read_query(query: &str) -> Result<Signature, SignatureError> {
     let expires = expires.ok_or_else(|| {
         SignatureError::Incomplete(format!("X-Amz-Expires must be a number from 1 to {MAX_PRESIGNED_SECONDS}"))
     })?;
-    complete(RawSignature {
+    validate(RawSignature {
         credential: field("X-Amz-Credential")?,
         headers: field("X-Amz-SignedHeaders")?,
         signature: field("X-Amz-Signature")?,
@@ -203,7 +203,7 @@ struct RawSignature {
     expires: Option<u64>,
 }
 
-fn complete(found: RawSignature) -> Result<Signature, SignatureError> {
+fn validate(found: RawSignature) -> Result<Signature, SignatureError> {
     let RawSignature { credential, headers, signature, time, token, expires } = found;
     let (key, scope) = credential.split_once('/').unwrap_or((&credential, ""));
     let fields: Vec<&str> = scope.split('/').collect();

@@ -25,7 +25,7 @@ macro_rules! kinds {
             /// All kinds, in the order of the report.
             pub const ALL: &[Kind] = &[$(Kind::$name,)*];
 
-            /// Whether programs break.
+            /// Whether programs break. A `Retyped` change that only widens the type overrides this.
             pub fn impact(self) -> Impact {
                 match self { $(Kind::$name => Impact::$impact,)* }
             }

@@ -43,7 +43,7 @@ fn is_implied(paths: &BTreeSet<String>, path: &str) -> bool {
     path.match_indices('/').any(|(end, _)| paths.contains(&path[..end]))
 }
 
-/// Whether a path resolves to a property or enters an untyped value.
+/// Whether a path resolves to a property or enters a value that has no single object type.
 pub(super) fn exists(inventory: &Inventory, resource: &ResourceFacts, path: &str) -> bool {
     let mut members: Option<&Members> = Some(&resource.properties);
     for segment in path.split('/').filter(|segment| *segment != "*") {

@@ -14,7 +14,7 @@ const MODULE_DIGITS: usize = 8;
 
 /// Renders the tab-separated digest table of a package schema and its metadata.
 ///
-/// Hand-written tokens are excluded, except for the shared tag types.
+/// The package's hand-written tokens are excluded, except that the `types` row counts the shared tag types.
 pub fn table(package: &Value, document: &Value) -> String {
     let mut lines: Vec<Line> = super::lines(package).into_iter().filter(Line::is_generated).collect();
     let mut text = String::from("# facts: kind, lines, SHA-256\n");

@@ -18,7 +18,8 @@
 //!
 //! - `module` carries its line count and `end` the module count, to detect truncation: removed names are recorded
 //!   nowhere else. Counts that are too low, as after a merge, are accepted and fixed on the next write.
-//! - A property has its SDK name, then its CloudFormation name unless that is the capitalized SDK name.
+//! - A property has its SDK name, then its CloudFormation name unless that is the capitalized SDK name and the property
+//!   is not `gone`.
 //! - An enum member has its value, then its name.
 //! - A type belongs to the preceding resource, or to those on its line. `RESOURCE=NAME` records a preferred name that
 //!   was taken. Types before the first resource are hand-written.

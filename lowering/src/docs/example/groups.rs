@@ -17,8 +17,8 @@ const MAX_STEPS: usize = 10_000;
 
 type Names<'n> = BTreeSet<&'n str>;
 
-/// Returns `always` plus the properties of the first satisfiable alternative of each group, or just `always` if there
-/// is none.
+/// Returns `always` plus the properties of the first combination of alternatives that satisfies all groups. Falls back
+/// to the first combination whose properties are available, then to just `always`.
 pub(crate) fn members<'n>(
     schema: &'n ResourceSchema,
     node: &'n Node,

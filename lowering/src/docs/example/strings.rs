@@ -115,7 +115,7 @@ pub(super) fn text(node: Option<&Node>, name: &str) -> String {
     best(&rules, by_format.chain(by_name))
 }
 
-/// Returns a map key that matches `pattern`.
+/// Returns a map key that matches `pattern`, if one can be found, or else `example`.
 pub(super) fn key(pattern: &str) -> String {
     let compiled = java_pattern::compile(pattern);
     let rules =
@@ -171,7 +171,7 @@ impl<'n> Rules<'n> {
         }
     }
 
-    /// Repeats an alphanumeric string up to the minimum length.
+    /// Repeats an alphanumeric string up to the minimum length, if that is at most 512.
     fn lengthened(&self, text: &str) -> String {
         let is_simple = text.chars().all(|character| character.is_ascii_alphanumeric());
         match text.len() < self.min_length && self.min_length <= 512 && is_simple {

@@ -26,7 +26,7 @@ const MAX_BYTES: usize = 64 << 10;
 )]
 pub(crate) struct TooLarge;
 
-/// Generates values that satisfy both the package type and the schema.
+/// Generates values of the package type that satisfy the schema where possible.
 pub(crate) struct ValueGenerator<'m> {
     pub(crate) schema: Option<&'m ResourceSchema>,
     /// Resolves package types.
@@ -115,7 +115,7 @@ impl<'m> ValueGenerator<'m> {
         }
     }
 
-    /// Returns the first alternative that allows `ty`, or else the node itself.
+    /// Returns the first alternative that allows `ty`, or the node itself if none does or the node has constraints.
     fn alternative(&self, node: Option<&'m Node>, ty: JsonType) -> Option<&'m Node> {
         let outer = node?;
         let branches = outer.any_of.iter().chain(&outer.one_of);
@@ -144,7 +144,7 @@ impl<'m> ValueGenerator<'m> {
         Value::Array(elements.collect())
     }
 
-    /// Generates the properties required directly or by a group.
+    /// Generates the properties required directly or by a group, or else the first of an undeclared union.
     fn object(&self, object: &ObjectType, node: Option<&'m Node>, depth: usize) -> Value {
         let mut wanted = object.required.clone();
         if let (Some(schema), Some(node)) = (self.schema, node) {

@@ -68,7 +68,7 @@ fn ends(text: &str, runs: &[Range<usize>]) -> Vec<Option<usize>> {
     ends
 }
 
-/// Replaces unmatched backtick runs with an apostrophe.
+/// Replaces unmatched backtick runs, and those around blank code, with an apostrophe.
 pub(super) fn without_stray_backticks(text: &str) -> Cow<'_, str> {
     if !text.contains('`') {
         return Cow::Borrowed(text);
@@ -110,7 +110,7 @@ pub(super) fn tidy(text: &str) -> String {
     out
 }
 
-/// Normalizes a code span to single backticks, moving any link outside it.
+/// Normalizes a code span to single backticks, moving any link outside it. A span that holds a backtick is unchanged.
 fn code(span: &str) -> Cow<'_, str> {
     let inside = span.trim_matches('`');
     if inside.contains('`') || inside.trim().is_empty() {

@@ -43,7 +43,7 @@ enum Kind {
     Plus,
     /// A Markdown list item.
     Item,
-    /// An indented line, which starts a paragraph in AWS's plain text.
+    /// An indented line that does not directly follow a list item, which starts a paragraph in AWS's plain text.
     Paragraph,
     Quote,
     Line,

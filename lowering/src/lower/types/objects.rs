@@ -62,7 +62,7 @@ impl<'a> TypeBuilder<'a> {
         Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)))
     }
 
-    /// Lowers an inline object. Its name has no resource prefix, and it overwrites any type of that name.
+    /// Lowers an inline object. Its name has no resource prefix, and it overwrites any object type with its token.
     pub(super) fn inline_object(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let name = format!("{parent}Properties");
         self.check_name(&name, None)?;
@@ -102,7 +102,7 @@ impl<'a> TypeBuilder<'a> {
         token
     }
 
-    /// Whether the token was assigned as a substitute in this run.
+    /// Whether an earlier resource reserved the token, or this one uses it as a substitute.
     fn is_token_reserved(&self, token: &Token) -> bool {
         self.resolver.is_token_reserved(token) || self.substitutes.values().any(|substitute| substitute == token)
     }

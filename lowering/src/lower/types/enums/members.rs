@@ -16,8 +16,8 @@ pub(super) struct Members<'t> {
     pub(super) rules: Vec<(&'t str, Rule)>,
 }
 
-/// Names the distinct values in order. Locked values keep their names. Later values with a duplicate name are numbered,
-/// or dropped if `publishes_first_only` is set.
+/// Names the distinct values in order. Locked values keep their names, unless another locked value has taken the name.
+/// Later values with a duplicate name are numbered, or dropped if `publishes_first_only` is set.
 pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, locked: &Locked<'_>) -> Members<'t> {
     let mut known = HashSet::new();
     let values: Vec<&str> = values.iter().map(String::as_str).filter(|value| known.insert(*value)).collect();
