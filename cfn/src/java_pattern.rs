@@ -32,7 +32,8 @@ impl Pattern {
     }
 }
 
-/// Compiles a pattern. Returns `None` if it is invalid, too large, or uses backreferences.
+/// Compiles a pattern. Returns `None` if it is invalid, too large, or uses unsupported syntax such as
+/// backreferences.
 pub fn compile(pattern: &str) -> Option<Pattern> {
     // Some patterns were written for a dialect without nested classes.
     let tree = parse::parse(pattern, true).or_else(|| parse::parse(pattern, false))?;
@@ -100,7 +101,7 @@ mod tests {
             ("^[^/]+/(a|b)/?$", "x/b/", true),
         ] {
             assert_eq!(
-                compile(pattern).and_then(|found| found.is_found(text)),
+                compile(pattern).and_then(|compiled| compiled.is_found(text)),
                 Some(expected),
                 "{pattern:?} in {text:?}"
             );
@@ -111,10 +112,10 @@ mod tests {
     fn backtracking_is_bounded() {
         let long = "a".repeat(10_000);
         for pattern in ["^([0-9a-f]+)+!$", "^(a|a)*$!", "(a*)*b", "(.*)(.*)(.*)(.*)x", "^(([a-z])+.)+[A-Z]([a-z])+$"] {
-            let found = compile(pattern).and_then(|found| found.is_found(&long));
+            let found = compile(pattern).and_then(|compiled| compiled.is_found(&long));
             assert_eq!(found, Some(false), "{pattern:?}");
         }
-        let found = compile("^a$").and_then(|found| found.is_found(&"a".repeat(LONGEST_TEXT + 1)));
+        let found = compile("^a$").and_then(|compiled| compiled.is_found(&"a".repeat(LONGEST_TEXT + 1)));
         assert_eq!(found, None);
     }
 

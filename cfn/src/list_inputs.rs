@@ -47,7 +47,7 @@ impl ListHandlerSchema {
             let reference = input.get("$ref").and_then(Value::as_str);
             let mut property = from_inline(input);
             if property.is_unknown() {
-                // An input with no type or description inherits them from the resource property.
+                // An input with no type or description inherits them from its `$ref` or the same-named property.
                 let node = reference.map_or_else(|| schema.properties.get(name), |reference| target(schema, reference));
                 property = node.map(|node| from_node(schema, node, clean)).unwrap_or_default();
             }

@@ -82,7 +82,7 @@ impl PropertyPath {
         published_sdk_path(self.stripped())
     }
 
-    /// The path in SDK names, `*` for every array element or map value; a top-level `Id` is `awsId`.
+    /// The path in SDK names, `*` for every array element or map value; see also [`top_level_sdk_name`].
     pub fn to_sdk_path(&self) -> String {
         let mut path = String::new();
         for (index, segment) in self.segments.iter().enumerate() {

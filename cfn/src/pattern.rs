@@ -154,7 +154,7 @@ impl Parser<'_> {
         Some(Node::Sequence(nodes))
     }
 
-    /// Parses a group, starting after its `(`. Returns `Some(None)` for lookaround.
+    /// Parses a group, starting after its `(`. Returns `Some(None)` for lookaround and inline flags.
     fn group(&mut self, depth: usize) -> Option<Option<Node>> {
         let mut is_look_around = false;
         if self.rest.next_if_eq(&'?').is_some() {
@@ -207,7 +207,7 @@ impl Parser<'_> {
         while self.rest.next_if(|c| *c == '?' || *c == '+').is_some() {}
     }
 
-    /// The characters that an escape matches. Empty for an anchor.
+    /// Candidate characters for an escape; a class is only approximated. Empty for an anchor.
     fn escape(&mut self) -> Option<Vec<char>> {
         Some(match self.rest.next()? {
             'd' => ('0'..='9').collect(),
@@ -291,10 +291,10 @@ mod tests {
     use super::*;
 
     fn random(attempt: usize) -> impl FnMut(usize) -> usize {
-        let mut branch = attempt;
+        let mut counter = attempt;
         move |limit| {
-            branch += 1;
-            branch.checked_rem(limit).unwrap_or_default()
+            counter += 1;
+            counter.checked_rem(limit).unwrap_or_default()
         }
     }
 
@@ -315,7 +315,7 @@ mod tests {
             let samples = samples(pattern, 0, random);
             let matching = samples
                 .iter()
-                .filter(|text| compiled.as_ref().and_then(|found| found.is_found(text)) == Some(true))
+                .filter(|text| compiled.as_ref().and_then(|matcher| matcher.is_found(text)) == Some(true))
                 .count();
             assert!(matching >= samples.len().min(6), "{pattern}: {samples:?}");
             assert!(!samples.is_empty(), "{pattern}");

@@ -1,6 +1,6 @@
 //! The parsed CloudFormation resource schema.
 //!
-//! [`ResourceSchema`] is the root and [`Node`] is a subschema. Parsing is strict about known keywords and lenient
+//! [`ResourceSchema`] is the root and [`Node`] is a subschema. Parsing is strict about most known keywords and lenient
 //! otherwise. Unknown keywords are ignored (see [`faults()`]), the last duplicate key wins (see [`document()`]), and
 //! malformed pointers are resolved where possible (see [`ResourceSchema::understand`]).
 

@@ -199,7 +199,7 @@ impl InputArgs {
         self.is_pinned_package() && !self.without_docs && !self.without_lock
     }
 
-    /// Formats the options as command-line arguments.
+    /// Formats the options, except the download URL, as command-line arguments.
     fn as_arguments(&self) -> String {
         let sources = self.source.iter().map(|source| format!(" --source {}", source.display()));
         let sources = sources.chain(self.add.iter().map(|path| format!(" --add {}", path.display())));

@@ -25,7 +25,8 @@ use subject::Subject;
 pub struct Explanation {
     /// A token, `TOKEN.property`, `ENUM.Member`, or a type and a pointer.
     pub subject: String,
-    /// `resource`, `getter`, `property`, `object type`, `enum type`, `enum member` or `schema node`.
+    /// `resource`, `getter`, `property`, `object type`, `enum type`, `enum member`, `schema node`, or, if hand-written,
+    /// `resource or function`.
     pub kind: &'static str,
     /// Its CloudFormation name: a type, a property, a value.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -92,7 +93,7 @@ pub struct ExplainedCorrection {
 }
 
 /// Explains a token or CloudFormation type, optionally followed by `.a.b` or `/properties/A`, ignoring case. The prefix
-/// `#/types/` selects a nested type that has the same token as a resource.
+/// `#/types/` selects a nested type by its exact token, which a resource may share.
 ///
 /// `output` must come from a run with [`crate::Input::trace`].
 ///

@@ -14,7 +14,7 @@ pub struct Clock(Arc<Mutex<Inner>>);
 #[derive(Debug)]
 struct Inner {
     source: Source,
-    /// The total added by [`Clock::advance`].
+    /// The total added by [`Clock::advance`] and [`Clock::resume`].
     offset: Duration,
     latest: SystemTime,
 }
@@ -29,7 +29,7 @@ enum Source {
 /// The persisted state of a clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ClockState {
-    /// The total added by [`Clock::advance`].
+    /// The total added by [`Clock::advance`] and [`Clock::resume`].
     pub(crate) offset: Duration,
     /// Unix time in milliseconds when the state was saved.
     pub(crate) now: u64,

@@ -2,7 +2,8 @@
 
 use regex_syntax::hir::{Class, HirKind};
 
-/// A set of code points: the union of `ranges` and `nested`, intersected with each set in `and`.
+/// A set of code points: the union of `ranges` and `nested`, intersected with each set in `and`, and then complemented
+/// if `is_negated`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Set {
     pub(super) is_negated: bool,

@@ -1,6 +1,7 @@
 //! A memoizing backtracking matcher.
 //!
-//! Each instruction is tried at most once per input position, so work is bounded by program size times input length.
+//! Each instruction is tried at most once per input position, except in lookarounds and atomic groups, which start
+//! afresh each time. [`MAX_WORK`] bounds the total.
 
 use super::class::{self, Set};
 use super::parse::Node;

@@ -40,7 +40,7 @@ const SCHEMA: &[&str] = &[
     "uniqueItems", "uniqueKeys", "writeOnly",
 ];
 
-/// Returns all lint findings, in document order.
+/// Returns all lint findings, those in `definitions` last.
 pub fn faults(document: &Value) -> Vec<Fault> {
     let mut linter = Linter { document, faults: Vec::new(), pointer: "#".to_owned() };
     let Value::Object(root) = document else { return Vec::new() };

@@ -148,7 +148,7 @@ pub struct Node {
     pub items: Vec<Node>,
     /// `enum`
     pub enumeration: Vec<Value>,
-    /// Whether `enumCaseInsensitive` is present.
+    /// Whether `enumCaseInsensitive` is present and an array.
     pub ignores_case: bool,
     /// `anyOf`
     pub any_of: Vec<Node>,

@@ -97,10 +97,10 @@ mod tests {
 
     #[test]
     fn entries_are_sorted_and_unique() {
-        let titled = |title: &str| Node { description: Some(title.to_owned()), ..Node::default() };
+        let described = |text: &str| Node { description: Some(text.to_owned()), ..Node::default() };
         let map: NodeMap = [("b", "1"), ("a", "2"), ("c", "3"), ("b", "4")]
             .into_iter()
-            .map(|(name, title)| (name.to_owned(), titled(title)))
+            .map(|(name, text)| (name.to_owned(), described(text)))
             .collect();
         let entries: Vec<_> = map.iter().map(|(name, node)| (name, node.description.as_deref())).collect();
         assert_eq!(entries, [("a", Some("2")), ("b", Some("4")), ("c", Some("3"))]);

@@ -23,7 +23,7 @@ const BEHAVIOR: &str = "_behavior.json";
 pub const RESTORE: &str = "restore both from version control (`git checkout -- cf-schemas/inventory cf-schemas/names.lock`); \
                            docs/dev/names.md explains merges and how to start over";
 
-/// Fails unless the inventory and the lock have the same names, or neither exists.
+/// Fails after an interrupted run, or unless the inventory and the lock have the same names or are both missing.
 pub fn verify(workspace: &Workspace) -> Result<()> {
     let folder = workspace.generated();
     if let Some(journal) = Journal::find(&folder)? {

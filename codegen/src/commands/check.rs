@@ -57,7 +57,7 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     Ok(())
 }
 
-/// The command that brings everything up to date.
+/// The command that regenerates the outputs with these options.
 fn fix_command(input: &InputArgs, out: Option<&Path>) -> String {
     if input.is_default() && out.is_none() {
         return "make generate".to_owned();

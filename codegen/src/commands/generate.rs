@@ -78,7 +78,7 @@ pub fn accept(workspace: &Workspace, console: &Console, input: &InputArgs) -> Re
     generate(workspace, console, input, &Options { accept: true, ..Options::default() })
 }
 
-/// Writes the `generated` crate, unless its inputs and outputs are unchanged since the last run.
+/// Writes the `generated` crate. A plain run is skipped if its inputs and outputs are unchanged since the last one.
 pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, options: &Options) -> Result<()> {
     let generated = workspace.generated();
     let dest = Destination { folder: options.out.as_deref().unwrap_or(&generated), checkout: workspace.root() };
@@ -220,7 +220,7 @@ impl Job<'_> {
         Ok(())
     }
 
-    /// Reads and verifies the name lock. Also returns its digest, to detect a concurrent `accept`.
+    /// Reads the name lock and, for the pinned schemas, verifies it. Its digest detects a concurrent `accept`.
     fn load_names(&self) -> Result<(Option<NameLock>, Option<names::Digest>)> {
         let may_race = self.writes_checkout() && self.dest.folder.join("report").is_dir();
         let _lock = may_race.then(|| ownership::lock(self.dest.folder, self.console)).transpose()?;

@@ -15,7 +15,7 @@ use sha2::{Digest, Sha256};
 
 #[derive(Debug, Default)]
 pub struct Schemas {
-    /// The parsed schemas, in order of source and then of file name.
+    /// The parsed schemas and the unusable files, in order of source and then of file name.
     pub sources: Vec<Source>,
     /// The patched documents, by type name.
     pub documents: BTreeMap<String, Document>,
@@ -40,7 +40,7 @@ pub struct Files {
     pub files: Vec<SchemaFile>,
 }
 
-/// Reads all files and applies the overlays. The first source that has a type wins.
+/// Reads all files, skips type configurations and applies the overlays. The first source that has a type wins.
 ///
 /// Malformed files stay in the result for the generator to report. Loading is single-threaded: a second thread raises
 /// peak memory by half for little gain.

@@ -17,7 +17,7 @@ pub enum Selection {
     Pinned,
     /// Sources given on the command line.
     Named {
-        /// Folders and archives, in order of precedence.
+        /// Files, folders and archives, in order of precedence.
         places: Vec<Place>,
         /// The regions to download from AWS.
         from_aws: Vec<String>,

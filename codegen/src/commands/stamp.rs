@@ -54,7 +54,7 @@ impl Stamp {
         Self { format: FORMAT, options, inputs, outputs, summary }
     }
 
-    /// Reads the folder's stamp, if it is valid and current.
+    /// Reads the folder's stamp, if it is valid and has this [`FORMAT`].
     pub fn read(folder: &Path) -> Option<Self> {
         let text = fs::read(folder.join(STAMP)).ok()?;
         let stamp: Self = serde_json::from_slice(&text).ok()?;

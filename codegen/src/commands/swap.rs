@@ -4,8 +4,8 @@
 //! 2. A journal is renamed into place. This is the commit point.
 //! 3. The journal's idempotent [`Step`]s run, and the journal is removed.
 //!
-//! A run that finds a journal replays it first. [`SEAL`] is absent during the steps, so a mix of old and new files does
-//! not compile.
+//! A run that finds a journal replays it first. [`SEAL`] is absent while crate files change, so a mix of old and new
+//! files does not compile.
 
 use std::fs;
 use std::io;
@@ -94,7 +94,7 @@ impl Journal {
         self.replace.len() + self.remove.len() + self.commit.len() + self.withdraw.len()
     }
 
-    /// Orders the operations so that [`SEAL`] is removed first and put in place last.
+    /// Orders the operations so that, if they affect the build, [`SEAL`] is removed first and put in place last.
     fn steps(&self) -> Vec<Step<'_>> {
         let is_seal = |path: &&String| *path == SEAL;
         let replaces_seal = self.replace.iter().any(|path| path == SEAL);
@@ -203,7 +203,7 @@ impl Step<'_> {
         let staging = dest.folder.join(STAGING);
         match self {
             Step::Unseal { keep: true } => move_file(&dest.folder.join(SEAL), &staging.join(OLD_SEAL)),
-            // The new seal is already in place.
+            // The new seal is already in place, or a later step removes the old one.
             Step::Unseal { keep: false } if !staging.join(SEAL).exists() => Ok(()),
             Step::Unseal { keep: false } => remove_file(&dest.folder.join(SEAL)),
             Step::Remove(path) => remove_file(&dest.folder.join(path)),

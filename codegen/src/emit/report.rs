@@ -91,7 +91,7 @@ pub fn changes_json(changes: Option<&Changes>) -> serde_json::Result<String> {
     Ok(serde_json::to_string_pretty(&changes)? + "\n")
 }
 
-/// Returns a skipped schema's type name and file name.
+/// Returns a skipped schema's type name, if known, and file name.
 pub fn name_and_file(skip: &Skip) -> String {
     match &skip.type_name {
         Some(type_name) => format!("{type_name} ({})", skip.file),

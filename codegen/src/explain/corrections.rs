@@ -40,7 +40,8 @@ fn touches(path: &str, pointer: &str) -> bool {
     pointer.strip_prefix(path).is_some_and(|inside| inside.starts_with('/'))
 }
 
-/// Returns the value that an operation writes to a root-level list, and the value that a preceding test expects.
+/// Returns the value that an operation writes, and the value that a preceding test expects. Empty for an operation
+/// inside `properties` or `definitions`.
 fn values<'o>(operations: &[Correction<'o>], index: usize) -> Vec<&'o Value> {
     let Some(operation) = operations.get(index).map(|correction| correction.operation) else { return Vec::new() };
     let path = operation.path().to_string();

@@ -95,7 +95,7 @@ pub fn archive(folder: &Path, region: &str) -> PathBuf {
 ///
 /// # Errors
 ///
-/// On failure, the cache is unchanged.
+/// A failed download leaves the cached archive unchanged.
 pub fn ensure(site: &Site, region: &str, folder: &Path) -> Result<Arrival, FetchError> {
     let url = site.url(region)?;
     let _guard = lock_folder(folder)?;

@@ -22,9 +22,9 @@ const MANIFEST: &str = "complete";
 /// The reason that a package must be unpacked.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Need {
-    /// Its files are missing or belong to another package.
+    /// The manifest is missing, is incomplete or belongs to another package.
     Absent,
-    /// Its files were modified.
+    /// A listed file is modified, missing or unreadable.
     Damaged {
         /// The first such file, relative to the folder, with `/`.
         file: String,

@@ -170,7 +170,7 @@ struct Manifest {
     version: String,
 }
 
-/// Downloads the pinned package into `folder`, which is empty; returns the file's path.
+/// Downloads `package` into `folder`, which is empty; returns the file's path.
 fn download(package: &NpmPackage, folder: &Path) -> Result<PathBuf, FetchError> {
     let specifier = package.specifier();
     let output = tool::run(tool::NPM, |command| {

@@ -13,7 +13,7 @@ pub const AWS: &str = "aws";
 pub enum Origin {
     /// AWS's archives, one per region.
     Aws,
-    /// A folder or an archive.
+    /// A file, a folder or an archive.
     Path {
         /// Its region, if known.
         region: Option<String>,
@@ -22,7 +22,7 @@ pub enum Origin {
     },
 }
 
-/// A folder or archive of schemas.
+/// A schema file, or a folder or archive of schemas.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Place {
     /// Its region, if known.

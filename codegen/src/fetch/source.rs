@@ -62,7 +62,8 @@ impl SchemaFile {
 }
 
 /// Lists the `*.json` files directly in a folder or anywhere in a zip archive, sorted by name. If there is a
-/// `resources` or `…/schemas/resources` folder, only its files are listed. A `*.json` file lists itself.
+/// `resources` folder or, in an archive, `…/schemas/resources`, only its files are listed. A `*.json` file lists
+/// itself.
 ///
 /// # Errors
 ///
@@ -152,7 +153,7 @@ impl OpenArchive {
     }
 }
 
-/// Whether an entry's name attempts path traversal, which marks the archive as malicious.
+/// Whether an entry's name could lead out of the archive: it is absolute, or has `..`, a backslash or a colon.
 fn escapes(entry: &str) -> bool {
     entry.starts_with('/') || entry.contains(['\\', ':']) || entry.split('/').any(|part| part == "..")
 }

@@ -27,7 +27,7 @@ pub(super) fn run(names: &[&str], configure: impl Fn(&mut Command) -> &mut Comma
     Err(io::Error::new(io::ErrorKind::NotFound, format!("none of {} is in PATH", names.join(", "))))
 }
 
-/// Joins the last three non-empty lines of standard error.
+/// Joins the last three non-empty lines of standard error. Without any, returns the exit status.
 pub(super) fn failure(output: &Output) -> String {
     let text = String::from_utf8_lossy(&output.stderr);
     let lines: Vec<String> = text.lines().map(str::trim).filter(|line| !line.is_empty()).map(shorten).collect();

@@ -100,7 +100,7 @@ fn is_selected(filter: &ResourceFilter, key: &TableKey) -> bool {
     in_region && matches(&filter.account, &key.account) && matches(&filter.type_name, &key.type_name)
 }
 
-/// Finds the first matching resource, ordered by account, region and type.
+/// Finds the first matching resource, ordered by account, region and type. The filter must have an identifier.
 fn find(txn: &Txn<'_>, filter: &ResourceFilter) -> Result<(TableKey, Resource), AdminError> {
     let identifier = filter.identifier.as_deref().unwrap_or_default();
     let tables = txn.tables().map(|(key, _)| key).filter(|key| is_selected(filter, key));

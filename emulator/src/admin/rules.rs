@@ -125,7 +125,8 @@ impl Admin {
     ///
     /// # Errors
     ///
-    /// [`AdminError::NotFound`] for an unknown token; [`AdminError::Impossible`] if the request has finished.
+    /// [`AdminError::NotFound`] for an unknown token; [`AdminError::Impossible`] if the request has finished, or on an
+    /// attempt to fail one that is being cancelled.
     pub fn drive(&self, token: &str, action: &RequestAction) -> Result<RequestView, AdminError> {
         let mut txn = self.core.txn();
         let missing = || AdminError::NotFound { what: format!("request {token}") };

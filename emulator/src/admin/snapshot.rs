@@ -54,7 +54,7 @@ pub(super) struct ClientTokenEntry {
 }
 
 impl Admin {
-    /// Exports the state of one account and region, or all state.
+    /// Exports the state of one account and region, or all state. Occurrence counters are always exported in full.
     pub fn export(&self, scope: Option<(&str, &str)>) -> Value {
         let scope = scope.map(|(account, region)| Scope::new(account, region));
         let scope = scope.as_ref();

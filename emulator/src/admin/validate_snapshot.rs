@@ -11,7 +11,7 @@ use crate::engine::core::Core;
 use crate::engine::lifecycle::plan::Effect;
 use crate::engine::store::{NewResource, ReadLag, Request, TableKey};
 
-/// Validates a snapshot and recomputes its index keys. Errors never include property values.
+/// Validates a snapshot and recomputes its index keys. Errors include no property values but identifiers.
 pub(super) fn check(core: &Core, snapshot: &mut Snapshot) -> Result<(), String> {
     let mut taken = HashSet::new();
     for ResourceEntry { location, resource } in &mut snapshot.resources {

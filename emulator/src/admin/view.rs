@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::engine::store::Token;
 
-/// Selects resources. A field that is `None` matches everything.
+/// Selects resources. A field that is `None` matches everything, but changing or removing needs an identifier.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ResourceFilter {
     /// The account.

@@ -25,7 +25,7 @@ macro_rules! codes {
         }
 
         impl Code {
-            /// All codes, sorted by name.
+            /// All codes, sorted by variant name.
             pub const ALL: &[Code] = &[$(Code::$code),*];
 
             /// The name on the wire, without namespace.

@@ -85,7 +85,7 @@ pub(crate) fn run() -> ExitCode {
     }
 }
 
-/// Prints the response of a running emulator.
+/// Prints the response of a running emulator, or the error.
 fn print_result(response: Result<String, String>) -> ExitCode {
     match response {
         Ok(text) => {

@@ -50,7 +50,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, JsonError> {
 /// The depth limit for stored models, which defaults can make deeper than the input.
 const STORED_LIMIT: usize = 2 * DEPTH_LIMIT;
 
-/// Parses JSON that the emulator serialized itself. Returns `Null` if it is invalid.
+/// Parses JSON that the emulator serialized itself. Returns `Null` if it is invalid or too deep.
 pub(crate) fn stored(text: &str) -> Value {
     if cfn::json::depth(text.as_bytes()) > STORED_LIMIT {
         return Value::Null;

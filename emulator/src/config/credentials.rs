@@ -16,7 +16,7 @@ pub struct Credentials(BTreeMap<String, Credential>);
 #[derive(Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub struct Credential {
-    /// The key's account. If omitted, the default account is used.
+    /// The key's account, unless the key is itself an account ID. Defaults to the emulator's account.
     pub account: Option<String>,
     /// The secret access key. If omitted, signature verification always fails.
     pub secret: Option<String>,

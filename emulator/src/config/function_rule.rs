@@ -137,7 +137,7 @@ mod tests {
 
     #[test]
     fn function_names_match_wildcards() {
-        for (name, form, expected) in [
+        for (name, pattern, expected) in [
             ("orders", "orders", true),
             ("orders", "order", false),
             ("orders", "*", true),
@@ -147,7 +147,7 @@ mod tests {
             ("", "*", true),
             ("abcabd", "*ab?", true),
         ] {
-            assert_eq!(Glob::new(form).matches(name), expected, "{name} {form}");
+            assert_eq!(Glob::new(pattern).matches(name), expected, "{name} {pattern}");
         }
     }
 

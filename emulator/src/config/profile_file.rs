@@ -41,7 +41,7 @@ pub enum ProfileError {
         /// The operating system error.
         reason: String,
     },
-    /// The profile is invalid. The message starts with file, line and column.
+    /// The profile or its facts table is invalid. The message starts with file and line.
     #[error("{0}")]
     Invalid(String),
     /// The base profile is unknown, or the `extends` chain is cyclic or too long.
@@ -102,7 +102,7 @@ struct RateLimit {
 #[derive(Debug, Default)]
 struct Settings(Vec<(String, String)>);
 
-/// Any scalar, converted to a string.
+/// A scalar, converted to a string. Booleans become `on` and `off`.
 struct Text(String);
 
 impl<'de> Deserialize<'de> for Text {

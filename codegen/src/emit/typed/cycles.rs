@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use metadata::model::{self, Type};
 
-/// Returns one (container, contained) pair of type indices per cycle. Lists and maps already break cycles.
+/// Returns (container, contained) pairs of type indices that break every cycle. Lists and maps already break cycles.
 pub(super) fn boxed(types: &[model::ObjectType]) -> HashSet<(u32, u32)> {
     let contained: Vec<Vec<u32>> = types
         .iter()

@@ -88,11 +88,11 @@ fn check_member(operation: &str, name: &str, value: &Value, problems: &mut Vec<S
         }
         (_, Value::String(text)) => {
             let limits = STRING_MEMBERS.iter().find(|(member, ..)| *member == name);
-            let page = || {
+            let next_token_limits = || {
                 let (max_length, pattern) = next_token(operation);
                 ("NextToken", 1, max_length, pattern)
             };
-            let (_, min_length, max_length, pattern) = limits.copied().unwrap_or_else(page);
+            let (_, min_length, max_length, pattern) = limits.copied().unwrap_or_else(next_token_limits);
             let length = text.chars().take(max_length + 1).count();
             if length < min_length {
                 failed(format!("have length greater than or equal to {min_length}"));

@@ -206,8 +206,8 @@ mod tests {
             for (kind, facts) in &facts.types {
                 assert!(facts.reason.is_some(), "{namespace} {kind}: missing reason");
             }
-            let says = facts.arn.is_some() || facts.global || facts.names != Names::Mixed;
-            assert!(!says || facts.reason.is_some(), "{namespace}: missing reason");
+            let needs_reason = facts.arn.is_some() || facts.global || facts.names != Names::Mixed;
+            assert!(!needs_reason || facts.reason.is_some(), "{namespace}: missing reason");
         }
     }
 
