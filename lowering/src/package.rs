@@ -1,4 +1,4 @@
-//! The subset of the Pulumi package schema that this package uses. Serialization sorts keys and omits empty fields.
+//! The subset of the Pulumi package schema that this package uses. Serialization sorts keys.
 
 pub mod data;
 pub(crate) mod deprecation;
@@ -113,7 +113,7 @@ fn serialize_object<M: SerializeMap>(
 pub struct EnumType {
     /// Documentation.
     pub description: Option<Text>,
-    /// The values in schema order.
+    /// The values, in the order in which they are published.
     pub values: Vec<EnumValue>,
 }
 

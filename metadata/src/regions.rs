@@ -103,7 +103,7 @@ mod tests {
 
     #[test]
     fn availability_round_trips() {
-        // More regions than one word has bits.
+        // The last two counts need more than one word per set.
         for count in [1, 3, 64, 65, 130] {
             let names: Vec<&'static str> = (0..count).map(|number| &*format!("r{number:03}").leak()).collect();
             let records: Vec<Option<Vec<bool>>> = (0..9_usize)

@@ -88,7 +88,7 @@ impl Package {
     ///
     /// # Errors
     ///
-    /// [`Error::Document`] or [`Error::ModuleFormat`]. Errors inside a definition are reported when it is used.
+    /// [`Error::Document`] or [`Error::ModuleFormat`]. Errors inside a [`Section`] entry are reported when it is used.
     pub fn parse(json: impl Into<Bytes>) -> Result<Self, Error> {
         Self::index(&json.into())
     }

@@ -58,6 +58,7 @@ impl EngineClient {
     /// Logs a message about resource `urn`, which may be empty. An `ephemeral` message appears only in the status line.
     ///
     /// Waits up to five seconds for delivery, so that messages arrive in order and before the RPC's response.
+    /// `lumirpc.Engine` receives neither `urn` nor `ephemeral`.
     pub async fn log(&self, severity: LogSeverity, urn: &str, message: &str, ephemeral: bool) {
         let Some(channel) = self.current().and_then(|engine| engine.channel()) else {
             return;

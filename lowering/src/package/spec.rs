@@ -19,7 +19,7 @@ pub enum TypeSpec {
     Number,
     /// `string`
     String,
-    /// A reference to an entry of [`Package::types`](super::Package::types).
+    /// A reference to an entry of [`Package::types`](super::Package::types), or to Pulumi's asset type.
     Ref(Token),
     /// A dangling reference that SDK generators treat as a string. Pointing it at the region enum would change the
     /// SDKs.

@@ -20,7 +20,7 @@ pub(crate) fn is_shared_list(spec: &TypeSpec) -> bool {
     matches!(spec, TypeSpec::Array(items) if items.token().is_some_and(|token| is_shared(token)))
 }
 
-/// Returns the property that `tagging` names, even if it does not exist, or else `Tags`.
+/// Returns the property that `tagging` names, even if it does not exist, or else `Tags` if that exists.
 pub(crate) fn property(schema: &ResourceSchema) -> Option<&str> {
     let named = schema.tagging.as_ref().and_then(|tagging| tagging.tag_property.as_deref());
     match named {
@@ -75,7 +75,7 @@ fn is_pair(object: &ObjectType) -> bool {
     object.properties.len() == 2 && has_pair(object)
 }
 
-/// Replaces a resource's own tag type with the shared one.
+/// Replaces a list of plain key-value pairs with a list of the shared tag type. Other types are unchanged.
 pub(crate) fn shared_type(style: TagsStyle, spec: TypeSpec) -> TypeSpec {
     let shared = |token: &str| TypeSpec::array(TypeSpec::Ref(Token::from(token)));
     match style {

@@ -72,7 +72,7 @@ impl Names {
     }
 }
 
-/// Whether `name` is a valid identifier in every SDK language.
+/// Whether `name` is an ASCII letter followed by letters, digits and `_`. Keywords are not rejected.
 pub(crate) fn is_identifier(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_alphabetic())
         && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')

@@ -26,8 +26,8 @@ impl Availability {
             availability.regions.push(region);
             for cfn_type in types {
                 let offered = availability.by_type.entry(cfn_type).or_insert_with(|| vec![false; count]);
-                if let Some(flag) = offered.get_mut(index) {
-                    *flag = true;
+                if let Some(is_offered) = offered.get_mut(index) {
+                    *is_offered = true;
                 }
             }
         }
@@ -53,7 +53,7 @@ impl Availability {
         self.offered(cfn_type)?.get(index).copied()
     }
 
-    /// Summarizes a type's regions as `everywhere`, `everywhere but …` or `only in …`, whichever is shortest.
+    /// Summarizes a type's regions as `everywhere`, `everywhere but …` or `only in …`, whichever lists the fewest.
     #[must_use]
     pub fn describe(&self, cfn_type: &str) -> Option<String> {
         let offered = self.offered(cfn_type)?;

@@ -141,17 +141,17 @@ mod tests {
         assert!(!merge.add(2, "Differs", "1"));
         assert!(!merge.add(2, "Late", "2"));
 
-        let text = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
+        let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
         let differing = |type_name: &str, used: &str, otherwise: &[&str]| Differing {
             type_name: type_name.to_owned(),
             used: used.to_owned(),
-            otherwise: text(otherwise),
+            otherwise: owned(otherwise),
         };
         let expected = MergeReport {
-            sources: text(&["b", "a", "c"]),
+            sources: owned(&["b", "a", "c"]),
             types: 3,
             differing: vec![differing("Differs", "b", &["a"]), differing("Late", "a", &["c"])],
-            partial: vec![Partial { type_name: "Late".to_owned(), sources: text(&["a", "c"]) }],
+            partial: vec![Partial { type_name: "Late".to_owned(), sources: owned(&["a", "c"]) }],
         };
         assert_eq!(merge.report(), expected);
         assert_eq!(merge.types_by_source()[0], BTreeSet::from(["Differs".to_owned(), "Same".to_owned()]));

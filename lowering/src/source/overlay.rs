@@ -247,7 +247,7 @@ impl Overlays {
         })
     }
 
-    /// Drops the overlays that failed with `errors`.
+    /// Drops the overlays for which [`Self::apply`] returned one of `errors`.
     pub fn without_failed(mut self, errors: &[OverlayError]) -> Self {
         for error in errors {
             if let OverlayError::Refused { type_name, .. }

@@ -59,7 +59,7 @@ pub(crate) struct Effects {
     pub set_exceptions: BTreeSet<usize>,
     /// Rule index, and index into the rule's names followed by its paths.
     pub equality: BTreeSet<(usize, usize)>,
-    /// Parts of entries that repeat the schema.
+    /// Parts of entries that repeat the schema, or that wrongly claim to.
     pub redundant: BTreeSet<Unused>,
 }
 
@@ -91,7 +91,7 @@ impl Semantics {
         Ok(semantics)
     }
 
-    /// Rejects duplicate entries and empty reasons or links.
+    /// Rejects duplicate name limits and empty reasons or links.
     fn check(&self) -> Result<(), YamlError> {
         let mut types = BTreeSet::new();
         for entry in &self.name_limits.entries {
@@ -146,8 +146,8 @@ impl Semantics {
             let paths = rule.value.paths.iter().map(|path| {
                 (path.place(&self.equality.file), format!("{} of {}", path.value.path, path.value.cfn_type))
             });
-            for (number, (place, subject)) in names.chain(paths).enumerate() {
-                if !effects.equality.contains(&(index, number)) {
+            for (position, (place, subject)) in names.chain(paths).enumerate() {
+                if !effects.equality.contains(&(index, position)) {
                     let what = format!("no schema has an input {subject} of a type that the hint applies to");
                     unused.insert(Unused { place, what });
                 }

@@ -78,7 +78,7 @@ impl SkipReason {
         }
     }
 
-    /// Whether the schema is defective, as opposed to unsupported by Cloud Control.
+    /// Whether the schema is defective, as opposed to unlisted or unsupported by Cloud Control.
     pub fn is_defect(&self) -> bool {
         match self {
             SkipReason::NotProvisionable { .. } | SkipReason::NotListed => false,

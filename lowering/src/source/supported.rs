@@ -64,9 +64,9 @@ mod tests {
             ("AWS::Zoo::Extra", json!({}), "", "not in the list of supported types"),
         ] {
             let schema = ResourceSchema::from_value(json!({"typeName": name, "handlers": handlers})).unwrap();
-            let text =
+            let reason =
                 |supported: &Supported| supported.skip_reason(&schema).map_or(String::new(), |why| why.to_string());
-            assert_eq!((text(&by_handlers).as_str(), text(&listed).as_str()), (one, other), "{name} {handlers}");
+            assert_eq!((reason(&by_handlers).as_str(), reason(&listed).as_str()), (one, other), "{name} {handlers}");
         }
     }
 }

@@ -30,7 +30,7 @@ impl fmt::Display for Place {
 pub struct YamlError {
     /// The location.
     pub place: Place,
-    /// The parser's message.
+    /// The error message.
     pub message: String,
 }
 

@@ -12,7 +12,7 @@ use super::wire::{Reader, Reason, WireType, tag};
 /// Decodes a `google.protobuf.Struct`.
 ///
 /// The last duplicate key wins, and unknown fields are skipped. Outputs are flattened to their values and resource
-/// references to their IDs.
+/// references to their IDs, or to their URNs if they have none.
 ///
 /// # Errors
 ///

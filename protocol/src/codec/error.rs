@@ -28,7 +28,7 @@ pub enum CodecError {
     InvalidUtf8 {
         /// The property path.
         path: String,
-        /// The string or the property name.
+        /// The kind of string, for example `a property name`.
         what: &'static str,
     },
     /// A secret has no content.

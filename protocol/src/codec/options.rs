@@ -64,7 +64,7 @@ impl DecodeOptions {
     /// Skips nulls. Used for stored outputs.
     pub const SKIP_NULLS: Self = Self { nulls: Nulls::Skip, ..Self::KEEP };
 
-    /// Drops unknowns and nulls and unwraps secrets. Used for old inputs in Check.
+    /// Drops unknowns and nulls and unwraps secrets.
     pub const PLAIN: Self =
         Self { unknowns: Unknowns::Drop, secrets: Secrets::Unwrap, nulls: Nulls::Skip, assets: Assets::Allow };
 
@@ -87,6 +87,6 @@ impl EncodeOptions {
     /// Keeps everything. Used for checked inputs and function results.
     pub const KEEP: Self = Self { unknowns: Unknowns::Keep, secrets: Secrets::Keep, nulls: Nulls::Keep };
 
-    /// Skips nulls. Used for Create, Read and Update responses.
+    /// Skips nulls.
     pub const SKIP_NULLS: Self = Self { nulls: Nulls::Skip, ..Self::KEEP };
 }

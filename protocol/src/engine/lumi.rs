@@ -16,7 +16,7 @@ impl EngineClient {
         Self { is_lumi: true, ..self }
     }
 
-    /// Reads a string variable through `lumirpc.Engine`. Returns `None` if it is undefined or there is no engine.
+    /// Reads a variable through `lumirpc.Engine`. Returns `None` unless there is an engine and a non-empty string.
     ///
     /// # Errors
     ///

@@ -31,7 +31,8 @@ enum Rule {
 impl Access {
     pub(super) const ANYONE: Self = Self(Rule::Anyone);
 
-    /// With a token, accepts the calls that carry it. Without one, accepts the user of this process.
+    /// With a token, accepts the calls that carry it. Without one, accepts the user of this process or, over TCP
+    /// on systems other than Linux, any loopback caller.
     ///
     /// `token_variable` is the setting that messages refer to.
     ///

@@ -5,7 +5,7 @@ use std::io;
 /// An error starting a plugin.
 #[derive(Debug, thiserror::Error)]
 pub enum PluginError {
-    /// The port could not be bound.
+    /// The address could not be bound.
     #[error("cannot listen on {address}: {source}; check PULUMI_PLUGIN_LISTEN_ADDRESS")]
     Listen {
         /// The address that was tried.

@@ -26,8 +26,8 @@ pub struct Plugin {
 
 /// Runs a plugin on a single-threaded runtime and reports errors on stderr.
 ///
-/// `start` builds the service before the port is announced, so it should be fast. After a signal or the loss of the
-/// engine, the process exits successfully within three seconds.
+/// `start` builds the service before the port is announced, so it should be fast. After a signal or a failed
+/// health check of the engine, the process exits successfully within three seconds.
 pub fn main<S: GrpcService>(program: &str, start: impl FnOnce(Plugin) -> S) -> ExitCode {
     let arguments = env::args_os().skip(1).map(|argument| argument.to_string_lossy().into_owned());
     main_with_arguments(program, arguments, start)

@@ -90,7 +90,7 @@ impl TypeBuilder<'_> {
     }
 }
 
-/// Finds the first released arm that has exactly the branch's properties if `exact`, and most of them otherwise.
+/// Finds the first released arm with exactly the branch's properties if `exact`, or else with the most in common.
 fn closest_arm(branch: &Node, arms: &[(usize, &Members)], exact: bool) -> Option<usize> {
     let shared = |arm: &Members| arm.values().filter(|facts| branch.properties.contains(&facts.cfn_name)).count();
     if exact {

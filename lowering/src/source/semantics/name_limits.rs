@@ -106,7 +106,7 @@ impl NameLimit {
         redundant_parts.chain(unstated).collect()
     }
 
-    /// Applies the published constraints to `name`, unless the schema sets them. Returns the fields that changed it.
+    /// Applies the published suffix, and the published lengths that the schema omits. Returns the lengths applied.
     pub(crate) fn publish(&self, name: &mut AutoName) -> Vec<&'static str> {
         let mut effective = Vec::new();
         if self.published.contains(&Published::Lengths) {

@@ -24,7 +24,7 @@ impl SocketFile {
             fs::remove_file(&path)?;
         }
         let socket = Self { listener: UnixListener::bind(&path)?, path };
-        // A caller that connects before this still has its user ID checked.
+        // A caller that connects before this still has its user ID or token checked.
         fs::set_permissions(&socket.path, Permissions::from_mode(if is_shared { 0o666 } else { 0o600 }))?;
         Ok(socket)
     }

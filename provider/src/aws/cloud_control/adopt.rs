@@ -191,7 +191,7 @@ mod tests {
             ("ConcurrentOperationException", DELETE, "UPDATE@q=r-1", "wait for r-1"),
             ("ConcurrentOperationException", UPDATE, "UPDATE@q=r-1", "wait for r-1"),
             ("ConcurrentOperationException", UPDATE, "CREATE@q=r-1", "wait for r-1"),
-            // A request for another resource.
+            // A request for another resource, one without a token, and none.
             ("ConcurrentOperationException", UPDATE, "UPDATE@p=r-1", "no"),
             ("ConcurrentOperationException", UPDATE, "UPDATE@q=", "no"),
             ("ConcurrentOperationException", UPDATE, "", "no"),

@@ -122,8 +122,8 @@ impl RequestError {
     pub fn is_gone(&self) -> bool {
         match self.code() {
             Some(code) if codes::is_not_found(code) => true,
-            // Some types wrap the handler's NotFound in another exception.
             Some("TypeNotFoundException") | None => false,
+            // Some types wrap the handler's NotFound in another exception.
             Some(_) => handler_code(&self.message) == Some("NotFound"),
         }
     }

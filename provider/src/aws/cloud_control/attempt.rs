@@ -23,7 +23,7 @@ use crate::aws::journal::Entry;
 use crate::aws::journal::entry::next_token;
 use crate::aws::rate_limit;
 
-/// How long to wait for a pending submission after cancellation, so that its resource is not orphaned.
+/// How long to wait for a pending submission after an interruption, so that its resource is not orphaned.
 const SUBMIT_GRACE: Duration = Duration::from_millis(400);
 
 /// The request to submit or follow.

@@ -14,8 +14,8 @@ use crate::aws::identity::codes::Kind;
 /// How long polls may keep failing before the wait ends.
 const POLL_FAILURE_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// The limit on consecutive malformed or unknown-token responses. A proxy may briefly return an error page, and a new
-/// token may not have propagated yet.
+/// The number of consecutive failed polls at which a malformed or unknown-token response ends the wait. A proxy may
+/// briefly return an error page, and a new token may not have propagated yet.
 const MAX_INVALID_POLLS: u32 = 3;
 
 /// The next action of a wait.

@@ -11,7 +11,7 @@ const MIN_POLL_DELAY: Duration = Duration::from_millis(500);
 /// The share of each concurrent wait in the poll delay. Ten polls per second are a third of AWS's usual limit.
 const POLL_DELAY_PER_WAIT: Duration = Duration::from_millis(100);
 
-/// Returns the delay before the zero-based poll `index`: RetryAfter, or 0.5 s growing by half up to 5 s.
+/// Returns the delay before the zero-based poll `index`: RetryAfter (clamped), or 0.5 s growing by half up to 5 s.
 pub fn poll_delay(index: u32, retry_after: Option<Duration>) -> Duration {
     if let Some(requested) = retry_after.filter(|requested| !requested.is_zero()) {
         return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);
@@ -19,8 +19,8 @@ pub fn poll_delay(index: u32, retry_after: Option<Duration>) -> Duration {
     Duration::from_secs_f64((MIN_POLL_DELAY.as_secs_f64() * 1.5f64.powi(index.min(16).cast_signed())).min(5.0))
 }
 
-/// Limits [`poll_delay`] to an eighth of the time `waited`, so that little time is lost after the operation ends. With
-/// many concurrent `waits` the limit is higher, because more polls would be throttled.
+/// Limits [`poll_delay`] to an eighth of the time `waited`, so that little time is lost after the operation ends. The
+/// limit is at least 0.5 s, and higher with many concurrent `waits`, because more polls would be throttled.
 pub(super) fn max_poll_delay(waited: Duration, waits: usize) -> Duration {
     let load_floor = POLL_DELAY_PER_WAIT.saturating_mul(waits.try_into().unwrap_or(u32::MAX));
     (waited / 8).max(load_floor).max(MIN_POLL_DELAY)

@@ -14,7 +14,7 @@ use super::tracking::RecordedCreate;
 use super::{CloudControl as _, CloudError, CloudErrorKind, Operation};
 
 impl<A: Api> Client<A> {
-    /// Deletes the resource, unless it is its own replacement or was never created by this stack.
+    /// Deletes the resource, unless the state still needs it or this stack never created it.
     pub(super) async fn delete_owned(
         &self,
         operation: &Operation<'_>,

@@ -17,7 +17,7 @@ pub struct CloudError {
     pub message: String,
     /// The identifier of a resource that may exist outside the state and could be imported.
     pub existing: Option<Box<str>>,
-    /// Whether AWS accepted the operation, so that it may have had effects.
+    /// Whether AWS accepted the operation and it may have had effects.
     pub accepted: bool,
     /// Whether the request is journaled, so that the next run resumes it.
     pub kept: bool,
@@ -47,9 +47,9 @@ pub enum CloudErrorKind {
     },
     /// The deadline passed; the operation may still finish.
     TimedOut,
-    /// Cancel or a signal ended the wait.
+    /// Cancel or a signal ended the wait, or the request was canceled in AWS.
     Canceled,
-    /// Cancel or a signal came before anything was sent.
+    /// Cancel, a signal or the deadline came before the request was sent.
     NotStarted,
     /// The response could not be parsed.
     Malformed,

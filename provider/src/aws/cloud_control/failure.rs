@@ -1,6 +1,6 @@
 //! Formats errors of failed requests and operations.
 //!
-//! A message is a summary followed by a context line: type, identifier, request token and ID, region and account.
+//! A message is a summary and a context line: type, identifier, request token and ID, region, account and caller.
 
 use std::fmt::Write as _;
 
@@ -28,7 +28,7 @@ pub struct Location {
 pub struct Context<'a> {
     /// CloudFormation type name.
     pub type_name: &'a str,
-    /// `CREATE`, `UPDATE`, `DELETE` or `READ`.
+    /// `CREATE`, `UPDATE`, `DELETE`, `READ` or `LIST`.
     pub operation: &'static str,
     /// The resource identifier, if known.
     pub identifier: Option<&'a str>,
@@ -178,14 +178,14 @@ mod tests {
     #[test]
     fn c50_empty_message_gets_a_placeholder() {
         let location = Location::default();
-        for summary in ["", " \n"] {
-            let text = context(&location, None).event(&failed("AccessDenied", summary, vec![])).message;
+        for blank in ["", " \n"] {
+            let text = context(&location, None).event(&failed("AccessDenied", blank, vec![])).message;
             let expected = "operation CREATE failed with \"AccessDenied\": AWS returned no error message\n";
             assert!(text.starts_with(expected), "{text}");
             let error = RequestError {
                 kind: service_kind("ThrottlingException"),
                 call: "GetResource",
-                message: summary.to_owned(),
+                message: blank.to_owned(),
                 request_id: None,
                 transient: true,
                 request_token: None,

@@ -81,7 +81,7 @@ impl Operation<'_> {
 pub struct Created {
     /// The Cloud Control identifier.
     pub identifier: String,
-    /// The model that GetResource returned after creation.
+    /// The model that GetResource returned.
     pub model: Model,
 }
 
@@ -102,7 +102,8 @@ impl fmt::Debug for Redacted {
 
 /// Cloud Control operations, including polling, retries and read-after-write.
 ///
-/// Every method returns within a second of process-wide cancellation.
+/// Every method returns within a second of process-wide cancellation, except that after the engine's Cancel a create
+/// may wait until its resource can be recorded.
 pub trait CloudControl: Send + Sync {
     /// Creates a resource from `desired` and reads it back.
     ///
@@ -168,7 +169,7 @@ pub trait CloudControl: Send + Sync {
     /// Shows a warning on the resource in the engine's display.
     fn warn(&self, urn: &str, message: &str) -> impl Future<Output = ()> + Send;
 
-    /// Like [`Self::warn`], but at most once per process for each message.
+    /// Like [`Self::warn`], but [`client::Client`] shows each message at most once per process.
     fn warn_once(&self, urn: &str, message: &str) -> impl Future<Output = ()> + Send {
         self.warn(urn, message)
     }

@@ -1,4 +1,4 @@
-//! Resources that this process created or deleted so recently that AWS may not see the change everywhere.
+//! Resources that this process created, updated or deleted so recently that AWS may not see the change everywhere.
 //!
 //! The engine starts the next request as soon as a handler reports success. A transit gateway is then deleted while EC2 still
 //! lists its attachment, and fails with "non-deleted VPC Attachments". Such a failure is retried for a bounded time, but only if a

@@ -1,4 +1,4 @@
-//! IAM roles and other principals that this process created or changed so recently that services may not see it yet.
+//! IAM roles and other principals that this process created or changed so recently that services may not see them yet.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -15,7 +15,7 @@ const MAX_AGE: Duration = Duration::from_secs(120);
 pub(super) struct NewRoles(Mutex<HashMap<String, Instant>>);
 
 impl NewRoles {
-    /// Records a successful write. For an IAM policy, the roles in its identifier or in `desired` have changed too.
+    /// Records a write of an IAM resource. For a policy, the roles in its identifier or in `desired` have changed too.
     pub(super) fn record(&self, type_name: &str, identifier: &str, desired: &Json) {
         if !type_name.starts_with("AWS::IAM::") {
             return;

@@ -139,7 +139,7 @@ impl OperationFailure {
     }
 }
 
-/// Joins the distinct identifiers other than `except`.
+/// Joins the distinct identifiers other than `except` and its longer or shorter forms.
 pub(super) fn join_identifiers<'a>(
     reported: impl IntoIterator<Item = &'a ReportedResource>,
     except: Option<&str>,

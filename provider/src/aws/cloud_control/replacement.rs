@@ -76,7 +76,7 @@ impl Replacements {
         }
     }
 
-    /// Records a deletion, after which the identifier is free.
+    /// Records that the resource under this URN was deleted.
     pub(crate) fn deleted(&self, urn: &str, identifier: &str) {
         let mut run = self.run();
         run.existing.remove(&key(urn, identifier));

@@ -48,11 +48,11 @@ struct Restart;
 enum EarlierCreate {
     /// Nothing that conflicts with a new request.
     Nothing,
-    /// A create with different inputs whose outcome is unknown. Holds the outline of those inputs.
+    /// A create with different inputs that left no provable resource. Holds the outline of those inputs.
     Unknown(Outline),
     /// The same request.
     Same(Entry),
-    /// The same resource with different inputs, and their outline.
+    /// A create with different inputs that left a resource, or whose wait was interrupted, and their outline.
     Other(CreateFailure, Option<Outline>),
 }
 

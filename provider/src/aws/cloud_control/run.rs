@@ -20,7 +20,7 @@ use super::retry::{self, History, Retry, RoleMention};
 use super::{CloudControl as _, Operation, backoff, model};
 
 impl<A: Api> Client<A> {
-    /// Runs a mutation, retrying as [`retry::verdict`] allows.
+    /// Runs a mutation, adopting conflicting requests and retrying as [`Self::may_retry`] allows.
     pub(super) async fn run(
         &self,
         operation: &Operation<'_>,

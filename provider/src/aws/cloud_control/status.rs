@@ -57,7 +57,7 @@ mod tests {
 
     #[test]
     fn service_errors_map_to_grpc_codes() {
-        for (class, expected) in [
+        for (error_code, expected) in [
             ("InvalidRequest", Code::InvalidArgument),
             ("ValidationException", Code::InvalidArgument),
             ("ValidationError", Code::InvalidArgument),
@@ -90,10 +90,10 @@ mod tests {
             ("Exception", Code::Unknown),
             ("", Code::Unknown),
         ] {
-            let rejected = CloudError::new(CloudErrorKind::Service { code: class.to_owned() }, "m");
-            assert_eq!(code(&rejected), expected, "{class}");
+            let rejected = CloudError::new(CloudErrorKind::Service { code: error_code.to_owned() }, "m");
+            assert_eq!(code(&rejected), expected, "{error_code}");
             // An accepted operation may have had effects.
-            assert_eq!(code(&CloudError { accepted: true, ..rejected }), Code::Unknown, "{class}");
+            assert_eq!(code(&CloudError { accepted: true, ..rejected }), Code::Unknown, "{error_code}");
         }
     }
 

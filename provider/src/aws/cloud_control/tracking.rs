@@ -45,10 +45,11 @@ pub(crate) enum RequestStatus {
     Succeeded,
     /// It failed with AlreadyExists.
     Collided,
+    /// It failed otherwise, or was canceled.
     Failed,
     /// The poll failed, so the request may still be running.
     Unavailable,
-    /// AWS no longer reports it.
+    /// AWS no longer reports it, or reports an unrecognized status.
     Unknown,
 }
 
@@ -91,7 +92,7 @@ pub(crate) trait Tracking: Sync {
         self.control().delete(operation, identifier).await
     }
 
-    /// Polls a request once or, given its handler, until it ends.
+    /// Polls a request once or, given its handler, until it ends. A cancellation in progress is awaited briefly.
     async fn request_status(&self, _operation: &Operation<'_>, _token: &str, _wait: Option<Handler>) -> RequestStatus {
         RequestStatus::Unknown
     }

@@ -19,7 +19,7 @@ use super::notices::NoticeKind;
 use super::outcome::Interrupt;
 use super::ownership::{Claim, ReportedResource};
 
-/// The timeout of the final poll and CancelResourceRequest after cancellation.
+/// The timeout of the final poll and CancelResourceRequest after an interruption.
 const CANCEL_GRACE: Duration = Duration::from_millis(400);
 
 impl<A: Api> Client<A> {

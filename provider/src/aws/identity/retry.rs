@@ -5,6 +5,7 @@
 //! | no response from the service, which has responded before or for which `maxRetries` is set | up to `maxRetries` attempts |
 //! | no response otherwise: the endpoint is probably wrong | for [`FIRST_CONTACT_WINDOW`] |
 //! | a temporary failure to renew credentials | up to `maxRetries` attempts |
+//! | HTTP status 429 | up to `maxRetries` attempts |
 //! | an untrusted certificate | never |
 //! | a resource handler crashed | up to [`MAX_HANDLER_CRASHES`] attempts |
 

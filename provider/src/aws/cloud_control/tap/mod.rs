@@ -1,4 +1,4 @@
-//! Captures the Cloud Control calls and engine messages of one RPC for the RPC log.
+//! Captures the [`Api`] calls and engine messages of one RPC for the RPC log.
 //!
 //! Capturing is active only inside [`observing`]; otherwise it costs one task-local lookup. Documents are captured with
 //! their secrets, which the log redacts.

@@ -20,7 +20,8 @@ impl Resolver<'_> {
     ///
     /// # Errors
     ///
-    /// The selected profile does not exist. Other mistakes become [`Source::Invalid`] and fail on first use.
+    /// The selected profile does not exist; for `AWS_DEFAULT_PROFILE` that is only a warning. Other mistakes become
+    /// [`Source::Invalid`] and fail on first use.
     pub(crate) fn chain(
         &self,
         configured: &Credentials,

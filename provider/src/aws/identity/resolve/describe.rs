@@ -1,4 +1,4 @@
-//! Describes the selected credential source for `doctor`, without any of its values.
+//! Describes the selected credential source for `doctor`, without any of its secrets.
 
 use super::Resolver;
 use crate::aws::identity::sources::Source;

@@ -14,10 +14,10 @@ const MAX_LISTED_PROFILES: usize = 8;
 #[derive(Default)]
 pub(super) struct Profiles {
     profiles: BTreeMap<String, Section>,
-    /// The `sso-session` and `services` sections, by header.
+    /// The other sections, such as `sso-session` and `services`, by header.
     sections: BTreeMap<String, Section>,
     paths: Vec<String>,
-    /// Files and lines that were ignored because they are unreadable.
+    /// Warnings about unreadable files and malformed lines, which were ignored.
     pub(super) problems: Vec<String>,
 }
 
