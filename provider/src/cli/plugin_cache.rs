@@ -65,7 +65,7 @@ impl PluginCache {
 
     /// Installs `source` as `version` and returns the path of the backup, if there is one.
     ///
-    /// Each step is a rename, so an interruption leaves either the old or the new plugin in place.
+    /// The binary is replaced by a rename, so an interruption leaves either the old or the new plugin in place.
     pub(super) fn install(&self, version: &Version, source: &Path) -> Result<Option<PathBuf>> {
         let _lock = self.lock(version)?;
         let (directory, binary, backup) = (self.directory(version), self.binary(version), self.backup(version));

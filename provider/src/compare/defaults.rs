@@ -5,7 +5,7 @@ use value::Value;
 
 use crate::model::place::{Place, Shape};
 
-/// Whether a value is the schema's default, or an object that contains only defaults.
+/// Whether a value is the schema's scalar default, or an object that contains only defaults.
 pub fn is_default(value: &Value, place: Place, property: Option<Property>) -> bool {
     let value = value.unsecret();
     if let Some(text) = property.and_then(Property::default) {

@@ -98,7 +98,7 @@ mod tests {
         check(json!(r#"{"a": null}"#), json!("{}"), false);
         check(json!(r#"{"a": null}"#), json!(r#"{"b": null}"#), false);
         check(json!("[9007199254740993]"), json!("[9007199254740992]"), false);
-        // Neither of them is a document.
+        // At least one of them is not a JSON document.
         check(json!("5"), json!(5), false);
         check(json!("true"), json!(true), false);
         check(json!("{"), json!("{ "), false);

@@ -14,7 +14,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use value::Value;
 
-/// The maximum number of pairwise element comparisons in one [`super::Comparison`].
+/// The maximum number of element comparisons for bipartite matching in one [`super::Comparison`].
 pub const BUDGET: usize = 65_536;
 
 /// Returns the matching index in `second` for each element of `first`. `eq` compares elements by index.

@@ -48,7 +48,7 @@ impl Against {
     }
 }
 
-/// The treatment of write-only values that are absent from the live model.
+/// The treatment of write-only and empty values that are absent from the live model.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Hidden {
     /// Assume that they match the inputs.
@@ -98,6 +98,7 @@ impl Comparison {
     }
 
     /// Stops names from matching ARNs if the program changed an ARN, because a name could refer to the old or new one.
+    /// Against a live value, that also turns off property transforms.
     pub fn unless_arns_changed(self, changed: bool) -> Self {
         Self { names_match_arns: self.names_match_arns && !changed, ..self }
     }

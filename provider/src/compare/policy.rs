@@ -2,7 +2,8 @@
 //!
 //! In the [policy grammar](https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_grammar.html),
 //! statements, actions, resources, principals and condition values are unordered, and a single value equals a
-//! one-element list. Everything else is compared as plain JSON.
+//! one-element list. Effects, actions, condition operators and condition keys ignore case, condition values compare as
+//! strings, a root ARN equals its account ID, and null equals absent.
 
 use std::collections::BTreeSet;
 

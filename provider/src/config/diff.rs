@@ -16,7 +16,7 @@ pub struct ConfigDiff {
     pub replaces: Vec<String>,
 }
 
-/// Compares old and new provider inputs, ignoring nulls and secretness.
+/// Compares old and new provider inputs, ignoring nulls, secretness and keys that start with `__`.
 ///
 /// Changing one known region to another replaces the provider and all its resources, which would otherwise appear
 /// deleted in the new region.

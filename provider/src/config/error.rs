@@ -8,12 +8,12 @@ pub enum ConfigError {
     /// Neither configuration, environment nor profile names a region.
     #[error("no AWS region is set; {SET_REGION}")]
     MissingRegion,
-    /// Invalid JSON or a value of the wrong type.
+    /// Invalid JSON, a value of the wrong type, or an invalid endpoint or static key.
     #[error("failed to unmarshal '{key}' config: {reason}")]
     Shape {
         /// The path of the setting.
         key: String,
-        /// The expected and actual types.
+        /// The problem.
         reason: String,
     },
     /// An invalid or out-of-range integer.
@@ -59,7 +59,7 @@ pub enum ConfigError {
         /// The absent key.
         missing: &'static str,
     },
-    /// A role to assume is incomplete or out of range.
+    /// The settings of a role to assume are incomplete, conflicting or out of range.
     #[error("{key}: {reason}")]
     AssumeRole {
         /// The key.

@@ -44,7 +44,7 @@ mod warnings;
 /// Looks up an environment variable; empty counts as unset.
 pub type Environment<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// A validated configuration. Providers with equal configurations behave identically.
+/// A validated configuration. Connection settings, such as `insecure`, are read separately.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Configuration {
     /// `region` or its environment variables. If `None`, the profile's region applies.

@@ -18,7 +18,7 @@ impl Secret {
         Self(text)
     }
 
-    /// Returns the plaintext, for signing only.
+    /// Returns the plaintext, which must not be printed.
     pub fn expose(&self) -> &str {
         &self.0
     }

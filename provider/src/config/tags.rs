@@ -71,7 +71,7 @@ mod tests {
     #![allow(clippy::unwrap_used)] // a failed unwrap is the test's failure
     use super::*;
 
-    /// Reads a setting both typed and as JSON, and asserts that the results agree.
+    /// Runs `check` on a setting that is typed, a JSON string, and secret.
     fn each(key: &str, json: &str, check: impl Fn(&Reader<'_>)) {
         let typed = value::json::from_json(&serde_json::from_str(json).unwrap());
         for value in [typed.clone(), Value::String(json.to_owned()), Value::secret(typed)] {

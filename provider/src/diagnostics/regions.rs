@@ -22,7 +22,7 @@ pub fn offering(regions: &[&str]) -> Option<String> {
     })
 }
 
-/// Adds the regions that offer the type to a message that suggests another region.
+/// Adds the regions that offer the type to a message that suggests another region. `None` if there is nothing to add.
 pub fn named(message: &str, offered_in: &[&str]) -> Option<String> {
     let regions = offering(offered_in)?;
     let (before, after) = message.split_once(ANOTHER_REGION)?;

@@ -19,7 +19,7 @@ pub(super) struct Filter<'a> {
 }
 
 impl<'a> Filter<'a> {
-    /// Creates a filter, and rejects one that no resource of the type could match.
+    /// Creates a filter. Rejects unknown property names, tags for a type without tags, and non-string tag values.
     pub(super) fn new(resource: Resource, properties: &'a Map, tags: &'a Map) -> Result<Self, Failure> {
         check_names(properties, Object::of(resource))?;
         if !tags.is_empty() && resource.tags().is_none() {

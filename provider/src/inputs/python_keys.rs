@@ -15,7 +15,7 @@ fn members(properties: Properties, object: &mut Map, in_union: bool) {
     if in_union && declares_all(properties, object) {
         let renames = object.keys().filter_map(|key| Some((key.clone(), sdk_name(properties, key)?)));
         for (key, name) in renames.collect::<Vec<_>>() {
-            // With both spellings present, the second one stays and is reported as unknown.
+            // With both spellings present, the snake_case one stays and is reported as unknown.
             if !object.contains_key(name)
                 && let Some(value) = object.remove(&key)
             {

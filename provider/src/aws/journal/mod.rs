@@ -229,14 +229,14 @@ impl Journal {
         }
     }
 
-    /// Removes this process's file if it has no entries left.
+    /// Removes this process's file unless it still has entries or overrides those of another process.
     pub fn settle_delivered(&self) {
         if let Some(mut cache) = self.cache() {
             cache.remove_file();
         }
     }
 
-    /// Ends the run, at Cancel and at shutdown. The first call returns warnings about resources that the state may lack.
+    /// Ends the run, at Cancel and at shutdown. Returns warnings about resources that the state may lack, each once.
     pub(crate) fn finish(&self) -> Vec<String> {
         let Some(mut cache) = self.cache() else { return Vec::new() };
         let was_finished = std::mem::replace(&mut cache.finished, true);
@@ -292,8 +292,8 @@ impl Journal {
         self.cache().is_some_and(|cache| cache.resumed.get(urn).is_some_and(|resumed| resumed == identifier))
     }
 
-    fn remove(&self, cache: &mut Cache, urn: &str) {
-        if let Some(tracked) = cache.entries.remove(urn) {
+    fn remove(&self, cache: &mut Cache, key: &str) {
+        if let Some(tracked) = cache.entries.remove(key) {
             self.write_removal(cache, tracked);
         }
     }

@@ -16,8 +16,8 @@ pub struct NameTracker<'a> {
 }
 
 impl<'a> NameTracker<'a> {
-    /// Call before Check. Supplies the journaled name as the old value of `property`, unless the engine enforces a
-    /// name.
+    /// Call before Check. Supplies the journaled name as the old value of `property`, unless the old or new inputs have
+    /// a name, or the engine enforces one or disables autonaming.
     pub fn begin(journal: &'a Journal, property: &'a str, request: &mut CheckRequest) -> Self {
         let has_name = |inputs: &Map| inputs.get(property).is_some_and(|name| !name.unsecret().is_null());
         let mode = request.naming.as_ref().map(|naming| naming.mode);

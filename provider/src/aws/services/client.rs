@@ -51,12 +51,12 @@ pub(crate) struct Services {
 #[derive(Clone)]
 pub(super) struct Request {
     pub service: Service,
-    /// The operation, under the name of its IAM action.
+    /// The operation's name, which for most is also that of its IAM action.
     pub action: &'static str,
     pub region: String,
     pub base_url: String,
     pub method: &'static str,
-    /// The percent-encoded path below `base_url`.
+    /// The percent-encoded path below `base_url`, with any query string.
     pub path: String,
     pub headers: Vec<(&'static str, String)>,
     pub body: Bytes,

@@ -64,7 +64,7 @@ pub(super) fn bucket_url(service_url: &str, bucket: &str, path_style: bool) -> S
     }
 }
 
-/// Checks that a string is a single lowercase DNS label.
+/// Checks that a string is a single lowercase DNS label. A trailing hyphen passes.
 pub(crate) fn is_host_label(label: &str) -> bool {
     (1..=63).contains(&label.len())
         && !label.starts_with('-')

@@ -49,7 +49,7 @@ impl ServiceError {
         matches!(self.request.kind, CloudErrorKind::Credentials { .. })
     }
 
-    /// Whether the service certainly did not act. A lost response or an internal error leaves that open.
+    /// Whether Lambda certainly did not act. A lost response or its internal error leaves that open.
     pub(crate) fn had_no_effect(&self) -> bool {
         self.is_unauthenticated() || self.code().is_some_and(|code| code != "ServiceException")
     }
@@ -75,7 +75,7 @@ impl ServiceError {
     }
 }
 
-/// Returns the IAM action that authorizes a call.
+/// Returns the IAM action to suggest for a call: `PutObject` for the steps of an upload, otherwise the call's name.
 fn iam_action(call: &str) -> &str {
     match call {
         "CreateMultipartUpload" | "UploadPart" | "CompleteMultipartUpload" => "PutObject",

@@ -239,7 +239,7 @@ fn written(object: Object, site: &Site<'_>, members: &JsonMap<String, Json>, giv
     written
 }
 
-/// Whether Cloud Control rejects any operation here.
+/// Whether the value is create-only or read-only, and so is never repaired.
 fn is_fixed(place: Place) -> bool {
     place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly)
 }

@@ -95,7 +95,7 @@ fn set(
             return Ok(());
         }
         match value_to_cfn(&place.visible(new), place, Select::Updatable)? {
-            Some(json) if !(place.tags.is_some() && is_empty(&json)) => patch.add(json),
+            Some(json) if !(place.tags.is_some() && is_empty_list(&json)) => patch.add(json),
             _ => {}
         }
         return Ok(());
@@ -134,7 +134,7 @@ fn set(
         match place.hidden() {
             true => patch.add(json),
             // Some types reject an empty tag list.
-            false if place.tags.is_some() && is_empty(&json) => patch.remove(),
+            false if place.tags.is_some() && is_empty_list(&json) => patch.remove(),
             false => patch.replace(json),
         }
     }
@@ -205,7 +205,7 @@ fn is_subset(old: &Value, new: &Value, place: Place, at: At<'_>) -> bool {
     })
 }
 
-/// Removes the parts of a former input that exist in the live model.
+/// Removes the parts of a former input that exist in the live model. A property that was set to its default stays.
 fn remove(
     patch: &mut Patch,
     place: Place,
@@ -220,7 +220,9 @@ fn remove(
         patch.remove();
         return Ok(());
     }
-    if is_default(old, place, property) || (is_empty(model) && old.unsecret().as_array().is_some_and(<[_]>::is_empty)) {
+    if is_default(old, place, property)
+        || (is_empty_list(model) && old.unsecret().as_array().is_some_and(<[_]>::is_empty))
+    {
         return Ok(());
     }
     let old = old.unsecret();
@@ -274,7 +276,7 @@ fn is_fully_owned(own: &Map, live: &Map) -> bool {
     })
 }
 
-fn is_empty(json: &Json) -> bool {
+fn is_empty_list(json: &Json) -> bool {
     json.as_array().is_some_and(Vec::is_empty)
 }
 

@@ -53,7 +53,7 @@ pub(super) fn merged(
     }
 }
 
-/// Whether the old and new values select the same union arm.
+/// True unless the old and new values select different object arms of a union.
 pub(super) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
     let (Type::Union(arms), Some(old)) = (place.ty, old) else { return true };
     match (union::choose(arms, old), union::choose(arms, new)) {

@@ -4,8 +4,8 @@
 
 use value::{Map, PropertyPath, Segment, Value};
 
-/// Resets the ignored paths of `new` to their old values, skipping invalid and missing paths. Returns `None` if `paths`
-/// is empty.
+/// Resets the ignored paths of `new` to their old values, and removes ignored keys that `old` lacks. Skips invalid
+/// paths and those whose parent `new` lacks. Returns `None` if `paths` is empty.
 pub fn reset(paths: &[String], old: &Map, new: &Map) -> Option<Map> {
     if paths.is_empty() {
         return None;

@@ -98,7 +98,7 @@ mod tests {
         let text = "pä ss/<w>\"ö\n";
         let found = encodings(text);
         assert_eq!(found[0], text);
-        for said in [
+        for echoed in [
             "pä ss/<w>\"ö".to_owned(),
             r#"pä ss/<w>\"ö\n"#.to_owned(),
             r#"pä ss/<w>\\\"ö\\n"#.to_owned(),
@@ -107,12 +107,12 @@ mod tests {
             "p%C3%A4%20ss%2F%3Cw%3E%22%C3%B6%0A".to_owned(),
             "p%C3%A4+ss%2F%3Cw%3E%22%C3%B6%0A".to_owned(),
         ] {
-            assert!(found.contains(&said), "{said} in {found:?}");
+            assert!(found.contains(&echoed), "{echoed} in {found:?}");
         }
         for (before, behind) in [("", ""), ("u:", ""), ("us:", "x"), ("user:", "more")] {
             let encoded = aws_smithy_types::base64::encode(format!("{before}{text}{behind}"));
-            for said in [encoded.replace('+', "-").replace('/', "_"), encoded] {
-                assert!(found.iter().any(|encoding| said.contains(encoding.as_str())), "{said} in {found:?}");
+            for echoed in [encoded.replace('+', "-").replace('/', "_"), encoded] {
+                assert!(found.iter().any(|encoding| echoed.contains(encoding.as_str())), "{echoed} in {found:?}");
             }
         }
     }

@@ -92,7 +92,7 @@ impl Secrets {
         }
     }
 
-    /// Redacts secrets in any encoding. Very short secrets are redacted only between quotes.
+    /// Redacts secrets, also in common encodings. Very short secrets are redacted only between quotes.
     #[must_use]
     pub fn hide(&self, mut text: String) -> String {
         if let Some(replaced) = self.matcher.as_ref().and_then(|matcher| matcher.replaced(&text, MIN_SECRET_LENGTH)) {

@@ -11,7 +11,7 @@ use crate::model::requests::AutoNamingSettings;
 /// `1a`, but the service matches the whole name.
 const LEADING_LETTER: [&str; 3] = ["[a-z][", "[a-zA-Z][", "[A-Za-z]["];
 
-/// Last resorts for patterns without lowercase letters or without digits.
+/// The name as it is, then last resorts for patterns without lowercase letters or without digits.
 const RESPELLINGS: [fn(&str) -> String; 3] = [str::to_owned, str::to_uppercase, digits_to_letters];
 
 /// The constraints on the name of one resource.

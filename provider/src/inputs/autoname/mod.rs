@@ -62,7 +62,7 @@ pub enum NamingError {
         prefix: String,
         /// The maximum length.
         max: usize,
-        /// A clause that describes the required suffix, if any.
+        /// A clause that describes the required suffix or random characters, if any.
         cause: String,
     },
 }
@@ -85,7 +85,7 @@ pub struct Naming<'a> {
 }
 
 impl Naming<'_> {
-    /// Adds a name to `news` if it has none, reusing the name in `olds` if possible.
+    /// Adds a name to `news` if it has none: the one in `olds`, or else a new one unless autonaming is disabled.
     ///
     /// # Errors
     ///
@@ -218,7 +218,7 @@ fn with_suffix(name: String, suffix: &str) -> String {
     if has_suffix { name } else { name + suffix }
 }
 
-/// Shortens `name` to `budget` bytes by removing whole characters from the middle.
+/// Shortens `name` to at most `budget` bytes by removing whole characters from the middle.
 fn trim_middle(name: &str, budget: usize) -> String {
     let head = name.floor_char_boundary(budget / 2);
     let tail = name.ceil_char_boundary(name.len().saturating_sub(budget - budget / 2));

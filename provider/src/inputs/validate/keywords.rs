@@ -192,7 +192,7 @@ fn serialize(instance: &Instance<'_>, text: &mut String) -> bool {
     true
 }
 
-/// Validates an object. Returns true if unknowns or a key pattern leave the result undecided.
+/// Validates an object. Returns true if unknowns, secretness or a key pattern leave the result undecided.
 fn check_object<'v>(
     node: Node<'v>,
     members: &Members<'v>,

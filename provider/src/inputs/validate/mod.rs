@@ -34,7 +34,7 @@ mod tests;
 pub struct Validation {
     /// Failures, in no particular order.
     pub failures: Vec<CheckFailure>,
-    /// Schema violations, in input order. They are warnings unless `strictValidation` is set.
+    /// Schema violations in input order, then tolerated failures. They are warnings unless `strictValidation` is set.
     pub doubts: Vec<CheckFailure>,
 }
 

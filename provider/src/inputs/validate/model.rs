@@ -161,7 +161,7 @@ impl Conflict<'_> {
         }
     }
 
-    /// The `then` schema, if a changed property is among those that select it.
+    /// The `then` or `else` schema, if a changed property is among those that select it.
     fn branch<'s>(&self, node: Node<'s>) -> Option<Node<'s>> {
         let condition = node.node("if")?;
         let mut tested = condition.names("required").chain(condition.entries("properties").map(|(name, _)| name));
