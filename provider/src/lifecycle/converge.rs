@@ -24,7 +24,7 @@ pub(super) enum UpdateOutcome {
         /// The token of the request, if it may still be running.
         open_request: Option<String>,
     },
-    /// The patch does not apply, even after a second read. Nothing was sent.
+    /// The patch does not apply, even after a second read, so it was not sent.
     PatchError(PatchError),
     /// The second read failed.
     ReadFailed(CloudError),
@@ -223,7 +223,7 @@ mod tests {
             false => vec![json!({"op": "add", "path": "/A", "value": 2})],
         };
         let no_path = "Missing or invalid path: /A (noSuchPath in target)";
-        for (code, text, now, updates, sent) in [
+        for (code, text, now, retries, sent) in [
             ("ValidationException", no_path, Some(json!({"B": 1})), 1, 2),
             ("GeneralServiceException", no_path, Some(json!({"B": 1})), 1, 2),
             ("InvalidRequest", "no such path in target JSON document", Some(json!({"B": 1})), 1, 2),
@@ -243,7 +243,7 @@ mod tests {
             let outcome = run(&cloud, json!({"A": 1}), set).await;
             assert_eq!(cloud.sent.lock().unwrap().len(), sent, "{code} {text} {now:?}");
             match outcome {
-                UpdateOutcome::Failed { before, .. } if updates == 1 => assert_eq!(Some(before), now),
+                UpdateOutcome::Failed { before, .. } if retries == 1 => assert_eq!(Some(before), now),
                 UpdateOutcome::Failed { before, .. } => assert_eq!(before, json!({"A": 1})),
                 UpdateOutcome::Nothing(model) => assert_eq!(model, json!({"A": 2})),
                 other => panic!("{other:?}"),

@@ -14,7 +14,7 @@ use crate::state::stored::{Creation, StoredState};
 ///
 /// # Errors
 ///
-/// The delete failed, timed out or was canceled. The resource stays in the state.
+/// The ID is empty, or the delete failed, timed out or was canceled. The resource stays in the state.
 pub async fn delete<C: CloudControl>(
     resource_type: impl Into<ResourceType>,
     request: DeleteRequest,

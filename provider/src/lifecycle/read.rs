@@ -23,7 +23,7 @@ use crate::state::stored::{Creation, StoredState};
 /// # Errors
 ///
 /// The ID is invalid, the read fails, or the model cannot be converted. [`Failure::InitFailed`] carries the refreshed
-/// state of a resource whose create is unfinished: any other result would erase the engine's record of that failure.
+/// state after a failed create or during an open request: any other result would erase the engine's record of that.
 pub async fn read<C: CloudControl>(
     resource_type: impl Into<ResourceType>,
     request: ReadRequest,

@@ -40,7 +40,7 @@ impl NameRule {
     }
 }
 
-/// Returns the plain value at a `/`-separated path, or the unknown that may contain it.
+/// Returns the plain, non-null value at a `/`-separated path, or the unknown that may contain it.
 pub(crate) fn value_at<'v>(inputs: &'v Map, path: &str) -> Option<&'v Value> {
     let mut segments = path.split('/');
     let mut value = inputs.get(segments.next()?)?.unsecret();

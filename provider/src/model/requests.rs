@@ -22,7 +22,8 @@ pub enum Failure {
         id: String,
         /// Outputs to persist, `__inputs` included.
         properties: Map,
-        /// Inputs to record: the new inputs after a Create, and those known to be applied after an Update.
+        /// Inputs to record: the new inputs after a Create, those known to be applied after an Update, and the
+        /// refreshed ones after a Read.
         inputs: Map,
         /// The error message.
         message: String,
@@ -175,7 +176,7 @@ pub struct DiffResult {
     pub detailed: std::collections::BTreeMap<String, ChangeKind>,
     /// The state needs an update that `detailed` does not show, such as a change of secretness.
     pub record_only: bool,
-    /// Top-level names of changed create-only properties.
+    /// Top-level names of the properties that force a replacement.
     pub replaces: Vec<String>,
     /// A replacement, whether caused by `replaces` or requested by the user, must delete the old resource first.
     pub delete_before_replace: bool,

@@ -6,7 +6,7 @@ use metadata::view::Resource;
 
 use crate::model::tags::TagRules;
 
-/// A resource type's metadata and the tags to ignore.
+/// A resource type's metadata and the provider's tag rules.
 #[derive(Debug, Clone, Copy)]
 pub struct ResourceType {
     /// The type's metadata.

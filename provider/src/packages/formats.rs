@@ -9,7 +9,7 @@ use serde_json::{Deserializer, Value as Json};
 
 use super::{Document, PackageError};
 
-/// An object with none of these keys is some other JSON file, such as a test input in a handler archive.
+/// An object with none of these keys is a wrapper or some other JSON file, such as a test input in a handler archive.
 const SCHEMA_KEYS: [&str; 4] = ["typeName", "properties", "primaryIdentifier", "handlers"];
 /// The field of a DescribeType response that holds the schema.
 const SCHEMA_FIELD: &str = "Schema";

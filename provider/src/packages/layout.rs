@@ -23,7 +23,7 @@ pub(super) fn project_schema(folder: &Path, settings: &[u8], exists: impl Fn(&Pa
     names.map(|name| folder.join(name)).find(|path| exists(path))
 }
 
-/// Returns the projects below `folder`. Symbolic links and folders that cannot be read are not entered.
+/// Returns the projects below `folder`. Symbolic links and hidden, ignored or unreadable folders are not entered.
 pub(super) fn projects_below(folder: &Path) -> Vec<PathBuf> {
     let (mut projects, mut level) = (Vec::new(), vec![folder.to_owned()]);
     for _ in 0..MAX_DEPTH {

@@ -17,19 +17,19 @@ impl Missing {
         Self(TABLE.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('\t')).collect())
     }
 
-    fn row(&self, token: &str) -> Option<&'static str> {
+    fn kind(&self, token: &str) -> Option<&'static str> {
         self.0.get(token.strip_prefix(PACKAGE)?.strip_prefix(':')?).copied()
     }
 
     pub(super) fn lacks_resource(&self, token: &str) -> bool {
-        self.row(token) == Some("resource")
+        self.kind(token) == Some("resource")
     }
 
     pub(super) fn lacks_input(&self, owner: &str, name: &str) -> bool {
-        self.row(&format!("{owner}.{name}")).is_some()
+        self.kind(&format!("{owner}.{name}")).is_some()
     }
 
     pub(super) fn lacks_enum(&self, token: &str) -> bool {
-        self.row(token) == Some("enum")
+        self.kind(token) == Some("enum")
     }
 }

@@ -54,7 +54,7 @@ pub(super) fn recorded<'a>(state: &'a Map, engine_inputs: Option<&'a Map>) -> Re
     })
 }
 
-/// Returns the paths below the named inputs whose values differ, secrecy aside.
+/// Returns the paths at or below the named inputs whose values differ, secrecy aside.
 pub(super) fn changes(names: &[&str], olds: &Map, news: &Map) -> BTreeMap<String, ChangeKind> {
     let mut changes = BTreeMap::new();
     for name in names {

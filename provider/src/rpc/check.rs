@@ -28,7 +28,7 @@ impl Provider {
         let mut check = CheckRequest {
             urn,
             olds: match (kind, decode::field(&request.olds, decode::RECORDED, "malformed old inputs")) {
-                // Old inputs are essential only where they supply a generated name.
+                // A standard type needs old inputs only where they supply a generated name.
                 (Kind::Standard(resource_type), olds) if resource_type.auto_name().is_none() => {
                     olds.unwrap_or_default()
                 }

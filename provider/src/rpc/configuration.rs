@@ -24,7 +24,7 @@ impl Provider {
         let mut warnings = config::warnings(&news);
         warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
         self.warn(&request.urn, &warnings).await;
-        // Return the inputs unchanged, to preserve settings that this version does not know.
+        // Return the raw inputs, not the parsed ones, to preserve settings that this version does not know.
         let inputs = failures.is_empty().then(|| inputs.unwrap_or_default());
         Ok(pb::CheckResponse { inputs, failures })
     }

@@ -25,9 +25,9 @@ pub(super) const ARGUMENTS: DecodeOptions = DecodeOptions::KEEP;
 /// DiffConfig news.
 pub(super) const NEW_CONFIGURATION: DecodeOptions =
     DecodeOptions { assets: Assets::Reject, ..DecodeOptions::UNWRAP_SECRETS };
-/// Everything in Diff, Create, Update, Invoke and List.
+/// Invoke, List, and Diff, Create and Update of anything but a `BucketObject`.
 pub(super) const INPUTS: DecodeOptions = DecodeOptions::KEEP_REJECT_ASSETS;
-/// Check olds, Delete, and Read of a custom resource.
+/// Check olds, Delete, lumirpc properties, and fields that are searched for secrets.
 pub(super) const RECORDED: DecodeOptions = DecodeOptions::SKIP_NULLS;
 
 /// Decodes a field, which is empty if absent. `context` prefixes the error message.

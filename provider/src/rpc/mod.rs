@@ -92,7 +92,7 @@ impl Provider {
         Self { knowledge, schemas: Schemas::new(knowledge.schema), ..self }
     }
 
-    /// Lets functions accept CloudFormation type names as well as tokens.
+    /// Adds the lookup by CloudFormation type name that functions, `ExtensionResource` and the client use.
     #[must_use]
     pub fn with_cfn_type_index(self, resource_by_cfn_type: fn(&str) -> Option<Resource>) -> Self {
         Self { resource_by_cfn_type, ..self }

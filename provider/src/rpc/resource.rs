@@ -131,8 +131,8 @@ impl Provider {
         let result = result
             .map_err(|failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]))?;
         Ok(match result {
-            // An empty response means "not found". The journal entry stays, because an interrupted create may still be
-            // running and the engine will create the resource again.
+            // An empty response means "not found". The journal entry of an unanswered create stays, because it may
+            // still be running and the engine will create the resource again.
             None => pb::ReadResponse::default(),
             Some(found) => pb::ReadResponse {
                 id: found.id,
@@ -220,7 +220,7 @@ impl Provider {
         Ok(())
     }
 
-    /// The status of a call to the cloud that failed; see [`status::failure`].
+    /// The status of a failed resource operation; see [`status::failure`].
     fn failed(&self, failure: Failure, kind: Kind, request_inputs: &Field, request: &[&Field]) -> Status {
         let failure = match kind {
             Kind::Standard(resource_type) => self.knowledge.with_offering_regions(failure, *resource_type),

@@ -65,8 +65,8 @@ impl Provider {
 
     /// Handles Handshake and Attach, which start a new run if the last one has ended.
     ///
-    /// They do not end a run themselves: one engine repeats them for each provider resource and each schema that it
-    /// loads, and a second engine must not change the region under the first.
+    /// They end a run only if its engine has exited: one engine repeats them for each provider resource and each schema
+    /// that it loads, and a second engine must not change the region under the first.
     pub(super) async fn connect_engine(&self, address: &str) {
         let run = self.run();
         // An engine that was killed, or is older than 3.231, has sent no Cancel.

@@ -59,6 +59,7 @@ pub fn canonical<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
 }
 
 /// Like [`canonical`], and also removes undeclared properties and nulls and converts scalars to their declared types.
+/// Undeclared properties stay in a union's arm, and nulls in free-form JSON.
 pub fn canonical_inputs<'m>(members: &'m Map, object: Object) -> Cow<'m, Map> {
     Section::Inputs.normalize(members, object)
 }

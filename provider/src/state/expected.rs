@@ -24,7 +24,7 @@ struct Versions<'a> {
     live: Option<&'a Value>,
 }
 
-/// The updatable inputs that `live` lacks.
+/// The updatable inputs that `live` lacks, except those that a read may omit.
 pub(super) fn after_create(inputs: &Map, live: &Map, object: Object) -> Map {
     after_write(&Map::new(), inputs, &Map::new(), live, object)
 }

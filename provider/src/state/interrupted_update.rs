@@ -6,7 +6,7 @@
 //! | input | checkpoint |
 //! |---|---|
 //! | readable and newly added | included, also in the outputs; the refresh drops it if AWS lacks it |
-//! | write-only and changed | omitted, so that the program's next value is sent |
+//! | write-only, updatable and changed | omitted, so that the program's next value is sent |
 //! | anything else | unchanged |
 //!
 //! Lists and free-form maps are refreshed as a whole and stay unchanged, including their write-only values.

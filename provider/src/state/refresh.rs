@@ -62,7 +62,7 @@ fn members<'a>(inputs: &Map, object: Object, at: InputPath<'_>, observed: impl F
     refreshed
 }
 
-/// Returns the refreshed value, or `None` if it was removed in AWS.
+/// Returns the refreshed value, or `None` if the input is null or was removed in AWS.
 fn value(
     input: &Value,
     observed: Observed<'_>,
@@ -172,7 +172,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
     })
 }
 
-/// Replaces an input with a live value of a different shape.
+/// Replaces an input as a whole with the live value.
 fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
     // A write-only value that AWS does return is refreshed like any other.
     let mut actual = if place.hidden() { live.clone() } else { project_value(live, place)? };

@@ -12,7 +12,7 @@ const MAX_SEARCHED_BYTES: usize = 16 * 1024;
 
 const POINTER_PREFIXES: [&str; 2] = ["#/", "/properties/"];
 
-/// Returns the distinct properties that a message mentions, as Pulumi paths.
+/// Returns up to [`MAX_LISTED`] distinct properties that a message mentions, as Pulumi paths.
 pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
     let message = &message[..message.floor_char_boundary(MAX_SEARCHED_BYTES)];
     let mut found: Vec<String> = Vec::new();
@@ -83,7 +83,7 @@ fn is_pointer_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || matches!(character, '/' | '_' | '-' | '.' | '*' | '~')
 }
 
-/// Converts a JSON pointer to a Pulumi path. Returns `None` if its first segment is undeclared.
+/// Converts the declared part of a JSON pointer to a Pulumi path. Returns `None` if its first segment is undeclared.
 fn path(properties: Properties, pointer: &str) -> Option<String> {
     let mut segments = pointer.split('/').filter(|segment| !segment.is_empty());
     let first = properties.get_cfn(segments.next()?)?;

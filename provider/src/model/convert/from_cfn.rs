@@ -13,7 +13,8 @@ pub(crate) const VERBATIM_KEYS: &str = "\0verbatim";
 /// Converts a resource model to outputs.
 ///
 /// Undeclared properties are renamed mechanically. Types are not checked, because responses often violate the schema.
-/// Null properties are omitted except in free-form JSON, and an integer that a double cannot represent becomes a string.
+/// Null properties are omitted except in free-form JSON, and an integer beyond 2^53 becomes a string if its property is
+/// declared as an integer or a string.
 ///
 /// # Errors
 ///
@@ -82,7 +83,7 @@ fn typed(model: &Json, ty: Type, depth: usize) -> Result<Value, ConvertError> {
     }
 }
 
-/// Returns the digits of an integer that a double cannot represent.
+/// Returns the digits of an integer beyond 2^53, which a double may not represent.
 fn large_integer_digits(number: &serde_json::Number) -> Option<String> {
     let magnitude = number.as_u64().or_else(|| number.as_i64().map(i64::unsigned_abs))?;
     (magnitude > super::MAX_EXACT_INTEGER as u64).then(|| number.to_string())

@@ -32,12 +32,12 @@ pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Re
     };
     let name = || tags.property.to_owned();
     match tags.style {
-        TagsStyle::StringMap => into_map(inputs.entry(name()).or_insert(Value::Null), defaults),
+        TagsStyle::StringMap => merge_into_map(inputs.entry(name()).or_insert(Value::Null), defaults),
         TagsStyle::KeyValueArray
         | TagsStyle::KeyValueArrayCreateOnly
         | TagsStyle::KeyValueArrayWithAlternateType
         | TagsStyle::KeyValueArrayWithExtraProperties => {
-            into_list(inputs.entry(name()).or_insert(Value::Null), defaults, TagFormat::of(property))
+            merge_into_list(inputs.entry(name()).or_insert(Value::Null), defaults, TagFormat::of(property))
         }
         TagsStyle::Unknown | TagsStyle::Untyped | TagsStyle::NestedKeyValueArrayWithResourceType => Ok(()),
     }
@@ -56,9 +56,9 @@ pub(crate) fn merge_untyped(
     let Some(mut tags) = given.cloned().or(empty) else { return false };
     let is_scalar = |value: &Value| !matches!(value.unsecret(), Value::Object(_) | Value::Array(_));
     let is_merged = match tags.unsecret() {
-        Value::Object(entries) if entries.values().all(is_scalar) => into_map(&mut tags, defaults).is_ok(),
+        Value::Object(entries) if entries.values().all(is_scalar) => merge_into_map(&mut tags, defaults).is_ok(),
         Value::Array(elements) if elements.iter().all(|tag| tag.unsecret().get("Key").is_some()) => {
-            into_list(&mut tags, defaults, TagFormat::of(property)).is_ok()
+            merge_into_list(&mut tags, defaults, TagFormat::of(property)).is_ok()
         }
         _ => false,
     };
@@ -85,7 +85,7 @@ impl TagFormat {
         let standard = Self { keys: &[KEY], names: (KEY, "value"), propagates: false };
         match property.ty() {
             // Untyped values are sent as they are, so they need CloudFormation's spelling.
-            Type::Any => Self { keys: &super::names::ALL, names: ("Key", "Value"), ..standard },
+            Type::Any => Self { keys: &super::names::KEYS, names: ("Key", "Value"), ..standard },
             Type::Array(element) => match element.get() {
                 Type::Union(_) => Self { keys: &[KEY, TAG_KEY], ..standard },
                 Type::Object(object) => Self { propagates: object.properties().get(PROPAGATES).is_some(), ..standard },
@@ -104,7 +104,7 @@ impl TagFormat {
     }
 }
 
-fn into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> {
+fn merge_into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> {
     let found = given.type_name().into_owned();
     match unsecret_mut(given) {
         value if value.is_unknown() => Ok(()),
@@ -122,7 +122,7 @@ fn into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> 
     }
 }
 
-fn into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -> Result<(), TagsError> {
+fn merge_into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -> Result<(), TagsError> {
     let mut program_keys = BTreeSet::new();
     match given.unsecret() {
         Value::Null => {}

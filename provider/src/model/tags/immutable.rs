@@ -19,11 +19,11 @@ use crate::model::resource_type::ResourceType;
 /// New inputs in which the default tags are those of the existing resource.
 pub(crate) struct Withheld {
     pub(crate) news: Map,
-    /// The keys whose addition, change or removal is not applied.
+    /// The keys whose addition, change or removal is not applied, except those of ignored tags.
     pub(crate) keys: BTreeSet<String>,
 }
 
-/// The keys of the default tags in `inputs`. `None` if there are no default tags or they could be updated.
+/// The keys of the default tags in `inputs`. `None` if none are configured, or the tags are updatable or unknown.
 pub(crate) fn default_keys(resource_type: ResourceType, inputs: &Map) -> Option<BTreeSet<String>> {
     let defaults = resource_type.tags.defaults();
     let property = property(resource_type).filter(|_| !defaults.is_empty())?;

@@ -18,5 +18,5 @@ pub type DefaultTags = BTreeMap<String, Value>;
 /// Returns the key of a tag list element in any format, if it is a known string.
 pub fn key(tag: &Value) -> Option<&str> {
     let members = tag.unsecret().as_object()?;
-    names::ALL.iter().find_map(|name| members.get(*name)?.unsecret().as_str())
+    names::KEYS.iter().find_map(|name| members.get(*name)?.unsecret().as_str())
 }

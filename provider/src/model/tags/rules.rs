@@ -62,7 +62,7 @@ impl TagRules {
 
     /// Whether a tag in a Cloud Control model is ignored.
     pub fn hides_json(&self, tag: &serde_json::Value) -> bool {
-        let key = names::ALL.iter().find_map(|name| tag.get(*name)?.as_str());
+        let key = names::KEYS.iter().find_map(|name| tag.get(*name)?.as_str());
         key.is_some_and(|key| self.hides(key))
     }
 }
@@ -90,7 +90,7 @@ mod tests {
             ("", false),
         ] {
             assert_eq!(rules.hides(key), hidden, "{key}");
-            for name in names::ALL {
+            for name in names::KEYS {
                 assert_eq!(rules.hides_json(&serde_json::json!({ name: key })), hidden, "{name} {key}");
                 let tag = Value::Object([(name.to_owned(), key.into())].into());
                 assert_eq!(rules.hides_tag(&tag), hidden, "{name} {key}");

@@ -23,7 +23,7 @@ impl CustomResource<'_> {
 }
 
 impl Call<'_> {
-    /// Deletes every physical resource in a state.
+    /// Deletes the physical resources in a state, except any that a replacement has taken over.
     ///
     /// The engine stores nothing after a failed Delete. So the responses stay in the bucket until the end, and nothing
     /// fails the call once the current resource is gone.

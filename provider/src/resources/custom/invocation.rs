@@ -92,7 +92,7 @@ impl<'a> Call<'a> {
         Self { clients, urn, secrets, deadline, journaled: Mutex::default() }
     }
 
-    /// Ends a call whose result carries its events. A call that is dropped instead leaves them in the journal.
+    /// Ends a call whose result carries its events. They stay in the journal on shutdown, or if the call is dropped.
     pub(super) fn finish(self) {
         if self.clients.shutdown.is_cancelled() {
             return;

@@ -99,7 +99,7 @@ impl Event<'_> {
     }
 }
 
-/// Converts every scalar to a string, as CloudFormation does.
+/// Converts booleans and numbers to strings, as CloudFormation does, and drops the null entries of objects.
 fn stringify(value: &Value) -> Json {
     match value.unsecret() {
         Value::Bool(boolean) => boolean.to_string().into(),

@@ -45,7 +45,7 @@ impl Definition {
         self.build(&[properties], 0)
     }
 
-    /// Builds metadata that declares the keys of `samples` at every depth.
+    /// Builds metadata that declares the keys of `samples`, down to [`MAX_INFERRED_DEPTH`].
     ///
     /// The lifecycle never adds an undeclared key to inputs or removes it from AWS, so the program owns only what it wrote.
     pub(super) fn metadata(&self, samples: &[&Map]) -> Result<Resource, Failure> {

@@ -1,7 +1,7 @@
 //! Implements `BucketObject`, which uploads a Pulumi asset or archive to S3.
 //!
-//! Every upload puts a unique write ID into the object's metadata, and the state records it. An object is overwritten or
-//! deleted only after a read has shown that ID, and on condition that its ETag is still the same.
+//! Every upload puts a unique write ID into the object's metadata, and the state records it. The current object is
+//! overwritten or deleted only after a read has shown it to be ours, and only with the ETag or version of that read.
 //!
 //! | module | purpose |
 //! |---|---|

@@ -12,7 +12,7 @@ use crate::model::requests::{ChangeKind, DiffResult};
 const MAX_NAME_LENGTH: usize = 64;
 const MAX_EXTENSION_LENGTH: usize = 16;
 
-/// Compares inputs with the state. Every change that is not a replacement uploads the content again.
+/// Compares inputs with the state. Every entry of `detailed` uploads the content again.
 pub(super) fn diff(state: &State, news: &Inputs, ignore_changes: &[String]) -> DiffResult {
     let State { location, record } = state;
     let mut detailed = BTreeMap::new();

@@ -190,7 +190,7 @@ mod tests {
         let mut strings = json!(["canary-1", "canary-2", "canary-1"]);
         redactor.hide(&mut strings);
         assert_eq!(strings, json!(["[secret 1]", "[secret 2]", "[secret 1]"]));
-        // Learning from redacted output leaves it unchanged.
+        // A secret that is learned again keeps its number.
         let mut again = json!({"a": secret(json!("canary-1"))});
         redactor.learn(&again);
         redactor.hide(&mut again);

@@ -45,8 +45,12 @@ impl LastWrite {
     ) -> Self {
         let object = Object::of(resource_type);
         let confirmed = news.iter().filter_map(|(name, input)| {
-            let before =
-                Before { input: olds.get(name), live: before.get(name), recorded: self.forms(name), resent: false };
+            let before = Before {
+                input: olds.get(name),
+                live: before.get(name),
+                recorded: self.confirmed_forms(name),
+                resent: false,
+            };
             Some((
                 name.clone(),
                 confirmed_value(Forms { input, output: after.get(name)? }, before, object.member(name).1),

@@ -153,18 +153,18 @@ impl LastWrite {
         self.confirmed.inputs.is_empty() && self.tentative.inputs.is_empty()
     }
 
-    fn forms(&self, name: &str) -> Option<Forms<'_>> {
+    fn confirmed_forms(&self, name: &str) -> Option<Forms<'_>> {
         self.confirmed.get(name)
     }
 
     /// The number of elements that a top-level list has in AWS beyond those that the program wrote.
     pub(crate) fn extra_elements(&self, name: &str) -> usize {
         let length = |value: &Value| value.unsecret().as_array().map_or(0, <[_]>::len);
-        self.forms(name).map_or(0, |forms| length(forms.output).saturating_sub(length(forms.input)))
+        self.confirmed_forms(name).map_or(0, |forms| length(forms.output).saturating_sub(length(forms.input)))
     }
 
     /// Returns `news` with the live tags that no program wrote, so that sending a changed tag list preserves them.
-    /// Returns `None` if there is nothing to add.
+    /// Returns `None` if the tags are unchanged, are not a list, or have no confirmed form.
     pub(crate) fn with_unowned_tags(
         &self,
         resource_type: ResourceType,
@@ -174,7 +174,7 @@ impl LastWrite {
     ) -> Option<Map> {
         let name = resource_type.tags()?.property;
         let place = Object::of(resource_type).member(name).1;
-        let forms = self.forms(name)?;
+        let forms = self.confirmed_forms(name)?;
         let none = Value::Array(Vec::new());
         let new_tags = news.get(name).unwrap_or(&none);
         if olds.get(name).is_some_and(|old| is_same(old, new_tags, place)) {
@@ -203,9 +203,9 @@ impl LastWrite {
     }
 }
 
-/// Whether a top-level property of `live` is equivalent to `value`.
-fn is_read_as(value: &Value, live: &Map, name: &str, object: Object) -> bool {
-    live.get(name).is_some_and(|actual| is_same(value, actual, object.member(name).1))
+/// Whether the top-level property `name` is equivalent to `value`.
+fn is_read_as(value: &Value, properties: &Map, name: &str, object: Object) -> bool {
+    properties.get(name).is_some_and(|actual| is_same(value, actual, object.member(name).1))
 }
 
 fn forget_resolved(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {

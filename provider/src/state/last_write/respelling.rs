@@ -15,7 +15,7 @@ use crate::state::secrets::secret_if;
 
 /// Returns `output` with the input restored wherever the output cannot be a respelling, an addition or a reordering.
 ///
-/// Immutable values are exempt: as drift, they would replace the resource after every refresh.
+/// Write-only values are exempt. So are immutable ones: as drift, they would replace the resource after every refresh.
 pub(super) fn plausible(resource_type: ResourceType, input: &Value, output: &Value, place: Place) -> Value {
     if place.is_immutable() || place.hidden() {
         return output.clone();
@@ -55,7 +55,7 @@ fn members(resource_type: ResourceType, inputs: &Map, outputs: &Map, shape: Shap
     form
 }
 
-/// Whether two scalars are different numbers, booleans or members of an enum.
+/// Whether two scalars are different numbers, booleans or members of an enum, unless AWS is known to adjust the value.
 pub(in crate::state) fn is_another_value(
     resource_type: ResourceType,
     input: &Value,

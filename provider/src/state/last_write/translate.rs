@@ -20,7 +20,7 @@ impl LastWrite {
         let object = Object::of(resource_type);
         let mut translated = Cow::Borrowed(live);
         for (name, current) in live {
-            if let Some(forms) = self.forms(name) {
+            if let Some(forms) = self.confirmed_forms(name) {
                 translated.to_mut().insert(name.clone(), value(forms, current, object.member(name).1));
             }
         }

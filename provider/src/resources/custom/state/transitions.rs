@@ -133,6 +133,7 @@ impl State {
     }
 
     /// Schedules the deletion of the resource that a response names, because it will not become the current one.
+    /// A log stream name in a failure names none.
     fn abandon(&mut self, request: &Request, response: &Response) {
         let is_success = response.status == Status::Success;
         if let Some(id) = response.physical_id.as_deref().filter(|id| is_success || !is_log_stream(id)) {
@@ -176,7 +177,7 @@ fn is_log_stream(id: &str) -> bool {
     rest.contains('[') && [year, month, day].iter().all(|part| part.parse::<u16>().is_ok())
 }
 
-/// Marks every scalar that contains a secret input.
+/// Marks every string or number that contains a secret input.
 fn mark_echoed_secrets(value: &mut Value, secrets: &Secrets) {
     let scalar = match value {
         Value::String(string) => serde_json::Value::from(string.as_str()),

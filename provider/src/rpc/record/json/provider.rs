@@ -54,7 +54,7 @@ impl ToJson for pb::GetSchemaRequest {
 
 impl ToJson for pb::GetSchemaResponse {
     fn to_json(&self) -> Json {
-        // The schema is large and constant.
+        // The schema is too large to log.
         Fields::default().text("schema", &format!("({} bytes)", self.schema.len())).done()
     }
 }
