@@ -94,14 +94,16 @@ pub fn shown_url(url: &str) -> String {
 
 /// Validates the scheme, host and port.
 fn check_url(service: &str, url: &str) -> Result<(), ConfigError> {
+    // An invalid URL has no reliable end of its password, as in `https://u:pa/ss@host`, so the last `@` counts.
+    let shown = match url.rsplit_once('@') {
+        Some((before, host)) => format!("{}…@{host}", before.find("://").map_or("", |at| &before[..at + 3])),
+        None => url.to_owned(),
+    };
+    let invalid = |what: &str| Err(shape_error(&format!("the URL of {service}, {shown:?}, {what}")));
     let lower = url.to_ascii_lowercase();
     let Some(rest) = lower.strip_prefix("http://").or_else(|| lower.strip_prefix("https://")) else {
-        return Err(shape_error(&format!(
-            "the URL of {service}, {:?}, must start with http:// or https://",
-            shown_url(url)
-        )));
+        return invalid("must start with http:// or https://");
     };
-    let invalid = |what: &str| Err(shape_error(&format!("the URL of {service}, {:?}, {what}", shown_url(url))));
     if !url.bytes().all(|byte| byte.is_ascii_graphic()) {
         return invalid("contains an invalid character");
     }
@@ -140,7 +142,7 @@ mod tests {
 
     #[test]
     fn url_passwords_are_redacted() {
-        for url in ["htp://u:canary@host", "http://u:canary@", "https://u:canary@/x@y"] {
+        for url in ["htp://u:canary@host", "http://u:canary@", "https://u:canary@/x@y", "https://u:x/canary@host"] {
             let error = read(&format!(r#"{{"sts":"{url}"}}"#), true).unwrap_err();
             assert!(!error.contains("canary") && error.contains("//…@"), "{error}");
         }
