@@ -3,7 +3,7 @@
 /// The key of the input checkpoint. The engine hides keys that start with two underscores from users.
 pub const INPUTS: &str = "__inputs";
 
-/// Marks an imported resource until its first update. Its write-only values are unknown rather than absent.
+/// Marks an import whose write-only values are unknown rather than absent, until its first successful update.
 pub const IMPORTED: &str = "__imported";
 
 /// Marks a checkpoint that an import read from AWS, until an update replaces it with a program's inputs.

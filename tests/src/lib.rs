@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `harness` | starts and drives the Pulumi CLI, the provider, the emulator and stubs |
 //! | `checks` | static checks of sources and traceability tables |
-//! | `scenarios` | the demo, benchmarks, fuzz targets, the lifecycle matrix, and chaos, kill, soak and migration tests |
+//! | `scenarios` | demos, benchmarks, fuzz targets and long-running tests, such as the lifecycle matrix |
 
 // Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
 #![cfg_attr(doc, doc(hidden))]

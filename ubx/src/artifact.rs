@@ -67,7 +67,7 @@ pub(crate) struct Provider {
 pub(crate) struct Vertex {
     /// The name, if it is a resource.
     pub resource: Option<String>,
-    /// Indexes into [`Manifest::graph`].
+    /// Its dependencies other than its provider, as indexes into [`Manifest::graph`].
     pub needs: BTreeSet<usize>,
 }
 
@@ -82,7 +82,7 @@ impl Artifact {
 }
 
 impl Manifest {
-    /// Converts resource names to URNs. Other targets are left to [`Self::resolve_targets`].
+    /// Converts resource names to URNs. Rejects wildcards, and leaves other targets to [`Self::resolve_targets`].
     pub(crate) fn target_urns(&self, targets: &[String]) -> Result<Vec<String>> {
         let resolve = |target: &String| match self.resources.get(target) {
             Some(token) => Ok(self.urn(target, token)),

@@ -14,7 +14,8 @@ use crate::state_keys;
 /// Marks the values in `live` whose inputs are secret.
 ///
 /// If a secret cannot be located, because the shape differs or a list element has no clear match, its container is
-/// marked. A secret missing from its key may have moved, so all new map entries and undeclared properties are marked.
+/// marked. A secret missing from its key may have moved, so new map entries (except ignored tags) and undeclared
+/// properties are marked.
 pub fn mark(inputs: &Map, live: &mut Map, object: Object) {
     for (name, input) in inputs {
         if let Some(actual) = live.get_mut(name) {

@@ -43,11 +43,11 @@ pub struct LoggedCall {
 /// An injected fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fault {
-    /// The call was throttled.
+    /// A call other than a status poll was throttled.
     Throttled,
     /// Accepted, and failed later.
     Failed,
-    /// A status poll failed.
+    /// A status poll failed or was throttled.
     PollFailed,
     /// An existing resource was reported as missing.
     NotFound,

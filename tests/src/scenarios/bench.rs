@@ -31,7 +31,7 @@ pub fn cpu_nanoseconds(pid: u32) -> u64 {
     threads.filter_map(Result::ok).filter_map(|thread| used(&thread.path())).sum()
 }
 
-/// The median, or 0 for no values.
+/// The median (the upper one of an even count), or 0 for no values.
 #[must_use]
 pub fn median(mut values: Vec<f64>) -> f64 {
     values.sort_by(f64::total_cmp);

@@ -26,11 +26,11 @@ pub struct Evidence {
     pub plans: Vec<(&'static str, Plan)>,
     /// The mutating Cloud Control calls of each step.
     pub mutations: Vec<(&'static str, Vec<LoggedCall>)>,
-    /// The exported state after each step that changed it.
+    /// The exported state after each `up`, by step.
     pub exports: Vec<(&'static str, Json)>,
-    /// All CLI output.
+    /// The output of every `up`, `refresh` and `destroy`.
     pub said: String,
-    /// The injected faults of each command.
+    /// The injected faults of each `up`, `refresh` and `destroy`.
     pub weather: Vec<FaultCounts>,
     /// The number of retried commands.
     pub repeated: usize,
@@ -68,7 +68,8 @@ pub fn run(listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
 /// Retries per command under fault injection.
 const MAX_RETRIES: usize = 3;
 
-/// Runs the demo with an emulator profile and seed. If the profile injects failures, failed commands are retried.
+/// Runs the demo with an emulator profile and seed. Failed commands are retried, unless the profile is `test`, `fast`
+/// or `realistic`.
 pub fn run_with_profile(profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
     run_steps(&STEPS, profile, seed, listener)
 }
@@ -98,13 +99,13 @@ fn run_steps(steps: &[Step], profile: &str, seed: u64, listener: &mut dyn FnMut(
 #[must_use]
 pub fn resources(export: &Json) -> Vec<Json> {
     let resources = export["deployment"]["resources"].as_array().map(Vec::as_slice).unwrap_or_default();
-    let ours = |resource: &Json| {
+    let comparable = |resource: &Json| {
         let fields = ["urn", "id", "inputs", "outputs"];
         let mut kept: Json = fields.iter().map(|field| ((*field).to_owned(), resource[field].clone())).collect();
         drop_ciphertexts(&mut kept);
         kept
     };
-    resources.iter().map(ours).collect()
+    resources.iter().map(comparable).collect()
 }
 
 /// Ciphertexts differ on every encryption, so they cannot be compared.

@@ -70,7 +70,7 @@ fn access(token: Option<&str>) -> Result<Access> {
     Access::new(token, TOKEN_VARIABLE).map_err(anyhow::Error::msg)
 }
 
-/// Serves while `task` runs. `task` receives the address and the token that a signal cancels.
+/// Serves while `task` runs. `task` receives the address and a `CancellationToken` that a signal cancels.
 async fn with_server(
     arguments: &Arguments,
     address: &str,

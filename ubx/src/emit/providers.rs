@@ -43,7 +43,8 @@ fn settings(program: &Program, config: &Expr) -> Settings {
     settings
 }
 
-/// Returns `None` for a value that is known only during the run, or that exceeds the budget.
+/// Returns `None` for a value that is known only during the run, is a string built from a secret, or exceeds the
+/// budget.
 fn evaluate(program: &Program, value: &Expr, budget: &mut usize) -> Option<Json> {
     *budget = budget.checked_sub(1)?;
     let mut child = |value: &Expr| evaluate(program, value, budget);

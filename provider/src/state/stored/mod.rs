@@ -33,7 +33,8 @@ pub(crate) struct StoredState {
     resource_type: ResourceType,
     /// The latest read, without reserved keys.
     outputs: Map,
-    /// The inputs that are known to be applied. `None` if neither the outputs nor the engine have any.
+    /// The inputs that are applied, unless `pending` or `unsent` says otherwise. `None` if neither the outputs nor the
+    /// engine have any.
     inputs: Option<Map>,
     origin: Origin,
     /// `None` if no write of this provider has recorded AWS's form of the inputs.
@@ -55,7 +56,7 @@ enum Origin {
     Program,
     /// An import read them from AWS, defaults included.
     Import,
-    /// A program has taken over an import, but no update has supplied the write-only values.
+    /// A program has taken over an import or `Engine` inputs, but no update has supplied the write-only values.
     ClaimedImport,
     /// The outputs have no checkpoint, so the engine's copy stands in. Its write-only values are unknown too.
     Engine,
@@ -117,7 +118,7 @@ impl StoredState {
         }
     }
 
-    /// Returns the outputs for the engine to store. A reserved key is omitted if it has its default.
+    /// Returns the outputs for the engine to store. Optional reserved keys are omitted if they have their default.
     pub(crate) fn serialize(self) -> Map {
         let Self {
             resource_type,

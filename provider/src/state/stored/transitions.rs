@@ -149,7 +149,7 @@ impl StoredState {
         self
     }
 
-    /// A read replaces the outputs and corrects the inputs. It settles everything except a failed create.
+    /// A read replaces the outputs and corrects the inputs. An open or failed create and unsent values stay unsettled.
     pub(crate) fn refreshed(self, live: Map) -> (Self, Refreshed) {
         let live = self.marked(live);
         let last_write = self.last_write(&live).without_resolved(self.resource_type, &live);
@@ -221,7 +221,7 @@ impl StoredState {
         self.compare(&self.last_write(&live), &live).inputs
     }
 
-    /// AWS's form of the inputs. `live` matters only if no read has followed the create.
+    /// AWS's form of the inputs. `live` matters only while the create is not complete.
     pub(crate) fn last_write(&self, live: &Map) -> LastWrite {
         let Some(inputs) = &self.inputs else { return LastWrite::default() };
         let recorded = self.last_write.clone();

@@ -1,4 +1,4 @@
-//! Admin API calls for the resources of one type.
+//! Admin API calls for the resources of one type, and raw AWS calls.
 
 use anyhow::{Result, anyhow, ensure};
 use serde_json::{Value as Json, json};

@@ -49,7 +49,7 @@ pub struct Measurement {
     pub cost: Cost,
     /// Cloud Control requests, including retries.
     pub requests: usize,
-    /// The requests that were throttled.
+    /// The requests that got an HTTP error, which these scenarios cause by throttling.
     pub throttled: usize,
     command: &'static str,
     /// The total duration of the stack's operations so far.

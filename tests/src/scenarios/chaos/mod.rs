@@ -89,7 +89,8 @@ impl Deployment {
         Ok(phase)
     }
 
-    /// Runs a command until it succeeds. A failed run must have an injected cause, and no run may orphan a resource.
+    /// Runs a command until it succeeds. A failed run must have an injected cause or advise recreating a half-created
+    /// resource, and no run may orphan a resource.
     fn repeat(&mut self, command: &[&str], phase: &mut Phase) -> Result<Snapshot> {
         loop {
             let output = self.sandbox.run(&[command, &["--yes", "--skip-preview", PARALLEL]].concat())?;

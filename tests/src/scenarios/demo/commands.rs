@@ -56,11 +56,11 @@ impl Demo<'_> {
 
     /// Prints the faults injected since the call log was cleared.
     fn print_faults(&mut self) -> Result<()> {
-        let weather = FaultCounts::of(&self.cloud.requests()?);
-        if weather != FaultCounts::default() {
-            self.print(&format!("   injected faults: {weather}"));
+        let faults = FaultCounts::of(&self.cloud.requests()?);
+        if faults != FaultCounts::default() {
+            self.print(&format!("   injected faults: {faults}"));
         }
-        self.evidence.weather.push(weather);
+        self.evidence.weather.push(faults);
         Ok(())
     }
 

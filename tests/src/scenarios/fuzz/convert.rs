@@ -6,7 +6,7 @@ use value::Value;
 
 use super::{documents, feature, size, thing};
 
-/// Converts each document in both directions. Panics if a desired state does not round-trip.
+/// Converts up to four documents in both directions. Panics if a desired state does not round-trip.
 pub fn run(data: &[u8]) -> u64 {
     let Some(resource) = thing::find(thing::TOKEN) else { return 0 };
     let mut behaviors = Vec::new();

@@ -1,4 +1,4 @@
-//! A resource type that uses every metadata feature.
+//! A resource type that uses many metadata features.
 
 use std::sync::OnceLock;
 
@@ -39,7 +39,7 @@ const TRANSFORMS: [(&str, &str); 6] = [
     ("version", "$join([$string(Version), \".*\"])"),
 ];
 
-/// The type's schema, which uses every keyword.
+/// The type's schema, which uses many validation keywords.
 pub fn schema(type_name: &str) -> Option<String> {
     (type_name == TYPE).then(|| SCHEMA.to_owned())
 }

@@ -46,7 +46,7 @@ fn rounds(random: &mut Random, switching: bool) -> Vec<Round> {
     let refreshes = pick(random, &[0, 10, 25]);
     let first_of_peer = random.below(COMMANDS - 2);
     let of_peer = first_of_peer..first_of_peer + 1 + random.below(3);
-    // Every stack has both kinds of interruption, early enough for consequences to show.
+    // Most stacks have both kinds of interruption, early enough for consequences to show.
     let (killed, ctrl_c) = (random.below(COMMANDS - 3), random.below(COMMANDS - 2));
     let mut rounds = Vec::new();
     for index in 0..COMMANDS {
@@ -85,7 +85,7 @@ fn rounds(random: &mut Random, switching: bool) -> Vec<Round> {
     rounds
 }
 
-/// The percentage of commands before which an event happens.
+/// The percentage of commands before which an event happens: `percent`, or 0 in about half of the histories.
 fn rate(random: &mut Random, percent: usize) -> usize {
     if chance(random, 45) { percent } else { 0 }
 }

@@ -7,7 +7,7 @@ use anyhow::{Context, Error, Result, bail};
 
 use super::kind::{Field, Kind, MAX_VALUE};
 
-/// Defines an enum whose variants are single words of the text form.
+/// Defines an enum whose variants each have a fixed string, usually a word of the text form.
 macro_rules! words {
     ($(#[$about:meta])* $name:ident { $($(#[$doc:meta])* $variant:ident = $word:literal,)* }) => {
         $(#[$about])*
@@ -49,7 +49,7 @@ words! {
     Fault {
         /// The handler fails without an effect.
         Fail = "fail",
-        /// The handler fails after it has applied only `key` and `number`.
+        /// The handler fails after it has applied only the required fields and `number`.
         Halfway = "fail-halfway",
         /// The handler fails after the whole effect.
         FailAfter = "fail-after",

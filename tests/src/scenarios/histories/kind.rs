@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 
 use super::history::words;
 
-/// The highest value of a field. Programs use the lower ones, so this one always differs from them.
+/// The highest value of a field. Generated edits use the lower ones, so this one always differs from them.
 pub(super) const MAX_VALUE: u8 = 4;
 /// The start of every secret value. The resource's logical name follows.
 pub(super) const SECRET: &str = "s3cr3t-";
@@ -144,7 +144,7 @@ pub(super) struct Subject {
 }
 
 impl Subject {
-    /// The logical name. Everything about the resource contains it, except for a VPC's id and range.
+    /// The logical name. The resource's secrets contain it, and so does its id unless it is a VPC.
     pub(super) fn name(self) -> String {
         format!("hx{:03}", self.index)
     }

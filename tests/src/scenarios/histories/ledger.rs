@@ -41,7 +41,7 @@ pub(super) struct Object {
     pub(super) is_unreadable: bool,
 }
 
-/// A request of the provider in the current command.
+/// A request of the provider that reached an object in the current command.
 #[derive(Debug)]
 pub(super) struct Write {
     pub(super) action: Action,
@@ -170,7 +170,8 @@ impl Ledger {
         cloud.remove(kind.type_name(), &object.id)
     }
 
-    /// Creates someone else's resource with this key, unless no provider could tell it from the stack's own.
+    /// Creates someone else's resource with this key, unless one exists already, the kind is custom, or no provider
+    /// could tell it from the stack's own.
     pub(super) fn add_foreign(&mut self, cloud: &Cloud, key: u8) -> Result<()> {
         let (subject, kind) = (self.subject, self.subject.kind);
         let name = subject.value(Field::Key, key);

@@ -1,4 +1,4 @@
-//! Runs one command of the Pulumi CLI for a stack, and interrupts it once every resource has finished or stalled.
+//! Runs one command of the Pulumi CLI for a stack. A planned interruption waits for resources to finish or stall.
 
 use std::path::Path;
 use std::time::{Duration, Instant};

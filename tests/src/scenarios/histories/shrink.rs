@@ -96,7 +96,7 @@ fn changed(history: &History, changes: &[Change]) -> History {
     History { kind: history.kind, steps: steps.into_iter().flatten().collect() }
 }
 
-/// The command with fewer flags.
+/// The command without its optional flags or, if it has none, without its `--replace` or `--target`.
 fn simplified(step: &Step) -> Option<Step> {
     let Step::Run(command, selection) = step else { return None };
     let mut flags = command.flags.clone();

@@ -63,7 +63,7 @@ pub(super) fn paths_of<const N: usize>(of: [(&str, &[&str]); N]) -> BTreeMap<Str
     of.into_iter().map(|(name, paths)| (name.to_owned(), owned(paths))).collect()
 }
 
-/// The paths of all patches by type, in order.
+/// The paths of all patches by type, sorted.
 pub(super) fn sent(mutations: &[LoggedCall]) -> BTreeMap<String, Vec<String>> {
     let mut sent: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for call in mutations {

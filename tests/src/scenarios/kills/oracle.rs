@@ -51,7 +51,7 @@ impl Snapshot {
         })
     }
 
-    /// The tokens of `step`'s requests whose outcome is not reflected in the state.
+    /// The tokens of `step`'s requests that have not failed and that the state does not reflect.
     pub fn unrecorded_requests(cloud: &Cloud, sandbox: &Sandbox, step: Step) -> Result<BTreeSet<String>> {
         let state = sandbox.state()?;
         let is_unrecorded = |request: &Request| {

@@ -16,7 +16,7 @@ pub enum Outcome {
     PickedUp,
     /// A resource is missing from the state, but its request token was reported.
     Named,
-    /// An unreported resource is missing from the state, or the state has a stale entry.
+    /// An unreported resource is missing from the state, or the state has a stale or duplicate entry.
     Lost,
 }
 
@@ -38,7 +38,7 @@ pub struct Tally {
     pub torn: usize,
     /// Runs that were killed or interrupted while foreign resources had their names, and that touched none of those.
     pub collisions: usize,
-    /// A description of each untracked resource or stale entry.
+    /// A description of each untracked resource and each stale or duplicate entry.
     pub stories: Vec<String>,
 }
 

@@ -11,7 +11,7 @@ use crate::harness::proxy::{Call, Listener, Phase, Verdict};
 /// The maximum delay of [`Moment::Later`].
 const MAX_DELAY: Duration = Duration::from_millis(50);
 
-/// Counts calls since it was set, and kills at the configured point.
+/// Counts Cloud Control calls since it was set, and kills at the configured point.
 #[derive(Default)]
 pub struct Trap {
     state: Mutex<State>,
@@ -52,7 +52,7 @@ impl Trap {
         self.lock().graceful = true;
     }
 
-    /// Sets the engine's process ID. Calls block until then.
+    /// Sets the engine's process ID. If a point is set, calls block until then.
     pub fn engine(&self, pid: u32) {
         self.lock().engine = Some(pid);
         self.changed.notify_all();

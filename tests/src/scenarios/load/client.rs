@@ -50,11 +50,11 @@ impl Client {
             let (name, value) = line.split_once(':')?;
             name.eq_ignore_ascii_case("content-length").then(|| value.trim().parse::<usize>().ok())?
         });
-        let whole = end + 4 + length.context("the response has no Content-Length")?;
-        while self.buffer.len() < whole {
+        let total = end + 4 + length.context("the response has no Content-Length")?;
+        while self.buffer.len() < total {
             let read = self.stream.read_buf(&mut self.buffer).await?;
             ensure!(read > 0, "the emulator closed the connection");
         }
-        Ok((status, String::from_utf8_lossy(self.buffer.get(end + 4..whole).unwrap_or_default()).into_owned()))
+        Ok((status, String::from_utf8_lossy(self.buffer.get(end + 4..total).unwrap_or_default()).into_owned()))
     }
 }

@@ -77,7 +77,7 @@ impl EmulatorProcess {
         Ok(EmulatorProcess { address: address.parse()?, process, ready })
     }
 
-    /// The memory of the process in KiB.
+    /// The resident memory of the process in KiB.
     #[must_use]
     pub fn memory_kib(&self) -> u64 {
         crate::scenarios::bench::memory_kib(self.process.id(), "VmRSS")

@@ -92,7 +92,7 @@ impl Lifecycle<'_> {
         Ok(Outcome::Passed)
     }
 
-    /// A refresh must not change the inputs, and a second one must change nothing.
+    /// A refresh must not change the inputs, and a second one must not change the outputs.
     fn refresh(&mut self) -> Result<Outcome> {
         let inputs = properties(self.state.inputs.as_ref())?;
         self.state = self.engine.read(&self.state)?;

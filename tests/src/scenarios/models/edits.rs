@@ -207,7 +207,7 @@ impl Node<'_> {
     }
 }
 
-/// Returns a copy of `element` in which all scalars outside of lists differ.
+/// Returns a copy of `element` in which the scalars outside of lists differ, where they can be varied.
 fn sibling(element: &Value, place: Place) -> Value {
     let shape = place.shape(element);
     let Value::Object(fields) = element else { return vary(element, place, 1).unwrap_or_else(|| element.clone()) };

@@ -11,7 +11,7 @@ use value::{Map, Value};
 
 use crate::harness::binaries::repository;
 
-/// No rule has more cases than this.
+/// The limit on the variants of one program.
 const MAX_VARIANTS: usize = 8;
 
 #[derive(Deserialize)]
@@ -74,7 +74,8 @@ fn unescaped(expression: &str) -> String {
     expression.replace("\\/", "/")
 }
 
-/// Returns one variant of `program` per case of the rule with the most cases.
+/// Returns the variants that differ from `program`: one with letter case swapped, then one per case of the largest
+/// rule.
 pub fn variants_of(rewrites: &Rewrites, resource: Resource, program: &Map) -> Vec<Map> {
     let mut found: Vec<(Vec<String>, Vec<Value>)> = Vec::new();
     for (path, expression) in resource.property_transforms() {

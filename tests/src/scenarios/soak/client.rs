@@ -41,7 +41,7 @@ impl Client {
         }
     }
 
-    /// The next number of a linear congruential generator; its upper half is random enough for choices.
+    /// A number below `below`, from the upper bits of a linear congruential generator.
     fn random_below(&mut self, below: u64) -> u64 {
         self.random = self.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.random >> 33) % below.max(1)

@@ -34,7 +34,7 @@ pub(super) struct World {
     pub(super) ledgers: Vec<Ledger>,
     /// Whether requests may stall, because the command is going to be interrupted.
     pub(super) stalls: bool,
-    /// The number of calls, apart from polls.
+    /// The number of Cloud Control and Lambda calls, apart from polls and cancellations.
     pub(super) activity: usize,
     /// The first failure of the gateway itself.
     pub(super) failure: Option<anyhow::Error>,
