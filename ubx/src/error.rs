@@ -42,7 +42,7 @@ impl Error {
         Self::Invalid { location: location.to_string(), reason: reason.to_string() }
     }
 
-    /// Reports an unknown name and suggests the closest known one.
+    /// Reports an unknown name and suggests a similar known one, if any.
     pub(crate) fn unknown<'a>(
         location: impl Display,
         noun: &str,

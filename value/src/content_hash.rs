@@ -22,7 +22,7 @@ pub fn asset_hash(asset: &Asset) -> Option<String> {
     }
 }
 
-/// Returns the hex hash of an archive of text assets, or the stored hash of a path or URI archive.
+/// Returns the hex hash of an archive of text assets, or the stored hash of a path, URI or elided archive.
 ///
 /// Returns `None` if a member is not text, or its name is non-ASCII or longer than 100 bytes.
 #[must_use]

@@ -1,7 +1,7 @@
 //! Equality in Pulumi's resource model.
 //!
-//! Unlike `==`, a missing property equals null, assets and archives compare by hash, references ignore the package
-//! version, and NaN equals itself (otherwise its diff would never go away).
+//! Unlike `==`, a missing property equals null, assets and archives compare by hash if both have one, references
+//! ignore the package version, and NaN equals itself (otherwise its diff would never go away).
 
 use std::cmp::Ordering;
 

@@ -16,7 +16,7 @@ pub enum Error {
     PathMismatch {
         /// The path up to the mismatch.
         path: String,
-        /// The expected and actual type.
+        /// The expected and actual type, or the length of the array.
         reason: String,
     },
     /// An invalid URN.

@@ -68,7 +68,7 @@ pub fn parse(text: &[u8]) -> Result<Value, Error> {
     Ok(value)
 }
 
-/// The JSON number for a double: an integer wherever that is exact, so that `3` is not written as `3.0`.
+/// The JSON number for a double: an integer if it is one that fits in 64 bits, so that `3` is not written as `3.0`.
 ///
 /// Returns `None` for NaN and the infinities, which JSON cannot express.
 pub fn number(value: f64) -> Option<Number> {

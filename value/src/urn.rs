@@ -99,7 +99,7 @@ impl Urn {
         self.type_token().starts_with(PROVIDER_TYPE_PREFIX)
     }
 
-    /// Whether the resource is a default provider created by the engine.
+    /// Whether the resource is a provider whose name starts with `default`, as those that the engine creates do.
     pub fn is_default_provider(&self) -> bool {
         self.is_provider() && self.name().starts_with("default")
     }

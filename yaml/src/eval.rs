@@ -124,7 +124,7 @@ struct Run<'a> {
     ctx: Context<'a>,
     registry: Rc<Registry>,
     logical_names: HashSet<&'a str>,
-    /// The value of each declaration that has succeeded. That of a resource is a reference.
+    /// The value of each declaration that has succeeded. Resources in it are references.
     values: Vec<OnceCell<Shared>>,
     /// Config or the inputs of a component, by local name.
     inputs: HashMap<&'a str, Shared>,

@@ -14,7 +14,8 @@ pub(crate) struct Marks {
     pub secret: bool,
     /// A part that was read is unknown.
     pub unknown: bool,
-    /// The value has a declared type: it comes from a provider or typed config, not from the spelling of a scalar.
+    /// The value has a declared type: it comes from a provider, typed config, an operator or a loop, not from the
+    /// spelling of a scalar.
     pub typed: bool,
     /// URNs of the resources that the value derives from.
     pub dependencies: BTreeSet<String>,

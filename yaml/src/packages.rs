@@ -56,7 +56,7 @@ pub(crate) struct Packages<'a> {
     named_types: Cache<DefinitionId, Ty>,
 }
 
-/// A package, which stays at its address in `Packages::loaded`, and a canonical token.
+/// A package, which stays at its address in `Packages::loaded` or `Packages::local`, and a canonical token.
 type DefinitionId = (*const LoadedPackage, String);
 
 type Cache<K, V> = RefCell<HashMap<K, V>>;

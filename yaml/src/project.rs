@@ -52,7 +52,7 @@ impl Project {
         Ok(Self { program, packages: declarations::find(directory, diagnostics)? })
     }
 
-    /// Merges the YAML files that are directly in `directory`.
+    /// Merges the `.yaml` files that are directly in `directory`.
     pub fn load_plugin(directory: &Path, diagnostics: &Diagnostics) -> Result<Self> {
         let mut program = Program::default();
         for path in list_directory(directory)?.iter().filter(|path| files::is_yaml(path)) {

@@ -17,7 +17,7 @@ pub(crate) struct ChildServer {
 }
 
 impl ChildServer {
-    /// Starts a program that prints its port. The error is the last line of its stderr.
+    /// Starts a program that prints its port. If it prints none, the error is the last line of its stderr.
     pub(crate) async fn start(command: &mut Command) -> Result<Self, String> {
         let mut process = spawn(command.kill_on_drop(true)).map_err(|error| error.to_string())?;
         let stderr = tokio::spawn(read_all(process.stderr.take()));

@@ -77,7 +77,7 @@ impl EngineEvent {
 }
 
 impl Diagnostic {
-    /// Returns the message, prefixed with the name of its resource.
+    /// Returns the message, prefixed with the name of its resource, if it has one other than the stack.
     pub(crate) fn text(&self) -> String {
         match Urn::parse(&self.urn).ok().filter(|urn| urn.type_token() != STACK_TYPE) {
             Some(urn) => format!("{}: {}", urn.name(), self.message.trim()),

@@ -143,7 +143,7 @@ impl Pending {
     }
 }
 
-/// Returns `None` for steps that the protocol cannot express, such as a refresh.
+/// Returns `None` for internal steps and those that the protocol cannot express, such as a refresh.
 fn operation(step: &Step) -> Option<Operation> {
     match step.op.as_str() {
         _ if step.is_internal() => None,

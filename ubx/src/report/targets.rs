@@ -16,7 +16,7 @@ impl Targets {
         Self { urns: urns.iter().cloned().collect(), skipped: BTreeSet::new() }
     }
 
-    /// Records the step if it is skipped.
+    /// Returns whether the step is skipped, and records it if so.
     pub(super) fn skips(&mut self, step: &Step) -> bool {
         let is_skipped =
             step.op == "same" && !step.is_internal() && !self.urns.is_empty() && !self.urns.contains(&step.urn);

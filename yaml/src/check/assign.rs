@@ -22,7 +22,7 @@ pub(super) struct Assignment<'c, 'a> {
 struct Site {
     span: Span,
     depth: usize,
-    /// The value is inside a list, map or variable, where the reference host does not check enums.
+    /// The value is inside a list, map, variable or function call, where the reference host does not check enums.
     indirect: bool,
 }
 

@@ -115,7 +115,8 @@ impl<'a> Checker<'a> {
         })
     }
 
-    /// The reference host checks no access inside a string and no step below a map, so problems there are warnings.
+    /// The reference host checks no access inside a string and no step below a map, so problems there are warnings,
+    /// unless the access starts at a loop variable.
     fn access(&self, access: &Access, in_template: bool) -> Inferred<'a> {
         let name = access.root.text.as_str();
         let mut value = match self.graph.lookup(name) {

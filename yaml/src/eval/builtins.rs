@@ -1,5 +1,5 @@
 //! Built-in functions. A result has the marks of everything in the arguments, and is unknown if any part is.
-//! Only `fn::secret` and `fn::unsecret` add or remove a mark.
+//! `fn::secret` and `fn::unsecret` add or remove a mark, and `fn::stackReference` adds those of the output it reads.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use unicode_segmentation::UnicodeSegmentation as _;

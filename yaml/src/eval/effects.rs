@@ -15,8 +15,8 @@ pub(crate) type Pending<'a, T> = LocalBoxFuture<'a, Outcome<T>>;
 #[derive(Debug, Clone)]
 pub(crate) enum Failure {
     Unreported(Diagnostic),
-    /// A failure of the engine, a provider, a file or a limit. `try` does not catch it, so that an outage cannot
-    /// select a fallback and thereby change a deployment.
+    /// A failure of the engine, a provider, a file or a limit, or `notImplemented`. `try` does not catch it, so that
+    /// an outage cannot select a fallback and thereby change a deployment.
     Fatal(Diagnostic),
     /// The cause is among the diagnostics, or the engine shows it itself.
     Reported,

@@ -1,6 +1,6 @@
 //! Immutable values that share their parts, so that memory does not grow with a value's size times its uses.
 //!
-//! Expressions produce these. A [`Value`] is a copy, which is only made for a request or a built-in function.
+//! Expressions produce these. A [`Value`] is a copy, made where one is needed, as for a request or a function.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

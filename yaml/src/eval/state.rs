@@ -18,7 +18,7 @@ pub(super) struct ResourceState {
     pub incomplete: bool,
     /// The resource is yet to be created, or it is a local component with such a child.
     pub pending: bool,
-    /// `None` for a resource that was declared elsewhere.
+    /// `None` for a resource that was declared elsewhere, or read by `fn::stackReference`.
     pub ty: Option<Rc<ResourceType>>,
     /// The provider or plugin that the resource was registered with, if known.
     pub route: Option<Route>,
@@ -49,7 +49,7 @@ impl Evaluator<'_> {
         self.registry.resources.borrow().get(urn).cloned()
     }
 
-    /// Returns the state behind a reference. That of a resource from another component is fetched from the engine.
+    /// Returns the state behind a reference. If this run has not stored it, it is fetched from the engine.
     pub(super) async fn state(&self, reference: &Reference, span: Span) -> Outcome<Rc<ResourceState>> {
         if let Some(state) = self.stored(&reference.urn) {
             return Ok(state);

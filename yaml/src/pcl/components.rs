@@ -112,7 +112,7 @@ fn token(name: &str) -> String {
     format!("{LOCAL_PACKAGE}:index:{name}")
 }
 
-/// Resolves `path` from `directory`, or returns `None` if it leaves the root.
+/// Resolves `path` from `directory`, or returns `None` if it is absolute or leaves the root.
 fn resolve(directory: &str, path: &str) -> Option<String> {
     let mut segments = Vec::new();
     for segment in directory.split('/').chain(path.split(['/', '\\'])) {

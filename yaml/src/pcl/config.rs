@@ -33,7 +33,7 @@ impl Translator<'_> {
     }
 }
 
-/// Returns the kind of a value that cannot be null.
+/// Returns the kind of a config value, which is unknown if it can be null.
 pub(super) fn kind(block: &Block) -> Kind {
     match config_type(written_type(block)).1 {
         _ if is_nullable(block) => Kind::Unknown,

@@ -119,7 +119,7 @@ impl Translator<'_> {
         Ok(Term::call(&name, Term::list(operands), Kind::Number))
     }
 
-    /// Translates `value.attribute[key]`, which is null if the key is missing.
+    /// Translates `value.attribute[key]`, which is null if the key is missing, except inside `try` and `can`.
     fn read_key(
         &mut self,
         value: &Expression,

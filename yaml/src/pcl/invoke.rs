@@ -11,7 +11,8 @@ use crate::packages::types::{FunctionType, Ty};
 type Fields = Vec<(&'static str, Term)>;
 
 impl Translator<'_> {
-    /// Translates `invoke(…)` or `call(…)`, or its property `selected`. Returns `None` for other functions.
+    /// Translates `invoke(…)` or `call(…)`, or its property `selected`. Returns `None` for other functions, and if the
+    /// result of an invoke may lack `selected`.
     pub(super) fn remote_call(&mut self, call: &FuncCall, selected: Option<&str>) -> Result<Option<Term>> {
         let arguments: Vec<_> = call.args.iter().collect();
         let (name, mut fields) = match (call.name.name.as_str(), arguments.as_slice()) {

@@ -104,7 +104,7 @@ impl Translator<'_> {
 
     /// Brings a loop variable into scope, named `hint` if that name is free.
     pub(super) fn push_local(&mut self, source_name: &str, hint: &str) {
-        // The name is not reserved, so that the next loop can use it again.
+        // These two names are not reserved, so that the next loop can use them again.
         let mut candidates = [hint.to_owned(), format!("{hint}2")].into_iter();
         let free = candidates.find(|name| self.names.is_free(name, &self.locals));
         let name = free.unwrap_or_else(|| self.names.add(hint, &self.locals));

@@ -84,7 +84,7 @@ impl Term {
     }
 }
 
-/// Doubles each `$` that would otherwise start a reference or an escape.
+/// Doubles every `$` if any of them would start a reference or an escape.
 pub(super) fn escape(text: &str) -> String {
     if text.contains("${") || text.contains("$$") { text.replace('$', "$$") } else { text.to_owned() }
 }

@@ -61,7 +61,7 @@ fn read_file(path: &Path, max_mebibytes: u64) -> io::Result<Vec<u8>> {
     fs::read(path)
 }
 
-/// The files of a deployment. A path may leave the project only if it is an absolute constant.
+/// The files of a deployment. By default, a path may leave the project only if it is an absolute constant.
 pub(crate) struct ProjectFiles<'a> {
     pub deployment: &'a Deployment,
     /// In a component plugin, the directory of the program that uses it.

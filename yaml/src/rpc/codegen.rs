@@ -28,7 +28,7 @@ pub(super) async fn generate_program(
     Ok(wire::GenerateProgramResponse { diagnostics: Vec::new(), source })
 }
 
-/// Returns errors as the status of the call, and logs warnings.
+/// Fails the call if there are errors, with them as its status if they fit. Otherwise logs the diagnostics.
 ///
 /// The response's own diagnostics are not used: `pulumi import` drops them all, and `pulumi convert` drops warnings
 /// and presents errors as a bug in the CLI.

@@ -44,7 +44,8 @@ impl Host {
     }
 }
 
-/// Fails only if the program cannot be read. `Run` reports the other errors, so they do not block other commands.
+/// Fails only if the program or its package declarations cannot be loaded. `Run` reports the other errors, so they do
+/// not block other commands.
 async fn required_packages(info: Option<wire::ProgramInfo>) -> Result<BTreeSet<Descriptor>, Status> {
     let info = info.unwrap_or_default();
     worker::run(async move || {

@@ -26,11 +26,11 @@ const PLUGIN_TIMEOUT: Duration = Duration::from_secs(120);
 /// schema on every run, which takes longer than the rest of a preview.
 const UNVERSIONED_PLUGINS: [&str; 1] = ["aws-native"];
 
-/// The source of schemas during a deployment.
+/// The source of schemas during a deployment or conversion.
 pub(super) struct Loader<'a> {
     /// The address of the engine's loader.
     pub address: &'a str,
-    /// The root of the project that is being deployed. A component does not know it.
+    /// The root of the project that is being deployed or converted. A component does not know it.
     pub project: Option<&'a Path>,
 }
 

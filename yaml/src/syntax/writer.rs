@@ -22,7 +22,7 @@ pub(crate) struct Item {
     pub value: Yaml,
     /// The text of the comment above the item. It may have several lines.
     pub comment: String,
-    /// Whether an empty line separates the item from the previous one.
+    /// Whether an empty line separates the item from the previous one. Only mappings use it.
     pub spaced: bool,
     /// The input that the item was generated from.
     pub origin: Option<Span>,
