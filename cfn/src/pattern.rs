@@ -36,6 +36,7 @@ pub fn samples<D: FnMut(usize) -> usize>(pattern: &str, min: usize, random: impl
         return Vec::new();
     }
     // Vary the length and the alternative, since other constraints may reject some candidates.
+    // Each pair is the number of repetitions beyond the minimum, and the index of the alternative.
     let attempts = [
         (0, 0),
         (1, 0),
@@ -79,7 +80,7 @@ impl<D: FnMut(usize) -> usize> Writer<D> {
         self.characters += 1;
     }
 
-    /// Appends a match for `node`, truncating at the limits.
+    /// Appends a match for `node`, truncating at the limits. Outermost repetitions run up to `extra` more times.
     fn write(&mut self, node: &Node, extra: usize) {
         if self.is_full() {
             return;
@@ -153,7 +154,7 @@ impl Parser<'_> {
         Some(Node::Sequence(nodes))
     }
 
-    /// Parses a group, starting after its `(`. Returns `Some(None)` for lookaround.
+    /// Parses a group, starting after its `(`. Returns `Some(None)` for lookaround and inline flags.
     fn group(&mut self, depth: usize) -> Option<Option<Node>> {
         let mut is_look_around = false;
         if self.rest.next_if_eq(&'?').is_some() {
@@ -190,23 +191,23 @@ impl Parser<'_> {
                 }
                 let (min, max) = text.split_once(',').unwrap_or((&text, &text));
                 let min = min.trim().parse().unwrap_or(0);
-                self.skip_mode();
+                self.skip_modifiers();
                 let max = max.trim().parse().unwrap_or(usize::MAX);
                 return Some(Node::Repeat { node: Box::new(node), min, max });
             }
             _ => return Some(node),
         };
         self.rest.next();
-        self.skip_mode();
+        self.skip_modifiers();
         Some(Node::Repeat { node: Box::new(node), min, max })
     }
 
     /// Skips lazy and possessive modifiers.
-    fn skip_mode(&mut self) {
+    fn skip_modifiers(&mut self) {
         while self.rest.next_if(|c| *c == '?' || *c == '+').is_some() {}
     }
 
-    /// The characters that an escape matches. Empty for an anchor.
+    /// Candidate characters for an escape; a class is only approximated. Empty for an anchor.
     fn escape(&mut self) -> Option<Vec<char>> {
         Some(match self.rest.next()? {
             'd' => ('0'..='9').collect(),
@@ -290,10 +291,10 @@ mod tests {
     use super::*;
 
     fn random(attempt: usize) -> impl FnMut(usize) -> usize {
-        let mut branch = attempt;
+        let mut counter = attempt;
         move |limit| {
-            branch += 1;
-            branch.checked_rem(limit).unwrap_or_default()
+            counter += 1;
+            counter.checked_rem(limit).unwrap_or_default()
         }
     }
 
@@ -314,7 +315,7 @@ mod tests {
             let samples = samples(pattern, 0, random);
             let matching = samples
                 .iter()
-                .filter(|text| compiled.as_ref().and_then(|found| found.is_found(text)) == Some(true))
+                .filter(|text| compiled.as_ref().and_then(|matcher| matcher.is_found(text)) == Some(true))
                 .count();
             assert!(matching >= samples.len().min(6), "{pattern}: {samples:?}");
             assert!(!samples.is_empty(), "{pattern}");

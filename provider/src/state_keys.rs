@@ -3,7 +3,7 @@
 /// The key of the input checkpoint. The engine hides keys that start with two underscores from users.
 pub const INPUTS: &str = "__inputs";
 
-/// Marks an imported resource until its first update. Its write-only values are unknown rather than absent.
+/// Marks an import whose write-only values are unknown rather than absent, until its first successful update.
 pub const IMPORTED: &str = "__imported";
 
 /// Marks a checkpoint that an import read from AWS, until an update replaces it with a program's inputs.
@@ -18,7 +18,7 @@ pub(crate) const LAST_WRITE: &str = "__lastWrite";
 /// The key of the values that a read should return although the outputs lack them.
 pub(crate) const EXPECTED: &str = "__expected";
 
-/// The key of a write that failed or whose end nothing has observed.
+/// The key of a write that failed or whose outcome is unknown.
 pub(crate) const PENDING: &str = "__pending";
 
 /// The key of the time of a create that may have overwritten a resource with the same identifier.

@@ -2,6 +2,12 @@
 //!
 //! Each declaration is a future that starts when its dependencies have finished, so independent resources register
 //! concurrently and expressions only see resolved values. The dependents of a failed declaration never start.
+//!
+//! Resolved does not mean known: in a preview, a resource that is yet to be created has unknown outputs. Every
+//! operation must also pass on whether its operands were secret and which resources they came from, because the engine
+//! learns both only from the request. For example, `"https://${db.host}"` starts after `db` has registered. In the
+//! first preview it is unknown, and in a deployment it is a string, secret if `host` is. Either way it depends on `db`,
+//! and so does a resource that uses it. [`Marks`] carries these facts.
 
 mod access;
 mod builtins;
@@ -118,7 +124,7 @@ struct Run<'a> {
     ctx: Context<'a>,
     registry: Rc<Registry>,
     logical_names: HashSet<&'a str>,
-    /// The value of each declaration that has succeeded. That of a resource is a reference.
+    /// The value of each declaration that has succeeded. Resources in it are references.
     values: Vec<OnceCell<Shared>>,
     /// Config or the inputs of a component, by local name.
     inputs: HashMap<&'a str, Shared>,
@@ -180,7 +186,9 @@ impl<'a> Evaluator<'a> {
         let mut waiting_for: Vec<_> = graph.dependencies.iter().map(BTreeMap::len).collect();
         let mut dependents = vec![Vec::new(); waiting_for.len()];
         for &index in &graph.order {
-            graph.dependencies[index].keys().for_each(|dependency| dependents[*dependency].push(index));
+            for &dependency in graph.dependencies[index].keys() {
+                dependents[dependency].push(index);
+            }
         }
         let start = |index: usize| async move { (index, self.declaration(&graph.body.declarations[index]).await) };
         let ready = graph.order.iter().copied().filter(|index| waiting_for[*index] == 0);
@@ -191,7 +199,9 @@ impl<'a> Evaluator<'a> {
                     self.values[index].get_or_init(|| value);
                     for &dependent in &dependents[index] {
                         waiting_for[dependent] -= 1;
-                        running.extend((waiting_for[dependent] == 0).then(|| start(dependent)));
+                        if waiting_for[dependent] == 0 {
+                            running.push(start(dependent));
+                        }
                     }
                 }
                 Err(failure) => failure.report(self.ctx.diagnostics),

@@ -56,7 +56,7 @@ pub(crate) struct Packages<'a> {
     named_types: Cache<DefinitionId, Ty>,
 }
 
-/// A package, which stays at its address in `Packages::loaded`, and a canonical token.
+/// A package, which stays at its address in `Packages::loaded` or `Packages::local`, and a canonical token.
 type DefinitionId = (*const LoadedPackage, String);
 
 type Cache<K, V> = RefCell<HashMap<K, V>>;
@@ -90,7 +90,7 @@ impl<'a> Packages<'a> {
         Ok(Self { local: has_components.then(|| Rc::new(LoadedPackage { descriptor, schema })), ..self })
     }
 
-    /// Whether `target` is one of the program's own components, or a misspelling of one.
+    /// Returns the package of the program's own components if `target` is one of them, or a misspelling of one.
     fn local_package(&self, target: &Target) -> Option<&Rc<LoadedPackage>> {
         self.local.as_ref().filter(|_| target.component.is_some() || target.package() == LOCAL_PACKAGE)
     }

@@ -67,8 +67,8 @@ pub fn fetch(workspace: &Workspace, console: &Console, input: &InputArgs) -> Res
         false => console.summary(&format!("the pinned schemas are in {} already", folder.display())),
     }
     let documentation = documentation::load(workspace, console, input)?;
-    if let Some(remark) = documentation.remark {
-        console.summary(&remark);
+    if let Some(warning) = documentation.warning {
+        console.summary(&warning);
     }
     Ok(())
 }
@@ -78,7 +78,7 @@ pub fn accept(workspace: &Workspace, console: &Console, input: &InputArgs) -> Re
     generate(workspace, console, input, &Options { accept: true, ..Options::default() })
 }
 
-/// Writes the `generated` crate, unless its inputs and outputs are unchanged since the last run.
+/// Writes the `generated` crate. A plain run is skipped if its inputs and outputs are unchanged since the last one.
 pub fn generate(workspace: &Workspace, console: &Console, input: &InputArgs, options: &Options) -> Result<()> {
     let generated = workspace.generated();
     let dest = Destination { folder: options.out.as_deref().unwrap_or(&generated), checkout: workspace.root() };
@@ -136,15 +136,17 @@ impl Job<'_> {
     fn fetch(&self, selection: &Selection, cache: &mut Cache<'_>) -> Result<Documentation> {
         let Self { workspace, console, input, stages, .. } = self;
         let ensure = || pipeline::ensure_pinned(workspace, console, selection);
-        let schemas = stages.stage("verify the pinned schemas", ensure, |_| 0)?;
+        let schema_download = stages.stage("verify the pinned schemas", ensure, |_| 0)?;
         let load = || documentation::load(workspace, console, input);
         let documentation = stages.stage("read the documentation", load, |_| 0)?;
-        if schemas == Download::Fetched || documentation.ready == Download::Fetched {
+        if schema_download == Download::Fetched || documentation.download == Download::Fetched {
             cache.rescan(workspace, input)?;
         }
-        if let Some(remark) = &documentation.remark {
+        if let Some(warning) = &documentation.warning {
             if self.options.strict {
-                bail!("{remark}; --strict forbids that, nothing was written. Make it available, or use --without-docs");
+                bail!(
+                    "{warning}; --strict forbids that, nothing was written. Make it available, or use --without-docs"
+                );
             }
             // Retry the download on the next run.
             cache.disable();
@@ -218,7 +220,7 @@ impl Job<'_> {
         Ok(())
     }
 
-    /// Reads and verifies the name lock. Also returns its digest, to detect a concurrent `accept`.
+    /// Reads the name lock and, for the pinned schemas, verifies it. Its digest detects a concurrent `accept`.
     fn load_names(&self) -> Result<(Option<NameLock>, Option<names::Digest>)> {
         let may_race = self.writes_checkout() && self.dest.folder.join("report").is_dir();
         let _lock = may_race.then(|| ownership::lock(self.dest.folder, self.console)).transpose()?;

@@ -81,7 +81,7 @@ impl Admin {
     /// operations. A rule without an id is identified by its 1-based position.
     pub fn unreachable_rules(&self, rules: &[Rule]) -> Vec<String> {
         let names: Vec<String> =
-            (1..).zip(rules).map(|(location, rule)| rule.id.clone().unwrap_or_else(|| format!("{location}"))).collect();
+            (1..).zip(rules).map(|(position, rule)| rule.id.clone().unwrap_or_else(|| format!("{position}"))).collect();
         let named = names.iter().map(String::as_str).zip(rules);
         unreachable_rules::warnings(&self.core.library(), named)
     }
@@ -125,7 +125,8 @@ impl Admin {
     ///
     /// # Errors
     ///
-    /// [`AdminError::NotFound`] for an unknown token; [`AdminError::Impossible`] if the request has finished.
+    /// [`AdminError::NotFound`] for an unknown token; [`AdminError::Impossible`] if the request has finished, or on an
+    /// attempt to fail one that is being cancelled.
     pub fn drive(&self, token: &str, action: &RequestAction) -> Result<RequestView, AdminError> {
         let mut txn = self.core.txn();
         let missing = || AdminError::NotFound { what: format!("request {token}") };
@@ -138,13 +139,15 @@ impl Admin {
             let reason = format!("request {token} is being cancelled; it can be completed but not failed");
             return Err(AdminError::Impossible { reason });
         }
-        let at = request.token;
+        let parsed_token = request.token;
         match action {
-            RequestAction::Release => lifecycle::release(&mut txn, at),
-            RequestAction::Complete => lifecycle::complete(&mut txn, at, None),
-            RequestAction::Fail(code, message) => lifecycle::complete(&mut txn, at, Some((*code, message.clone()))),
+            RequestAction::Release => lifecycle::release(&mut txn, parsed_token),
+            RequestAction::Complete => lifecycle::complete(&mut txn, parsed_token, None),
+            RequestAction::Fail(code, message) => {
+                lifecycle::complete(&mut txn, parsed_token, Some((*code, message.clone())))
+            }
         }
-        let request = txn.request_at(at).ok_or_else(missing)?;
+        let request = txn.request_at(parsed_token).ok_or_else(missing)?;
         Ok(self.request_view(request, txn.now()))
     }
 }

@@ -33,6 +33,7 @@ impl Stage {
         }
     }
 
+    /// The stage's part of a subject digest. Changing a name changes seeded faults and breaks the replay of old logs.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Stage::Connection => "wire",
@@ -54,7 +55,7 @@ impl Stage {
 }
 
 impl Action {
-    /// Whether the action applies at a stage of an operation.
+    /// Whether the action applies at a stage, given that the operation passes through it.
     pub(crate) fn applies_at(&self, stage: Stage, operation: &str) -> bool {
         let creates = operation == "CreateResource";
         let writes = creates || operation == "UpdateResource";

@@ -40,7 +40,7 @@ fn at(resource: &ResourceType, node: &Value, value: &mut Value, depth: usize) {
     }
 }
 
-/// Returns the schema of a map's values.
+/// Returns the schema of a map's values. Of several patterns, the first is used for every key.
 fn entry<'n>(resource: &'n ResourceType, node: &'n Value) -> Option<&'n Value> {
     let patterns = resource.keyword(node, "patternProperties").and_then(Value::as_object);
     let by_pattern = patterns.and_then(|patterns| patterns.values().next());
@@ -77,8 +77,8 @@ fn scalar(types: &Value, value: &Value) -> Option<Value> {
             Some(Value::from(float as i64))
         }
         ("number", Value::String(text)) => {
-            let whole = text.parse::<i64>().ok().map(Value::from);
-            whole.or_else(|| text.parse::<f64>().ok().and_then(Number::from_f64).map(Value::Number))
+            let integer = text.parse::<i64>().ok().map(Value::from);
+            integer.or_else(|| text.parse::<f64>().ok().and_then(Number::from_f64).map(Value::Number))
         }
         _ => None,
     })

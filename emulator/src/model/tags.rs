@@ -14,8 +14,8 @@ pub(crate) const RESERVED_TAG_MESSAGE: &str =
 
 pub(crate) fn location(resource: &ResourceType) -> Option<InstancePath> {
     let tagging = resource.schema.get("tagging");
-    let named = tagging.and_then(|tagging| tagging.get("tagProperty")?.as_str()).unwrap_or("/properties/Tags");
-    let path = InstancePath::parse(named)?;
+    let pointer = tagging.and_then(|tagging| tagging.get("tagProperty")?.as_str()).unwrap_or("/properties/Tags");
+    let path = InstancePath::parse(pointer)?;
     resource.node(&path).is_some().then_some(path)
 }
 
@@ -48,16 +48,16 @@ fn reserved(tags: &Value) -> Map<String, Value> {
 /// Whether `model` adds or changes a system tag relative to `known`.
 pub(crate) fn sets_reserved(resource: &ResourceType, known: &Value, model: &Value) -> bool {
     let Some(path) = location(resource) else { return false };
-    let of = |model: &Value| path.get(model).map(reserved).unwrap_or_default();
-    let known = of(known);
-    of(model).iter().any(|(name, value)| known.get(name) != Some(value))
+    let reserved_in = |model: &Value| path.get(model).map(reserved).unwrap_or_default();
+    let known = reserved_in(known);
+    reserved_in(model).iter().any(|(name, value)| known.get(name) != Some(value))
 }
 
-/// Adds the emulator's system tag, if the type supports system tags.
+/// Adds the emulator's system tag, if the type supports system tags in a map or a list of `Key` and `Value`.
 pub(crate) fn add_system_tag(resource: &ResourceType, model: &mut Value, request: &str) {
     let Some(path) = location(resource).filter(|_| has_system_tags(resource)) else { return };
     let is_list = resource.node(&path).and_then(|node| resource.keyword(node, "type")) == Some(&json!("array"));
-    if is_list && !has_keys(resource, &path) {
+    if is_list && !has_key_and_value(resource, &path) {
         return;
     }
     let mut tags = path.get(model).cloned().unwrap_or_else(|| if is_list { json!([]) } else { json!({}) });
@@ -72,7 +72,7 @@ pub(crate) fn add_system_tag(resource: &ResourceType, model: &mut Value, request
 }
 
 /// Whether the elements of the tag list have `Key` and `Value` properties.
-fn has_keys(resource: &ResourceType, path: &InstancePath) -> bool {
+fn has_key_and_value(resource: &ResourceType, path: &InstancePath) -> bool {
     let element = resource.node(path).and_then(|node| resource.keyword(node, "items"));
     let properties = element.and_then(|element| resource.keyword(element, "properties"));
     properties.is_some_and(|properties| properties.get("Key").is_some() && properties.get("Value").is_some())
@@ -82,8 +82,8 @@ fn has_keys(resource: &ResourceType, path: &InstancePath) -> bool {
 pub(crate) fn restore_reserved(resource: &ResourceType, current: &Value, updated: &mut Value) {
     let Some(path) = location(resource) else { return };
     let known = path.get(current).map(reserved).unwrap_or_default();
-    let there = path.get(updated).map(reserved).unwrap_or_default();
-    let missing: Vec<(String, Value)> = known.into_iter().filter(|(name, _)| !there.contains_key(name)).collect();
+    let remaining = path.get(updated).map(reserved).unwrap_or_default();
+    let missing: Vec<(String, Value)> = known.into_iter().filter(|(name, _)| !remaining.contains_key(name)).collect();
     if missing.is_empty() {
         return;
     }

@@ -131,7 +131,7 @@ pub(crate) struct TypeBuilder<'a> {
     /// Annotations for descriptions.
     pub(crate) marks: Marks,
     /// Types of the resources before this one.
-    published: &'a BTreeMap<Token, TypeDefinition>,
+    earlier_types: &'a BTreeMap<Token, TypeDefinition>,
     /// This resource's types, added to the package only if lowering succeeds.
     pub(crate) registered: BTreeMap<Token, Registered>,
     /// Object types by the definition that they come from.
@@ -161,7 +161,7 @@ impl<'a> TypeBuilder<'a> {
         names: &'a Names,
         resolver: &'a Resolver<'a>,
         baseline: &'a Baseline,
-        published: &'a BTreeMap<Token, TypeDefinition>,
+        earlier_types: &'a BTreeMap<Token, TypeDefinition>,
     ) -> TypeBuilder<'a> {
         TypeBuilder {
             schema,
@@ -172,7 +172,7 @@ impl<'a> TypeBuilder<'a> {
             restored: HashMap::new(),
             successors: HashMap::new(),
             marks: Marks::new(schema),
-            published,
+            earlier_types,
             registered: BTreeMap::new(),
             by_definition: HashMap::new(),
             by_token: HashMap::new(),
@@ -262,8 +262,8 @@ impl<'a> TypeBuilder<'a> {
                 Some(mut merged) => {
                     self.note(Rule::MergedAlternatives);
                     // Add the properties of alternatives that are references.
-                    let whole = with_members_of_alternatives(definition, schema);
-                    for (name, node) in whole.properties.iter() {
+                    let with_alternatives = with_members_of_alternatives(definition, schema);
+                    for (name, node) in with_alternatives.properties.iter() {
                         if merged.properties.contains(name) {
                             continue;
                         }
@@ -325,13 +325,14 @@ impl<'a> TypeBuilder<'a> {
         typed
     }
 
-    /// Names a definition's type. The resource name is prepended unless it is already there or would cause a collision.
+    /// Names a definition's type, from `DEFINITION_NAMES` if it is listed. Otherwise the resource name is prepended
+    /// unless it is already there or would cause a collision.
     fn definition_type_name(&self, parent: &str, definition: &str) -> (String, Rule) {
         let type_name = self.schema.type_name.as_str();
-        let exception = DEFINITION_NAMES.iter().find(|(in_type, under, name, ..)| {
+        let exception = DEFINITION_NAMES.iter().find(|(in_type, prefix, name, ..)| {
             *name == definition
                 && (in_type.is_empty() || *in_type == type_name)
-                && (under.is_empty() || *under == parent)
+                && (prefix.is_empty() || *prefix == parent)
         });
         if let Some((.., name, _)) = exception {
             return (cfn::naming::lower_acronyms(name).into_owned(), Rule::DefinitionException);
@@ -399,7 +400,7 @@ impl<'a> TypeBuilder<'a> {
     /// Finds a type registered by this or an earlier resource.
     pub(crate) fn lookup(&self, token: &str) -> Option<&TypeDefinition> {
         let own = self.registered.get(token).map(|registered| &registered.definition);
-        own.or_else(|| self.published.get(token))
+        own.or_else(|| self.earlier_types.get(token))
     }
 }
 
@@ -409,7 +410,7 @@ fn nests_too_deep(value: &TypeSpec) -> bool {
     matches!(value, TypeSpec::Array(_) | TypeSpec::Map(_)) && !is_primitive_collection(value, 2)
 }
 
-/// Erases object types under a package type of `any`, because SDKs do not translate their property names.
+/// Erases object and union types under a package type of `any`, because SDKs do not translate their property names.
 fn without_names(view: model::Type) -> model::Type {
     match view {
         model::Type::Array(element) => model::Type::Array(Box::new(without_names(*element))),

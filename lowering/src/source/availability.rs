@@ -26,8 +26,8 @@ impl Availability {
             availability.regions.push(region);
             for cfn_type in types {
                 let offered = availability.by_type.entry(cfn_type).or_insert_with(|| vec![false; count]);
-                if let Some(flag) = offered.get_mut(index) {
-                    *flag = true;
+                if let Some(is_offered) = offered.get_mut(index) {
+                    *is_offered = true;
                 }
             }
         }
@@ -53,19 +53,19 @@ impl Availability {
         self.offered(cfn_type)?.get(index).copied()
     }
 
-    /// Summarizes a type's regions as `everywhere`, `everywhere but …` or `only in …`, whichever is shortest.
+    /// Summarizes a type's regions as `everywhere`, `everywhere but …` or `only in …`, whichever lists the fewest.
     #[must_use]
     pub fn describe(&self, cfn_type: &str) -> Option<String> {
         let offered = self.offered(cfn_type)?;
-        let of = |wanted: bool| {
+        let regions_where = |wanted: bool| {
             let regions = self.regions.iter().zip(offered).filter(|(_, offered)| **offered == wanted);
             regions.map(|(region, _)| region.as_str()).collect::<Vec<_>>()
         };
-        let (yes, no) = (of(true), of(false));
-        Some(match (no.len(), yes.len()) {
-            (0, _) => format!("everywhere ({} regions)", yes.len()),
-            (absent, present) if absent < present => format!("everywhere but {}", no.join(", ")),
-            _ => format!("only in {}", yes.join(", ")),
+        let (available, unavailable) = (regions_where(true), regions_where(false));
+        Some(match (unavailable.len(), available.len()) {
+            (0, _) => format!("everywhere ({} regions)", available.len()),
+            (absent, present) if absent < present => format!("everywhere but {}", unavailable.join(", ")),
+            _ => format!("only in {}", available.join(", ")),
         })
     }
 

@@ -17,7 +17,7 @@ pub struct Merge {
 #[derive(Debug, Clone)]
 struct Occurrence {
     /// Fingerprint of the first source's schema.
-    contents: String,
+    fingerprint: String,
     sources: BTreeSet<usize>,
     differing: BTreeSet<usize>,
 }
@@ -72,16 +72,16 @@ impl Merge {
     }
 
     /// Records a type and its schema's fingerprint. Sources must be added in order. Returns whether this schema wins.
-    pub fn add(&mut self, source: usize, type_name: &str, contents: impl Into<String>) -> bool {
-        let contents = contents.into();
+    pub fn add(&mut self, source: usize, type_name: &str, fingerprint: impl Into<String>) -> bool {
+        let fingerprint = fingerprint.into();
         let occurrence = self.types.entry(type_name.to_owned()).or_insert_with(|| Occurrence {
-            contents: contents.clone(),
+            fingerprint: fingerprint.clone(),
             sources: BTreeSet::new(),
             differing: BTreeSet::new(),
         });
         occurrence.sources.insert(source);
         let is_used = occurrence.sources.first() == Some(&source);
-        if !is_used && occurrence.contents != contents {
+        if !is_used && occurrence.fingerprint != fingerprint {
             occurrence.differing.insert(source);
         }
         is_used
@@ -141,17 +141,17 @@ mod tests {
         assert!(!merge.add(2, "Differs", "1"));
         assert!(!merge.add(2, "Late", "2"));
 
-        let text = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
+        let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
         let differing = |type_name: &str, used: &str, otherwise: &[&str]| Differing {
             type_name: type_name.to_owned(),
             used: used.to_owned(),
-            otherwise: text(otherwise),
+            otherwise: owned(otherwise),
         };
         let expected = MergeReport {
-            sources: text(&["b", "a", "c"]),
+            sources: owned(&["b", "a", "c"]),
             types: 3,
             differing: vec![differing("Differs", "b", &["a"]), differing("Late", "a", &["c"])],
-            partial: vec![Partial { type_name: "Late".to_owned(), sources: text(&["a", "c"]) }],
+            partial: vec![Partial { type_name: "Late".to_owned(), sources: owned(&["a", "c"]) }],
         };
         assert_eq!(merge.report(), expected);
         assert_eq!(merge.types_by_source()[0], BTreeSet::from(["Differs".to_owned(), "Same".to_owned()]));

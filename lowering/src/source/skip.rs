@@ -40,7 +40,7 @@ pub enum SkipReason {
         /// The type or built-in token that has the name.
         first: String,
     },
-    /// The file cannot be read.
+    /// The file cannot be read, or describes a type that a standalone package cannot manage.
     #[error("{reason}")]
     Unavailable {
         /// The cause and a hint.
@@ -78,7 +78,7 @@ impl SkipReason {
         }
     }
 
-    /// Whether the schema is defective, as opposed to unsupported by Cloud Control.
+    /// Whether the schema is defective, as opposed to unlisted or unsupported by Cloud Control.
     pub fn is_defect(&self) -> bool {
         match self {
             SkipReason::NotProvisionable { .. } | SkipReason::NotListed => false,

@@ -25,13 +25,14 @@ enum Rule {
     Anyone,
     Owner { token_variable: &'static str },
     Token(Arc<str>),
-    Nobody(Status),
+    Reject(Status),
 }
 
 impl Access {
     pub(super) const ANYONE: Self = Self(Rule::Anyone);
 
-    /// With a token, accepts the calls that carry it. Without one, accepts the user of this process.
+    /// With a token, accepts the calls that carry it. Without one, accepts the user of this process or, over TCP
+    /// on systems other than Linux, any loopback caller.
     ///
     /// `token_variable` is the setting that messages refer to.
     ///
@@ -83,7 +84,7 @@ impl Access {
         if is_owner {
             return Self::ANYONE;
         }
-        Self(Rule::Nobody(Status::permission_denied(format!(
+        Self(Rule::Reject(Status::permission_denied(format!(
             "this server accepts only local calls from the user who started it; to accept others, start it with \
              {token_variable} and send that token"
         ))))
@@ -94,7 +95,7 @@ impl Access {
         match &self.0 {
             Rule::Anyone => Ok(()),
             Rule::Token(token) if bearer(headers).is_some_and(|sent| sent.ct_eq(token.as_bytes()).into()) => Ok(()),
-            Rule::Nobody(status) => Err(status.clone()),
+            Rule::Reject(status) => Err(status.clone()),
             Rule::Token(_) | Rule::Owner { .. } => Err(Status::unauthenticated(
                 "the token is missing or incorrect; send the server's token as `authorization: Bearer TOKEN`",
             )),

@@ -3,6 +3,10 @@
 //! Equal elements are paired by hash in linear time, and similar ones through an index of their scalars. The rest get a
 //! maximum bipartite matching within a budget, because a sparse element can match several others. If the greedy passes
 //! may have prevented a better result, all elements are matched again.
+//!
+//! For example, a live element may have extra properties, so the input `{port: 80}` matches both `{port: 80, cidr: a}`
+//! and `{port: 80, cidr: b}`. If it takes the first, the input `{cidr: a}` is left without a partner, although a
+//! pairing of both exists.
 
 use std::cell::Cell;
 use std::collections::HashMap;
@@ -10,7 +14,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use value::Value;
 
-/// The maximum number of pairwise element comparisons in one [`super::Comparison`].
+/// The maximum number of element comparisons for bipartite matching in one [`super::Comparison`].
 pub const BUDGET: usize = 65_536;
 
 /// Returns the matching index in `second` for each element of `first`. `eq` compares elements by index.
@@ -47,23 +51,23 @@ pub fn pair(
         return partners;
     }
     super::candidates::pair((first, &mut left), (second, &mut right), &mut partners, &eq);
-    complete(&mut partners, (&left, &right), budget, &eq);
+    add_maximum_matching(&mut partners, (&left, &right), budget, &eq);
     let found = partners.iter().flatten().count();
     if found < first.len().min(second.len()) {
         // Where absence equals a default, an equal partner may have been the wrong one.
         let all_left: Vec<usize> = (0..first.len()).filter(|index| known(&first[*index])).collect();
         let all_right: Vec<usize> = (0..second.len()).filter(|index| known(&second[*index])).collect();
-        let mut again = vec![None; first.len()];
-        complete(&mut again, (&all_left, &all_right), budget, &eq);
-        if again.iter().flatten().count() > found {
-            return again;
+        let mut rematched = vec![None; first.len()];
+        add_maximum_matching(&mut rematched, (&all_left, &all_right), budget, &eq);
+        if rematched.iter().flatten().count() > found {
+            return rematched;
         }
     }
     partners
 }
 
 /// Adds a maximum matching of the unpaired elements, if the budget allows.
-fn complete(
+fn add_maximum_matching(
     partners: &mut [Option<usize>],
     (left, right): (&[usize], &[usize]),
     budget: &Cell<usize>,
@@ -81,11 +85,11 @@ fn complete(
 }
 
 /// Matches each right-hand element using augmenting paths. `fits[l]` lists the candidates of `l`.
-fn maximum_matching(fits: &[Vec<usize>], right: usize) -> Vec<Option<usize>> {
-    let mut owners: Vec<Option<usize>> = vec![None; right];
+fn maximum_matching(fits: &[Vec<usize>], right_length: usize) -> Vec<Option<usize>> {
+    let mut owners: Vec<Option<usize>> = vec![None; right_length];
     for start in 0..fits.len() {
         // The path holds left-hand elements with their next candidate. An explicit stack avoids overflow on long lists.
-        let mut seen = vec![false; right];
+        let mut seen = vec![false; right_length];
         let mut path: Vec<(usize, usize)> = vec![(start, 0)];
         while let Some((left, next)) = path.last_mut() {
             let Some(candidate) = fits[*left].get(*next).copied() else {
@@ -154,7 +158,7 @@ mod tests {
         // An element with many candidates yields to one with a single candidate.
         check(json!([["x", "y"], ["x"]]), json!(["x", "y"]), &[Some(1), Some(0)]);
         check(json!([["x", "y"], ["y", "z"], ["x"]]), json!(["x", "y", "z"]), &[Some(1), Some(2), Some(0)]);
-        // Equal elements also yield if that pairs more.
+        // Equal elements stay paired if yielding would not pair more.
         check(json!([["x", "y"], "x"]), json!([["x", "y"], "x"]), &[Some(0), Some(1)]);
         check(json!(["x", ["x"]]), json!(["x", "y"]), &[Some(0), None]);
 

@@ -1,21 +1,19 @@
 //! Configuration errors.
 
-/// An invalid configuration. Messages start like the Go provider's, because scripts may match on them.
+const SET_REGION: &str = "run `pulumi config set aws-native:region <region>`, or set AWS_REGION";
+
+/// An invalid configuration.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ConfigError {
     /// Neither configuration, environment nor profile names a region.
-    #[error(
-        "missing required configuration key \"aws-native:region\":{REGION_DESCRIPTION}\n\tSet a value using the command \
-         `pulumi config set aws-native:region <value>`, or by setting the environment variables `AWS_REGION` or \
-         `AWS_DEFAULT_REGION`."
-    )]
+    #[error("no AWS region is set; {SET_REGION}")]
     MissingRegion,
-    /// Invalid JSON or a value of the wrong type.
+    /// Invalid JSON, a value of the wrong type, or an invalid endpoint or static key.
     #[error("failed to unmarshal '{key}' config: {reason}")]
     Shape {
         /// The path of the setting.
         key: String,
-        /// The expected and actual types.
+        /// The problem.
         reason: String,
     },
     /// An invalid or out-of-range integer.
@@ -52,7 +50,7 @@ pub enum ConfigError {
         /// The key.
         key: String,
     },
-    /// One of the three static keys without the others.
+    /// Static credentials that lack `accessKey` or `secretKey`.
     #[error(
         "{missing} is missing: static credentials require both accessKey and secretKey; set {missing}, or remove \
          the other keys to use a profile or the environment"
@@ -61,7 +59,7 @@ pub enum ConfigError {
         /// The absent key.
         missing: &'static str,
     },
-    /// A role to assume is incomplete or out of range.
+    /// The settings of a role to assume are incomplete, conflicting or out of range.
     #[error("{key}: {reason}")]
     AssumeRole {
         /// The key.
@@ -91,6 +89,12 @@ pub enum ConfigError {
     AccountNotAllowed(String),
 }
 
-/// The description of `region` in the package schema.
-pub const REGION_DESCRIPTION: &str =
-    "The region where AWS operations will take place. Examples are eu-east-1, eu-west-2, etc.";
+impl ConfigError {
+    /// The message of [`Self::MissingRegion`] with its cause, which the released variant has no field for.
+    pub(crate) fn missing_region_message(cause: &str) -> String {
+        format!("no AWS region is set: {cause}; {SET_REGION}")
+    }
+}
+
+/// A description of the `region` setting.
+pub const REGION_DESCRIPTION: &str = "The AWS region, for example `us-east-1`.";

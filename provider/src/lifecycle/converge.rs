@@ -24,7 +24,7 @@ pub(super) enum UpdateOutcome {
         /// The token of the request, if it may still be running.
         open_request: Option<String>,
     },
-    /// The patch does not apply, even after a second read. Nothing was sent.
+    /// The patch does not apply, even after a second read, so it was not sent.
     PatchError(PatchError),
     /// The second read failed.
     ReadFailed(CloudError),
@@ -48,17 +48,17 @@ pub(super) async fn converge<E>(
     mut model: Model,
     patch: impl Fn(&Model) -> Result<Vec<Json>, E>,
 ) -> Result<UpdateOutcome, E> {
-    let mut first = true;
+    let mut is_first_attempt = true;
     loop {
         let operations = patch(&model)?;
         if operations.is_empty() {
             return Ok(UpdateOutcome::Nothing(model));
         }
         if let Err(patch_error) = verify::applied(&model, &operations) {
-            if !first {
+            if !is_first_attempt {
                 return Ok(UpdateOutcome::PatchError(patch_error));
             }
-            first = false;
+            is_first_attempt = false;
             model = match cloud.find_resource(&calls.read.since(calls.started), calls.identifier).await {
                 Ok(Some(found)) => found.model,
                 Ok(None) => return Ok(UpdateOutcome::Gone),
@@ -72,11 +72,11 @@ pub(super) async fn converge<E>(
         }
         match cloud.update_tracked(&calls.update.since(calls.started), calls.identifier, &document).await {
             Ok(model) => return Ok(UpdateOutcome::Updated(model)),
-            Err((UpdateFailure { model: Some(now), unsettled: false, error }, _))
-                if first && now != model && is_missing_path(&error) =>
+            Err((UpdateFailure { model: Some(current), unsettled: false, error }, _))
+                if is_first_attempt && current != model && is_missing_path(&error) =>
             {
-                first = false;
-                model = now;
+                is_first_attempt = false;
+                model = current;
             }
             Err((failure, open_request)) => return Ok(UpdateOutcome::Failed { before: model, failure, open_request }),
         }
@@ -151,17 +151,17 @@ mod tests {
         CloudError::new(CloudErrorKind::Service { code: code.to_owned() }, message)
     }
 
-    fn refused(code: &str, message: &str, now: Option<Model>) -> Result<Model, UpdateFailure> {
+    fn rejected(code: &str, message: &str, now: Option<Model>) -> Result<Model, UpdateFailure> {
         Err(UpdateFailure { model: now, unsettled: false, error: error(code, message) })
     }
 
-    /// Removes `/A` unconditionally, which a real patch never does.
     async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> UpdateOutcome {
         let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets: None };
         let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
         converge(&Untracked(cloud), &calls, model, |model| Ok::<_, Infallible>(patch(model))).await.unwrap()
     }
 
+    /// Removes `/A` unconditionally, which a real patch never does.
     fn remove(_: &Model) -> Vec<Json> {
         vec![json!({"op": "remove", "path": "/A"})]
     }
@@ -223,7 +223,7 @@ mod tests {
             false => vec![json!({"op": "add", "path": "/A", "value": 2})],
         };
         let no_path = "Missing or invalid path: /A (noSuchPath in target)";
-        for (code, text, now, updates, sent) in [
+        for (code, text, now, retries, sent) in [
             ("ValidationException", no_path, Some(json!({"B": 1})), 1, 2),
             ("GeneralServiceException", no_path, Some(json!({"B": 1})), 1, 2),
             ("InvalidRequest", "no such path in target JSON document", Some(json!({"B": 1})), 1, 2),
@@ -237,13 +237,13 @@ mod tests {
             ("AccessDeniedException", no_path, Some(json!({"B": 1})), 0, 1),
         ] {
             let cloud = Script::default();
-            cloud.updates.lock().unwrap().push_back(refused(code, text, now.clone()));
+            cloud.updates.lock().unwrap().push_back(rejected(code, text, now.clone()));
             // A second conflict is reported.
-            cloud.updates.lock().unwrap().push_back(refused(code, no_path, Some(json!({"C": 1}))));
+            cloud.updates.lock().unwrap().push_back(rejected(code, no_path, Some(json!({"C": 1}))));
             let outcome = run(&cloud, json!({"A": 1}), set).await;
             assert_eq!(cloud.sent.lock().unwrap().len(), sent, "{code} {text} {now:?}");
             match outcome {
-                UpdateOutcome::Failed { before, .. } if updates == 1 => assert_eq!(Some(before), now),
+                UpdateOutcome::Failed { before, .. } if retries == 1 => assert_eq!(Some(before), now),
                 UpdateOutcome::Failed { before, .. } => assert_eq!(before, json!({"A": 1})),
                 UpdateOutcome::Nothing(model) => assert_eq!(model, json!({"A": 2})),
                 other => panic!("{other:?}"),

@@ -25,7 +25,7 @@ pub(super) struct Sides<'a> {
     pub(super) adoption: Option<Adoption>,
     /// The immutable properties from which `news` omits the program's nulls.
     pub(super) withheld_nulls: Vec<String>,
-    /// The default tags that `news` leaves as they are, because the tags are immutable.
+    /// The keys of the default tags whose changes `news` omits, because the tags are immutable.
     pub(super) withheld_tags: BTreeSet<String>,
     /// Whether the new inputs differ from those of the engine's last run.
     is_edit: bool,
@@ -36,12 +36,14 @@ impl<'a> Sides<'a> {
     pub(super) fn new(
         resource_type: ResourceType,
         urn: &Urn,
-        (olds, old_inputs): (&Map, Option<&Map>),
+        olds: &Map,
+        old_inputs: Option<&Map>,
         news: &'a Map,
         name: Option<NameOrigin>,
         ignore_changes: &[String],
     ) -> Self {
-        let (state, is_edit) = (StoredState::parse(resource_type, olds, old_inputs), old_inputs != Some(news));
+        let state = StoredState::parse(resource_type, olds, old_inputs);
+        let is_edit = old_inputs != Some(news);
         let outputs = state.outputs();
         let applied = state.inputs().filter(|_| state.is_unsettled()).map(|inputs| {
             let mut applied = state.applied(outputs);

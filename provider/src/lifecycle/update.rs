@@ -59,8 +59,16 @@ pub(crate) async fn update_with(
     cloud: &impl Tracking,
 ) -> Result<UpdateResult, Failure> {
     let resource = resource_type.resource;
-    let state = (&request.olds, request.old_inputs.as_ref());
-    let sides = Sides::new(resource_type, &request.urn, state, &request.news, name, &request.ignore_changes);
+    let old_inputs = request.old_inputs.as_ref();
+    let sides = Sides::new(
+        resource_type,
+        &request.urn,
+        &request.olds,
+        old_inputs,
+        &request.news,
+        name,
+        &request.ignore_changes,
+    );
     for warning in advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news) {
         cloud.control().warn(request.urn.as_str(), &warning).await;
     }
@@ -109,6 +117,7 @@ impl<T: Tracking> Updater<'_, T> {
         let applied = match state.is_unsettled() {
             true => {
                 let applied = state.applied(&before);
+                // The ignored paths take their values from `news`, so that drift there does not enter the patch.
                 ignore::reset(&self.request.ignore_changes, news, &applied).unwrap_or(applied)
             }
             false => stored,
@@ -156,9 +165,10 @@ impl<T: Tracking> Updater<'_, T> {
     async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<UpdateOutcome, Failure> {
         let (resource_type, resource) = (self.resource_type, self.resource_type.resource);
         let Write { applied, news, before } = write;
-        let with_tags = state.last_write(before).with_unowned_tags(resource_type, (applied, news), before);
+        let with_tags = state.last_write(before).with_unowned_tags(resource_type, applied, news, before);
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
         let options = Options { resend, schema: self.schema, ignore_changes: &self.request.ignore_changes };
+        // Only this task uses the set, but a `RefCell` would keep the future from being `Send`.
         let unreadable = Mutex::new(BTreeSet::new());
         let patch = |model: &Model| {
             let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };
@@ -187,19 +197,19 @@ impl<T: Tracking> Updater<'_, T> {
         let object = Object::of(self.resource_type);
         let mut repeats = 0;
         loop {
-            let own_forms = state.last_write(write.before).confirmed_by(object, write.applied, write.news, &after);
+            let normalized = state.last_write(write.before).confirmed_by(object, write.applied, write.news, &after);
             let updated = state.updated(write, after);
             let unapplied = Unapplied::of_update(write.applied, &updated, object);
-            let is_in_doubt = !unapplied.is_empty() || !own_forms.is_empty();
+            let is_in_doubt = !unapplied.is_empty() || !normalized.is_empty();
             if is_in_doubt
                 && self.cloud.may_read_again(repeats).await
-                && let Ok(again) = self.read().await.and_then(|model| self.live(&model))
+                && let Ok(reread) = self.read().await.and_then(|model| self.live(&model))
             {
-                (after, repeats) = (again, repeats + 1);
+                (after, repeats) = (reread, repeats + 1);
                 continue;
             }
             let warnings = advice::unapplied::warnings(&unapplied);
-            for warning in warnings.into_iter().chain(advice::unapplied::own_form(&own_forms)) {
+            for warning in warnings.into_iter().chain(advice::unapplied::own_form(&normalized)) {
                 self.cloud.control().warn(self.calls.update.urn, &warning).await;
             }
             return updated;

@@ -1,5 +1,8 @@
 //! Handles Check.
 
+use std::fs::File;
+use std::io::{self, Read as _};
+
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
 use protocol::pulumirpc::check_request::AutonamingOptions;
 use protocol::pulumirpc::check_request::autonaming_options::Mode;
@@ -25,7 +28,7 @@ impl Provider {
         let mut check = CheckRequest {
             urn,
             olds: match (kind, decode::field(&request.olds, decode::RECORDED, "malformed old inputs")) {
-                // Old inputs are essential only where they supply a generated name.
+                // A standard type needs old inputs only where they supply a generated name.
                 (Kind::Standard(resource_type), olds) if resource_type.auto_name().is_none() => {
                     olds.unwrap_or_default()
                 }
@@ -37,8 +40,11 @@ impl Provider {
         };
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
-        let failures =
-            if has_assets && !matches!(kind, Kind::Object) { assets::inline(&mut check.news) } else { Vec::new() };
+        let failures = if has_assets && !matches!(kind, Kind::Object) {
+            assets::inline(&mut check.news, read_asset)
+        } else {
+            Vec::new()
+        };
         let checked = match kind {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
             Kind::Standard(resource_type) => self.check_against_schema(resource_type, check),
@@ -59,7 +65,7 @@ impl Provider {
         let configured = self.run().configured.get();
         let schema = self.validator(*resource_type);
         let region = configured.as_ref().map(|configured| configured.session.region.as_str());
-        let offered_in = self.knowledge.elsewhere(*resource_type, region);
+        let offered_in = self.knowledge.alternative_regions(*resource_type, region);
         let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
         self.check_with(resource_type, check, Facts { schema: schema.as_deref(), absent })
     }
@@ -93,4 +99,10 @@ fn naming(options: AutonamingOptions) -> Result<EngineNaming, Status> {
         Err(_) => return Err(Status::invalid_argument(format!("unknown autonaming mode {}", options.mode))),
     };
     Ok(EngineNaming { proposed: options.proposed_name, mode })
+}
+
+fn read_asset(path: &str, max_bytes: u64) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    File::open(path)?.take(max_bytes).read_to_end(&mut bytes)?;
+    Ok(bytes)
 }

@@ -11,10 +11,10 @@ use super::{Cloud, Provider, decode, diff, pb, status};
 use crate::aws::cloud_control::failure::Location;
 use crate::aws::cloud_control::sdk::SdkApi;
 use crate::aws::cloud_control::tap::Tapped;
-use crate::aws::identity;
+use crate::aws::identity::{self, IdentityError};
 use crate::aws::journal::{self, Journal, Place};
 use crate::aws::services::Services;
-use crate::config::{self, Configuration, Connection, region};
+use crate::config::{self, ConfigError, Configuration, Connection, region};
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -24,7 +24,7 @@ impl Provider {
         let mut warnings = config::warnings(&news);
         warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
         self.warn(&request.urn, &warnings).await;
-        // Return the inputs unchanged, to preserve settings that this version does not know.
+        // Return the raw inputs, not the parsed ones, to preserve settings that this version does not know.
         let inputs = failures.is_empty().then(|| inputs.unwrap_or_default());
         Ok(pb::CheckResponse { inputs, failures })
     }
@@ -61,15 +61,16 @@ impl Provider {
 
         // A new provider's ID is unknown in a preview. The empty ID matches no journal entry.
         let unknown = value::Unknown::String.sentinel();
-        let provider = request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
+        let provider_id =
+            request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let run = self.run();
         let _configuring = run.configured.configuring.lock().await;
         match run.configured.get() {
             None => run
                 .configured
-                .set(Box::pin(self.configure_with(&run, configuration, connection, provider.clone())).await?),
+                .set(Box::pin(self.configure_with(&run, configuration, connection, provider_id.clone())).await?),
             Some(current) if current.configuration == configuration && current.connection == connection => {
-                current.journal.reopen(provider.clone())
+                current.journal.reopen(provider_id.clone())
             }
             Some(_) => {
                 return Err(Status::failed_precondition(
@@ -79,7 +80,7 @@ impl Provider {
             }
         }
         if let Some(configured) = run.configured.get() {
-            configured.cloud.replacements.begin_run(provider.as_deref());
+            configured.cloud.replacements.begin_run(provider_id.as_deref());
             configured.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
         }
         Ok(pb::ConfigureResponse {
@@ -99,8 +100,14 @@ impl Provider {
         provider: Option<String>,
     ) -> Result<Configured, Status> {
         let mut warnings = Vec::new();
-        let session = identity::connect_with(&configuration, &connection, &self.variables, &mut warnings)
-            .map_err(|error| status::identity(&error))?;
+        let session = match identity::connect_with(&configuration, &connection, &self.variables, &mut warnings) {
+            Ok(session) => session,
+            Err(IdentityError::Config(ConfigError::MissingRegion)) => {
+                let cause = identity::Resolver::load(&connection, &self.variables).missing_region_cause();
+                return Err(status::missing_region(&cause));
+            }
+            Err(error) => return Err(status::identity(&error)),
+        };
         self.warn("", &warnings).await;
         // Account restrictions apply even when validation is skipped, which is the SDKs' default.
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {
@@ -141,13 +148,13 @@ impl Provider {
     /// Opens the create journal for this program, backend, region and endpoint.
     async fn open_journal(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> Journal {
         let folder = journal::location::folder(&self.variables).filter(|_| !self.is_lumi);
-        let configured = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
+        let configured_endpoint = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
         let place = Place {
             // The engine starts plugins in the program's directory. Handshake reports the plugin's own directory.
             program: std::env::current_dir().map(|path| path.to_string_lossy().into_owned()).unwrap_or_default(),
             backend: (self.variables)("PULUMI_BACKEND_URL").unwrap_or_default(),
             region: region.to_owned(),
-            endpoint: configured
+            endpoint: configured_endpoint
                 .or_else(|| (self.variables)("AWS_ENDPOINT_URL_CLOUDCONTROL"))
                 .or_else(|| (self.variables)("AWS_ENDPOINT_URL"))
                 .unwrap_or_default(),

@@ -21,18 +21,18 @@ impl Knowledge {
     pub const NONE: Self = Self { schema: |_| None, offered: |_, _| None, regions: |_| None };
 
     /// Adds the regions that offer the type to a failure that suggests another region.
-    pub(super) fn naming_regions(&self, failure: Failure, resource: Resource) -> Failure {
-        let named = |message: &str| regions::named(message, &(self.regions)(resource)?);
+    pub(super) fn with_offering_regions(&self, failure: Failure, resource: Resource) -> Failure {
+        let with_regions = |message: &str| regions::named(message, &(self.regions)(resource)?);
         match failure {
             Failure::Refused { code, message } => {
-                Failure::Refused { code, message: named(&message).unwrap_or(message) }
+                Failure::Refused { code, message: with_regions(&message).unwrap_or(message) }
             }
             other @ Failure::InitFailed { .. } => other,
         }
     }
 
     /// The regions that offer the type, if the given one is known not to.
-    pub(super) fn elsewhere(&self, resource: Resource, region: Option<&str>) -> Option<Vec<&'static str>> {
+    pub(super) fn alternative_regions(&self, resource: Resource, region: Option<&str>) -> Option<Vec<&'static str>> {
         match (self.offered)(resource, region?) {
             Some(false) => Some((self.regions)(resource).unwrap_or_default()),
             Some(true) | None => None,

@@ -1,4 +1,4 @@
-//! The memory of one engine run. A provider that engines attach to serves one run after another.
+//! The in-memory state of one engine run. A provider that engines attach to serves one run after another.
 
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, PoisonError, RwLock};
@@ -65,8 +65,8 @@ impl Provider {
 
     /// Handles Handshake and Attach, which start a new run if the last one has ended.
     ///
-    /// They do not end a run themselves: one engine repeats them for each provider resource and each schema that it
-    /// loads, and a second engine must not change the region under the first.
+    /// They end a run only if its engine has exited: one engine repeats them for each provider resource and each schema
+    /// that it loads, and a second engine must not change the region under the first.
     pub(super) async fn connect_engine(&self, address: &str) {
         let run = self.run();
         // An engine that was killed, or is older than 3.231, has sent no Cancel.

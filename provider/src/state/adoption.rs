@@ -2,6 +2,11 @@
 //!
 //! An import records everything that AWS returned as inputs, defaults included. No program wrote those values, so omitting
 //! one must not remove it. Narrowing the imported inputs to what the program mentions lets the usual rules apply.
+//!
+//! For example, an import records `{queueName: q, delaySeconds: 0, visibilityTimeout: 30}`, and the program declares
+//! `{queueName: q, visibilityTimeout: 60}`. The narrowed inputs lack `delaySeconds`, so the plan changes the timeout
+//! and removes nothing. The omission is a [`Gap::Properties`], which makes Diff request an update even if nothing else
+//! differs, because only an update can store the narrowed inputs.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +24,7 @@ use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::union;
 
-/// How far a program departs from the imported inputs without asking for a change.
+/// The difference between a program and the imported inputs that does not request a change.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Gap {
     #[default]
@@ -64,13 +69,16 @@ impl Adoption {
                 }
                 None => gap = Gap::Properties,
             }
-            adoption.unmanaged.extend((gap != Gap::None).then(|| name.clone()));
+            if gap != Gap::None {
+                adoption.unmanaged.insert(name.clone());
+            }
             adoption.gap = adoption.gap.max(gap);
         }
         adoption
     }
 }
 
+/// Returns the part of `imported` that `desired` mentions, and raises `gap` for the rest.
 fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, gap: &mut Gap) -> Value {
     let (actual, plain) = (imported.unsecret(), desired.unsecret());
     let is_document = place.may_hold_policy() || place.marks.hint() == Some(EqualityHint::JsonDocument);
@@ -85,14 +93,14 @@ fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, 
                     Some((desired, place)) => {
                         _ = members.insert(name.clone(), narrow(value, desired, place, path.key(name), gap))
                     }
-                    None if matches!(shape, Shape::Entries(_)) => note_entries(place, gap),
+                    None if matches!(shape, Shape::Entries(_)) => raise_gap_for_entries(place, gap),
                     None => *gap = Gap::Properties,
                 }
             }
             members.into()
         }
         (Value::Array(actual), Value::Array(desired), Shape::Items(element)) => {
-            list(actual, desired, (place, element), path, gap).into()
+            list(actual, desired, place, element, path, gap).into()
         }
         _ if Comparison::live(Hidden::Missing).matches_at(plain, actual, place, At::live(path)) => plain.clone(),
         // Letter case and surrounding white space are no reason to replace the resource that the user asked to import.
@@ -107,7 +115,8 @@ fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, 
     secret_if(imported.is_secret(), narrowed)
 }
 
-/// Whether the program selects another alternative, as in `{allow: {}}` and `{block: {}}`. The imported one must then go.
+/// Whether the program selects another alternative, as in `{allow: {}}` and `{block: {}}`. The imported one must then
+/// be removed.
 fn is_another_choice(actual: &Value, desired: &Value, place: Place) -> bool {
     match (place.ty, actual, desired) {
         (Type::Union(arms), ..) => union::exclude_each_other(arms, actual, desired),
@@ -124,7 +133,8 @@ fn is_another_choice(actual: &Value, desired: &Value, place: Place) -> bool {
 fn list(
     actual: &[Value],
     desired: &[Value],
-    (place, element): (Place, Place),
+    place: Place,
+    element: Place,
     path: InputPath<'_>,
     gap: &mut Gap,
 ) -> Vec<Value> {
@@ -144,12 +154,12 @@ fn list(
     let has_fixed_order = place.is_immutable() && !place.is_set() && !pairs.iter().flatten().is_sorted();
     // A list that changes is sent whole, so the plan must show the elements that it loses. Tags are preserved in a patch.
     if (is_satisfied || place.tags.is_some()) && (has_extras || has_fixed_order) {
-        note_entries(place, gap);
+        raise_gap_for_entries(place, gap);
         return pairs.into_iter().flatten().map(|at| narrowed[at].clone()).collect();
     }
     narrowed
 }
 
-fn note_entries(place: Place, gap: &mut Gap) {
+fn raise_gap_for_entries(place: Place, gap: &mut Gap) {
     *gap = (*gap).max(if place.is_immutable() { Gap::Properties } else { Gap::Entries });
 }

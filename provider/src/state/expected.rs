@@ -24,7 +24,7 @@ struct Versions<'a> {
     live: Option<&'a Value>,
 }
 
-/// The updatable inputs that `live` lacks.
+/// The updatable inputs that `live` lacks, except those that a read may omit.
 pub(super) fn after_create(inputs: &Map, live: &Map, object: Object) -> Map {
     after_write(&Map::new(), inputs, &Map::new(), live, object)
 }
@@ -42,7 +42,7 @@ pub(super) fn after_write(olds: &Map, news: &Map, returned: &Map, live: &Map, ob
 }
 
 /// Whether a read that lacks `input` is worth reporting.
-pub(super) fn is_due(input: &Value, place: Place, property: Option<Property>) -> bool {
+pub(super) fn is_expected(input: &Value, place: Place, property: Option<Property>) -> bool {
     missing(input, Versions { old_input: None, returned: None, live: None }, place, property).is_some()
 }
 

@@ -2,6 +2,10 @@
 //!
 //! Declared objects never gain properties. Lists and free-form maps are owned as a whole, so entries added outside
 //! Pulumi appear as drift. An equivalent live value leaves the input's format and order unchanged.
+//!
+//! A read is not the inputs: it adds defaults and omits values that AWS never returns. An absent value is therefore
+//! drift only if an earlier read had it. For example, take the inputs `{size: 1, key: k}` and the read `{size: 2, arn:
+//! x}`. The result is `{size: 2}` if the stored outputs have `key`, and `{size: 2, key: k}` if they do not.
 
 use metadata::view::{Property, Type};
 use value::{Map, Value};
@@ -58,7 +62,7 @@ fn members<'a>(inputs: &Map, object: Object, at: InputPath<'_>, observed: impl F
     refreshed
 }
 
-/// Returns the refreshed value, or `None` if it was removed in AWS.
+/// Returns the refreshed value, or `None` if the input is null or was removed in AWS.
 fn value(
     input: &Value,
     observed: Observed<'_>,
@@ -107,8 +111,8 @@ fn absent(
             live: None,
             before: before.and_then(|before| present(before.get(name))),
         });
-        let readable_stays = remaining.len() == inner.values().filter(|member| !member.is_null()).count();
-        return (readable_stays && !remaining.is_empty()).then(|| input.clone());
+        let is_unchanged = remaining.len() == inner.values().filter(|member| !member.is_null()).count();
+        return (is_unchanged && !remaining.is_empty()).then(|| input.clone());
     }
     None
 }
@@ -162,13 +166,13 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
             Value::Object(refreshed)
         }
         (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
-            list(items, actual, before.and_then(Value::as_array).unwrap_or_default(), (place, element), at)
+            list(items, actual, before.and_then(Value::as_array).unwrap_or_default(), place, element, at)
         }
         _ => return replaced(input, live, place),
     })
 }
 
-/// Replaces an input with a live value of a different shape.
+/// Replaces an input as a whole with the live value.
 fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
     // A write-only value that AWS does return is refreshed like any other.
     let mut actual = if place.hidden() { live.clone() } else { project_value(live, place)? };
@@ -177,29 +181,25 @@ fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
 }
 
 /// Refreshes a list. An unordered list keeps the order of the inputs.
-fn list(
-    items: &[Value],
-    actual: &[Value],
-    before: &[Value],
-    (place, element): (Place, Place),
-    at: InputPath<'_>,
-) -> Value {
+fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, element: Place, at: InputPath<'_>) -> Value {
     let mut actual = owned(actual, place);
     actual.retain(|item| !is_placeholder(item, element) || items.contains(item));
-    let earlier = partners(items, before, element, Guess::ByIndex, at);
-    let found = partners(items, &actual, element, Guess::ByIndex, at);
-    let origins = inverse(&found, actual.len());
+    let before_of_input = partners(items, before, element, Guess::ByIndex, at);
+    let live_of_input = partners(items, &actual, element, Guess::ByIndex, at);
+    let input_of_live = inverse(&live_of_input, actual.len());
     let mut order: Vec<usize> = (0..actual.len()).collect();
     if place.is_set() {
         // Elements added outside Pulumi go last.
-        order.sort_by_key(|index| (origins[*index].unwrap_or(usize::MAX), *index));
+        order.sort_by_key(|index| (input_of_live[*index].unwrap_or(usize::MAX), *index));
     }
     let lost_a_secret = loses_a_secret_element(items, &actual, element, at);
     let refreshed = order.into_iter().map(|index| {
-        let refreshed = match origins[index].filter(|own| !items[*own].is_null()) {
+        let refreshed = match input_of_live[index].filter(|own| !items[*own].is_null()) {
             Some(own) => {
-                let observed =
-                    Observed { live: Some(&actual[index]), before: earlier[own].map(|earlier| &before[earlier]) };
+                let observed = Observed {
+                    live: Some(&actual[index]),
+                    before: before_of_input[own].map(|partner| &before[partner]),
+                };
                 value(&items[own], observed, element, None, at.index(own))
             }
             None => project_value(&actual[index], element),
@@ -214,7 +214,7 @@ fn list(
 /// Whether an element that contains a secret has no reliable match. Position alone is not reliable.
 fn loses_a_secret_element(items: &[Value], actual: &[Value], element: Place, at: InputPath<'_>) -> bool {
     items.iter().any(Value::contains_secret) && {
-        let followed = partners(items, actual, element, Guess::ByKey, at);
-        followed.iter().zip(items).any(|(partner, item)| partner.is_none() && item.contains_secret())
+        let pairs = partners(items, actual, element, Guess::ByKey, at);
+        pairs.iter().zip(items).any(|(partner, item)| partner.is_none() && item.contains_secret())
     }
 }

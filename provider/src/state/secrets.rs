@@ -14,7 +14,8 @@ use crate::state_keys;
 /// Marks the values in `live` whose inputs are secret.
 ///
 /// If a secret cannot be located, because the shape differs or a list element has no clear match, its container is
-/// marked. A secret missing from its key may have moved, so all new map entries and undeclared properties are marked.
+/// marked. A secret missing from its key may have moved, so new map entries (except ignored tags) and undeclared
+/// properties are marked.
 pub fn mark(inputs: &Map, live: &mut Map, object: Object) {
     for (name, input) in inputs {
         if let Some(actual) = live.get_mut(name) {
@@ -63,8 +64,9 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
         }
         (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
             let found = partners(items, actual, element, Guess::ByKey, InputPath::NOWHERE);
-            let all = found.iter().zip(items).all(|(partner, item)| partner.is_some() || !item.contains_secret());
-            if !all {
+            let are_secrets_paired =
+                found.iter().zip(items).all(|(partner, item)| partner.is_some() || !item.contains_secret());
+            if !are_secrets_paired {
                 return wrap(live);
             }
             for (partner, item) in found.into_iter().zip(items) {
@@ -78,15 +80,19 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
 }
 
 /// Marks the former secrets that a read after an update still returns, although the new inputs no longer have them.
-pub(crate) fn mark_former((old_inputs, old_outputs): (&Map, &Map), news: &Map, live: &mut Map) {
+pub(crate) fn mark_former(old_inputs: &Map, old_outputs: &Map, news: &Map, live: &mut Map) {
     for (name, actual) in live.iter_mut().filter(|(_, actual)| !actual.is_secret()) {
         let (old, new) = (old_inputs.get(name), news.get(name));
         let is_declassified =
             old.zip(new).is_some_and(|(old, new)| old != new && value::equality::equal_ignoring_secrets(old, new));
         let (mut former, mut current) = (BTreeSet::new(), BTreeSet::new());
-        old.into_iter().chain(old_outputs.get(name)).for_each(|old| redact::collect(old, false, &mut former));
+        for old in old.into_iter().chain(old_outputs.get(name)) {
+            redact::collect(old, false, &mut former);
+        }
         if !former.is_empty() && !is_declassified {
-            new.into_iter().for_each(|new| redact::collect(new, true, &mut current));
+            if let Some(new) = new {
+                redact::collect(new, true, &mut current);
+            }
             mark_scalars(actual, &(&former - &current));
         }
     }
@@ -100,8 +106,8 @@ fn mark_scalars(value: &mut Value, secrets: &BTreeSet<String>) {
     }
 }
 
-pub(super) fn secret_if(secret: bool, value: Value) -> Value {
-    if secret { Value::secret(value) } else { value }
+pub(crate) fn secret_if(is_secret: bool, value: Value) -> Value {
+    if is_secret { Value::secret(value) } else { value }
 }
 
 pub(super) fn wrap(value: &mut Value) {

@@ -1,5 +1,5 @@
 //! End-to-end tests with real processes: the provider, the emulator and the Pulumi engine.
-#![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test stops at its first failure")]
 
 mod architecture;
 mod assets;
@@ -9,13 +9,11 @@ mod bucket_object;
 mod chaos;
 mod cli;
 mod clients;
-mod compatibility;
 mod convert;
 mod custom_resource;
 mod default_tags;
 mod demo;
 mod documented;
-mod emulator_requirements;
 mod errors;
 mod examples;
 mod extension_resource;

@@ -16,7 +16,7 @@ pub(crate) fn read_fault(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Re
         return read_fault;
     }
     let fired = evaluate(txn, Stage::Read, subject);
-    let forms = fired.into_iter().filter_map(|fired| match fired.then {
+    let variations = fired.into_iter().filter_map(|fired| match fired.then {
         Action::Sparse => Some(ReadVariation::Sparse),
         Action::Reorder => Some(ReadVariation::Reorder),
         Action::Recase(recase) => {
@@ -24,8 +24,8 @@ pub(crate) fn read_fault(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Re
         }
         _ => None,
     });
-    let forms: Vec<ReadVariation> = forms.collect();
-    if forms.is_empty() { ReadFault::AsIs } else { ReadFault::With(forms) }
+    let variations: Vec<ReadVariation> = variations.collect();
+    if variations.is_empty() { ReadFault::AsIs } else { ReadFault::With(variations) }
 }
 
 /// Applies the read lag that an earlier request left on the resource.
@@ -37,7 +37,7 @@ fn apply_read_lag(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource)
         if is_get { now < read_lag.missing_until || read_lag.missing_reads > 0 } else { now < read_lag.unlisted_until };
     let read_fault = match is_hidden {
         true => ReadFault::Missing,
-        false if now < read_lag.stale_until => ReadFault::Text(read_lag.stale.clone()?),
+        false if now < read_lag.stale_until => ReadFault::Stale(read_lag.stale.clone()?),
         false => return None,
     };
     if let Some(rule) = &read_lag.rule {
@@ -50,7 +50,7 @@ fn apply_read_lag(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource)
     Some(read_fault)
 }
 
-/// Returns the pointer of a value in the patched model that a `reject-readback` rule forbids.
+/// Returns the path of a `reject-readback` rule if the patched model has a value there.
 pub(crate) fn rejected_readback(txn: &mut Txn<'_>, subject: &Subject<'_>, patched: &Value) -> Option<String> {
     let fired = evaluate(txn, Stage::Readback, subject).pop()?;
     let Action::RejectReadback(readback) = fired.then else { return None };
@@ -58,9 +58,9 @@ pub(crate) fn rejected_readback(txn: &mut Txn<'_>, subject: &Subject<'_>, patche
     (!path.find(patched).is_empty()).then_some(readback.path)
 }
 
-pub(crate) fn apply_variations(resource: &ResourceType, mut visible: Value, forms: &[ReadVariation]) -> Value {
-    for form in forms {
-        match form {
+pub(crate) fn apply_variations(resource: &ResourceType, mut visible: Value, variations: &[ReadVariation]) -> Value {
+    for variation in variations {
+        match variation {
             ReadVariation::Sparse => visible = read::identifier_only(resource, &visible),
             ReadVariation::Reorder => reorder(resource, &mut visible),
             ReadVariation::Recase { paths, to_upper } => recase(&mut visible, paths, *to_upper),

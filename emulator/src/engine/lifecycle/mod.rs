@@ -98,10 +98,10 @@ pub(crate) fn complete(txn: &mut Txn<'_>, token: Token, failure: Option<(Handler
 /// The time that cancelling a running handler takes, before scaling.
 const CANCEL_SECONDS: f64 = 1.0;
 
-/// Starts cancelling a request.
+/// Starts cancelling a running request, or cancels a pending one at once.
 pub(crate) fn cancel(txn: &mut Txn<'_>, token: Token) {
     let now = txn.now_ms();
-    let pause = millis(latency::seconds(CANCEL_SECONDS * txn.core().options.time_scale()));
+    let delay_ms = millis(latency::seconds(CANCEL_SECONDS * txn.core().options.time_scale()));
     txn.change_at(token, |request| match request.status {
         Status::Pending => {
             request.status = Status::CancelComplete;
@@ -109,8 +109,8 @@ pub(crate) fn cancel(txn: &mut Txn<'_>, token: Token) {
             request.event_time = now;
         }
         Status::InProgress => {
-            let work = request.ready_at().filter(|_| !request.plan.stuck).unwrap_or(u64::MAX);
-            request.cancel_at = Some(work.min(now.saturating_add(pause)).max(now));
+            let work_done_at = request.ready_at().filter(|_| !request.plan.stuck).unwrap_or(u64::MAX);
+            request.cancel_at = Some(work_done_at.min(now.saturating_add(delay_ms)).max(now));
             request.status = Status::CancelInProgress;
             request.event_time = now;
         }
@@ -138,7 +138,7 @@ impl Failure {
     }
 }
 
-/// Applies a request's planned outcome and sets its final status.
+/// Applies a request's planned outcome, or its cancellation, and sets its final status.
 fn end(txn: &mut Txn<'_>, token: Token, at: u64) {
     let Some((effect, request)) = txn.change_at(token, |request| (request.effect.take(), request.clone())) else {
         return;

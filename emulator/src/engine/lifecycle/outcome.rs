@@ -39,7 +39,7 @@ pub(super) fn without(core: &Core, table: &TableKey, effect: Effect, paths: &[St
 
 /// Reduces an effect to a fraction of its top-level properties, selected by the token.
 ///
-/// Identifiers and read-only properties are always included. Returns `None` for a delete.
+/// A create always includes identifiers and read-only properties. Returns `None` for a delete.
 pub(super) fn part(
     core: &Core,
     table: &TableKey,
@@ -55,6 +55,7 @@ pub(super) fn part(
                 let Some(fields) = model.as_object_mut() else { return };
                 let optional: Vec<String> =
                     fields.keys().filter(|name| !is_always_applied(schema, name)).cloned().collect();
+                // `fraction` is the share that is applied, so the rest is selected for removal.
                 for name in selected(&optional, 1.0 - fraction, &entropy) {
                     fields.remove(&name);
                 }
@@ -108,16 +109,16 @@ fn edit_model(
 /// Whether a top-level property is read-only or part of an identifier.
 fn is_always_applied(schema: &ResourceType, name: &str) -> bool {
     let identifiers = schema.identifier_paths();
-    let stored = identifiers.chain(schema.read_only.iter().filter(|path| path.segments().len() == 1));
-    stored.into_iter().any(|path| path.segments().first().and_then(|segment| segment.name()) == Some(name))
+    let paths = identifiers.chain(schema.read_only.iter().filter(|path| path.segments().len() == 1));
+    paths.into_iter().any(|path| path.segments().first().and_then(|segment| segment.name()) == Some(name))
 }
 
 /// Selects a random fraction of the names, rounded up.
 fn selected(names: &[String], fraction: f64, entropy: &Entropy) -> Vec<String> {
     let count = (names.len() as f64 * fraction.clamp(0.0, 1.0)).ceil() as usize;
-    let mut random: Vec<(String, &String)> = names.iter().map(|name| (entropy.within(name).hex(8), name)).collect();
-    random.sort();
-    random.into_iter().take(count).map(|(_, name)| name.clone()).collect()
+    let mut ranked: Vec<(String, &String)> = names.iter().map(|name| (entropy.within(name).hex(8), name)).collect();
+    ranked.sort();
+    ranked.into_iter().take(count).map(|(_, name)| name.clone()).collect()
 }
 
 /// Sets the type's read-only status property, if it has one.

@@ -85,7 +85,8 @@ pub(crate) struct Request {
     pub(crate) table: TableKey,
     pub(crate) operation: Operation,
     pub(crate) identifier: Box<str>,
-    /// Whether the caller chose the identifier, so that the first event can include it.
+    /// Whether the caller chose the identifier, so that the first event can include it. A failure that reports an
+    /// identifier also sets it.
     pub(crate) is_named_by_caller: bool,
     /// The pending change, taken when the request finishes.
     pub(crate) effect: Option<Effect>,
@@ -111,11 +112,11 @@ pub(crate) struct Request {
     pub(crate) version: u64,
 }
 
-/// The time after which a request finishes even without its required polls.
+/// The time after its work is done at which a request finishes even without its required polls.
 const POLL_GRACE_MS: u64 = 2_000;
 
 impl Request {
-    /// Returns the time at which the work is done, if it has started.
+    /// Returns the time at which the work or its cancellation is done, if it has started.
     pub(crate) fn ready_at(&self) -> Option<u64> {
         let fraction = match &self.plan.outcome {
             Outcome::Failed { at, .. } => at.clamp(0.0, 1.0),

@@ -25,16 +25,16 @@ pub(crate) struct State {
     pub(super) order: BTreeMap<u64, Token>,
     /// Unfinished requests by the time of their next transition.
     pub(super) due: BTreeSet<(u64, Token)>,
-    /// The unfinished request of each resource.
+    /// The request that locks each resource.
     pub(super) busy: HashMap<(TableKey, Digest), Token>,
-    /// Requests that have not started, in the order of acceptance.
+    /// Requests that have not started, in the order in which they were last indexed.
     pub(super) waiting: HashMap<Scope, VecDeque<Token>>,
     /// Running requests by the time at which their work is done.
     pub(super) working: HashMap<Scope, BTreeSet<(u64, Token)>>,
     pub(super) client_tokens: HashMap<(Scope, Box<str>), ClientToken>,
     /// Client tokens by first use, for expiry.
     pub(super) client_token_ages: BTreeSet<(u64, Scope, Box<str>)>,
-    /// The number of accepted requests per content digest.
+    /// Counters by content digest: of accepted requests, drift creates, STS sessions and `blocks` references.
     pub(super) occurrences: HashMap<Digest, u64>,
     pub(super) rules: Rules,
     /// The data of companion services.

@@ -30,7 +30,7 @@ use crate::schema::patterns::Patterns;
 use crate::schema::validate::Validator;
 use crate::schema::{InstancePath, ResourceType};
 
-/// Adds missing service-generated values to a model.
+/// Adds missing service-generated values to a model, and removes those whose source property is gone.
 ///
 /// Omitted identifiers and names used in the ARN are generated. Nested read-only values are added only if their parent
 /// exists. Optional lists and failure details are omitted, as for a healthy resource.
@@ -39,7 +39,7 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
     for path in &resource.primary_identifier {
         if !resource.is_read_only(path) && path.get(model).is_none() {
             let entropy = context.entropy.within(path.pointer());
-            let value = known(&generator, path, model)
+            let value = from_service_data(&generator, path, model)
                 .or_else(|| generator.name(resource.node(path)?, &entropy))
                 .or_else(|| generator.value(resource.node(path)?, path.short_name(), &entropy))
                 .unwrap_or_else(|| Value::String(entropy.clone().lower(20)));
@@ -49,9 +49,11 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
     name_by_template(&generator, model);
     name_by_arn(&generator, model);
     generator.own_name = own_name(resource, context, model);
-    // Generate IDs first, because ARNs and endpoints contain them.
+    // Generate IDs and names first, because ARNs and endpoints contain them.
     let is_arn = |path: &InstancePath| path.short_name().to_ascii_lowercase().ends_with("arn");
-    for path in resource.read_only.iter().filter(|path| path.segments().len() == 1 && !is_arn(path) && is_id(path)) {
+    for path in
+        resource.read_only.iter().filter(|path| path.segments().len() == 1 && !is_arn(path) && is_id_or_name(path))
+    {
         add(&generator, path, model, false);
         generator.own_name = own_name(resource, context, model);
     }
@@ -88,16 +90,16 @@ pub(crate) fn generator<'g>(
     }
 }
 
-fn is_id(path: &InstancePath) -> bool {
+fn is_id_or_name(path: &InstancePath) -> bool {
     let name = path.short_name().to_ascii_lowercase();
     name.ends_with("id") || name.ends_with("identifier") || name.ends_with("name")
 }
 
 /// Returns the value that service data defines for a path, if any.
-fn known(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Option<Value> {
+fn from_service_data(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Option<Value> {
     match by_rule(generator, path, model, |_| true) {
         RuleResult::Value(value) => Some(value),
-        RuleResult::Unknown | RuleResult::Absent | RuleResult::Invalid => None,
+        RuleResult::NoRule | RuleResult::Absent | RuleResult::Invalid => None,
     }
 }
 
@@ -108,7 +110,7 @@ fn name_by_template(generator: &Generator<'_>, model: &mut Value) {
     for path in paths.filter(|path| path.segments().len() == 1 && !path.has_wildcard()) {
         if path.get(model).is_none()
             && !generator.resource.is_read_only(&path)
-            && let Some(value) = known(generator, &path, model)
+            && let Some(value) = from_service_data(generator, &path, model)
         {
             path.set(model, value);
         }
@@ -127,9 +129,9 @@ fn name_by_arn(generator: &Generator<'_>, model: &mut Value) {
     let Some(path) = property.and_then(|property| InstancePath::parse(&format!("/properties/{property}"))) else {
         return;
     };
-    let is_hidden = resource.write_only.iter().any(|hidden| hidden.segments() == path.segments());
+    let is_write_only = resource.write_only.iter().any(|write_only| write_only.segments() == path.segments());
     if path.get(model).is_none()
-        && !is_hidden
+        && !is_write_only
         && !resource.is_read_only(&path)
         && let Some(node) = resource.node(&path)
         && resource.keyword(node, "type").and_then(Value::as_str) == Some("string")
@@ -146,14 +148,15 @@ fn add_templated_fields(generator: &Generator<'_>, model: &mut Value) {
         let is_generated = generator.resource.read_only.iter().any(|known| path.below(known.segments()).is_some());
         if is_generated
             && path.get(model).is_none()
-            && let Some(value) = known(generator, &path, model)
+            && let Some(value) = from_service_data(generator, &path, model)
         {
             path.set(model, value);
         }
     }
 }
 
-/// Returns the resource's name: the last identifier part that is not an ARN, or else a name or ID property.
+/// Returns the resource's name: the last string identifier part that is not an ARN, or else a name or ID property, or
+/// else a random string.
 fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> String {
     let text = |value: Option<&Value>| {
         value.and_then(Value::as_str).filter(|text| !text.is_empty() && !text.starts_with("arn:")).map(str::to_owned)
@@ -172,7 +175,8 @@ fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> St
     .unwrap_or_else(|| context.entropy.within("own name").lower(12))
 }
 
-/// Generates one read-only property. In the last round, all values that it may depend on are present.
+/// Generates one read-only property, or removes it if it is obsolete. In the last round, the values that it may depend
+/// on are present.
 fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_last_round: bool) {
     let resource = generator.resource;
     let is_identifier = resource.is_primary_identifier(path);
@@ -185,7 +189,7 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
             // If no template applies, the property is omitted unless it is an identifier.
             RuleResult::Absent if !is_identifier => return,
             RuleResult::Absent if !is_last_round => return,
-            RuleResult::Absent | RuleResult::Invalid | RuleResult::Unknown => {}
+            RuleResult::Absent | RuleResult::Invalid | RuleResult::NoRule => {}
         }
         if let Some(arn) = arns::own(generator, path, model) {
             path.set(model, arn);
@@ -220,7 +224,7 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
     let counted = counted.filter(|count| generator.validator.accepts(node, count));
     let nested_id = nested_ids::find(resource, path, model).filter(|value| generator.validator.accepts(node, value));
     // Prefer the caller's value to a generic template.
-    let nested_id = nested_id.or_else(|| by_common_rule(generator, path, model).filter(|_| !path.has_wildcard()));
+    let derived = nested_id.or_else(|| by_common_rule(generator, path, model).filter(|_| !path.has_wildcard()));
     let base_entropy = base_entropy(generator, path, model);
     let last = path.short_name();
     elements::parents(resource, path, model, &base_entropy, &mut |entropy, fields: &mut Map<String, Value>| {
@@ -228,7 +232,7 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
             return;
         }
         let generated = || generator.shallow(node, last, &entropy);
-        if let Some(value) = counted.clone().or_else(|| nested_id.clone()).or_else(generated)
+        if let Some(value) = counted.clone().or_else(|| derived.clone()).or_else(generated)
             && !json::is_empty(&value)
         {
             fields.insert(last.to_owned(), value);
@@ -236,8 +240,8 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
     });
 }
 
-/// Returns the generator for a path. List elements are keyed by identifier, so they stay stable when an update resends
-/// them.
+/// Returns the random generator for a path. Inside lists it is keyed by the resource's identifier, so generated values
+/// stay stable when an update resends the elements.
 fn base_entropy(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Entropy {
     let context = generator.context;
     let identifier = identifier::from_model(generator.resource, model).filter(|_| path.has_wildcard());
@@ -257,7 +261,7 @@ fn is_obsolete(generator: &Generator<'_>, path: &InstancePath, model: &Value) ->
     is_conditional && matches!(by_rule(generator, path, model, |_| true), RuleResult::Absent)
 }
 
-/// Whether a property is present only on failed or deleted resources.
+/// Whether a name suggests a property that a healthy resource lacks: a failure or deletion detail, or a page token.
 fn is_failure_detail(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     ["reason", "message", "error", "failure", "failed", "deletiontime", "deletedat", "nexttoken"]

@@ -184,7 +184,7 @@ impl Leaf<'_> {
         for alternative in alternatives {
             let candidate = match alternative.evaluate(&parent, &root) {
                 Ok(Candidate::Undefined) => None,
-                Ok(Candidate::Value(value)) => Some(self.without_repeated_affix(value)),
+                Ok(Candidate::Value(value)) => Some(self.adjusted(value)),
                 Ok(Candidate::Pattern(pattern)) => {
                     let given = self.value.and_then(Value::as_str);
                     given
@@ -206,8 +206,8 @@ impl Leaf<'_> {
         Ok(candidates.into_iter().nth(selected).filter(|candidate| Some(candidate) != self.value))
     }
 
-    /// Avoids adding a prefix or suffix that the input already has.
-    fn without_repeated_affix(&self, candidate: Value) -> Value {
+    /// Avoids adding a prefix or suffix that the input already has, and unwraps the result of an object transform.
+    fn adjusted(&self, candidate: Value) -> Value {
         match (&candidate, self.value) {
             (Value::String(text), Some(Value::String(given))) => {
                 let is_end = |added: &str| !added.is_empty() && given.ends_with(added);

@@ -129,7 +129,7 @@ fn endpoint(core: &Arc<Core>, parts: &Parts, body: &[u8], target: &Target) -> Re
 fn reply(core: &Arc<Core>, parts: &Parts, body: &[u8], id: &str) -> Reply {
     let caller = caller::of(core, parts);
     let target = route::route(parts, &caller, body);
-    if is_signed(&target, parts, body)
+    if needs_signature(&target, parts, body)
         && let Err(rejection) = signature::check(core, parts, body)
     {
         return Reply::Now(signature_error(&target, &rejection, id));
@@ -163,7 +163,7 @@ fn reply(core: &Arc<Core>, parts: &Parts, body: &[u8], id: &str) -> Reply {
 }
 
 /// Whether the call needs a signature. A caller of AssumeRoleWithWebIdentity has no key yet.
-fn is_signed(target: &Target, parts: &Parts, body: &[u8]) -> bool {
+fn needs_signature(target: &Target, parts: &Parts, body: &[u8]) -> bool {
     match target {
         Target::Admin(_) | Target::Metrics => false,
         Target::Service(service) if service.name() == "sts" => {
@@ -213,7 +213,7 @@ mod tests {
             tokio::spawn(async move { axum::serve(listener, router).await });
             address
         });
-        let ask = |path: &str| {
+        let get = |path: &str| {
             let mut stream = std::net::TcpStream::connect(address).unwrap();
             let head = format!("GET {path} HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n");
             stream.write_all(head.as_bytes()).unwrap();
@@ -222,9 +222,9 @@ mod tests {
             text
         };
         for _ in 0..2 {
-            let response = ask("/panic");
+            let response = get("/panic");
             assert!(response.starts_with("HTTP/1.1 500") && response.contains("#InternalFailure"), "{response}");
         }
-        assert!(ask("/_emu/resources").starts_with("HTTP/1.1 200"));
+        assert!(get("/_emu/resources").starts_with("HTTP/1.1 200"));
     }
 }

@@ -24,7 +24,7 @@ pub(super) struct Object {
 }
 
 /// The number of hexadecimal digits in the length prefix.
-const LENGTH: usize = 8;
+const LENGTH_DIGITS: usize = 8;
 
 fn key(location: &ObjectLocation) -> String {
     format!("{}\0{}", location.bucket, location.key)
@@ -40,14 +40,14 @@ impl Metadata {
 impl Object {
     fn record(&self) -> Vec<u8> {
         let metadata = serde_json::to_vec(&self.metadata).unwrap_or_default();
-        let mut record = format!("{:0LENGTH$x}", metadata.len()).into_bytes();
+        let mut record = format!("{:0LENGTH_DIGITS$x}", metadata.len()).into_bytes();
         record.extend(metadata);
         record.extend(&self.content);
         record
     }
 
     fn split(record: &[u8]) -> Option<(Metadata, &[u8])> {
-        let (length, rest) = record.split_at_checked(LENGTH)?;
+        let (length, rest) = record.split_at_checked(LENGTH_DIGITS)?;
         let length = usize::from_str_radix(std::str::from_utf8(length).ok()?, 16).ok()?;
         let (metadata, content) = rest.split_at_checked(length)?;
         Some((serde_json::from_slice(metadata).ok()?, content))
@@ -80,10 +80,10 @@ pub(super) fn remove(txn: &mut Txn<'_>, location: &ObjectLocation) {
 /// Returns the sorted keys that start with `prefix`, with their metadata.
 pub(super) fn list(txn: &Txn<'_>, bucket: &str, prefix: &str, since: u64) -> Vec<(String, Metadata)> {
     let start = format!("{bucket}\0{prefix}");
-    let cut = bucket.len() + 1;
+    let key_start = bucket.len() + 1;
     let all = txn.blobs(Table::Objects, &start).filter_map(|(key, record)| {
         let (metadata, _) = Object::split(record)?;
-        (metadata.modified >= since).then(|| Some((key.get(cut..)?.to_owned(), metadata)))?
+        (metadata.modified >= since).then(|| Some((key.get(key_start..)?.to_owned(), metadata)))?
     });
     all.collect()
 }

@@ -55,14 +55,16 @@ impl NameLock {
     /// Drops the tokens and `TOKEN.NAME` members that match `pattern`, in which `*` is a wildcard.
     pub fn forget(&mut self, pattern: &str) -> Forgotten {
         let mut forgotten = Forgotten::default();
-        let mut retain = Filter { pattern, forgotten: &mut forgotten };
+        let mut filter = Filter { pattern, forgotten: &mut forgotten };
         for (module_name, module) in &mut self.modules {
             let token = |name: &str| format!("{PACKAGE}:{module_name}:{name}");
-            module.functions.retain(|name, gone| retain.name(&token(name), *gone));
+            module.functions.retain(|name, gone| filter.retains(&token(name), *gone));
+            module.resources.retain(|name, resource| {
+                filter.retains_with_members(&token(name), resource.gone, &mut resource.properties)
+            });
             module
-                .resources
-                .retain(|name, resource| retain.with_members(&token(name), resource.gone, &mut resource.properties));
-            module.types.retain(|name, locked| retain.with_members(&token(name), locked.gone, &mut locked.members));
+                .types
+                .retain(|name, locked| filter.retains_with_members(&token(name), locked.gone, &mut locked.members));
         }
         forgotten
     }
@@ -168,26 +170,26 @@ struct Filter<'p> {
 }
 
 impl Filter<'_> {
-    fn name(&mut self, name: &str, gone: bool) -> bool {
-        let retain = !matches(self.pattern, name);
-        if !retain {
+    fn retains(&mut self, name: &str, gone: bool) -> bool {
+        let is_retained = !matches(self.pattern, name);
+        if !is_retained {
             self.forget(name, gone);
         }
-        retain
+        is_retained
     }
 
     /// Whether to retain a token. Dropping it also drops its members.
-    fn with_members(&mut self, token: &str, gone: bool, members: &mut LockedMembers) -> bool {
-        let retain = self.name(token, gone);
+    fn retains_with_members(&mut self, token: &str, gone: bool, members: &mut LockedMembers) -> bool {
+        let is_retained = self.retains(token, gone);
         members.retain(|name, member| {
             let name = format!("{token}.{name}");
-            if retain {
-                return self.name(&name, member.gone);
+            if is_retained {
+                return self.retains(&name, member.gone);
             }
             self.forget(&name, member.gone);
             false
         });
-        retain
+        is_retained
     }
 
     fn forget(&mut self, name: &str, gone: bool) {

@@ -19,6 +19,8 @@ use serde_json::Value;
 use std::collections::{BTreeMap, HashSet};
 
 /// Properties named like their C# class, which the SDK generator does not detect.
+///
+/// Columns: CloudFormation name, C# name, reason.
 const CSHARP_NAMES: &[(&str, &str, &str)] =
     &[("ClusterLogging", "ClusterLoggingValue", "the class around it is called ClusterLogging in EKS")];
 
@@ -48,11 +50,11 @@ impl<'a> TypeBuilder<'a> {
         }
         self.by_token.insert(token.clone(), index);
         // An object breaks inlining cycles.
-        let outside = std::mem::take(&mut self.inlining);
+        let outer_inlining = std::mem::take(&mut self.inlining);
         // The node may be a copy, and annotations are keyed by address.
         let origin = self.schema.definitions.get(definition).unwrap_or(node);
         let object = self.object(&token, name, node, origin, self.baseline.unshared_object(&token));
-        self.inlining = outside;
+        self.inlining = outer_inlining;
         let (object, members) = object?;
         self.registered.insert(token.clone(), Registered { definition: TypeDefinition::Object(object), inline: false });
         self.trace_registered(&token);
@@ -60,7 +62,7 @@ impl<'a> TypeBuilder<'a> {
         Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)))
     }
 
-    /// Lowers an inline object. Its name has no resource prefix, and it overwrites any type of that name.
+    /// Lowers an inline object. Its name has no resource prefix, and it overwrites any object type with its token.
     pub(super) fn inline_object(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let name = format!("{parent}Properties");
         self.check_name(&name, None)?;
@@ -81,7 +83,7 @@ impl<'a> TypeBuilder<'a> {
         let token = match self.resolver.object(self.names, name) {
             NameStatus::Own(own) if own == name => wanted.clone(),
             NameStatus::Own(own) => self.token(own),
-            NameStatus::Free if !self.is_substitute(&wanted) => self.avoid_enums(name, &wanted),
+            NameStatus::Free if !self.is_token_reserved(&wanted) => self.avoid_enums(name, &wanted),
             NameStatus::Free | NameStatus::Taken => self.substitute(name, &wanted),
         };
         self.claim(&wanted, &token, Rule::ObjectNameTaken);
@@ -100,9 +102,9 @@ impl<'a> TypeBuilder<'a> {
         token
     }
 
-    /// Whether the token was assigned as a substitute in this run.
-    fn is_substitute(&self, token: &Token) -> bool {
-        self.resolver.is_substitute(token) || self.substitutes.values().any(|substitute| substitute == token)
+    /// Whether an earlier resource reserved the token, or this one uses it as a substitute.
+    fn is_token_reserved(&self, token: &Token) -> bool {
+        self.resolver.is_token_reserved(token) || self.substitutes.values().any(|substitute| substitute == token)
     }
 
     /// Returns a stable substitute for a token that another resource owns.
@@ -226,8 +228,8 @@ impl<'a> TypeBuilder<'a> {
         }
         let Some(last) = self.view.last() else { return index };
         let Some(same_token) = self.view_by_token.get_mut(&last.token) else { return index };
-        let is_last = |known: &u32| self.view.get(*known as usize) == Some(last);
-        match same_token.iter().copied().find(is_last) {
+        let equals_last = |known: &u32| self.view.get(*known as usize) == Some(last);
+        match same_token.iter().copied().find(equals_last) {
             Some(known) if known != index => {
                 same_token.pop();
                 self.view.pop();

@@ -1,4 +1,11 @@
 //! Lowers unions.
+//!
+//! The branches of a union have no names, so their types are named by position: `Target0Properties`,
+//! `Target1Properties`. Programs use those names, but AWS may reorder the branches or insert one. Each object branch
+//! therefore takes the number of the released type with the same properties, or else with the most in common.
+//!
+//! For example, `oneOf: [{Arn}, {Name}]` was released and becomes `oneOf: [{Id}, {Arn}, {Name}]`. `{Arn}` and `{Name}`
+//! stay 0 and 1, and `{Id}` gets 2.
 
 use super::{TypeBuilder, Typed};
 use crate::compat::inventory::Members;
@@ -19,18 +26,18 @@ impl TypeBuilder<'_> {
         let mut branches = self.number_branches(parent, flatten(node));
         branches.sort_by_key(|(number, _)| *number);
         let mut arms: Vec<Typed> = Vec::with_capacity(branches.len());
-        let mut known = HashSet::with_capacity(branches.len());
+        let mut seen = HashSet::with_capacity(branches.len());
         for (number, branch) in &branches {
             let arm = self.type_as(self.released_arm(branch), &format!("{parent}{number}"), branch)?;
-            if known.insert(arm.spec.clone()) {
+            if seen.insert(arm.spec.clone()) {
                 arms.push(arm);
             }
         }
-        let mut own = arms.iter().enumerate().filter(|(number, arm)| {
+        let mut named_arms = arms.iter().enumerate().filter(|(number, arm)| {
             let token = arm.spec.token();
             token.is_some_and(|token| token.ends_with("Properties") || token.ends_with(&format!("{parent}{number}")))
         });
-        if let (Some((number, _)), None) = (own.next(), own.next()) {
+        if let (Some((number, _)), None) = (named_arms.next(), named_arms.next()) {
             // The index counts distinct types but selects from all branches, so it is off after a duplicate branch.
             // Published types depend on this behavior.
             if let Some((_, branch)) = branches.get(number) {
@@ -83,7 +90,7 @@ impl TypeBuilder<'_> {
     }
 }
 
-/// Finds the first released arm with `exact`ly the branch's properties, or else the first that shares most of them.
+/// Finds the first released arm with exactly the branch's properties if `exact`, or else with the most in common.
 fn closest_arm(branch: &Node, arms: &[(usize, &Members)], exact: bool) -> Option<usize> {
     let shared = |arm: &Members| arm.values().filter(|facts| branch.properties.contains(&facts.cfn_name)).count();
     if exact {

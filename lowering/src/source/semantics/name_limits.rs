@@ -106,14 +106,14 @@ impl NameLimit {
         redundant_parts.chain(unstated).collect()
     }
 
-    /// Applies the published constraints to `name`, unless the schema sets them. Returns the fields that changed it.
+    /// Applies the published suffix, and the published lengths that the schema omits. Returns the lengths applied.
     pub(crate) fn publish(&self, name: &mut AutoName) -> Vec<&'static str> {
         let mut effective = Vec::new();
         if self.published.contains(&Published::Lengths) {
             let lengths = [("min", &mut name.min_length, self.min), ("max", &mut name.max_length, self.max)];
-            for (part, stated, known) in lengths {
-                if let (0, Some(known @ 1..)) = (*stated, known) {
-                    *stated = known;
+            for (part, length, limit) in lengths {
+                if let (0, Some(limit @ 1..)) = (*length, limit) {
+                    *length = limit;
                     effective.push(part);
                 }
             }

@@ -1,6 +1,6 @@
 //! Formats errors of failed requests and operations.
 //!
-//! A message is a summary followed by a context line: type, identifier, request token and ID, region and account.
+//! A message is a summary and a context line: type, identifier, request token and ID, region, account and caller.
 
 use std::fmt::Write as _;
 
@@ -28,9 +28,9 @@ pub struct Location {
 pub struct Context<'a> {
     /// CloudFormation type name.
     pub type_name: &'a str,
-    /// `CREATE`, `UPDATE`, `DELETE` or `READ`.
+    /// `CREATE`, `UPDATE`, `DELETE`, `READ` or `LIST`.
     pub operation: &'static str,
-    /// The resource, if known.
+    /// The resource identifier, if known.
     pub identifier: Option<&'a str>,
     /// The operation's token, if known.
     pub request_token: Option<&'a str>,
@@ -42,13 +42,13 @@ impl Context<'_> {
     /// Returns the error for a FAILED event.
     pub fn event(&self, event: &Event) -> CloudError {
         let code = event.code.as_deref().unwrap_or("Unknown");
-        let message = event.message.as_deref().filter(|summary| !summary.trim().is_empty()).unwrap_or(NO_REASON);
+        let message = event.message.as_deref().filter(|message| !message.trim().is_empty()).unwrap_or(NO_REASON);
         let mut text = format!("operation {} failed with {code:?}: {message}", self.operation);
         let clauses: Vec<String> = event.hooks.iter().filter(|hook| hook.failed()).map(hook_clause).collect();
         if !clauses.is_empty() {
             let _ = write!(text, "{HOOKS}{}", clauses.join("; "));
         }
-        self.finish(service(code), text, event.request_id.as_deref())
+        self.with_context_line(service_kind(code), text, event.request_id.as_deref())
     }
 
     /// Returns the error for a failed API call.
@@ -58,7 +58,7 @@ impl Context<'_> {
             Some(code) => format!("{} failed with {code:?}: {message}", error.call),
             None => format!("{} failed: {message}", error.call),
         };
-        self.finish(error.effective_kind(), text, error.request_id.as_deref())
+        self.with_context_line(error.effective_kind(), text, error.request_id.as_deref())
     }
 
     /// Returns the error for an expired deadline.
@@ -69,18 +69,18 @@ impl Context<'_> {
             self.operation,
             seconds(waited)
         );
-        self.finish(CloudErrorKind::TimedOut, text, None)
+        self.with_context_line(CloudErrorKind::TimedOut, text, None)
     }
 
     /// Returns the error for a canceled wait.
     pub fn canceled(&self) -> CloudError {
         let text = format!("operation {} was canceled while it was running; it may still finish", self.operation);
-        self.finish(CloudErrorKind::Canceled, text, None)
+        self.with_context_line(CloudErrorKind::Canceled, text, None)
     }
 
     /// Returns the error for a cancellation before submission.
     pub fn not_started(&self) -> CloudError {
-        self.finish(
+        self.with_context_line(
             CloudErrorKind::NotStarted,
             format!("operation {} was canceled before it started", self.operation),
             None,
@@ -89,10 +89,10 @@ impl Context<'_> {
 
     /// Returns an error with a custom summary.
     pub fn other(&self, kind: CloudErrorKind, text: impl Into<String>) -> CloudError {
-        self.finish(kind, text.into(), None)
+        self.with_context_line(kind, text.into(), None)
     }
 
-    fn finish(&self, kind: CloudErrorKind, mut text: String, request_id: Option<&str>) -> CloudError {
+    fn with_context_line(&self, kind: CloudErrorKind, mut text: String, request_id: Option<&str>) -> CloudError {
         let _ = write!(text, "{CONTEXT_PREFIX}{}", self.type_name);
         for (name, value) in [
             ("identifier", self.identifier),
@@ -117,7 +117,7 @@ pub fn summary(message: &str) -> &str {
     message.split_once(CONTEXT_PREFIX).map_or(message, |(summary, _)| summary)
 }
 
-fn service(code: &str) -> CloudErrorKind {
+fn service_kind(code: &str) -> CloudErrorKind {
     CloudErrorKind::Service { code: code.to_owned() }
 }
 
@@ -178,14 +178,14 @@ mod tests {
     #[test]
     fn c50_empty_message_gets_a_placeholder() {
         let location = Location::default();
-        for summary in ["", " \n"] {
-            let text = context(&location, None).event(&failed("AccessDenied", summary, vec![])).message;
+        for blank in ["", " \n"] {
+            let text = context(&location, None).event(&failed("AccessDenied", blank, vec![])).message;
             let expected = "operation CREATE failed with \"AccessDenied\": AWS returned no error message\n";
             assert!(text.starts_with(expected), "{text}");
             let error = RequestError {
-                kind: service("ThrottlingException"),
+                kind: service_kind("ThrottlingException"),
                 call: "GetResource",
-                message: summary.to_owned(),
+                message: blank.to_owned(),
                 request_id: None,
                 transient: true,
                 request_token: None,

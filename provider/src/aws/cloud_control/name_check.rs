@@ -1,7 +1,7 @@
 //! The read before a create whose identifier the program chose.
 //!
-//! AWS repeats such an identifier in every response, whether or not the create made the resource. If it did not exist
-//! before and exists after a failure, the create did.
+//! AWS repeats such an identifier in every response, whether or not this request created the resource. If it did
+//! not exist before and exists after a failure, the request created it.
 
 use std::collections::HashSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -19,10 +19,10 @@ use super::{CloudControl as _, Operation};
 use crate::aws::rate_limit;
 use crate::model::writes;
 
-/// What a read before the create found under the identifier that the desired state spells.
+/// The result of reading, before the create, the identifier that the desired state specifies.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) enum NameCheck {
-    /// There is no such identifier, or the read failed.
+    /// The desired state specifies no identifier, the identifier needs no check, or the read failed.
     #[default]
     Unknown,
     Free(String),
@@ -61,7 +61,7 @@ impl<A: Api> Client<A> {
         self.rollbacks.as_ref().is_some_and(|rollbacks| rollbacks.taken().contains(&key))
     }
 
-    fn note_name(&self, type_name: &str, name: NameCheck) -> NameCheck {
+    fn record_for_rollback(&self, type_name: &str, name: NameCheck) -> NameCheck {
         match (&self.rollbacks, &name) {
             (Some(rollbacks), NameCheck::Taken(id)) => _ = rollbacks.taken().insert((type_name.to_owned(), id.clone())),
             (Some(rollbacks), NameCheck::Free(id)) => _ = rollbacks.taken().remove(&(type_name.to_owned(), id.clone())),
@@ -70,7 +70,7 @@ impl<A: Api> Client<A> {
         name
     }
 
-    /// Reads the resource that `desired` names, unless its identifier is proof enough.
+    /// Reads the resource that `desired` names, unless the identifier alone proves ownership, as a generated name does.
     ///
     /// # Errors
     ///
@@ -83,7 +83,7 @@ impl<A: Api> Client<A> {
         deadline: Instant,
     ) -> Result<NameCheck, CloudError> {
         let resource = (self.types)(operation.type_name).filter(|resource| resource.handler(Handler::Read).is_some());
-        let Some(identifier) = resource.and_then(|resource| identifier(resource, desired)) else {
+        let Some(identifier) = resource.and_then(|resource| explicit_identifier(resource, desired)) else {
             return Ok(NameCheck::Unknown);
         };
         if self.claim(operation, &ReportedResource::running(&identifier), desired, None) == Claim::Ours {
@@ -96,8 +96,11 @@ impl<A: Api> Client<A> {
         for repeats in 0.. {
             let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
             match self.interruptible(deadline, self.read_once(operation, &identifier)).await {
-                Ok(Ok(None)) => return Ok(self.note_name(type_name, NameCheck::Free(identifier))),
-                Ok(Ok(Some(_))) if !must_be_free => return Ok(self.note_name(type_name, NameCheck::Taken(identifier))),
+                Ok(Ok(None)) => return Ok(self.record_for_rollback(type_name, NameCheck::Free(identifier))),
+                Ok(Ok(Some(_))) if !must_be_free => {
+                    return Ok(self.record_for_rollback(type_name, NameCheck::Taken(identifier)));
+                }
+                // The read may be stale and show a resource that was just deleted.
                 Ok(Ok(Some(_))) if self.may_read_again(repeats).await => {}
                 Ok(Ok(Some(_))) => break,
                 Ok(Err(())) if must_be_free => {
@@ -118,19 +121,20 @@ impl<A: Api> Client<A> {
 }
 
 /// The primary identifier, if the desired state has all of its parts.
-fn identifier(resource: Resource, desired: &Json) -> Option<String> {
-    let parts = resource.primary_identifier().iter().map(|path| match part(resource.properties(), desired, path)? {
-        Json::String(text) if !text.is_empty() => Some(text.clone()),
-        Json::Number(number) => Some(number.to_string()),
-        _ => None,
-    });
+fn explicit_identifier(resource: Resource, desired: &Json) -> Option<String> {
+    let parts =
+        resource.primary_identifier().iter().map(|path| match value_at(resource.properties(), desired, path)? {
+            Json::String(text) if !text.is_empty() => Some(text.clone()),
+            Json::Number(number) => Some(number.to_string()),
+            _ => None,
+        });
     parts.collect::<Option<Vec<_>>>().filter(|parts| !parts.is_empty()).map(|parts| parts.join("|"))
 }
 
 /// The value at a path of SDK names in a document with CloudFormation names.
-fn part<'a>(properties: Properties, document: &'a Json, path: &str) -> Option<&'a Json> {
+fn value_at<'a>(properties: Properties, document: &'a Json, path: &str) -> Option<&'a Json> {
     let Some((name, rest)) = path.split_once('/') else { return document.get(properties.get(path)?.cfn_name()) };
     let property = properties.get(name)?;
     let Type::Object(object) = property.ty() else { return None };
-    part(object.properties(), document.get(property.cfn_name())?, rest)
+    value_at(object.properties(), document.get(property.cfn_name())?, rest)
 }

@@ -109,24 +109,24 @@ impl OperationFailure {
     }
 
     /// Adds the identifiers that earlier attempts reported.
-    pub(super) fn after(mut self, mut earlier: Vec<ReportedResource>) -> Self {
+    pub(super) fn with_earlier_attempts(mut self, mut earlier: Vec<ReportedResource>) -> Self {
         // After AlreadyExists the create owns nothing, not even an earlier identifier. The note mentions it.
         let collided = self.is_collision();
         if self.reported.is_none() && !collided {
             self.reported = earlier.pop();
         }
-        let known = self.reported.as_ref().filter(|_| !collided).map(|reported| reported.identifier.as_str());
-        let (failed, renamed): (Vec<_>, Vec<_>) = earlier.iter().partition(|reported| reported.code.is_some());
-        let (failed, renamed) = (names(failed, known), names(renamed, known));
-        self.may_have_orphans = !(failed.is_empty() && renamed.is_empty());
+        let current = self.reported.as_ref().filter(|_| !collided).map(|reported| reported.identifier.as_str());
+        let (failed, superseded): (Vec<_>, Vec<_>) = earlier.iter().partition(|reported| reported.code.is_some());
+        let (failed, superseded) = (join_identifiers(failed, current), join_identifiers(superseded, current));
+        self.may_have_orphans = !(failed.is_empty() && superseded.is_empty());
         if !failed.is_empty() {
             self.error.message.push_str(&format!(
                 "\n  note: an earlier attempt failed after reporting {failed}, which may have been created"
             ));
         }
-        if !renamed.is_empty() {
+        if !superseded.is_empty() {
             self.error.message.push_str(&format!(
-                "\n  note: AWS previously reported the identifier {renamed}; check for a duplicate resource"
+                "\n  note: AWS previously reported the identifier {superseded}; check for a duplicate resource"
             ));
         }
         self
@@ -139,12 +139,15 @@ impl OperationFailure {
     }
 }
 
-/// Joins the distinct identifiers other than `except`.
-pub(super) fn names<'a>(reported: impl IntoIterator<Item = &'a ReportedResource>, except: Option<&str>) -> String {
+/// Joins the distinct identifiers other than `except` and its longer or shorter forms.
+pub(super) fn join_identifiers<'a>(
+    reported: impl IntoIterator<Item = &'a ReportedResource>,
+    except: Option<&str>,
+) -> String {
     let mut names: Vec<&str> = Vec::new();
     for reported in reported {
         let name = reported.identifier.as_str();
-        let is_the_same = except.is_some_and(|created| created == name || is_longer_form(name, created));
+        let is_the_same = except.is_some_and(|except| except == name || is_longer_form(name, except));
         if !is_the_same && !names.contains(&name) {
             names.push(name);
         }

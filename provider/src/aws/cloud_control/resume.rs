@@ -14,6 +14,10 @@
 //! A journaled create with a different desired state is awaited, and its resource is recorded as a partial create for
 //! the next run to update. If its outcome is unknown, or its type or account differs, the provider warns and sends a
 //! new request.
+//!
+//! For example, a run is killed while AWS creates a queue, and the user changes `delaySeconds` before the next run. The
+//! old client token is only valid for the old desired state, and a new token would create a second queue or collide
+//! with the first. So the provider waits for the old request and returns its queue as a partial create.
 
 use metadata::view::Operation as Handler;
 use serde_json::Value as Json;
@@ -44,11 +48,11 @@ struct Restart;
 enum EarlierCreate {
     /// Nothing that conflicts with a new request.
     Nothing,
-    /// An unknown outcome with different inputs, of which this is the outline.
+    /// A create with different inputs that left no provable resource. Holds the outline of those inputs.
     Unknown(Outline),
     /// The same request.
     Same(Entry),
-    /// The same resource with different inputs, and their outline.
+    /// A create with different inputs that left a resource, or whose wait was interrupted, and their outline.
     Other(CreateFailure, Option<Outline>),
 }
 
@@ -56,7 +60,7 @@ enum EarlierCreate {
 struct NewResource<'a> {
     desired: &'a Json,
     document: String,
-    /// `None` if the caller does not store the receipt.
+    /// The outline of the inputs, for the journal. `None` if the caller does not store the receipt.
     sent: Option<&'a Outline>,
     deadline: Instant,
     name: NameCheck,
@@ -71,8 +75,14 @@ impl<A: Api> Client<A> {
         sent: Option<&Outline>,
     ) -> (Result<Created, CreateFailure>, Receipt) {
         let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
-        let (name, receipt) = Default::default();
-        let mut new = NewResource { desired, document: desired.to_string(), sent, deadline, name, receipt };
+        let mut new = NewResource {
+            desired,
+            document: desired.to_string(),
+            sent,
+            deadline,
+            name: NameCheck::Unknown,
+            receipt: Receipt::default(),
+        };
         let outcome = self.create_or_resume(operation, &mut new).await;
         if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
             self.new_roles.record(operation.type_name, identifier, desired);
@@ -85,7 +95,7 @@ impl<A: Api> Client<A> {
         (outcome, new.receipt)
     }
 
-    /// Dates a create whose identifier another state may have, and warns if the resource existed before.
+    /// Records the time of a create whose identifier another state may have, and warns if the resource existed before.
     async fn note_overwriting(&self, operation: &Operation<'_>, identifier: &str, new: &mut NewResource<'_>) {
         // A free name is no exception: the state may still list a resource that was deleted outside Pulumi.
         let claim = self.claim(operation, &ReportedResource::running(identifier), new.desired, None);
@@ -109,11 +119,11 @@ impl<A: Api> Client<A> {
         new: &mut NewResource<'_>,
     ) -> Result<Created, CreateFailure> {
         let started = Instant::now();
-        let mut unknown = None;
+        let mut unresolved_inputs = None;
         let mut resumed = match self.unfinished(operation, &new.document, new.deadline).await {
             EarlierCreate::Nothing => None,
             EarlierCreate::Unknown(earlier_inputs) => {
-                unknown = Some(earlier_inputs);
+                unresolved_inputs = Some(earlier_inputs);
                 None
             }
             EarlierCreate::Same(entry) => Some(entry),
@@ -137,7 +147,8 @@ impl<A: Api> Client<A> {
             if let Ok(outcome) = self.create_once(&operation.since(started), new, resumed.take()).await {
                 // Both requests have the same name, so the resource that a failure leaves can be the earlier one's.
                 if !new.receipt.succeeded {
-                    new.receipt.earlier_inputs = unknown.zip(new.sent).map(|(earlier, sent)| earlier.union(sent));
+                    new.receipt.earlier_inputs =
+                        unresolved_inputs.zip(new.sent).map(|(earlier, sent)| earlier.union(sent));
                 }
                 return outcome;
             }
@@ -155,7 +166,7 @@ impl<A: Api> Client<A> {
         let Finished { event, resumed } =
             match self.run(operation, Mutation::Create { desired: &new.document }, submission).await {
                 Ok(finished) => finished,
-                Err(result) => return self.not_created(operation, new, entry, result).await.map(Err),
+                Err(failure) => return self.handle_failed_create(operation, new, entry, failure).await.map(Err),
             };
         let mut context = self.context(operation, "CREATE", None);
         context.request_token = event.request_token.as_deref();
@@ -179,28 +190,28 @@ impl<A: Api> Client<A> {
     }
 
     /// Builds the failure of an unsuccessful create and updates the journal.
-    async fn not_created(
+    async fn handle_failed_create(
         &self,
         operation: &Operation<'_>,
         new: &mut NewResource<'_>,
         entry: Option<Entry>,
-        result: OperationFailure,
+        failed: OperationFailure,
     ) -> Result<CreateFailure, Restart> {
-        let (state, resumed) = (result.state, result.resumed);
+        let (state, resumed) = (failed.state, failed.resumed);
         if resumed
             && state == RequestState::Rejected
-            && result.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
+            && failed.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
         {
             if let Some(entry) = entry {
-                let event = self.event_of(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
+                let event = self.poll_once(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
                 self.warn_about_earlier_create(operation, &entry, event).await;
             }
             return Err(Restart);
         }
-        let is_over = self.cancellation.is_cancelled();
-        if resumed && state == RequestState::Canceled && !is_over {
+        let is_canceled = self.cancellation.is_cancelled();
+        if resumed && state == RequestState::Canceled && !is_canceled {
             // A canceled request whose resource does not exist created nothing.
-            let identifier = result.reported.as_ref().map(|reported| reported.identifier.as_str());
+            let identifier = failed.reported.as_ref().map(|reported| reported.identifier.as_str());
             let found = match identifier {
                 Some(identifier) => self.read_once(operation, identifier).await,
                 None => Ok(None),
@@ -209,8 +220,8 @@ impl<A: Api> Client<A> {
                 return Err(Restart);
             }
         }
-        new.receipt = Receipt { open_request: result.open_request.clone(), resumed, ..Receipt::default() };
-        let mut failure = self.failed_create(operation, new.desired, &new.name, result).await;
+        new.receipt = Receipt { open_request: failed.open_request.clone(), resumed, ..Receipt::default() };
+        let mut failure = self.failed_create(operation, new.desired, &new.name, failed).await;
         if let CreateFailure::Partial { identifier, .. } = &failure {
             self.journal.note(operation.urn, None, Some(identifier));
         }
@@ -219,7 +230,7 @@ impl<A: Api> Client<A> {
         let outcome = match (&failure, state) {
             (CreateFailure::Partial { .. }, RequestState::Unknown) if !is_in_state => Outcome::Open,
             (CreateFailure::Partial { .. }, _) => Outcome::Made { picked_up: resumed },
-            (CreateFailure::Nothing(_), RequestState::Failed) if resumed && !is_over => return Err(Restart),
+            (CreateFailure::Nothing(_), RequestState::Failed) if resumed && !is_canceled => return Err(Restart),
             (CreateFailure::Nothing(_), RequestState::Failed | RequestState::Canceled) => Outcome::Nothing,
             // Rejection of the resubmission reveals nothing about the original request.
             (CreateFailure::Nothing(_), RequestState::Rejected) if resumed => Outcome::Open,
@@ -249,7 +260,7 @@ impl<A: Api> Client<A> {
             }
             Resume::OtherInputs(entry) => {
                 let sent = entry.sent.as_ref().map(|sent| Outline::parse(&value::json::from_json(sent)));
-                match self.created_earlier(operation, &entry, deadline).await {
+                match self.await_earlier_create(operation, &entry, deadline).await {
                     Ok(failure) => EarlierCreate::Other(failure, sent),
                     Err(event) => {
                         self.warn_about_earlier_create(operation, &entry, event).await;
@@ -258,7 +269,7 @@ impl<A: Api> Client<A> {
                 }
             }
             Resume::Other(entry) => {
-                let event = self.event_of(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
+                let event = self.poll_once(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
                 self.warn_about_earlier_create(operation, &entry, event).await;
                 EarlierCreate::Nothing
             }
@@ -266,14 +277,14 @@ impl<A: Api> Client<A> {
     }
 
     /// Awaits an earlier create with different inputs. If it left no provable resource, the error holds its last event.
-    async fn created_earlier(
+    async fn await_earlier_create(
         &self,
         operation: &Operation<'_>,
         entry: &Entry,
         deadline: Instant,
     ) -> Result<CreateFailure, Option<Event>> {
         let started = Instant::now();
-        let mut awaiter = Awaiter::new(self.event_of(entry, started + BEST_EFFORT_TIMEOUT).await.ok_or(None)?);
+        let mut awaiter = Awaiter::new(self.poll_once(entry, started + BEST_EFFORT_TIMEOUT).await.ok_or(None)?);
         let result = match End::of(&awaiter.last().status) {
             Some(_) => Ok(()),
             None => {
@@ -305,7 +316,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Polls a journaled request once, giving up at `until`.
-    async fn event_of(&self, entry: &Entry, until: Instant) -> Option<Event> {
+    async fn poll_once(&self, entry: &Entry, until: Instant) -> Option<Event> {
         let token = entry.request_token.as_deref()?;
         self.interruptible(until, self.api.status(token)).await.ok()?.ok()
     }
@@ -315,17 +326,17 @@ impl<A: Api> Client<A> {
         if event.as_ref().is_some_and(Event::is_collision) {
             return;
         }
-        let is_over = event
+        let has_ended = event
             .as_ref()
             .is_some_and(|event| matches!(event.status, Status::Success | Status::Failed | Status::CancelComplete));
         let identifier = event.and_then(|event| event.identifier).or_else(|| entry.identifier.clone());
         let exists = match &identifier {
             Some(identifier) => match self.read_once(operation, identifier).await {
                 Ok(Some(_)) => true,
-                Ok(None) if is_over => return,
+                Ok(None) if has_ended => return,
                 Ok(None) | Err(()) => false,
             },
-            None if is_over => return,
+            None if has_ended => return,
             None => false,
         };
         self.warn(operation.urn, &decide::unresumable_warning(entry, identifier.as_deref(), exists)).await;

@@ -31,7 +31,7 @@ pub(crate) struct Receipt {
     pub(crate) created_at: Option<f64>,
 }
 
-/// What the state knows about the create of a resource that is to be deleted.
+/// The state's record of the create of a resource that is to be deleted.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct RecordedCreate<'a> {
     pub(crate) open_request: Option<&'a str>,
@@ -45,14 +45,15 @@ pub(crate) enum RequestStatus {
     Succeeded,
     /// It failed with AlreadyExists.
     Collided,
+    /// It failed otherwise, or was canceled.
     Failed,
     /// The poll failed, so the request may still be running.
     Unavailable,
-    /// AWS no longer reports it.
+    /// AWS no longer reports it, or reports an unrecognized status.
     Unknown,
 }
 
-/// The calls that the lifecycle makes. The provided methods serve a [`CloudControl`] that knows nothing of requests.
+/// The calls that the lifecycle makes. The default methods serve a [`CloudControl`] that does not track requests.
 pub(crate) trait Tracking: Sync {
     type Control: CloudControl;
 
@@ -91,12 +92,12 @@ pub(crate) trait Tracking: Sync {
         self.control().delete(operation, identifier).await
     }
 
-    /// Polls a request once or, given its handler, until it ends.
+    /// Polls a request once or, given its handler, until it ends. A cancellation in progress is awaited briefly.
     async fn request_status(&self, _operation: &Operation<'_>, _token: &str, _wait: Option<Handler>) -> RequestStatus {
         RequestStatus::Unknown
     }
 
-    /// Waits before a read that may have been stale is repeated. Returns false if `repeats` are enough.
+    /// Waits before a possibly stale read is repeated. Returns false once `repeats` reaches the limit, or on cancellation.
     async fn may_read_again(&self, _repeats: usize) -> bool {
         false
     }

@@ -15,7 +15,7 @@ pub const LIFETIME: u64 = 35 * 60 * 60;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     pub(super) format: u32,
-    /// The resource.
+    /// The URN of the resource.
     pub urn: String,
     /// CloudFormation type name.
     pub type_name: String,
@@ -24,7 +24,8 @@ pub struct Entry {
     /// The idempotency token of the request.
     pub client_token: String,
     /// A digest of token and desired state.
-    pub(super) document: u64,
+    #[serde(rename = "document")]
+    pub(super) digest: u64,
     /// The request token, once known.
     pub request_token: Option<String>,
     /// The resource identifier, once known.
@@ -50,7 +51,7 @@ impl Entry {
             type_name: type_name.to_owned(),
             account: None,
             client_token: client_token.to_owned(),
-            document: digest(client_token, desired),
+            digest: digest(client_token, desired),
             request_token: None,
             identifier: None,
             name: None,
@@ -62,7 +63,7 @@ impl Entry {
 
     /// Whether `desired` matches the digest, so that it can be resent with the same token.
     pub fn is_of(&self, desired: &str) -> bool {
-        self.document == digest(&self.client_token, desired)
+        self.digest == digest(&self.client_token, desired)
     }
 
     /// Whether the entry has expired at `now`.
@@ -90,19 +91,19 @@ pub(super) struct Line {
     /// The client token of entries to remove, regardless of their file and time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) gone: Option<String>,
-    /// A creation whose result the engine received. Its token is also in `gone`, so that versions without this field do not
+    /// A create whose result the engine received. Its token is also in `gone`, so that versions without this field do not
     /// resume it either. A `gone` line without this field removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) answered: Option<Entry>,
 }
 
 impl Line {
-    /// The line that removes the creation with this client token.
+    /// The line that removes the create with this client token.
     pub(super) fn gone(time: u64, client_token: String) -> Self {
         Self { time, gone: Some(client_token), ..Self::default() }
     }
 
-    /// The line that marks a creation as answered.
+    /// The line that marks a create as answered.
     pub(super) fn answered(time: u64, entry: &Entry) -> Self {
         Self { answered: Some(entry.clone()), ..Self::gone(time, entry.client_token.clone()) }
     }

@@ -1,7 +1,11 @@
-//! Persists running creates for a process that dies before it can answer the engine.
+//! Persists running creates for a process that dies before it can respond to the engine.
 //!
 //! The next run would otherwise create a duplicate. With the journal it reuses the client token, and AWS returns the
-//! original request. Once the engine has an answer, the state carries the resource and any open request.
+//! original request. Once the engine has the result, the state carries the resource and any open request.
+//!
+//! For example, the provider writes an open entry, AWS starts to create the bucket `logs-1a2b3c4`, and the process is
+//! killed. The engine has stored nothing. In the next run, Check takes the name from the entry instead of generating
+//! another, so the desired state is the same, and Create sends it with the entry's client token.
 //!
 //! | entry state | entered | a create of its URN |
 //! |---|---|---|
@@ -121,10 +125,10 @@ impl Journal {
         self.cache().is_some_and(|cache| entry.is_from_other_provider(cache.provider.as_deref()))
     }
 
-    /// The generated name that an unfinished creation of `urn` has for `property`.
+    /// The generated name that an unfinished create of `urn` has for `property`.
     pub fn name(&self, urn: &str, property: &str) -> Option<String> {
-        let (named, name) = self.unfinished(urn)?.name?;
-        (named == property).then_some(name)
+        let (name_property, name) = self.unfinished(urn)?.name?;
+        (name_property == property).then_some(name)
     }
 
     /// Records or clears the generated name of a resource.
@@ -142,8 +146,8 @@ impl Journal {
         let line = self.line(&mut cache, entry.clone());
         let written = cache.write(&[line]);
         let urn = entry.urn.clone();
-        let before = cache.entries.insert(urn, Tracked { entry, elsewhere: false, written, inherited: false });
-        cache.overrides_others |= before.is_some_and(|tracked| tracked.elsewhere);
+        let replaced = cache.entries.insert(urn, Tracked { entry, elsewhere: false, written, inherited: false });
+        cache.overrides_others |= replaced.is_some_and(|tracked| tracked.elsewhere);
     }
 
     /// Persists the request token and identifier of a running create.
@@ -152,7 +156,7 @@ impl Journal {
         let Some(tracked) = cache.entries.get_mut(urn) else { return };
         let entry = &mut tracked.entry;
         let is_new =
-            |tracked: &Option<String>, reported: Option<&str>| reported.is_some() && tracked.as_deref() != reported;
+            |stored: &Option<String>, reported: Option<&str>| reported.is_some() && stored.as_deref() != reported;
         if !is_new(&entry.request_token, request_token) && !is_new(&entry.identifier, identifier) {
             return;
         }
@@ -208,8 +212,8 @@ impl Journal {
 
     /// [`Self::settle`] for a state that was created at `created_at`, in Unix milliseconds, if that is known.
     ///
-    /// After a delete-before-replace, the engine keeps the deleted resource's state until the create has answered. That state
-    /// can have the same identifier, but it is older than the entry and proves nothing.
+    /// After a delete-before-replace, the engine keeps the deleted resource's state until the create has returned. That
+    /// state can have the same identifier, but it is older than the entry and proves nothing.
     pub(crate) fn settle_unless_older(&self, urn: &str, identifier: &str, created_at: Option<f64>) {
         let began = self.unfinished(urn).map(|entry| Duration::from_secs(entry.began).as_secs_f64() * 1000.0);
         match created_at.zip(began) {
@@ -218,37 +222,37 @@ impl Journal {
         }
     }
 
-    /// Removes the answered creations of a resource that the engine is known to have.
+    /// Removes the answered creates of a resource that the engine is known to have.
     pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
         if let Some(mut cache) = self.cache() {
             self.remove_answered(&mut cache, urn, identifier);
         }
     }
 
-    /// Removes this process's file if it has no entries left.
+    /// Removes this process's file unless it still has entries or overrides those of another process.
     pub fn settle_delivered(&self) {
         if let Some(mut cache) = self.cache() {
             cache.remove_file();
         }
     }
 
-    /// Ends the run, at Cancel and at shutdown. The first call returns warnings about resources that the state may lack.
+    /// Ends the run, at Cancel and at shutdown. Returns warnings about resources that the state may lack, each once.
     pub(crate) fn finish(&self) -> Vec<String> {
         let Some(mut cache) = self.cache() else { return Vec::new() };
-        let reported = std::mem::replace(&mut cache.finished, true);
+        let was_finished = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();
         let served = std::mem::take(&mut cache.served);
         drop(cache);
         self.settle_delivered();
-        let forsaken = if reported { Vec::new() } else { self.abandoned() };
+        let abandoned = if was_finished { Vec::new() } else { self.abandoned() };
         let mut warnings: Vec<_> = unrecorded.iter().map(decide::unrecorded_warning).collect();
-        for entry in &forsaken {
+        for entry in &abandoned {
             if !self.is_from_other_provider(entry) {
                 warnings.push(self.report_event(entry).unwrap_or_else(|| decide::abandoned_warning(entry)));
             } else if served.contains(events::resource(entry)) {
                 warnings.push(self.report_event(entry).unwrap_or_else(|| decide::other_provider_warning(entry)));
             } else {
-                // Another provider of this run may be resuming its own creations, so those are only logged.
+                // Another provider of this run may be resuming its own creates, so those are only logged.
                 tracing::warn!("{}", decide::other_provider_warning(entry));
             }
         }
@@ -285,11 +289,11 @@ impl Journal {
 
     /// Whether this process obtained `identifier` by resuming an earlier process's create.
     pub fn was_resumed(&self, urn: &str, identifier: &str) -> bool {
-        self.cache().is_some_and(|cache| cache.resumed.get(urn).is_some_and(|tracked| tracked == identifier))
+        self.cache().is_some_and(|cache| cache.resumed.get(urn).is_some_and(|resumed| resumed == identifier))
     }
 
-    fn remove(&self, cache: &mut Cache, urn: &str) {
-        if let Some(tracked) = cache.entries.remove(urn) {
+    fn remove(&self, cache: &mut Cache, key: &str) {
+        if let Some(tracked) = cache.entries.remove(key) {
             self.write_removal(cache, tracked);
         }
     }

@@ -13,7 +13,7 @@ use super::cache::{Tracked, stack};
 pub(super) struct Unconfirmed {
     by_identifier: BTreeMap<String, Vec<Tracked>>,
     /// The URNs that the current run has tried to create.
-    recreated: HashSet<String>,
+    attempted: HashSet<String>,
 }
 
 impl Unconfirmed {
@@ -23,7 +23,7 @@ impl Unconfirmed {
         }
     }
 
-    /// Removes the creations of a resource that the state has. An alias may have changed its name or parent since.
+    /// Removes the creates of a resource that the state has. An alias may have changed its name or parent since.
     pub(super) fn remove(&mut self, urn: &str, identifier: &str) -> Vec<Tracked> {
         let Some(list) = self.by_identifier.get_mut(identifier) else { return Vec::new() };
         let removed =
@@ -36,7 +36,7 @@ impl Unconfirmed {
 
     /// Records that the current run creates `urn`.
     pub(super) fn note_create(&mut self, urn: &str) {
-        self.recreated.insert(urn.to_owned());
+        self.attempted.insert(urn.to_owned());
     }
 
     /// Starts another run in the same process.
@@ -44,11 +44,11 @@ impl Unconfirmed {
         self.by_identifier.values_mut().flatten().for_each(|tracked| tracked.inherited = true);
     }
 
-    /// Ends the run, and returns the earlier creations that it repeated without referring to their resources.
+    /// Ends the run, and returns the earlier creates that it repeated without referring to their resources.
     pub(super) fn take_unrecorded(&mut self) -> Vec<Entry> {
-        let recreated = std::mem::take(&mut self.recreated);
+        let attempted = std::mem::take(&mut self.attempted);
         let earlier = self.iter().filter(|tracked| tracked.inherited).map(|tracked| &tracked.entry);
-        earlier.filter(|entry| recreated.contains(&entry.urn)).cloned().collect()
+        earlier.filter(|entry| attempted.contains(&entry.urn)).cloned().collect()
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &Tracked> {

@@ -9,6 +9,11 @@
 //! - Create-only values are never changed. Read-only values are sent only if the program sets them, because schemas
 //!   mark some writable properties read-only.
 //! - Write-only values are resent with every change, unless that does harm.
+//!
+//! The old and new inputs decide what to change, and the model decides how. For example, the inputs change from
+//! `{logging: {level: info}}` to `{logging: {level: debug}}`. If the model has `Logging: {Level: info, Format: json}`,
+//! the patch replaces `/Logging/Level`, and the format that AWS filled in stays. If the model lacks `Logging`, that
+//! operation would fail, so the patch adds `/Logging` as a whole.
 
 mod derived;
 pub mod document;
@@ -83,12 +88,12 @@ pub(crate) fn patch_with(
     let live = convert::from_cfn(update.model, resource_type.properties())?;
     let none = Map::new();
     let old = update.old.unwrap_or(&none);
-    let of_old = Transforms::of(resource_type, old, Constants::Refused);
-    let of_new = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&of_old);
-    let at = At { first: InputPath::root(&of_old), second: InputPath::root(&of_new) };
+    let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
+    let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);
+    let at = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
     let actual = walk::LiveObject { model: update.model, live: &live };
     let mut patch = document::Patch::default();
-    walk::members(&mut patch, object, (old, update.new), actual, at)?;
+    walk::members(&mut patch, object, old, update.new, actual, at)?;
     if !patch.is_empty() || options.resend == Resend::Always {
         let verdicts = omit::Verdicts::of(resource_type.resource, update, options);
         resend::members(&mut patch, &verdicts, object, update.new, actual, at.second)?;
@@ -97,6 +102,6 @@ pub(crate) fn patch_with(
         derived::remove_from_model(&mut patch, object, update.new, actual);
         repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
     }
-    patch.unreadable = [of_old.unreadable(), of_new.unreadable()].concat();
+    patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();
     Ok(patch)
 }

@@ -36,7 +36,8 @@ impl<'a> LiveObject<'a> {
 pub(super) fn members(
     patch: &mut Patch,
     object: Object,
-    (old, new): (&Map, &Map),
+    old: &Map,
+    new: &Map,
     actual: LiveObject<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
@@ -47,20 +48,22 @@ pub(super) fn members(
             let place = object.place(property);
             let actual = actual.get(cfn_name, name);
             patch
-                .at(cfn_name, |patch| value(patch, place, Some(property), (old, new), actual, at.key(name)))
+                .at(cfn_name, |patch| value(patch, place, Some(property), old, new, actual, at.key(name)))
                 .map_err(|error| error.under(name))?;
         }
     }
     Ok(())
 }
 
+/// A live value under CloudFormation and SDK names, if it exists.
 type Found<'a> = Option<(&'a Json, &'a Value)>;
 
 fn value(
     patch: &mut Patch,
     place: Place,
     property: Option<Property>,
-    (old, new): (Option<&Value>, Option<&Value>),
+    old: Option<&Value>,
+    new: Option<&Value>,
     actual: Found<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
@@ -72,15 +75,17 @@ fn value(
         (Some(_), None) if place.marks.covered(Mark::ReadOnly) => Ok(()),
         (None, None) => Ok(()),
         (Some(old), Some(new)) if Comparison::desired(Secrecy::Ignored).matches_at(old, new, place, at) => Ok(()),
-        (old, Some(new)) => set(patch, place, (old, new), actual, at),
+        (old, Some(new)) => set(patch, place, old, new, actual, at),
         (Some(old), None) => remove(patch, place, property, old, actual, at),
     }
 }
 
+/// Sets a value that is new or has changed, part by part where the live model has the object.
 fn set(
     patch: &mut Patch,
     place: Place,
-    (old, new): (Option<&Value>, &Value),
+    old: Option<&Value>,
+    new: &Value,
     actual: Found<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
@@ -90,13 +95,13 @@ fn set(
             return Ok(());
         }
         match value_to_cfn(&place.visible(new), place, Select::Updatable)? {
-            Some(json) if !(place.tags.is_some() && is_empty(&json)) => patch.add(json),
+            Some(json) if !(place.tags.is_some() && is_empty_list(&json)) => patch.add(json),
             _ => {}
         }
         return Ok(());
     };
     let (old, new) = (old.map(Value::unsecret), new.unsecret());
-    if is_applied(place, (old, new), live, at.second) {
+    if is_applied(place, old, new, live, at.second) {
         return Ok(());
     }
     // As in the plan, a newly set value may already be the service's default.
@@ -112,11 +117,11 @@ fn set(
         let none = Map::new();
         let old = old.and_then(Value::as_object).unwrap_or(&none);
         match place.shape(new) {
-            Shape::Declared(object) => return members(patch, object, (old, desired), below, at),
+            Shape::Declared(object) => return members(patch, object, old, desired, below, at),
             Shape::Entries(entries) => {
                 let keys = old.keys().chain(desired.keys().filter(|key| !old.contains_key(*key)));
                 for key in keys.filter(|key| place.shows(key)) {
-                    entry(patch, entries, key, (old, desired), below, at)?;
+                    entry(patch, entries, key, old, desired, below, at)?;
                 }
                 return Ok(());
             }
@@ -129,7 +134,7 @@ fn set(
         match place.hidden() {
             true => patch.add(json),
             // Some types reject an empty tag list.
-            false if place.tags.is_some() && is_empty(&json) => patch.remove(),
+            false if place.tags.is_some() && is_empty_list(&json) => patch.remove(),
             false => patch.replace(json),
         }
     }
@@ -141,7 +146,8 @@ fn entry(
     patch: &mut Patch,
     entries: Entries,
     key: &str,
-    (old, new): (&Map, &Map),
+    old: &Map,
+    new: &Map,
     actual: LiveObject<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
@@ -151,7 +157,7 @@ fn entry(
     patch.at(key, |patch| {
         if !entries.admits_null() || !(is_null(new) || (is_null(old) && new.is_none())) {
             let found = actual.get(key, key);
-            return value(patch, place, None, (old, new), found, at.key(key)).map_err(|error| error.under(key));
+            return value(patch, place, None, old, new, found, at.key(key)).map_err(|error| error.under(key));
         }
         match (new, model) {
             _ if place.marks.covered(Mark::CreateOnly) => {}
@@ -166,12 +172,12 @@ fn entry(
 /// Whether a free-form object must be replaced as a whole, because the ownership of its live keys is unknown: the old
 /// input was a string, or there was none and the value is a document.
 fn is_new_document(place: Place, old: Option<&Value>, new: &Value) -> bool {
-    let is_free = matches!(place.shape(new), Shape::Entries(_));
-    is_free && old.map_or(place.is_document(), |old| old.as_object().is_none())
+    let is_free_form = matches!(place.shape(new), Shape::Entries(_));
+    is_free_form && old.map_or(place.is_document(), |old| old.as_object().is_none())
 }
 
 /// Whether the live value is already equivalent to a value that is sent as a whole.
-fn is_applied(place: Place, (old, new): (Option<&Value>, &Value), live: &Value, at: InputPath<'_>) -> bool {
+fn is_applied(place: Place, old: Option<&Value>, new: &Value, live: &Value, at: InputPath<'_>) -> bool {
     let comparison = match new {
         _ if place.is_document() => Comparison::exactly(),
         Value::Object(_) if live.as_object().is_some() => return false,
@@ -199,7 +205,7 @@ fn is_subset(old: &Value, new: &Value, place: Place, at: At<'_>) -> bool {
     })
 }
 
-/// Removes the parts of a former input that exist in the live model.
+/// Removes the parts of a former input that exist in the live model. A property that was set to its default stays.
 fn remove(
     patch: &mut Patch,
     place: Place,
@@ -214,21 +220,24 @@ fn remove(
         patch.remove();
         return Ok(());
     }
-    if is_default(old, place, property) || (is_empty(model) && old.unsecret().as_array().is_some_and(<[_]>::is_empty)) {
+    if is_default(old, place, property)
+        || (is_empty_list(model) && old.unsecret().as_array().is_some_and(<[_]>::is_empty))
+    {
         return Ok(());
     }
     let old = old.unsecret();
     if let Json::Array(items) = model
         && items.iter().any(|item| !place.shows_json(item))
     {
-        let managed = items.iter().filter(|item| !place.shows_json(item)).cloned().collect();
-        patch.replace(Json::Array(managed));
+        // Ignored tags are not the program's, so they survive the removal of its list.
+        let ignored_tags = items.iter().filter(|item| !place.shows_json(item)).cloned().collect();
+        patch.replace(Json::Array(ignored_tags));
         return Ok(());
     }
     if let (Value::Object(own), Some(below)) = (old, LiveObject::object(actual)) {
         match place.shape(old) {
             Shape::Declared(object) if !can_remove_object(own, object, below, live, place) => {
-                return members(patch, object, (own, &Map::new()), below, at);
+                return members(patch, object, own, &Map::new(), below, at);
             }
             Shape::Entries(entries)
                 if below
@@ -237,7 +246,7 @@ fn remove(
                     .any(|(key, live)| !(own.contains_key(key) || live.is_null()) || !place.shows(key)) =>
             {
                 for key in own.keys().filter(|key| place.shows(key)) {
-                    entry(patch, entries, key, (own, &Map::new()), below, at)?;
+                    entry(patch, entries, key, own, &Map::new(), below, at)?;
                 }
                 return Ok(());
             }
@@ -267,7 +276,7 @@ fn is_fully_owned(own: &Map, live: &Map) -> bool {
     })
 }
 
-fn is_empty(json: &Json) -> bool {
+fn is_empty_list(json: &Json) -> bool {
     json.as_array().is_some_and(Vec::is_empty)
 }
 

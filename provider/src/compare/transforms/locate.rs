@@ -89,9 +89,12 @@ impl Leaf {
             (Step::Key(key), Shape::Declared(object)) => {
                 let (property, place) = object.member(key);
                 let name = property?.cfn_name();
-                let named = |name: &String| object.properties.get(name).map(|property| property.cfn_name().to_owned());
-                self.enclosing
-                    .push(Ancestor { depth, unknown: unknowns.among(members?).iter().filter_map(named).collect() });
+                let to_cfn_name =
+                    |name: &String| object.properties.get(name).map(|property| property.cfn_name().to_owned());
+                self.enclosing.push(Ancestor {
+                    depth,
+                    unknown: unknowns.among(members?).iter().filter_map(to_cfn_name).collect(),
+                });
                 self.steps.push(name.to_owned());
                 self.name = name.to_owned();
                 Some(place)
@@ -110,7 +113,7 @@ impl Leaf {
         }
     }
 
-    /// Returns a string that uniquely identifies the leaf.
+    /// Returns a cache key that uniquely identifies the leaf. It is not a JSON pointer.
     pub fn pointer(&self) -> String {
         self.steps.join("\u{1f}")
     }
@@ -137,10 +140,9 @@ impl Leaf {
                 |(name, member): (&String, &Json)| Some((alternative.spelling(name)?.to_owned(), member.clone()));
             let members = members.iter().filter_map(read).collect();
             let mut steps = self.steps[enclosing.depth..].to_vec();
-            if let Some((first, spelling)) = steps.first_mut().and_then(|first| {
-                let spelling = alternative.spelling(first)?;
-                Some((first, spelling))
-            }) {
+            if let Some(first) = steps.first_mut()
+                && let Some(spelling) = alternative.spelling(first)
+            {
                 *first = spelling.to_owned();
             }
             contexts.push(Context { members, steps });

@@ -28,14 +28,14 @@ const RANDOM_LENGTH: usize = 7;
 /// Caps `randomSuffixMinLength`.
 const MAX_RANDOM_LENGTH: usize = 256;
 
-/// A failure to generate a name. The messages match the Go provider's.
+/// A failure to generate a name.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NamingError {
     /// Both the engine and the provider configure autonaming.
-    #[error("pulumi:autonaming conflicts with provider autonaming configuration, please specify only one")]
+    #[error("both `pulumi:autonaming` and `aws-native:autoNaming` are set; remove one of them")]
     Conflict,
     /// The engine's proposal is too long.
-    #[error("proposed name {name:?} exceeds max length of {max}")]
+    #[error("`pulumi:autonaming` yields {name:?}, but the name may have at most {max} characters; shorten the pattern")]
     ProposalTooLong {
         /// The proposal, suffix included.
         name: String,
@@ -43,7 +43,7 @@ pub enum NamingError {
         max: usize,
     },
     /// The engine's proposal is too short.
-    #[error("proposed name {name:?} is shorter than min length of {min}")]
+    #[error("`pulumi:autonaming` yields {name:?}, but the name needs at least {min} characters; extend the pattern")]
     ProposalTooShort {
         /// The proposal, suffix included.
         name: String,
@@ -52,8 +52,8 @@ pub enum NamingError {
     },
     /// The logical name leaves no room for random characters.
     #[error(
-        "failed to auto-generate value for {property:?}. Prefix: {prefix:?} is too large to fix max length constraint \
-         of {max}{cause}. Please provide a value for {property:?}"
+        "a name with the prefix {prefix:?}{cause} would exceed {max} characters; shorten the resource's name, or set \
+         {property:?}"
     )]
     NoRoom {
         /// The property to set instead.
@@ -62,7 +62,7 @@ pub enum NamingError {
         prefix: String,
         /// The maximum length.
         max: usize,
-        /// A clause that describes the required suffix, if any.
+        /// A clause that describes the required suffix or random characters, if any.
         cause: String,
     },
 }
@@ -85,7 +85,7 @@ pub struct Naming<'a> {
 }
 
 impl Naming<'_> {
-    /// Adds a name to `news` if it has none, reusing the name in `olds` if possible.
+    /// Adds a name to `news` if it has none: the one in `olds`, or else a new one unless autonaming is disabled.
     ///
     /// # Errors
     ///
@@ -160,33 +160,33 @@ impl Naming<'_> {
         let (min, max) = (self.spec.min_length as usize, self.spec.max_length as usize);
         let min_random = settings.random_suffix_min_length.clamp(1, MAX_RANDOM_LENGTH);
         let mut prefix = normalize(self.spec.form, format!("{stem}-"));
-        let mut random = RANDOM_LENGTH.max(min_random).max(min.saturating_sub(prefix.len() + suffix.len()));
+        let mut random_length = RANDOM_LENGTH.max(min_random).max(min.saturating_sub(prefix.len() + suffix.len()));
         if max > 0 {
             let mut room = max.saturating_sub(prefix.len() + suffix.len());
             if room < min_random && settings.auto_trim {
                 match max.saturating_sub(suffix.len() + min_random) {
                     0 if room == 0 => {
-                        return Err(self.no_room(prefix, format!(" with required suffix length {min_random}")));
+                        return Err(self.no_room(prefix, format!(" and {min_random} random characters")));
                     }
                     // The requested suffix can never fit; use the remaining room.
                     0 => {}
                     budget => {
                         prefix = trim_middle(&prefix, budget);
                         room = min_random;
-                        random = min_random;
+                        random_length = min_random;
                     }
                 }
             }
             if room == 0 {
                 let cause = match suffix {
                     "" => String::new(),
-                    suffix => format!(" with required suffix {suffix:?}"),
+                    suffix => format!(" and the suffix {suffix:?}"),
                 };
                 return Err(self.no_room(prefix, cause));
             }
-            random = random.min(room);
+            random_length = random_length.min(room);
         }
-        let characters = random::hex(self.seed, random);
+        let characters = random::hex(self.seed, random_length);
         Ok(with_suffix(prefix + &characters, suffix))
     }
 
@@ -218,7 +218,7 @@ fn with_suffix(name: String, suffix: &str) -> String {
     if has_suffix { name } else { name + suffix }
 }
 
-/// Shortens `name` to `budget` bytes by removing whole characters from the middle.
+/// Shortens `name` to at most `budget` bytes by removing whole characters from the middle.
 fn trim_middle(name: &str, budget: usize) -> String {
     let head = name.floor_char_boundary(budget / 2);
     let tail = name.ceil_char_boundary(name.len().saturating_sub(budget - budget / 2));
@@ -238,10 +238,11 @@ pub fn looks_generated(logical_name: &str, name: &str) -> bool {
 /// Like [`looks_generated`], and accepts other suffix lengths if the name is at one of its length limits.
 pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> bool {
     let is_limit = |length: u32| length as usize == name.len();
-    let short = spec.suffix_rule.and_then(|rule| name.strip_suffix(rule.suffix)).unwrap_or(name);
-    let is_zonal = short.ends_with("--x-s3") || short.ends_with("--xa-s3");
-    let short = if is_zonal { short.rsplitn(3, "--").last().unwrap_or(short) } else { short };
-    random_parts(spec.form, logical_name, short).into_iter().any(|random| match random.len() {
+    let without_suffix = spec.suffix_rule.and_then(|rule| name.strip_suffix(rule.suffix)).unwrap_or(name);
+    let is_zonal = without_suffix.ends_with("--x-s3") || without_suffix.ends_with("--xa-s3");
+    let without_suffix =
+        if is_zonal { without_suffix.rsplitn(3, "--").last().unwrap_or(without_suffix) } else { without_suffix };
+    random_parts(spec.form, logical_name, without_suffix).into_iter().any(|random| match random.len() {
         1..RANDOM_LENGTH => is_limit(spec.max_length),
         _ => looks_random(random) || is_limit(spec.max_length) || is_limit(spec.min_length),
     })

@@ -10,7 +10,7 @@ use crate::aws::cloud_control::error::CloudErrorKind;
 use crate::aws::cloud_control::status::code;
 use crate::aws::cloud_control::{CloudError, failure};
 use crate::change::plan::Plan;
-use crate::diagnostics::hints::CHECK_NETWORK;
+use crate::diagnostics::hints::{CHECK_NETWORK, import_command_for, shell_quote};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, lookup};
 use crate::model::requests::{Code, Failure};
@@ -57,7 +57,7 @@ const READ_FIRST: &str = "run the command again; the resource is in the state an
 fn general(resource: Resource, operation: Operation, error: &CloudError) -> String {
     match &error.kind {
         CloudErrorKind::Service { code } => {
-            service_errors::next(resource, operation, ErrorClass::of(code), failure::summary(&error.message))
+            service_errors::next_step(resource, operation, ErrorClass::of(code), failure::summary(&error.message))
         }
         CloudErrorKind::Credentials { next } => next.clone(),
         CloudErrorKind::Unreachable => CHECK_NETWORK.to_owned(),
@@ -78,7 +78,7 @@ fn general(resource: Resource, operation: Operation, error: &CloudError) -> Stri
 /// Formats the error message of a failed Create.
 pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -> String {
     // Prefer the inputs, because the reported identifier may not be importable.
-    let id = identifier(resource, inputs)
+    let id = printable_identifier(resource, inputs)
         .or_else(|| error.existing.as_deref().map(str::to_owned))
         .unwrap_or_else(|| id_format(resource));
     // An extension resource has no known primary identifier, and its import id includes the type name.
@@ -87,7 +87,7 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
         (true, _) => format!("{}#{id}", resource.cfn_type()),
         (false, _) => id,
     };
-    let import = format!("`pulumi import {} {} '{id}'`", resource.token(), urn.name());
+    let import = import_command_for(resource.token(), urn.name(), &id);
     let next = match (class(error), &error.kind, error.kept) {
         (Some(ErrorClass::AlreadyExists), _, _) => {
             format!(
@@ -189,9 +189,10 @@ pub(crate) fn list(resource: Resource, error: &CloudError) -> String {
 
 /// Suggests the ID format if AWS rejected an ID with the wrong number of parts.
 fn wrong_id(resource: Resource, id: &str, error: &CloudError) -> Option<String> {
-    let refused = matches!(class(error), Some(ErrorClass::Validation | ErrorClass::InvalidRequest));
-    let other = ![0, id.split('|').count()].contains(&resource.primary_identifier().len());
-    (refused && other).then(|| format!("use an ID in the format `{}`", id_format(resource)))
+    let is_rejected = matches!(class(error), Some(ErrorClass::Validation | ErrorClass::InvalidRequest));
+    // An extension resource has no known primary identifier, so any number of parts may be right.
+    let has_wrong_part_count = ![0, id.split('|').count()].contains(&resource.primary_identifier().len());
+    (is_rejected && has_wrong_part_count).then(|| format!("use an ID in the format `{}`", id_format(resource)))
 }
 
 /// Formats the error message of a failed Update.
@@ -243,7 +244,7 @@ pub fn delete(resource: Resource, id: &str, error: &CloudError) -> String {
 
 /// Returns the command that forces a replacement.
 fn replace(urn: &Urn) -> String {
-    format!("`pulumi up --replace '{}'`", urn.as_str())
+    format!("`pulumi up --replace {}`", shell_quote(urn.as_str()))
 }
 
 /// Returns the failure for updating a type that has no update handler.
@@ -300,7 +301,7 @@ pub fn check_recorded_id(resource: Resource, id: &str) -> Result<(), Failure> {
 }
 
 /// The identifier that the inputs determine, if they determine all of it and none of it is secret.
-fn identifier(resource: Resource, inputs: &Map) -> Option<String> {
+fn printable_identifier(resource: Resource, inputs: &Map) -> Option<String> {
     let parts = resource.primary_identifier();
     let parts = parts.iter().map(|path| match lookup(inputs, path)? {
         Value::String(text) => Some(text.clone()),

@@ -32,12 +32,12 @@ pub fn merge(resource: Resource, defaults: &DefaultTags, inputs: &mut Map) -> Re
     };
     let name = || tags.property.to_owned();
     match tags.style {
-        TagsStyle::StringMap => into_map(inputs.entry(name()).or_insert(Value::Null), defaults),
+        TagsStyle::StringMap => merge_into_map(inputs.entry(name()).or_insert(Value::Null), defaults),
         TagsStyle::KeyValueArray
         | TagsStyle::KeyValueArrayCreateOnly
         | TagsStyle::KeyValueArrayWithAlternateType
         | TagsStyle::KeyValueArrayWithExtraProperties => {
-            into_list(inputs.entry(name()).or_insert(Value::Null), defaults, TagFormat::of(property))
+            merge_into_list(inputs.entry(name()).or_insert(Value::Null), defaults, TagFormat::of(property))
         }
         TagsStyle::Unknown | TagsStyle::Untyped | TagsStyle::NestedKeyValueArrayWithResourceType => Ok(()),
     }
@@ -56,9 +56,9 @@ pub(crate) fn merge_untyped(
     let Some(mut tags) = given.cloned().or(empty) else { return false };
     let is_scalar = |value: &Value| !matches!(value.unsecret(), Value::Object(_) | Value::Array(_));
     let is_merged = match tags.unsecret() {
-        Value::Object(entries) if entries.values().all(is_scalar) => into_map(&mut tags, defaults).is_ok(),
+        Value::Object(entries) if entries.values().all(is_scalar) => merge_into_map(&mut tags, defaults).is_ok(),
         Value::Array(elements) if elements.iter().all(|tag| tag.unsecret().get("Key").is_some()) => {
-            into_list(&mut tags, defaults, TagFormat::of(property)).is_ok()
+            merge_into_list(&mut tags, defaults, TagFormat::of(property)).is_ok()
         }
         _ => false,
     };
@@ -82,16 +82,16 @@ struct TagFormat {
 impl TagFormat {
     fn of(property: Property) -> Self {
         const PROPAGATES: &str = "propagateAtLaunch";
-        let usual = Self { keys: &[KEY], names: (KEY, "value"), propagates: false };
+        let standard = Self { keys: &[KEY], names: (KEY, "value"), propagates: false };
         match property.ty() {
             // Untyped values are sent as they are, so they need CloudFormation's spelling.
-            Type::Any => Self { keys: &super::names::ALL, names: ("Key", "Value"), ..usual },
+            Type::Any => Self { keys: &super::names::KEYS, names: ("Key", "Value"), ..standard },
             Type::Array(element) => match element.get() {
-                Type::Union(_) => Self { keys: &[KEY, TAG_KEY], ..usual },
-                Type::Object(object) => Self { propagates: object.properties().get(PROPAGATES).is_some(), ..usual },
-                _ => usual,
+                Type::Union(_) => Self { keys: &[KEY, TAG_KEY], ..standard },
+                Type::Object(object) => Self { propagates: object.properties().get(PROPAGATES).is_some(), ..standard },
+                _ => standard,
             },
-            _ => usual,
+            _ => standard,
         }
     }
 
@@ -104,7 +104,7 @@ impl TagFormat {
     }
 }
 
-fn into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> {
+fn merge_into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> {
     let found = given.type_name().into_owned();
     match unsecret_mut(given) {
         value if value.is_unknown() => Ok(()),
@@ -122,8 +122,8 @@ fn into_map(given: &mut Value, defaults: &DefaultTags) -> Result<(), TagsError> 
     }
 }
 
-fn into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -> Result<(), TagsError> {
-    let mut known = BTreeSet::new();
+fn merge_into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -> Result<(), TagsError> {
+    let mut program_keys = BTreeSet::new();
     match given.unsecret() {
         Value::Null => {}
         value if value.is_unknown() => return Ok(()),
@@ -133,12 +133,12 @@ fn into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -
             }
             for tag in tags {
                 // An unknown key does not override a default.
-                known.extend(key(tag, tag_format)?.unsecret().as_str().map(str::to_owned));
+                program_keys.extend(key(tag, tag_format)?.unsecret().as_str().map(str::to_owned));
             }
         }
         _ => return Err(TagsError { expected: "an array", found: given.type_name().into_owned() }),
     }
-    let missing = defaults.iter().filter(|(key, _)| !known.contains(*key));
+    let missing = defaults.iter().filter(|(key, _)| !program_keys.contains(*key));
     let missing = missing.map(|(key, value)| tag_format.tag(key, value));
     match unsecret_mut(given) {
         Value::Array(tags) => tags.extend(missing),
@@ -149,10 +149,10 @@ fn into_list(given: &mut Value, defaults: &DefaultTags, tag_format: TagFormat) -
 
 /// The key of an element, secret or not.
 fn key(tag: &Value, tag_format: TagFormat) -> Result<&Value, TagsError> {
-    let wrong = |expected| TagsError { expected, found: tag.type_name().into_owned() };
-    let members = tag.unsecret().as_object().ok_or_else(|| wrong("an array of objects"))?;
+    let type_error = |expected| TagsError { expected, found: tag.type_name().into_owned() };
+    let members = tag.unsecret().as_object().ok_or_else(|| type_error("an array of objects"))?;
     let key = tag_format.keys.iter().find_map(|name| members.get(*name).filter(|key| !key.unsecret().is_null()));
-    key.ok_or_else(|| wrong("an array of objects with 'key' and 'value' properties"))
+    key.ok_or_else(|| type_error("an array of objects with 'key' and 'value' properties"))
 }
 
 fn unsecret_mut(value: &mut Value) -> &mut Value {

@@ -45,7 +45,7 @@ impl Definition {
         self.build(&[properties], 0)
     }
 
-    /// Builds metadata that declares the keys of `samples` at every depth.
+    /// Builds metadata that declares the keys of `samples`, down to [`MAX_INFERRED_DEPTH`].
     ///
     /// The lifecycle never adds an undeclared key to inputs or removes it from AWS, so the program owns only what it wrote.
     pub(super) fn metadata(&self, samples: &[&Map]) -> Result<Resource, Failure> {
@@ -126,7 +126,7 @@ impl Inference {
         let Some(lists) = values.iter().map(|value| value.as_array()).collect::<Option<Vec<_>>>() else {
             return Type::Any;
         };
-        let items: Vec<_> = lists.into_iter().flatten().filter_map(known).collect();
+        let items: Vec<_> = lists.into_iter().flatten().filter_map(known_value).collect();
         Type::Array(Box::new(self.infer(&items, format!("{path}/*"), depth - 1)))
     }
 }
@@ -134,12 +134,12 @@ impl Inference {
 fn values_by_key<'a>(objects: &[&'a Map]) -> BTreeMap<&'a str, Vec<&'a Value>> {
     let mut values = BTreeMap::<_, Vec<_>>::new();
     for (key, value) in objects.iter().copied().flatten() {
-        values.entry(key.as_str()).or_default().extend(known(value));
+        values.entry(key.as_str()).or_default().extend(known_value(value));
     }
     values
 }
 
-fn known(value: &Value) -> Option<&Value> {
+fn known_value(value: &Value) -> Option<&Value> {
     Some(value.unsecret()).filter(|value| !value.is_null() && !value.is_unknown())
 }
 
@@ -149,8 +149,9 @@ fn paths(inputs: &Map, name: &str) -> Result<Vec<String>, CheckFailure> {
         true => path.strip_prefix("/properties/").unwrap_or(path).trim_start_matches('/').to_owned(),
         false => path.replace("[*]", ".*").replace('.', "/"),
     };
-    let read =
-        |list: &Value| list.as_array()?.iter().filter_map(known).map(|path| path.as_str().map(normalize)).collect();
+    let read = |list: &Value| {
+        list.as_array()?.iter().filter_map(known_value).map(|path| path.as_str().map(normalize)).collect()
+    };
     let mut paths: Vec<String> = typed(inputs, name, "a list of strings", read)?.unwrap_or_default();
     paths.sort_unstable();
     paths.dedup();
@@ -165,7 +166,7 @@ fn tags(inputs: &Map) -> Result<Tags, CheckFailure> {
         "" | "none" | "untyped" => TagsStyle::Unknown,
         "stringMap" => TagsStyle::StringMap,
         style if style.starts_with("keyValueArray") => TagsStyle::KeyValueArray,
-        _ => return Err(invalid("tagsStyle", "tagsStyle is invalid, must be one of: stringMap, keyValueArray, none")),
+        _ => return Err(invalid("tagsStyle", "unknown tagsStyle; use stringMap, keyValueArray or none")),
     };
     Ok(Tags { property: if property.is_empty() { "Tags" } else { property }.to_owned(), style, updatable: true })
 }

@@ -1,7 +1,7 @@
 //! Implements `BucketObject`, which uploads a Pulumi asset or archive to S3.
 //!
-//! Every upload puts a unique write ID into the object's metadata, and the state records it. An object is overwritten or
-//! deleted only after a read has shown that ID, and on condition that its ETag is still the same.
+//! Every upload puts a unique write ID into the object's metadata, and the state records it. The current object is
+//! overwritten or deleted only after a read has shown it to be ours, and only with the ETag or version of that read.
 //!
 //! | module | purpose |
 //! |---|---|
@@ -18,6 +18,7 @@ use crate::aws::cloud_control::AwsCloud;
 use crate::aws::journal::uploads::Uploads;
 use crate::aws::services::Services;
 use crate::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
+use crate::state::secrets::secret_if;
 
 use inputs::{DIGEST, Inputs, SOURCE};
 use state::State;
@@ -69,7 +70,7 @@ async fn digest(request: &CheckRequest) -> Result<Option<Value>, CheckFailure> {
         None if is_imported => return Ok(None),
         None => return Err(invalid(SOURCE, format!("missing required property {SOURCE}"))),
     };
-    Ok(Some(state::secret_if(inputs.secrecy.content, digest)))
+    Ok(Some(secret_if(inputs.secrecy.content, digest)))
 }
 
 pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {

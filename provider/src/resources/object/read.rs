@@ -10,6 +10,7 @@ use super::write::random_id;
 use crate::aws::services::{LiveObject, ObjectLocation};
 use crate::diagnostics::redact::Secrets;
 use crate::model::requests::{Failure, ReadFound, ReadRequest, ReadResult};
+use crate::state::secrets::secret_if;
 use crate::state_keys::OBJECT;
 
 impl BucketObject<'_> {
@@ -66,22 +67,22 @@ fn refresh(record: &mut Record, inputs: &mut Map, live: &LiveObject) {
         return;
     }
     // Only the settings that the program wrote can drift.
-    let (written, found) = (record.settings.clone(), &live.attributes);
+    let (written, live_attributes) = (record.settings.clone(), &live.attributes);
     if written.content_type.is_some() {
-        record.settings.content_type.clone_from(&found.content_type);
+        record.settings.content_type.clone_from(&live_attributes.content_type);
     }
     if written.server_side_encryption.is_some() {
-        record.settings.server_side_encryption.clone_from(&found.encryption);
+        record.settings.server_side_encryption.clone_from(&live_attributes.encryption);
     }
-    if written.kms_key_id.is_some() && found.kms_key != record.kms_key_arn {
-        record.settings.kms_key_id.clone_from(&found.kms_key);
+    if written.kms_key_id.is_some() && live_attributes.kms_key != record.kms_key_arn {
+        record.settings.kms_key_id.clone_from(&live_attributes.kms_key);
     }
     for ((name, old), (_, new)) in written.by_name().into_iter().zip(record.settings.by_name()) {
         if old != new
             && let Some(input) = inputs.remove(name)
             && let Some(new) = new
         {
-            inputs.insert(name.to_owned(), state::secret_if(input.is_secret(), new.as_str().into()));
+            inputs.insert(name.to_owned(), secret_if(input.is_secret(), new.as_str().into()));
         }
     }
 }

@@ -8,6 +8,7 @@ use value::{Map, Unknown, Value};
 use super::inputs::{BUCKET, Inputs, KEY, Secrecy, Settings, UNKNOWN};
 use crate::aws::services::{LiveObject, ObjectLocation, Revision};
 use crate::model::requests::{Code, Failure};
+use crate::state::secrets::secret_if;
 use crate::state_keys::OBJECT;
 
 const SHA256: &str = "sha256";
@@ -30,7 +31,7 @@ pub(super) struct Record {
     pub digest: String,
     pub sha256: String,
     pub settings: Settings,
-    /// S3's name for `kmsKeyId` at the last write.
+    /// The ARN to which S3 resolved `kmsKeyId` at the last write.
     pub kms_key_arn: Option<String>,
     pub secrecy: Secrecy,
     pub current: Write,
@@ -40,7 +41,7 @@ pub(super) struct Record {
     pub imported: bool,
     /// `settings` were imported, and no program has written them.
     pub unclaimed: bool,
-    /// A refresh found other content than `current`.
+    /// A refresh found an object that is not `current`.
     pub overwritten: bool,
 }
 
@@ -147,10 +148,6 @@ pub(super) fn parse_id(id: &str) -> Result<ObjectLocation, Failure> {
         }
         _ => Err(Failure::invalid_argument(format!("{id:?} is not the ID of an object; use BUCKET/KEY"))),
     }
-}
-
-pub(super) fn secret_if(is_secret: bool, value: Value) -> Value {
-    if is_secret { Value::secret(value) } else { value }
 }
 
 fn location_outputs(bucket: &str, key: &str, secrecy: Secrecy) -> Map {

@@ -101,7 +101,11 @@ impl FormTable {
 
     fn filtered(&self, keeps: impl Fn(&str, Forms<'_>) -> bool) -> Self {
         let mut table = Self::default();
-        self.iter().filter(|(name, forms)| keeps(name, *forms)).for_each(|(name, forms)| table.insert(name, forms));
+        for (name, forms) in self.iter() {
+            if keeps(name, forms) {
+                table.insert(name, forms);
+            }
+        }
         table
     }
 }
@@ -149,37 +153,38 @@ impl LastWrite {
         self.confirmed.inputs.is_empty() && self.tentative.inputs.is_empty()
     }
 
-    fn forms(&self, name: &str) -> Option<Forms<'_>> {
+    fn confirmed_forms(&self, name: &str) -> Option<Forms<'_>> {
         self.confirmed.get(name)
     }
 
     /// The number of elements that a top-level list has in AWS beyond those that the program wrote.
     pub(crate) fn extra_elements(&self, name: &str) -> usize {
         let length = |value: &Value| value.unsecret().as_array().map_or(0, <[_]>::len);
-        self.forms(name).map_or(0, |forms| length(forms.output).saturating_sub(length(forms.input)))
+        self.confirmed_forms(name).map_or(0, |forms| length(forms.output).saturating_sub(length(forms.input)))
     }
 
     /// Returns `news` with the live tags that no program wrote, so that sending a changed tag list preserves them.
-    /// Returns `None` if there is nothing to add.
+    /// Returns `None` if the tags are unchanged, are not a list, or have no confirmed form.
     pub(crate) fn with_unowned_tags(
         &self,
         resource_type: ResourceType,
-        (olds, news): (&Map, &Map),
+        olds: &Map,
+        news: &Map,
         live: &Map,
     ) -> Option<Map> {
         let name = resource_type.tags()?.property;
         let place = Object::of(resource_type).member(name).1;
-        let forms = self.forms(name)?;
+        let forms = self.confirmed_forms(name)?;
         let none = Value::Array(Vec::new());
-        let selected = news.get(name).unwrap_or(&none);
-        if olds.get(name).is_some_and(|old| is_same(old, selected, place)) {
+        let new_tags = news.get(name).unwrap_or(&none);
+        if olds.get(name).is_some_and(|old| is_same(old, new_tags, place)) {
             return None;
         }
         let has = |list: &Value, key| {
             list.unsecret().as_array().is_some_and(|list| list.iter().any(|tag| tags::key(tag) == Some(key)))
         };
-        let is_unowned = |key| has(forms.output, key) && !has(forms.input, key) && !has(selected, key);
-        let mut all = selected.unsecret().as_array()?.to_vec();
+        let is_unowned = |key| has(forms.output, key) && !has(forms.input, key) && !has(new_tags, key);
+        let mut all = new_tags.unsecret().as_array()?.to_vec();
         all.extend(live.get(name)?.as_array()?.iter().filter(|tag| tags::key(tag).is_some_and(is_unowned)).cloned());
         let mut news = news.clone();
         news.insert(name.to_owned(), all.into());
@@ -190,7 +195,7 @@ impl LastWrite {
     /// return to that value is drift. The knowledge that AWS reorders a list is preserved.
     pub(crate) fn without_resolved(mut self, resource_type: ResourceType, live: &Map) -> Self {
         let object = Object::of(resource_type);
-        resolve(&self.confirmed.inputs, &mut self.confirmed.outputs, live, Shape::Declared(object));
+        forget_resolved(&self.confirmed.inputs, &mut self.confirmed.outputs, live, Shape::Declared(object));
         Self {
             confirmed: self.confirmed.filtered(|_, forms| forms.input != forms.output),
             tentative: self.tentative.filtered(|name, forms| is_read_as(forms.output, live, name, object)),
@@ -198,12 +203,12 @@ impl LastWrite {
     }
 }
 
-/// Whether a top-level property of `live` is equivalent to `value`.
-fn is_read_as(value: &Value, live: &Map, name: &str, object: Object) -> bool {
-    live.get(name).is_some_and(|actual| is_same(value, actual, object.member(name).1))
+/// Whether the top-level property `name` is equivalent to `value`.
+fn is_read_as(value: &Value, properties: &Map, name: &str, object: Object) -> bool {
+    properties.get(name).is_some_and(|actual| is_same(value, actual, object.member(name).1))
 }
 
-fn resolve(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {
+fn forget_resolved(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {
     for (name, input) in inputs {
         let (Some(live), Some(place)) = (live.get(name), shape.part(name)) else { continue };
         let reordered = || outputs.get(name).is_some_and(|output| has_reordered_list(Forms { input, output }, place));
@@ -212,7 +217,7 @@ fn resolve(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {
         } else if let (Value::Object(members), Some(Value::Object(output)), Value::Object(live)) =
             (input, outputs.get_mut(name), live)
         {
-            resolve(members, output, live, place.shape(input));
+            forget_resolved(members, output, live, place.shape(input));
         }
     }
 }

@@ -1,4 +1,7 @@
 //! Converts a live model back to the program's form: a three-way merge whose base is the read after the last write.
+//!
+//! For example, the program wrote the list `[a]` and read back `[a, x]`. If the live list is now `[a, x, y]`, the
+//! result is `[a, y]`: `x` is the service's, and only `y` is drift.
 
 use std::borrow::Cow;
 
@@ -17,7 +20,7 @@ impl LastWrite {
         let object = Object::of(resource_type);
         let mut translated = Cow::Borrowed(live);
         for (name, current) in live {
-            if let Some(forms) = self.forms(name) {
+            if let Some(forms) = self.confirmed_forms(name) {
                 translated.to_mut().insert(name.clone(), value(forms, current, object.member(name).1));
             }
         }
@@ -67,9 +70,10 @@ fn list(inputs: &[Value], outputs: &[Value], live: &[Value], element: Place) -> 
     let is_unchanged = |at: usize| live_of_output[at].is_some_and(|now| satisfies(&outputs[at], &live[now], element));
 
     // Inputs that AWS dropped or rewrote beyond recognition stand for the unmatched outputs as a group.
-    let visible = partners(inputs, live, element, Guess::ByName, InputPath::NOWHERE);
-    let lost: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].or(visible[*at]).is_none()).collect();
-    let group_holds = lost.is_empty() || unmatched(&output_of_input, outputs.len()).into_iter().all(is_unchanged);
+    let live_of_input = partners(inputs, live, element, Guess::ByName, InputPath::NOWHERE);
+    let lost: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].or(live_of_input[*at]).is_none()).collect();
+    let is_group_unchanged =
+        lost.is_empty() || unmatched(&output_of_input, outputs.len()).into_iter().all(is_unchanged);
 
     let mut merged: Vec<(Option<usize>, Value)> = Vec::new();
     for (current, output) in live.iter().zip(inverse(&live_of_output, live.len())) {
@@ -78,11 +82,11 @@ fn list(inputs: &[Value], outputs: &[Value], live: &[Value], element: Place) -> 
                 let forms = Forms { input: &inputs[input], output: &outputs[output] };
                 merged.push((Some(input), value(forms, current, element)));
             }
-            Some((added, None)) if group_holds && is_unchanged(added) => {}
+            Some((added, None)) if is_group_unchanged && is_unchanged(added) => {}
             _ => merged.push((None, current.clone())),
         }
     }
-    if group_holds {
+    if is_group_unchanged {
         for at in lost {
             merged.insert(at.min(merged.len()), (Some(at), inputs[at].clone()));
         }

@@ -27,13 +27,14 @@ const CREATE: &str = "create";
 const REQUEST: &str = "request";
 const SENT: &str = "sent";
 
-/// What the provider knows about a resource between runs. It has no `Debug`, because reads contain unmarked secrets.
+/// The state of a resource between runs. It has no `Debug`, because reads contain unmarked secrets.
 #[derive(Clone)]
 pub(crate) struct StoredState {
     resource_type: ResourceType,
     /// The latest read, without reserved keys.
     outputs: Map,
-    /// The inputs that are known to be applied. `None` if neither the outputs nor the engine have any.
+    /// The inputs that are applied, unless `pending` or `unsent` says otherwise. `None` if neither the outputs nor the
+    /// engine have any.
     inputs: Option<Map>,
     origin: Origin,
     /// `None` if no write of this provider has recorded AWS's form of the inputs.
@@ -49,13 +50,13 @@ pub(crate) struct StoredState {
     default_tags: Option<BTreeSet<String>>,
 }
 
-/// The author of the stored inputs.
+/// The source of the stored inputs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Origin {
     Program,
     /// An import read them from AWS, defaults included.
     Import,
-    /// A program has taken over an import, but no update has supplied the write-only values.
+    /// A program has taken over an import or `Engine` inputs, but no update has supplied the write-only values.
     ClaimedImport,
     /// The outputs have no checkpoint, so the engine's copy stands in. Its write-only values are unknown too.
     Engine,
@@ -76,7 +77,7 @@ struct Pending {
 pub(crate) enum Creation {
     #[default]
     Complete,
-    /// AWS accepted the request, and its end is unknown.
+    /// AWS accepted the request, and its outcome is unknown.
     Open,
     /// AWS reported success, but no read has returned the resource.
     Unread,
@@ -117,7 +118,7 @@ impl StoredState {
         }
     }
 
-    /// Returns the outputs for the engine to store. A key is written only if it has something to say.
+    /// Returns the outputs for the engine to store. Optional reserved keys are omitted if they have their default.
     pub(crate) fn serialize(self) -> Map {
         let Self {
             resource_type,
@@ -132,7 +133,7 @@ impl StoredState {
             default_tags,
         } = self;
         let inputs = inputs.unwrap_or_default();
-        // A state without a record implies one, which an empty record must override.
+        // A missing record is derived from the outputs, so an empty one is stored if the derived one has entries.
         let last_write = last_write
             .filter(|record| !record.is_empty() || !LastWrite::implied(resource_type, &inputs, &outputs).is_empty());
         let is_imported = matches!(origin, Origin::Import | Origin::ClaimedImport);

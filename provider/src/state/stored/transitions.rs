@@ -113,7 +113,8 @@ impl StoredState {
         Self { origin: Origin::Import, default_tags: None, ..Self::new(self.resource_type, inputs, live) }
     }
 
-    /// Narrows imported inputs to those that the program takes over. Other states have no adoption.
+    /// Narrows imported inputs to those that the program takes over. Returns no [`Adoption`] if the inputs stay as they
+    /// are.
     pub(crate) fn claimed_by(self, news: &Map) -> (Self, Option<Adoption>) {
         let Some(imported) = self.inputs.as_ref().filter(|_| self.origin == Origin::Import) else {
             return (self, None);
@@ -148,7 +149,7 @@ impl StoredState {
         self
     }
 
-    /// A read replaces the outputs and corrects the inputs. It settles everything except a failed create.
+    /// A read replaces the outputs and corrects the inputs. An open or failed create and unsent values stay unsettled.
     pub(crate) fn refreshed(self, live: Map) -> (Self, Refreshed) {
         let live = self.marked(live);
         let last_write = self.last_write(&live).without_resolved(self.resource_type, &live);
@@ -167,7 +168,7 @@ impl StoredState {
     pub(crate) fn updated(&self, write: Write<'_>, after: Map) -> Self {
         let Write { applied, news, before } = write;
         let mut state = Self::new(self.resource_type, news.clone(), after.clone());
-        secrets::mark_former((applied, &self.outputs), news, &mut state.outputs);
+        secrets::mark_former(applied, &self.outputs, news, &mut state.outputs);
         let mut after = after;
         secrets::mark(&state.outputs, &mut after, self.object());
         // Changing a value that was removed in AWS adds it, so the read must return it.
@@ -176,7 +177,7 @@ impl StoredState {
             before.contains_key(name) || !returned.contains_key(name) || news.get(name) == Some(old)
         });
         Self {
-            last_write: Some(self.last_write(before).updated(self.resource_type, (applied, news), (before, &after))),
+            last_write: Some(self.last_write(before).updated(self.resource_type, applied, news, before, &after)),
             expected: expected::after_write(&olds, news, &returned, &after, self.object()),
             created_at: self.created_at,
             default_tags: self.default_tags.clone(),
@@ -192,7 +193,7 @@ impl StoredState {
         let sent = Outline::of(&changed, object);
         // The update may have applied values that are secret only in the new inputs.
         secrets::mark(news, &mut after, object);
-        secrets::mark_former((applied, &self.outputs), applied, &mut after);
+        secrets::mark_former(applied, &self.outputs, applied, &mut after);
         let mut inputs = applied.clone();
         sent.claim(&mut inputs, &after, before, self.resource_type);
         let mut rewritten = changed.clone();
@@ -220,7 +221,7 @@ impl StoredState {
         self.compare(&self.last_write(&live), &live).inputs
     }
 
-    /// AWS's form of the inputs. `live` matters only if no read has followed the create.
+    /// AWS's form of the inputs. `live` matters only while the create is not complete.
     pub(crate) fn last_write(&self, live: &Map) -> LastWrite {
         let Some(inputs) = &self.inputs else { return LastWrite::default() };
         let recorded = self.last_write.clone();
@@ -244,8 +245,8 @@ impl StoredState {
         refresh(self.resource_type, &inputs, &last_write.translate(self.resource_type, live), &self.returned(live))
     }
 
-    /// The values that AWS is known or due to return. An input that is absent from `live` is drift only if it is among
-    /// them, because AWS never returns some values that it has applied.
+    /// The values that AWS is known or expected to return. An input that is absent from `live` is drift only if it is
+    /// among them, because AWS never returns some values that it has applied.
     fn returned(&self, live: &Map) -> Map {
         let none = Map::new();
         let inputs = self.inputs.as_ref().unwrap_or(&none);

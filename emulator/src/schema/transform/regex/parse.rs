@@ -2,7 +2,7 @@
 
 use super::{Regex, Set, Step};
 
-/// Bounds repetition counts, since repetitions are unrolled.
+/// Bounds the steps of a sequence, and thereby repetition counts, since repetitions are unrolled.
 const MAX_PROGRAM_LENGTH: usize = 4_096;
 
 const MAX_DEPTH: usize = 32;
@@ -38,9 +38,9 @@ impl Reader<'_> {
     }
 
     fn eat(&mut self, text: &str) -> bool {
-        let eat = self.characters.iter().skip(self.at).take(text.len()).copied().eq(text.chars());
-        self.at += if eat { text.len() } else { 0 };
-        eat
+        let is_next = self.characters.iter().skip(self.at).take(text.len()).copied().eq(text.chars());
+        self.at += if is_next { text.len() } else { 0 };
+        is_next
     }
 
     fn alternatives(&mut self) -> Result<Vec<Step>, String> {
@@ -99,10 +99,10 @@ impl Reader<'_> {
         } else {
             None
         };
-        let program = if let Some(is_wanted) = ahead {
+        let program = if let Some(is_positive) = ahead {
             let mut program = self.alternatives()?;
             program.push(Step::Done);
-            vec![Step::Ahead { program, is_wanted }]
+            vec![Step::Ahead { program, is_positive }]
         } else if self.eat("?:") {
             self.alternatives()?
         } else if self.peek() == Some('?') {
@@ -203,7 +203,7 @@ impl Reader<'_> {
         self.at += 1;
         let one = |character: char| vec![(character, character)];
         let digits = vec![('0', '9')];
-        let words = vec![('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')];
+        let word_characters = vec![('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')];
         let spaces = vec![
             ('\t', '\r'),
             (' ', ' '),
@@ -215,10 +215,10 @@ impl Reader<'_> {
         ];
         Ok(match character {
             'd' => digits,
-            'w' => words,
+            'w' => word_characters,
             's' => spaces,
             'D' => complement(&digits),
-            'W' => complement(&words),
+            'W' => complement(&word_characters),
             'S' => complement(&spaces),
             'n' => one('\n'),
             'r' => one('\r'),
