@@ -62,8 +62,8 @@ pub(super) fn read(path: &Path, name: &str, at: Option<&Location>) -> Result<Vec
         return Err(error(at, message, "split it into several templates"));
     }
     let mut bytes = Vec::new();
-    let file = fs::File::open(path).and_then(|file| file.take(MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
-    file.map_err(|cause| unreadable(name, at, &cause))?;
+    let result = fs::File::open(path).and_then(|file| file.take(MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
+    result.map_err(|cause| unreadable(name, at, &cause))?;
     Ok(bytes)
 }
 

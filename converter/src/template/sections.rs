@@ -35,7 +35,7 @@ pub(crate) fn parse(root: &Node, diagnostics: &mut Diagnostics) -> Template {
 fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
     check_top_level(root)?;
     let root = &*for_each::expand(root, diagnostics)?;
-    warn_about_sections(root, diagnostics)?;
+    check_sections(root, diagnostics)?;
     let mut parser = Parser {
         parameters: names(root, "Parameters", diagnostics)?,
         mappings: names(root, "Mappings", diagnostics)?,
@@ -98,7 +98,7 @@ fn check_top_level(root: &Node) -> Result<()> {
     Ok(())
 }
 
-fn warn_about_sections(root: &Node, diagnostics: &mut Diagnostics) -> Result<()> {
+fn check_sections(root: &Node, diagnostics: &mut Diagnostics) -> Result<()> {
     diagnostics.check(reject_unknown_keys(root, &SECTIONS));
     for (name, rule) in section(root, "Rules")?.iter().filter(|(name, _)| name != BOOTSTRAP_RULE) {
         let message = format!("the program does not check the rule `{name}`");

@@ -129,7 +129,7 @@ fn strings<'v>(parent: &'v Value, key: &str) -> impl Iterator<Item = &'v str> {
     parent.get(key).and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str)
 }
 
-/// Returns the hexadecimal SHA-256 of sorted, newline-terminated lines.
+/// Returns the hexadecimal SHA-256 of the lines in the given order, with a line feed added to each.
 pub fn digest<'l>(lines: impl IntoIterator<Item = &'l str>) -> String {
     let mut hash = Sha256::new();
     for line in lines {

@@ -92,7 +92,7 @@ pub fn partners(
     found
 }
 
-/// [`partners`] for two versions of one list. Similarity and positions count only if no element was added or removed.
+/// [`partners`] for two versions of one list. Similarity and positions count only if the lengths are equal.
 pub(crate) fn align(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
     align_at(first, second, element, InputPath::NOWHERE)
 }
