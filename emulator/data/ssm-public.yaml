@@ -1,6 +1,6 @@
 # Public parameters: names under /aws/service that every account can read. `*` matches one path segment.
 # Names from the user guides of EC2 (find an AMI), ECS (retrieve ECS-optimized AMI metadata), EKS (retrieve recommended
-# AMI IDs), Bottlerocket and Systems Manager (calling public parameters).
+# AMI IDs), Bottlerocket, Ubuntu, Debian and Systems Manager (calling public parameters).
 #
 # Parameters whose value is an AMI ID.
 images:
@@ -33,11 +33,14 @@ images:
   - /aws/service/ami-amazon-linux-latest/amzn-ami-minimal-pv-x86_64-s3
   - /aws/service/ami-amazon-linux-latest/amzn-ami-pv-x86_64-ebs
   - /aws/service/ami-amazon-linux-latest/amzn-ami-pv-x86_64-s3
+  - /aws/service/ami-windows-latest/Windows_Server-2016-English-Full-Base
   - /aws/service/ami-windows-latest/Windows_Server-2019-English-Full-Base
   - /aws/service/ami-windows-latest/Windows_Server-2022-English-Full-Base
   - /aws/service/bottlerocket/*/*/latest/image_id
+  - /aws/service/canonical/ubuntu/eks-pro/*/*/stable/current/*/hvm/*/ami-id
   - /aws/service/canonical/ubuntu/server/*/stable/current/amd64/hvm/*/ami-id
   - /aws/service/canonical/ubuntu/server/*/stable/current/arm64/hvm/*/ami-id
+  - /aws/service/debian/release/*/latest/*
 # Paths under which `recommended` is a JSON document with an AMI ID, and `recommended/image_id` is that ID.
 recommended:
   - /aws/service/ecs/optimized-ami/amazon-linux-2

@@ -3,3 +3,8 @@ arn: application-autoscaling
 reason: "The service segment of ARNs comes from the service authorization reference."
 arns: # the service authorization reference
   ScalableTarget: "arn:{partition}:application-autoscaling:{region}:{account}:scalable-target/{ResourceId}"
+types:
+  ScalingPolicy:
+    reason: "ARNs contain a UUID, the scaled resource and the policy name (Application Auto Scaling API reference)."
+    values:
+      /properties/Arn: "arn:{partition}:autoscaling:{region}:{account}:scalingPolicy:{uuid}:resource/{ServiceNamespace|ecs}/{ResourceId|target}:policyName/{PolicyName}"

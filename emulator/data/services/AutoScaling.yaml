@@ -9,3 +9,7 @@ types:
     values:
       /properties/PolicyName: "ScalingPolicy-{lower:12}"
       /properties/Arn: "arn:{partition}:autoscaling:{region}:{account}:scalingPolicy:{uuid}:autoScalingGroupName/{AutoScalingGroupName}:policyName/{PolicyName}"
+  ScheduledAction:
+    reason: "CloudFormation generates the name, so a group can have several actions (CloudFormation template reference)."
+    values:
+      /properties/ScheduledActionName: "ScheduledAction-{lower:12}"

@@ -97,6 +97,14 @@ fn omitted_names_are_generated() {
         ("AWS::EC2::Subnet", r#"{"VpcId":"vpc-1","CidrBlock":"10.0.0.0/24"}"#, "AvailabilityZone", "eu-west-1?"),
         ("AWS::EC2::Subnet", r#"{"VpcId":"vpc-1","AvailabilityZone":"eu-west-1b"}"#, "AvailabilityZoneId", "euw1-az2"),
         ("AWS::EC2::VPCGatewayAttachment", r#"{"VpcId":"vpc-1","InternetGatewayId":"igw-1"}"#, "AttachmentType", "IGW"),
+        ("AWS::EC2::Instance", "{}", "PublicDnsName", "ec2-3-*.eu-west-1.compute.amazonaws.com"),
+        ("AWS::AutoScaling::ScheduledAction", r#"{"AutoScalingGroupName":"g"}"#, "ScheduledActionName", "Scheduled*"),
+        (
+            "AWS::ApplicationAutoScaling::ScalingPolicy",
+            r#"{"PolicyName":"cpu","PolicyType":"TargetTrackingScaling"}"#,
+            "Arn",
+            "arn:aws:autoscaling:eu-west-1:123456789012:scalingPolicy:*:policyName/cpu",
+        ),
     ] {
         check(&client, type_name, desired, property, expected);
     }
