@@ -19,7 +19,7 @@ impl<'a> Translator<'a> {
         if matches!(shape, Shape::Any) || items.len() == 1 {
             return self.exact_items(items, shape);
         }
-        let terms: Vec<_> = items.iter().map(|item| self.value(item, shape)).collect();
+        let terms: Vec<_> = items.iter().map(|item| self.required(item, shape)).collect();
         Term::List(terms.into_iter().filter(|it| *it != Term::Null).map(|it| self.optional(it)).collect())
     }
 
@@ -36,7 +36,7 @@ impl<'a> Translator<'a> {
     }
 
     fn exact_items(&mut self, items: &'a [Expr], shape: &Shape) -> Term {
-        let mut terms: Vec<_> = items.iter().map(|item| self.value(item, shape)).collect();
+        let mut terms: Vec<_> = items.iter().map(|item| self.required(item, shape)).collect();
         if !matches!(shape, Shape::Any) {
             terms.retain(|term| *term != Term::Null);
         }

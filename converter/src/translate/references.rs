@@ -32,6 +32,16 @@ impl<'a> Translator<'a> {
         self.guarded(name, attribute, term)
     }
 
+    /// Whether an attribute has a nullable type, as the `QueueName` of a queue and the fields of `Endpoint` do.
+    pub(super) fn is_optional_output(&self, name: &str, attribute: &str) -> bool {
+        let Some((_, Target::Native(native))) = self.resources.get(name).map(|it| it.source) else { return false };
+        let properties = native.properties();
+        match find_property(properties, attribute).or_else(|| properties.get_cfn(&attribute.replace('.', ""))) {
+            Some(property) => property.input() && !property.required(),
+            None => true,
+        }
+    }
+
     /// Looks the name up among the attributes that have a string value.
     pub(super) fn computed_attribute(&mut self, name: &'a str, attribute: &'a Expr) -> Term {
         let Some((instance, _, Target::Native(native))) = self.instance(name) else {

@@ -40,6 +40,19 @@ impl<'a> Translator<'a> {
         }
     }
 
+    /// Translates a value for a place that TypeScript does not let be `undefined`: a required property or a list item.
+    pub(super) fn required(&mut self, expr: &'a Expr, shape: &Shape) -> Term {
+        match (&expr.kind, shape) {
+            (ExprKind::If { condition, then, otherwise }, Shape::String) => {
+                self.choice(condition, [then, otherwise], |it, branch| it.required(branch, shape))
+            }
+            (ExprKind::Attribute(name, attribute), Shape::String) if self.is_optional_output(name, attribute) => {
+                self.value(expr, shape).into_string()
+            }
+            _ => self.value(expr, shape),
+        }
+    }
+
     pub(super) fn choice(
         &mut self,
         condition: &'a Condition,
@@ -102,7 +115,8 @@ impl<'a> Translator<'a> {
                 let message = format!("`{key}` is read as `{}`", property.cfn_name());
                 self.diagnostics.report(warning(&value.at, message, "check that CloudFormation did not ignore it"));
             }
-            let term = self.value(value, &property.ty().into());
+            let shape = property.ty().into();
+            let term = if property.required() { self.required(value, &shape) } else { self.value(value, &shape) };
             terms.extend((term != Term::Null).then(|| (property.name().to_owned(), self.optional(term))));
         }
         for property in properties.iter().filter(|it| it.input() && it.required()) {
