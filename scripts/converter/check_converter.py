@@ -72,7 +72,7 @@ class Check:
             return False
         template = Template(case.template)
         for name in template.active("Resources"):
-            template.set_created(name, f"{name}-id", {})
+            template.set_created(name, languages.ID.replace("RESOURCE_NAME", name), {})
         expected = {name: template.properties(body)["Value"] for name, body in template.active("Resources").items()}
         comparison = compare.Comparison()
         for language in languages.LANGUAGES:

@@ -3,7 +3,7 @@
 import json
 import re
 import threading
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -113,12 +113,27 @@ class Template:
     def _parameter(self, name: str, declaration: Mapping[str, Any]) -> dict[str, str]:
         kind = str(declaration.get("Type", "String"))
         if declaration.get("Default") is None:
-            self.supplied[name] = sample_values.for_parameter(name, declaration)
+            key = next(self._mapping_keys(name, self.body), None)
+            self.supplied[name] = key or sample_values.for_parameter(name, declaration)
         default = declaration.get("Default")
         value = self.supplied.get(name, ",".join(map(text, default)) if isinstance(default, list) else text(default))
         if stored := re.fullmatch(r"AWS::SSM::Parameter::Value<(.*)>", kind):
             value = self.ssm.setdefault(value, sample_values.for_parameter(name, {"Type": stored[1]}))
         return {"Value": value, "Type": kind}
+
+    def _mapping_keys(self, parameter: str, node: Any) -> Iterator[str]:
+        """Yields a valid key for each `Fn::FindInMap` that has `parameter` as an argument."""
+        arguments = node.get("Fn::FindInMap") if isinstance(node, dict) else None
+        if isinstance(arguments, list):
+            table = self.section("Mappings")
+            for argument in arguments[:3]:
+                is_literal = isinstance(argument, str) and argument in table
+                key = argument if is_literal else next(iter(table), "")
+                if argument == {"Ref": parameter}:
+                    yield text(key)
+                table = table.get(key, {})
+        for child in node.values() if isinstance(node, dict) else node if isinstance(node, list) else []:
+            yield from self._mapping_keys(parameter, child)
 
     def _with_text_operands(self, node: Any) -> Any:
         """ministack's conditions resolve neither pseudo parameters nor mappings, and spell `true` as Python does."""

@@ -21,6 +21,9 @@ HERE = Path(__file__).parent
 NODE_PROJECT = ROOT / "tools/check-sdk/nodejs"
 VERSION = "1.0.0"
 LANGUAGES = ("python", "nodejs")
+CUSTOM_RESOURCE = "aws-native:cloudformation:CustomResourceEmulator"
+ID = "first:a:b:c:d:e:RESOURCE_NAME/f/g|second:RESOURCE_NAME|third:RESOURCE_NAME"
+"""The id of a mocked resource, which programs may split as a composite identifier or an ARN."""
 FUNCTIONS = {
     "getAccountId": {"accountId": ACCOUNT},
     "getRegion": {"region": REGION},
@@ -154,9 +157,14 @@ def _mocks(case: Case, package: Mapping[str, Any]) -> dict[str, Any]:
     template = Template(case.template)
     template.read_outside()
     tokens = set(re.findall(r'"(aws-native:\w+:\w+)"', case.sources())) & package["resources"].keys()
+    outputs = {token: _output(package["resources"][token], "", package, 0) for token in tokens}
+    if CUSTOM_RESOURCE in outputs:
+        keys = re.findall(r'\.data(?:\.|\[")([\w.-]+)', case.sources())
+        outputs[CUSTOM_RESOURCE]["data"] = {key: _output({}, f"/{key}", package, 0) for key in keys}
     return {
         "config": {f"project:{key}": value for key, value in configuration(case.pcl, template).items()},
-        "outputs": {token: _output(package["resources"][token], "", package, 0) for token in tokens},
+        "id": ID,
+        "outputs": outputs,
         "functions": {f"aws-native:index:{name}": result for name, result in FUNCTIONS.items()},
         "named": {"aws-native:index:importValue": template.exports, "aws-native:index:getSsmParameterString": template.ssm},
     }

@@ -10,7 +10,7 @@ const recorded = {};
 function newResource({ type, name, inputs }) {
     recorded[name] = inputs;
     const outputs = JSON.stringify(mocks.outputs[type] ?? {}).replaceAll("RESOURCE_NAME", name);
-    return { id: `${name}-id`, state: { ...JSON.parse(outputs), ...inputs } };
+    return { id: mocks.id.replaceAll("RESOURCE_NAME", name), state: { ...JSON.parse(outputs), ...inputs } };
 }
 
 function call({ token, inputs }) {

@@ -20,7 +20,7 @@ class Recorder(pulumi.runtime.Mocks):
     def new_resource(self, args: pulumi.runtime.MockResourceArgs) -> tuple[str, dict[str, Any]]:
         self.inputs[args.name] = args.inputs
         outputs = json.dumps(self.mocks["outputs"].get(args.typ, {})).replace("RESOURCE_NAME", args.name)
-        return f"{args.name}-id", json.loads(outputs) | args.inputs
+        return self.mocks["id"].replace("RESOURCE_NAME", args.name), json.loads(outputs) | args.inputs
 
     def call(self, args: pulumi.runtime.MockCallArgs) -> tuple[dict[str, Any], list[tuple[str, str]]]:
         if args.token in self.mocks["named"]:
