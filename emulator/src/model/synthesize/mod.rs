@@ -70,7 +70,7 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
     // A template may use a property that the schema lists later, as an instance's PublicDnsName uses its PublicIp.
     for path in resource.read_only.iter().filter(|path| path.segments().len() == 1) {
         if path.get(model).is_none()
-            && let Some(value) = known(&generator, path, model)
+            && let Some(value) = from_service_data(&generator, path, model)
         {
             path.set(model, value);
         }
