@@ -55,14 +55,14 @@ YAML
 }
 
 # Installs the converter from its archive in $1. With the plugin and with cf2pulumi, a template becomes the same program.
-convert_template() (
+convert_template() {
   local version template=$repository/examples/cloudformation/orders.yaml
-  export PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true
+  local -x PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true
   version=$("$provider" --version | cut -d ' ' -f 2)
   pulumi plugin install converter cloudformation "$version" --file "$1"/pulumi-converter-cloudformation-v*.tar.gz
   pulumi convert --from cloudformation --language pcl --strict --out "$work/converted" -- "$template"
   "$work/bin/cf2pulumi" pcl "$template" | cmp - "$work/converted/main.pp"
-)
+}
 
 # Creates a root directory with only the provider, the YAML host, the random devices and the files that a host name
 # lookup reads, and the script `in-root` that runs a command there.
